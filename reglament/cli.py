@@ -22,7 +22,7 @@ from reglament.operate import (
     parked,
     processes,
 )
-from reglament.output import AsJson
+from reglament.output import JsonOutputOption
 
 app = typer.Typer(
     no_args_is_help=True,
@@ -43,8 +43,8 @@ def _add_help_section(heading: str, commands: typer.Typer | None = None, **group
 
 _add_help_section("Cases", cases.app)
 _add_help_section("Cases", documents.app)
-_add_help_section("Regulations", law.app, procedures=law.procedures, act=acts.app)
-_add_help_section("Accounts and organisations", account=accounts.app, provider=bodies.provider, body=bodies.app)
+_add_help_section("Regulations", law.app, procedures=law.procedures_app, act=acts.app)
+_add_help_section("Accounts and organisations", account=accounts.app, provider=bodies.provider_app, body=bodies.app)
 _add_help_section("Installation", installation.app, clock=clock.app, evaluation=evaluations.app)
 _add_help_section("Health and diagnostics", health.app, parked=parked.app, eds=eds.app)
 _add_help_section("Distributed deployment", processes.app, process=distributed.app)
@@ -84,7 +84,7 @@ def run(
     """Start all services on 127.0.0.1:8000 and serve until Ctrl-C. Set PORT to use another port."""
     from reglament.embedded import running
 
-    raise typer.Exit(running.run(demo, mode))
+    raise typer.Exit(running.run_embedded_installation(demo, mode))
 
 
 @app.command()
@@ -95,7 +95,7 @@ def demo(
     case: Annotated[str | None, typer.Option(help="Name of a worked case to run. Overrides --outcome.")] = None,
     mode: Annotated[str, typer.Option(help="embedded, or kafka (one process, events go via Kafka).")] = "embedded",
     url: Annotated[str | None, typer.Option(help="URL of the running demo that uses this data folder.")] = None,
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Run one sample case from start to end and print its timeline.
 
@@ -104,4 +104,4 @@ def demo(
     """
     from reglament.embedded import running
 
-    raise typer.Exit(running.demo(procedure, channel, case or outcome, mode, as_json, url))
+    raise typer.Exit(running.run_demo(procedure, channel, case or outcome, mode, as_json, url))

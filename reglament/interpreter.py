@@ -16,7 +16,7 @@ With Python's default of 5 ms, rendering a document made concurrent requests wai
 """
 
 
-def tune_after_startup() -> None:
+def tune_interpreter_after_startup() -> None:
     """Exclude the objects loaded so far from garbage collection, and apply the GC and thread settings."""
     gc.freeze()
     gc.set_threshold(GC_THRESHOLD_OBJECTS)

@@ -6,7 +6,7 @@ from typing import Annotated, Any
 
 import typer
 
-AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of text.")]
+JsonOutputOption = Annotated[bool, typer.Option("--json", help="Print JSON instead of text.")]
 
 
 def print_result(result: Any, as_json: bool, format_text: Callable[[Any], str]) -> None:

@@ -5,24 +5,24 @@ from collections.abc import Callable
 from fastapi import APIRouter, Depends, FastAPI, WebSocket
 
 from reglament.demo import ncalayer
-from reglament.demo.api import build_router as demonstration
-from reglament.demo.certificate_authority import DemonstrationAuthority
+from reglament.demo.api import build_demo_router as demonstration
+from reglament.demo.certificate_authority import DemoCertificateAuthority
 from reglament.demo.legal_clock import LegalTime
-from reglament.service_apps import ApiKeys
+from reglament.service_apps import TokenSigningKeys
 from shared.calendar.clock import Clock
 from shared.identity.roles import Role
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
-from shared.web.access import allow, allow_anyone
-from shared.web.idempotency import no_key_needed
+from shared.web.access import allow_anyone, allow_roles
+from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.service_app import ReadinessCheck, create_app
 
 DEMO_API_PREFIX = "/api/demonstration/v1"
-PROCESS_PATH_PREFIXES = ("/api", "/health", "/ready", "/metrics")
+NON_PORTAL_PATH_PREFIXES = ("/api", "/health", "/ready", "/metrics")
 """Paths with these prefixes go to the process's own app unless a service claims them. Other paths go to the portal."""
 
 
-def build_process_app(
-    clock: Clock, keys: ApiKeys, readiness: ReadinessCheck, get_operator_token: Callable[[], str] | None = None
+def build_health_and_demo_app(
+    clock: Clock, keys: TokenSigningKeys, readiness: ReadinessCheck, get_operator_token: Callable[[], str] | None = None
 ) -> FastAPI:
     """Build the process's own app.
 
@@ -32,17 +32,17 @@ def build_process_app(
     app.state.readiness = readiness
     if isinstance(clock, DemonstrationClock):
         app.include_router(_build_clock_router(clock))
-        app.include_router(_build_signing_router(DemonstrationAuthority(keys.secret, clock)))
+        app.include_router(_build_signing_router(DemoCertificateAuthority(keys.secret, clock)))
         if get_operator_token:
             app.include_router(demonstration(DEMO_API_PREFIX, get_operator_token))
     return app
 
 
-def _build_signing_router(authority: DemonstrationAuthority) -> APIRouter:
+def _build_signing_router(authority: DemoCertificateAuthority) -> APIRouter:
     router = APIRouter(prefix=DEMO_API_PREFIX, dependencies=[Depends(allow_anyone)])
 
     @router.websocket("/ncalayer")
-    async def listen(socket: WebSocket) -> None:
+    async def serve_ncalayer_websocket(socket: WebSocket) -> None:
         await ncalayer.serve_ncalayer_socket(socket, authority)
 
     return router
@@ -50,14 +50,14 @@ def _build_signing_router(authority: DemonstrationAuthority) -> APIRouter:
 
 def _build_clock_router(clock: DemonstrationClock) -> APIRouter:
     router = APIRouter(prefix=DEMO_API_PREFIX, tags=["clock"])
-    operators = [Depends(allow(Role.OPERATOR)), Depends(no_key_needed)]
+    operators = [Depends(allow_roles(Role.OPERATOR)), Depends(allow_without_idempotency_key)]
 
     @router.get("/clock", name="read", summary="Get the legal time", dependencies=[Depends(allow_anyone)])
-    async def get_legal_time() -> LegalTime:
+    async def get_demo_clock_time() -> LegalTime:
         return LegalTime(now=await clock.now())
 
     @router.put("/clock", name="move", summary="Set the legal time, forwards or backwards", dependencies=operators)
-    async def set_legal_time(to: LegalTime) -> LegalTime:
+    async def set_demo_clock_time(to: LegalTime) -> LegalTime:
         await clock.set_to(to.now)
         return LegalTime(now=await clock.now())
 

@@ -14,23 +14,23 @@ from shared.contracts.asyncapi import asyncapi
 from shared.contracts.schema import FACTS, HERE, SCHEMAS, file_name, schema
 from shared.procedure import schema as regulations
 
-ASYNCAPI = HERE / "asyncapi.yaml"
+ASYNCAPI_FILE = HERE / "asyncapi.yaml"
 
 
-def generate_files() -> dict[Path, str]:
+def generate_schema_files() -> dict[Path, str]:
     """Return the expected content of every generated file, by path."""
     schemas = {SCHEMAS / file_name(f): json.dumps(schema(f), ensure_ascii=False, indent=2) + "\n" for f in FACTS}
     return {
         **schemas,
         **regulations.render_schema_files(),
         **scoring.generate_schema_files(),
-        ASYNCAPI: yaml.safe_dump(asyncapi(), sort_keys=False, allow_unicode=True, width=120),
+        ASYNCAPI_FILE: yaml.safe_dump(asyncapi(), sort_keys=False, allow_unicode=True, width=120),
     }
 
 
 def main() -> None:
     SCHEMAS.mkdir(exist_ok=True)
-    for path, text in generate_files().items():
+    for path, text in generate_schema_files().items():
         path.write_text(text)
 
 

@@ -8,11 +8,11 @@ from deploy.kafka import requirements as kafka
 from deploy.postgres import requirements as postgres
 from deploy.requirements import ServerRequirement, check_open_file_limit
 from reglament.settings import Settings
-from reglament.stack.control import StackNotRunning, read_state
-from reglament.storage.home_folder import HomeUnusable
+from reglament.stack.control import StackNotRunning, read_stack_state
+from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.postgres import open_postgres
 from reglament.storage.stores import DATABASES
-from shared.address import get_public_address
+from shared.address import get_public_base_url
 from shared.contracts.topics import SERVICES
 from shared.environment import ConfigurationError
 
@@ -28,7 +28,7 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
         try:
             with open_postgres(home) as cluster:
                 requirements += await postgres.check_postgres_requirements(cluster, DATABASES)
-        except HomeUnusable as unusable:
+        except InstallationHomeUnusable as unusable:
             requirements.append(ServerRequirement("PostgreSQL", "installation", False, str(unusable)))
     if brokers := os.environ.get("KAFKA_BOOTSTRAP") or _find_local_brokers(home):
         kafka_settings = Settings.from_environment(
@@ -51,7 +51,7 @@ def _check_public_address() -> ServerRequirement:
     """Check the ADDRESS variable. It is optional, but without it documents and e-mails cannot link to the portal."""
     unnamed = "not set, so documents and e-mails have no link; set it as ADDRESS=https://grants.example.kz"
     try:
-        return ServerRequirement("This installation", "address", True, get_public_address() or unnamed, to_start=False)
+        return ServerRequirement("This installation", "address", True, get_public_base_url() or unnamed, to_start=False)
     except ConfigurationError as unset:
         return ServerRequirement("This installation", "address", False, str(unset))
 
@@ -59,5 +59,5 @@ def _check_public_address() -> ServerRequirement:
 def _find_local_brokers(home: Path) -> str:
     """Return the broker addresses of the stack running in this data folder, or an empty string."""
     with suppress(StackNotRunning):
-        return ",".join(f"127.0.0.1:{row.port}" for row in read_state(home).processes if row.role == "broker")
+        return ",".join(f"127.0.0.1:{row.port}" for row in read_stack_state(home).processes if row.role == "broker")
     return ""

@@ -13,14 +13,14 @@ from services.intake import main as intake
 from services.notification import main as notification
 from services.portal import main as portal
 from services.scoring import main as scoring
-from shared.address import get_public_address
+from shared.address import get_public_base_url
 from shared.eds.notary import SignatureVerifier
-from shared.kernel.node import Node
-from shared.telemetry.service import use_service
+from shared.kernel.node import ServiceNode
+from shared.telemetry.service import use_service_name
 from shared.telemetry.viewer import get_trace_viewer_url
 from shared.web.request_context import RequestContextMiddleware
 
-NODE_BUILDERS = {
+NODE_BUILDER_BY_SERVICE = {
     "intake": intake.build,
     "expertise": expertise.build,
     "commission": commission.build,
@@ -29,7 +29,7 @@ NODE_BUILDERS = {
 }
 
 
-class ApiKeys(Protocol):
+class TokenSigningKeys(Protocol):
     """Keys with which the APIs verify and issue tokens. Only the intake service reads the private key."""
 
     @property
@@ -42,7 +42,9 @@ class ApiKeys(Protocol):
     def secret(self) -> bytes: ...
 
 
-def build_service_apps(node: Node, keys: ApiKeys, notary: SignatureVerifier | None = None) -> dict[str, ASGIApp]:
+def build_service_apps(
+    node: ServiceNode, keys: TokenSigningKeys, notary: SignatureVerifier | None = None
+) -> dict[str, ASGIApp]:
     """Return a service's API apps by path prefix. `notary` verifies signatures; without it, none is accepted."""
     apps_by_prefix = _create_apps(node, keys)
     for app in apps_by_prefix.values() if notary else ():
@@ -50,7 +52,7 @@ def build_service_apps(node: Node, keys: ApiKeys, notary: SignatureVerifier | No
     return {**apps_by_prefix}
 
 
-def _create_apps(node: Node, keys: ApiKeys) -> dict[str, FastAPI]:
+def _create_apps(node: ServiceNode, keys: TokenSigningKeys) -> dict[str, FastAPI]:
     match node.service.name:
         case "intake":
             return {"/api/intake/v1": intake.app(node, keys.private_key, keys.secret)}
@@ -62,8 +64,8 @@ def _create_apps(node: Node, keys: ApiKeys) -> dict[str, FastAPI]:
             return {"/api/scoring/v1": scoring.app(node, keys.public_key, keys.secret)}
         case "notification":
             return {
-                "/api/notification/v1": notification.notification_app(node, keys.public_key, keys.secret),
-                "/api/cabinet/v1": notification.cabinet_app(node, keys.public_key, keys.secret),
+                "/api/notification/v1": notification.create_notification_app(node, keys.public_key, keys.secret),
+                "/api/cabinet/v1": notification.create_applicant_cabinet_app(node, keys.public_key, keys.secret),
             }
         case unknown:
             raise ValueError(f"unknown service {unknown}")
@@ -71,13 +73,13 @@ def _create_apps(node: Node, keys: ApiKeys) -> dict[str, FastAPI]:
 
 def build_portal_app(http: httpx.AsyncClient, secret: str) -> ASGIApp:
     """Build the portal's app, with the same request logging and metrics as a service. `http` calls the public APIs."""
-    encrypted = (get_public_address() or "").startswith("https:")
+    encrypted = (get_public_base_url() or "").startswith("https:")
     instrumented = RequestContextMiddleware(
         portal.create_portal_app(http, secret.encode(), encrypted, get_trace_viewer_url())
     )
 
     async def portal_app(scope: Scope, receive: Receive, send: Send) -> None:
-        with use_service("portal"):
+        with use_service_name("portal"):
             await instrumented(scope, receive, send)
 
     return portal_app

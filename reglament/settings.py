@@ -53,12 +53,12 @@ class Settings(BaseModel):
         return load_settings(cls, environment)
 
     @property
-    def prefix(self) -> str:
+    def database_name_prefix(self) -> str:
         """Prefix of PostgreSQL database and role names."""
         return self.postgres_prefix
 
     @property
-    def address(self) -> tuple[str, int]:
+    def listen_address(self) -> tuple[str, int]:
         """Host and port on which this process listens."""
         host, _, port = self.listen.partition(":")
         return host, int(port)
@@ -74,19 +74,19 @@ class Settings(BaseModel):
             raise ConfigurationError(f"the secret {name} isn't in {self.secrets} (SECRETS)")
         return secret
 
-    def dsn(self, database: str, user: str = "postgres") -> str:
+    def build_database_dsn(self, database: str, user: str = "postgres") -> str:
         """Return the connection URL of a database. Raises ConfigurationError if a password is missing.
 
         Owner roles have no password: the administrator logs in and assumes the role.
         """
         query: dict[str, str | int] = {"host": self.postgres_host, "port": self.postgres_port}
         if user.endswith("_owner"):
-            query["role"] = self.prefix + user
+            query["role"] = self.database_name_prefix + user
         if administers := user == "postgres" or "role" in query:
             login, password = self.postgres_admin, self.find_secret("postgres-admin") or ""
         else:
-            login, password = self.prefix + user, self.require_secret(f"postgres-{user}")
-        name = database if administers and database == "postgres" else self.prefix + database
+            login, password = self.database_name_prefix + user, self.require_secret(f"postgres-{user}")
+        name = database if administers and database == "postgres" else self.database_name_prefix + database
         return f"postgresql://{quote(login, safe='')}:{quote(password, safe='')}@/{name}?{urlencode(query)}"
 
     def kafka_cluster(self, user: str) -> KafkaCluster:

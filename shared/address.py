@@ -5,15 +5,15 @@ import re
 
 from shared.environment import ConfigurationError
 
-ADDRESS_PATTERN = re.compile(r"https?://[^/?#\s]+")
+PUBLIC_URL_PATTERN = re.compile(r"https?://[^/?#\s]+")
 
 
-def get_public_address() -> str | None:
+def get_public_base_url() -> str | None:
     """Return the public URL without a trailing slash, or None if it is not set.
 
     Raises ConfigurationError if it is invalid.
     """
     url = os.environ.get("ADDRESS", "").strip().rstrip("/")
-    if url and not ADDRESS_PATTERN.fullmatch(url):
+    if url and not PUBLIC_URL_PATTERN.fullmatch(url):
         raise ConfigurationError("ADDRESS: write it as https://grants.example.kz, without anything behind the name")
     return url or None

@@ -5,7 +5,7 @@ from typing import TypeVar
 
 from pydantic import BaseModel, ValidationError
 
-Model = TypeVar("Model", bound=BaseModel)
+SettingsT = TypeVar("SettingsT", bound=BaseModel)
 
 
 HINT_BY_ERROR_TYPE = {
@@ -21,7 +21,9 @@ class ConfigurationError(Exception):
     """An environment variable or a secret is missing or invalid. The message names it."""
 
 
-def load_settings(model: type[Model], environment: Mapping[str, str], prefix: str = "", **extra_values: str) -> Model:
+def load_settings(
+    model: type[SettingsT], environment: Mapping[str, str], prefix: str = "", **extra_values: str
+) -> SettingsT:
     """Build the model from environment variables named as the prefix plus each field name in upper case.
 
     An empty variable counts as missing. `extra_values` supplies fields from other sources. Raises ConfigurationError.

@@ -9,16 +9,16 @@ from pydantic_core import to_json
 
 from shared.refusal import BadCursor
 
-T = TypeVar("T")
+ItemT = TypeVar("ItemT")
 
 PageSize = Annotated[int, Query(ge=1, le=200, description="The maximum number of items")]
 Cursor = Annotated[str | None, Query(max_length=1000, description="`next` from the previous page; omit for page one")]
 
 
-class Page(BaseModel, Generic[T]):
+class Page(BaseModel, Generic[ItemT]):
     """One page of a list. `next` is the cursor of the next page, and is absent on the last page."""
 
-    items: list[T]
+    items: list[ItemT]
     next: str | None = Field(default=None, description="Cursor of the next page; absent on the last one")
 
 
@@ -27,7 +27,7 @@ def encode_cursor(*sort_key: object) -> str:
     return urlsafe_b64encode(to_json(sort_key)).decode().rstrip("=")
 
 
-def decode_cursor(text: str, key_type: type[T]) -> T:
+def decode_cursor(text: str, key_type: type[ItemT]) -> ItemT:
     """Decode a cursor into a sort key of a tuple type such as `tuple[datetime, UUID]`.
 
     Raises BadCursor if it is invalid.

@@ -54,7 +54,7 @@ class Refused(Exception):
         refusal_class: Any = type(self)
         return partial(refusal_class, **self.params), (), vars(self)
 
-    def for_field(self, field: str) -> Self:
+    def attach_to_field(self, field: str) -> Self:
         """Attach this refusal to another body field than its default, and return it."""
         self.field = field
         return self
@@ -65,7 +65,7 @@ class Refused(Exception):
         return re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "-", cls.__name__).lower()
 
 
-def raise_together(refusals: Iterable[Refused]) -> None:
+def raise_combined_refusals(refusals: Iterable[Refused]) -> None:
     """Raise the first refusal, if there is any, with the others attached to it."""
     reasons = list(refusals)
     if reasons:

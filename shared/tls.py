@@ -3,7 +3,7 @@
 import ssl
 
 
-def allow_home_made_ca(context: ssl.SSLContext) -> ssl.SSLContext:
+def allow_self_made_certificate_authority(context: ssl.SSLContext) -> ssl.SSLContext:
     """Turn off the strict X.509 format checks that Python enables from 3.13 on, and return the context.
 
     They reject a certificate authority made by a plain `openssl req -x509`, because it has no key usage extension.

@@ -11,11 +11,11 @@ import pytest
 from argon2 import PasswordHasher
 from hypothesis import settings
 
-from deploy.kafka.broker import Broker
+from deploy.kafka.broker import LocalKafkaBroker
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.binaries import CLEAN_ENVIRONMENT
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.interpreter import tune_after_startup
+from reglament.interpreter import tune_interpreter_after_startup
 from shared.identity import passwords
 from tests.support.containers import ContainerPostgres, postgres_container
 
@@ -30,7 +30,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 def pytest_collection_finish() -> None:
     """Run the same after-import step as the product's processes."""
-    tune_after_startup()
+    tune_interpreter_after_startup()
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -118,7 +118,9 @@ def _run_kafka_container() -> Iterator[str]:
 
 
 def _run_local_broker(root: Path) -> Iterator[str]:
-    broker = Broker(root, "-Xmx1g")  # the broker needs about 20 KB for each of the tests' thousands of partitions
+    broker = LocalKafkaBroker(
+        root, "-Xmx1g"
+    )  # the broker needs about 20 KB for each of the tests' thousands of partitions
     try:
         broker.start()
     except KafkaUnavailable as reason:

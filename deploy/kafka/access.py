@@ -40,10 +40,10 @@ _ALL_ACLS_FILTER = AclBindingFilter(
     AclOperation.ANY,
     AclPermissionType.ANY,
 )
-_SCRAM = ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096)
-_MARKER_GROUP = "reglament.users"
+_SCRAM_CREDENTIAL_INFO = ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096)
+_MANAGED_USER_MARKER_GROUP = "reglament.users"
 """A consumer group that is never used. Permission to describe it marks a user as created by Reglament."""
-_FOREIGN_USER_MESSAGE = (
+_USER_OF_OTHER_SYSTEM_MESSAGE = (
     "Kafka has a user {} that isn't Reglament's. Set a prefix for the names of Reglament's own users, topics and groups, or"
     " give that user's password as the secret of this name."
 )
@@ -65,10 +65,10 @@ async def sync_users_and_acls(
     """
     users = {admin.prefix + name: passwords[name] for name in (*SERVICES, *agencies)}
     client = create_admin_client(admin)
-    for user in await asyncio.to_thread(_find_unmarked_users, client, admin.prefix, users):
+    for user in await asyncio.to_thread(_find_users_without_marker_acl, client, admin.prefix, users):
         if user == admin.user or not await _can_log_in(replace(admin, user=user, password=users[user])):
-            raise ConfigurationError(f"KAFKA_PREFIX: {_FOREIGN_USER_MESSAGE.format(user)}")
-    marker_acls = {_build_marker_acl(admin.prefix, user) for user in users}
+            raise ConfigurationError(f"KAFKA_PREFIX: {_USER_OF_OTHER_SYSTEM_MESSAGE.format(user)}")
+    marker_acls = {_build_managed_user_marker_acl(admin.prefix, user) for user in users}
     wanted = {*_build_service_acls(admin.prefix), *_build_agency_acls(admin.prefix, agencies), *marker_acls}
     await asyncio.to_thread(_apply_users_and_acls, client, admin.prefix, users, wanted)
 
@@ -91,8 +91,8 @@ def _build_agency_acls(prefix: str, agencies: Mapping[str, Sequence[str]]) -> It
         yield _build_allow_acl(user, AclOperation.READ, ResourceType.GROUP, f"{user}.", ResourcePatternType.PREFIXED)
 
 
-def _build_marker_acl(prefix: str, user: str) -> AclBinding:
-    return _build_allow_acl(user, AclOperation.DESCRIBE, ResourceType.GROUP, prefix + _MARKER_GROUP)
+def _build_managed_user_marker_acl(prefix: str, user: str) -> AclBinding:
+    return _build_allow_acl(user, AclOperation.DESCRIBE, ResourceType.GROUP, prefix + _MANAGED_USER_MARKER_GROUP)
 
 
 def _build_allow_acl(
@@ -109,7 +109,7 @@ def _build_allow_acl(
     return AclBinding(kind, name, pattern, f"User:{user}", "*", operation, AclPermissionType.ALLOW)
 
 
-def _find_unmarked_users(client: AdminClient, prefix: str, users: Iterable[str]) -> list[str]:
+def _find_users_without_marker_acl(client: AdminClient, prefix: str, users: Iterable[str]) -> list[str]:
     """Return the users that exist without our marker: other systems' users, or ours from a release before markers.
 
     The permission to list users is checked first, because librdkafka 2.16 aborts the process when it is denied.
@@ -119,7 +119,7 @@ def _find_unmarked_users(client: AdminClient, prefix: str, users: Iterable[str])
         raise ClusterAuthorizationFailedError
     (existing,) = wait_for_results([client.describe_user_scram_credentials()])  # type: ignore[list-item]  # a request for all users returns a single future
     granted = _list_acls(client)
-    return [user for user in users if user in existing and _build_marker_acl(prefix, user) not in granted]
+    return [user for user in users if user in existing and _build_managed_user_marker_acl(prefix, user) not in granted]
 
 
 async def _can_log_in(user: KafkaCluster) -> bool:
@@ -133,17 +133,22 @@ async def _can_log_in(user: KafkaCluster) -> bool:
 def _apply_users_and_acls(
     client: AdminClient, prefix: str, passwords: Mapping[str, str], wanted: set[AclBinding]
 ) -> None:
-    users = [UserScramCredentialUpsertion(user, _SCRAM, password.encode()) for user, password in passwords.items()]
+    users = [
+        UserScramCredentialUpsertion(user, _SCRAM_CREDENTIAL_INFO, password.encode())
+        for user, password in passwords.items()
+    ]
     wait_for_results(client.alter_user_scram_credentials([*users]).values())
     existing = _list_acls(client)
     if missing := wanted - existing:
         wait_for_results(client.create_acls(list(missing)).values())
-    our_principals = {grant.principal for grant in existing | wanted if grant.name == prefix + _MARKER_GROUP}
+    our_principals = {
+        grant.principal for grant in existing | wanted if grant.name == prefix + _MANAGED_USER_MARKER_GROUP
+    }
     obsolete = {
         grant for grant in existing - wanted if grant.principal in our_principals and _is_managed_acl(prefix, grant)
     }
     if obsolete:
-        wait_for_results(client.delete_acls([_build_exact_filter(grant) for grant in obsolete]).values())
+        wait_for_results(client.delete_acls([_build_exact_acl_filter(grant) for grant in obsolete]).values())
         _delete_users(client, our_principals - {grant.principal for grant in (existing | wanted) - obsolete})
     _wait_for_acls(client, wanted, obsolete)
 
@@ -160,7 +165,10 @@ def _list_acls(client: AdminClient) -> set[AclBinding]:
 def _is_managed_acl(prefix: str, grant: AclBinding) -> bool:
     """Return True if the ACL is for one of our topics, the user's own groups or the marker group."""
     user = grant.principal.removeprefix("User:")
-    return grant.name in {prefix + name for name in (*BY_NAME, *WATERMARKS, _MARKER_GROUP)} | {user, f"{user}."}
+    return grant.name in {prefix + name for name in (*BY_NAME, *WATERMARKS, _MANAGED_USER_MARKER_GROUP)} | {
+        user,
+        f"{user}.",
+    }
 
 
 def _delete_users(client: AdminClient, principals: Iterable[str]) -> None:
@@ -171,7 +179,7 @@ def _delete_users(client: AdminClient, principals: Iterable[str]) -> None:
             deleted.result()
 
 
-def _build_exact_filter(grant: AclBinding) -> AclBindingFilter:
+def _build_exact_acl_filter(grant: AclBinding) -> AclBindingFilter:
     return AclBindingFilter(
         grant.restype,
         grant.name,

@@ -27,12 +27,12 @@ def find_free_ports(count: int) -> list[int]:
     ports: list[int] = []
     while len(ports) < count:
         port = random.randrange(_LOWEST_PORT, highest)  # noqa: S311 - not used for security
-        if port not in ports and _is_free(port):
+        if port not in ports and _is_port_free(port):
             ports.append(port)
     return ports
 
 
-def _is_free(port: int) -> bool:
+def _is_port_free(port: int) -> bool:
     try:
         socket.create_server(("127.0.0.1", port)).close()
     except OSError:

@@ -18,10 +18,10 @@ from confluent_kafka.admin import AdminClient
 from shared.telemetry.log import log
 from shared.transport.cluster import KafkaCluster
 
-Result = TypeVar("Result")
+ResultT = TypeVar("ResultT")
 PROPAGATION_TIMEOUT_SECONDS = 10.0
 """How long to wait for a change to reach every broker."""
-_NOT_PERMITTED_CODES = (
+_AUTHORIZATION_ERROR_CODES = (
     KafkaError.CLUSTER_AUTHORIZATION_FAILED,
     KafkaError.TOPIC_AUTHORIZATION_FAILED,
     KafkaError.SECURITY_DISABLED,
@@ -41,7 +41,7 @@ def create_admin_client(cluster: KafkaCluster) -> AdminClient:
     return AdminClient(options)
 
 
-def wait_for_results(futures: Iterable[Future[Result]]) -> list[Result]:
+def wait_for_results(futures: Iterable[Future[ResultT]]) -> list[ResultT]:
     """Wait for all futures and return their results. Raises KafkaException."""
     return [future.result() for future in futures]
 
@@ -57,6 +57,6 @@ def skip_if_not_permitted(task_name: str) -> Iterator[None]:
     except (ClusterAuthorizationFailedError, TopicAuthorizationFailedError, GroupAuthorizationFailedError):
         log("left-to-others", what=task_name)
     except KafkaException as error:
-        if error.args[0].code() not in _NOT_PERMITTED_CODES:
+        if error.args[0].code() not in _AUTHORIZATION_ERROR_CODES:
             raise
         log("left-to-others", what=task_name)

@@ -46,7 +46,7 @@ def load_agencies(path: Path = KAFKA_DEPLOY_DIR / "agencies.yaml") -> dict[str, 
     Raises InvalidAgenciesFile or OSError.
     """
     try:
-        entries = _AGENCIES_ADAPTER.validate_python(strict_yaml.load_unique(path.read_text()))
+        entries = _AGENCIES_ADAPTER.validate_python(strict_yaml.load_yaml_with_unique_keys(path.read_text()))
     except yaml.YAMLError as error:
         raise InvalidAgenciesFile(f"{path}: {error}") from None
     except ValidationError as error:

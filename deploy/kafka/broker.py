@@ -8,12 +8,12 @@ from typing import Self
 from deploy.kafka.addresses import find_free_ports, generate_cluster_id
 from deploy.kafka.broker_process import BrokerProcess, PortTaken
 from deploy.kafka.jars import fetch_jars, get_jars_dir, lock_jar_cache
-from deploy.kafka.jvm import get_class_archive_path
+from deploy.kafka.jvm import get_jvm_class_data_archive_path
 
 _MAX_START_ATTEMPTS = 5
 
 
-class Broker:
+class LocalKafkaBroker:
     """A single unauthenticated Kafka broker on the loopback interface, with its data in `root`.
 
     The broker exits with this process, but its data remains and is reused by the next broker. The address stays the
@@ -90,7 +90,7 @@ class Broker:
 
     def _start_on_ports(self, port: int, controller_port: int) -> None:
         voters = f"1@127.0.0.1:{controller_port}"
-        self._node.configure(
+        self._node.write_broker_settings(
             "server.properties", NODE=1, PORT=port, CPORT=controller_port, VOTERS=voters, REPLICATION=1, INSYNC=1
         )
         if self._node.cluster_id is None:
@@ -105,17 +105,17 @@ def prepare_broker_files() -> None:
     This takes about ten seconds, once per machine. Raises KafkaUnavailable.
     """
     fetch_jars()
-    if get_class_archive_path().exists():
+    if get_jvm_class_data_archive_path().exists():
         return
     with lock_jar_cache():
-        if not get_class_archive_path().exists():
-            _build_class_archive()
+        if not get_jvm_class_data_archive_path().exists():
+            _build_jvm_class_data_archive()
 
 
-def _build_class_archive() -> None:
+def _build_jvm_class_data_archive() -> None:
     with tempfile.TemporaryDirectory(dir=get_jars_dir()) as folder:
-        new_archive = Path(folder) / get_class_archive_path().name
-        broker = Broker(Path(folder) / "broker", f"-XX:ArchiveClassesAtExit={new_archive}")
+        new_archive = Path(folder) / get_jvm_class_data_archive_path().name
+        broker = LocalKafkaBroker(Path(folder) / "broker", f"-XX:ArchiveClassesAtExit={new_archive}")
         broker._start_with_retries()
         broker.stop(seconds=60)
-        new_archive.rename(get_class_archive_path())
+        new_archive.rename(get_jvm_class_data_archive_path())

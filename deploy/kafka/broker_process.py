@@ -45,7 +45,7 @@ class BrokerProcess:
         meta_file = self.root / "data" / "meta.properties"
         return re.findall(r"^cluster\.id=(.+)$", meta_file.read_text(), re.M)[0] if meta_file.exists() else None
 
-    def configure(self, *files: str, **values: object) -> None:
+    def write_broker_settings(self, *files: str, **values: object) -> None:
         """Write the broker's settings from these template files. If a setting occurs twice, the last one wins."""
         self.root.mkdir(parents=True, exist_ok=True, mode=0o700)
         text = "\n".join((KAFKA_DEPLOY_DIR / file).read_text() for file in files)
@@ -91,11 +91,11 @@ class BrokerProcess:
         """
         deadline = time.monotonic() + seconds
         while self.is_running and time.monotonic() < deadline:
-            if _STARTED_LOG_TEXT in self._read_new_log():
+            if _STARTED_LOG_TEXT in self._read_new_log_output():
                 return
             time.sleep(0.02)
         self.stop(signal.SIGKILL)
-        raise (PortTaken if _PORT_TAKEN_LOG_TEXT in self._read_new_log() else ServerStartFailed)(
+        raise (PortTaken if _PORT_TAKEN_LOG_TEXT in self._read_new_log_output() else ServerStartFailed)(
             "The Kafka broker didn't start", self.log_path
         )
 
@@ -115,5 +115,5 @@ class BrokerProcess:
             self._process.wait()
         self._process = None
 
-    def _read_new_log(self) -> str:
+    def _read_new_log_output(self) -> str:
         return self.log_path.read_bytes()[self._log_start_offset :].decode(errors="replace")

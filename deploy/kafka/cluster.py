@@ -16,7 +16,7 @@ _MAX_START_ATTEMPTS = 5
 _SAFE_PASSWORD_PATTERN = re.compile(r"[A-Za-z0-9_.~-]+")
 
 
-Ports = list[list[int]]
+PortsPerBroker = list[list[int]]
 """The client port and the controller port of each broker."""
 
 
@@ -72,7 +72,7 @@ class BrokerCluster:
             try:
                 self._start(self._read_ports() if self._ports_file.exists() else self._allocate_ports())
             except PortTaken:
-                self._stop_all(signal.SIGKILL)
+                self._stop_all_brokers(signal.SIGKILL)
                 if attempt == _MAX_START_ATTEMPTS:
                     raise
                 self._allocate_ports()
@@ -81,18 +81,18 @@ class BrokerCluster:
 
     def stop(self, seconds: float = 15) -> None:
         """Stop all brokers cleanly, and kill any that takes longer than `seconds`."""
-        self._stop_all(signal.SIGTERM, seconds)
+        self._stop_all_brokers(signal.SIGTERM, seconds)
 
     def kill(self, broker: int) -> None:
         """Kill one broker to simulate a crash."""
         self._nodes[broker].stop(signal.SIGKILL)
 
-    def launch_one(self, broker: int) -> None:
+    def launch_broker(self, broker: int) -> None:
         """Start a stopped broker without waiting until it serves. Call this from the main thread."""
         self._nodes[broker].stop(signal.SIGKILL)
         self._nodes[broker].launch()
 
-    def restart_one(self, broker: int) -> None:
+    def restart_broker(self, broker: int) -> None:
         """Restart one broker, whether or not it is running, and wait until it serves.
 
         Call this from the main thread.
@@ -105,13 +105,13 @@ class BrokerCluster:
     def _ports_file(self) -> Path:
         return self._root / "ports.json"
 
-    def _read_ports(self) -> Ports:
-        ports: Ports = json.loads(self._ports_file.read_text())
+    def _read_ports(self) -> PortsPerBroker:
+        ports: PortsPerBroker = json.loads(self._ports_file.read_text())
         if len(ports) != len(self._nodes):
             raise ValueError(f"{self._root} holds a cluster of {len(ports)} brokers, not of {len(self._nodes)}")
         return ports
 
-    def _allocate_ports(self) -> Ports:
+    def _allocate_ports(self) -> PortsPerBroker:
         free = iter(find_free_ports(2 * len(self._nodes)))
         ports = [[next(free), next(free)] for _ in self._nodes]
         self._root.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -120,8 +120,8 @@ class BrokerCluster:
         temporary_file.rename(self._ports_file)
         return ports
 
-    def _start(self, ports: Ports) -> None:
-        self._configure(ports)
+    def _start(self, ports: PortsPerBroker) -> None:
+        self._configure_brokers(ports)
         self._format_storage()
         for node in self._nodes:
             node.launch()
@@ -139,16 +139,16 @@ class BrokerCluster:
             unformatted = [node for node in self._nodes if node.cluster_id is None]
             list(executor.map(lambda node: node.format_storage(cluster, "--add-scram", admin), unformatted))
 
-    def _configure(self, ports: Ports) -> None:
+    def _configure_brokers(self, ports: PortsPerBroker) -> None:
         count = len(self._nodes)
         voters = ",".join(f"{number}@127.0.0.1:{port}" for number, (_, port) in enumerate(ports, 1))
         shared = {"VOTERS": voters, "REPLICATION": count, "INSYNC": max(1, count - 1), "PASSWORD": self._password}
         for number, (node, (port, controller_port)) in enumerate(zip(self._nodes, ports, strict=True), 1):
-            node.configure(
+            node.write_broker_settings(
                 "server.properties", "secured.properties", NODE=number, PORT=port, CPORT=controller_port, **shared
             )
 
-    def _stop_all(self, stop_signal: signal.Signals, seconds: float = 15) -> None:
+    def _stop_all_brokers(self, stop_signal: signal.Signals, seconds: float = 15) -> None:
         for node in self._nodes:
             node.send_signal(stop_signal)
         for node in self._nodes:

@@ -18,7 +18,7 @@ KAFKA_DEPLOY_DIR = Path(__file__).resolve().parent
 _CHECKSUM_FILE_TEXT = (KAFKA_DEPLOY_DIR / "SHA256SUMS").read_text()
 _SHA256_BY_JAR = {name: digest for digest, name in map(str.split, _CHECKSUM_FILE_TEXT.splitlines())}
 _MIN_JAVA_VERSION = 17
-_REQUIREMENTS_MESSAGE = (
+_JAVA_AND_MAVEN_REQUIRED_MESSAGE = (
     f"A Kafka broker without Docker needs Java {_MIN_JAVA_VERSION} and Maven (Debian: openjdk-17-jre-headless, maven)"
 )
 
@@ -74,18 +74,18 @@ def find_java() -> str:
     """Return the path of the `java` program. Raises KafkaUnavailable if it is missing or too old."""
     program = shutil.which("java")
     if program is None:
-        raise KafkaUnavailable(f"{_REQUIREMENTS_MESSAGE}; there is no java on the PATH.")
+        raise KafkaUnavailable(f"{_JAVA_AND_MAVEN_REQUIRED_MESSAGE}; there is no java on the PATH.")
     version_output = subprocess.run([program, "-version"], capture_output=True, text=True).stderr
     version = re.search(r'version "(\d+)', version_output)
     if version is None or int(version[1]) < _MIN_JAVA_VERSION:
-        raise KafkaUnavailable(f"{_REQUIREMENTS_MESSAGE}; {program} says: {version_output.strip()}")
+        raise KafkaUnavailable(f"{_JAVA_AND_MAVEN_REQUIRED_MESSAGE}; {program} says: {version_output.strip()}")
     return program
 
 
 def _download_jars(destination: Path) -> None:
     maven = shutil.which("mvn")
     if maven is None:
-        raise KafkaUnavailable(f"{_REQUIREMENTS_MESSAGE}; there is no mvn on the PATH.")
+        raise KafkaUnavailable(f"{_JAVA_AND_MAVEN_REQUIRED_MESSAGE}; there is no mvn on the PATH.")
     print(f"Fetching the Kafka broker ({len(_SHA256_BY_JAR)} jars, 30 MB) …", file=sys.stderr, flush=True)  # noqa: T201
     download_dir = destination / "fresh"
     shutil.rmtree(destination, ignore_errors=True)

@@ -12,7 +12,7 @@ _JVM_OPTIONS += [
 ]
 
 
-def get_class_archive_path() -> Path:
+def get_jvm_class_data_archive_path() -> Path:
     """Return the path of the JVM's class-data archive.
 
     It depends on the exact jars and JVM, so each machine builds its own.
@@ -26,5 +26,9 @@ def build_java_command(main_class: str, *arguments: str, options: tuple[str, ...
     The jars are sorted, because the archive fits only one exact class path.
     """
     jars = ":".join(map(str, sorted(get_jars_dir().glob("*.jar"))))
-    archived = [f"-XX:SharedArchiveFile={get_class_archive_path()}"] if get_class_archive_path().exists() else []
+    archived = (
+        [f"-XX:SharedArchiveFile={get_jvm_class_data_archive_path()}"]
+        if get_jvm_class_data_archive_path().exists()
+        else []
+    )
     return [find_java(), *_JVM_OPTIONS, *archived, *options, "-cp", jars, main_class, *arguments]

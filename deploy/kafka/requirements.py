@@ -12,13 +12,13 @@ from confluent_kafka import KafkaException, TopicCollection
 from confluent_kafka.admin import AclOperation, AdminClient
 
 from deploy.kafka.admin_client import create_admin_client
-from deploy.kafka.retention import find_wrong_settings
+from deploy.kafka.retention import find_wrong_topic_settings
 from deploy.requirements import ServerRequirement
 from shared.contracts.topics import BY_NAME
 from shared.contracts.watermark import WATERMARKS, read_by, written_by
 from shared.transport.cluster import KafkaCluster, cluster_id, open_admin_client
 
-MAX_LISTED_NAMES = 3
+MAX_NAMES_IN_MESSAGE = 3
 ALTER_SCRAM_CREDENTIALS_API_KEY = 51
 """The id of the Kafka request that creates users."""
 _build_requirement = partial(ServerRequirement, "Kafka")
@@ -40,7 +40,7 @@ async def check_kafka_requirements(
     missing_rights = [
         missing_right
         for name, service in services.items()
-        for missing_right in await _find_missing_rights(name, service)
+        for missing_right in await _find_missing_kafka_permissions(name, service)
     ]
     message = (
         f"{_abbreviate_list(missing_rights, '; ')}; docs/operations/kafka.md lists the rights that each service needs"
@@ -105,7 +105,7 @@ def _check_topics(client: AdminClient, admin: KafkaCluster) -> ServerRequirement
 
 def _check_retention(client: AdminClient, prefix: str) -> ServerRequirement:
     try:
-        wrong_settings = find_wrong_settings(client, prefix)
+        wrong_settings = find_wrong_topic_settings(client, prefix)
     except KafkaException:
         message = "cannot read the topics' retention settings; grant the administrator DescribeConfigs"
         return _build_requirement("retention of topics", False, message, to_start=False)
@@ -121,7 +121,7 @@ def _check_retention(client: AdminClient, prefix: str) -> ServerRequirement:
     )
 
 
-async def _find_missing_rights(name: str, service: KafkaCluster) -> list[str]:
+async def _find_missing_kafka_permissions(name: str, service: KafkaCluster) -> list[str]:
     """Describe the permissions that a service needs but does not have."""
     try:
         async with open_admin_client(service) as client:
@@ -152,5 +152,5 @@ def _fetch_allowed_operations(client: AdminClient, topics: list[str]) -> dict[st
 def _abbreviate_list(names: Iterable[str], separator: str = ", ") -> str:
     """Join the first few names, and add how many more there are."""
     all_names = list(names)
-    more = f"{separator}{len(all_names) - MAX_LISTED_NAMES} more" if len(all_names) > MAX_LISTED_NAMES else ""
-    return separator.join(all_names[:MAX_LISTED_NAMES]) + more
+    more = f"{separator}{len(all_names) - MAX_NAMES_IN_MESSAGE} more" if len(all_names) > MAX_NAMES_IN_MESSAGE else ""
+    return separator.join(all_names[:MAX_NAMES_IN_MESSAGE]) + more

@@ -8,7 +8,7 @@ from confluent_kafka.admin import AdminClient, AlterConfigOpType, ConfigEntry, C
 from deploy.kafka.admin_client import PROPAGATION_TIMEOUT_SECONDS, create_admin_client, wait_for_results
 from shared.contracts.topics import TOPICS
 from shared.telemetry.log import log
-from shared.transport.cluster import KEEP_FOREVER_CONFIG, KafkaCluster
+from shared.transport.cluster import KEEP_FOREVER_TOPIC_CONFIG, KafkaCluster
 from shared.transport.relay import MAX_BATCH_BYTES
 
 MAX_MESSAGE_BYTES_SETTING = "max.message.bytes"
@@ -21,10 +21,10 @@ async def enforce_retention(admin: KafkaCluster) -> None:
 
     Raises KafkaException or TimeoutError.
     """
-    await asyncio.to_thread(_repair_settings, create_admin_client(admin), admin.prefix)
+    await asyncio.to_thread(_repair_topic_settings, create_admin_client(admin), admin.prefix)
 
 
-def find_wrong_settings(client: AdminClient, prefix: str) -> dict[str, dict[str, str]]:
+def find_wrong_topic_settings(client: AdminClient, prefix: str) -> dict[str, dict[str, str]]:
     """Return each event topic's incorrect settings, with the required values. Raises KafkaException."""
     existing_topics = client.list_topics(timeout=30).topics
     topics = [name for topic in TOPICS if (name := prefix + topic.name) in existing_topics]
@@ -35,21 +35,23 @@ def find_wrong_settings(client: AdminClient, prefix: str) -> dict[str, dict[str,
     return {
         topic: corrections
         for topic, entries in settings
-        if (corrections := _compute_corrections({n: e.value for n, e in entries.items()}))
+        if (corrections := _compute_topic_setting_corrections({n: e.value for n, e in entries.items()}))
     }
 
 
-def _compute_corrections(settings: dict[str, str]) -> dict[str, str]:
+def _compute_topic_setting_corrections(settings: dict[str, str]) -> dict[str, str]:
     size_correction = (
         {MAX_MESSAGE_BYTES_SETTING: str(REQUIRED_MAX_MESSAGE_BYTES)}
         if int(settings[MAX_MESSAGE_BYTES_SETTING]) < REQUIRED_MAX_MESSAGE_BYTES
         else {}
     )
-    return {name: value for name, value in KEEP_FOREVER_CONFIG.items() if settings[name] != value} | size_correction
+    return {
+        name: value for name, value in KEEP_FOREVER_TOPIC_CONFIG.items() if settings[name] != value
+    } | size_correction
 
 
-def _repair_settings(client: AdminClient, prefix: str) -> None:
-    if not (corrections := find_wrong_settings(client, prefix)):
+def _repair_topic_settings(client: AdminClient, prefix: str) -> None:
+    if not (corrections := find_wrong_topic_settings(client, prefix)):
         return
     wait_for_results(
         client.incremental_alter_configs(
@@ -58,7 +60,7 @@ def _repair_settings(client: AdminClient, prefix: str) -> None:
     )
     log("topics-keep-everything-now", topics=sorted(corrections))
     deadline = time.monotonic() + PROPAGATION_TIMEOUT_SECONDS
-    while find_wrong_settings(client, prefix):
+    while find_wrong_topic_settings(client, prefix):
         if time.monotonic() > deadline:
             raise TimeoutError("the brokers have not applied the topic settings yet")
         time.sleep(0.02)

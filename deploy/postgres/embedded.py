@@ -18,7 +18,7 @@ from urllib.parse import quote
 from deploy.child import ServerStartFailed, defer_signals, exit_with_parent
 from deploy.postgres.binaries import CLEAN_ENVIRONMENT, find_postgres_binary
 from deploy.postgres.folders import SOCKET_FILE_NAME, choose_socket_folder, make_private_folder
-from deploy.postgres.server_user import choose_user_switch
+from deploy.postgres.server_user import choose_os_user_switch_function
 
 SERVER_SETTINGS = {
     "listen_addresses": "",
@@ -39,7 +39,7 @@ SERVER_SETTINGS = {
 }
 START_TIMEOUT_SECONDS = 60
 """How long a start may take. After a crash, the server first replays its write-ahead log."""
-MEGABYTE = 2**20
+BYTES_PER_MEGABYTE = 2**20
 REQUIRED_DISK_MEGABYTES = 150
 """The disk space that a new installation needs."""
 
@@ -58,7 +58,7 @@ class EmbeddedPostgres:
     All its files are in `home/postgres`. After a kill at any moment, it restarts with every acknowledged commit.
     """
 
-    prefix = ""
+    database_name_prefix = ""
     """No name prefix is needed, because this server has only our databases."""
 
     def __init__(self, home: Path, hba_file: Path | None = None) -> None:
@@ -102,7 +102,7 @@ class EmbeddedPostgres:
             owner = 0 if _try_lock(lock) else int(lock.read() or 0)
         return owner if owner and Path(f"/proc/{owner}").exists() else None
 
-    def dsn(self, database: str, user: str = "postgres") -> str:
+    def build_database_dsn(self, database: str, user: str = "postgres") -> str:
         """Return the connection URL for asyncpg and libpq. It is the same in every process that uses this home."""
         return f"postgresql://{quote(user)}@/{quote(database)}?host={quote(str(self.socket), safe='')}"
 
@@ -168,7 +168,7 @@ class EmbeddedPostgres:
 
     def _run_initdb(self, lock: IO[str]) -> None:
         """Create the cluster in a temporary folder and rename it, so that an interrupted first start begins again."""
-        if (free := shutil.disk_usage(self.folder).free // MEGABYTE) < REQUIRED_DISK_MEGABYTES:
+        if (free := shutil.disk_usage(self.folder).free // BYTES_PER_MEGABYTE) < REQUIRED_DISK_MEGABYTES:
             raise ServerStartFailed(
                 f"{self.home} has {free} MB free; a new installation needs {REQUIRED_DISK_MEGABYTES} MB"
             )
@@ -177,7 +177,7 @@ class EmbeddedPostgres:
         make_private_folder(unfinished)
         options = ["--username=postgres", "--auth=trust", "--encoding=UTF8", "--locale=C"]
         options += ["--locale-provider=builtin", "--builtin-locale=C.UTF-8", "--no-instructions"]
-        preexec = exit_with_parent(signal.SIGTERM, choose_user_switch(self.folder, unfinished))
+        preexec = exit_with_parent(signal.SIGTERM, choose_os_user_switch_function(self.folder, unfinished))
         with self.log_path.open("ab") as log, defer_signals():
             result = subprocess.run(
                 [find_postgres_binary("initdb"), *options, "-D", unfinished],
@@ -196,7 +196,7 @@ class EmbeddedPostgres:
     def _launch(self, lock: IO[str]) -> None:
         sockets = '"{}"'.format(str(self.socket).replace('"', '""'))
         settings = {**SERVER_SETTINGS, **self._hba_settings, "unix_socket_directories": sockets}
-        preexec = exit_with_parent(signal.SIGINT, choose_user_switch(self.folder, self.data, self.socket))
+        preexec = exit_with_parent(signal.SIGINT, choose_os_user_switch_function(self.folder, self.data, self.socket))
         with self.log_path.open("ab") as log, defer_signals():
             self._server = subprocess.Popen(
                 [

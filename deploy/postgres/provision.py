@@ -17,7 +17,7 @@ CREATE_DATABASE_SQL = """create database {name} owner {owner} template template0
 """Creates a database that sorts text by code point, whatever the server's default is."""
 FORMAT_ALTER_ROLE_SQL = "select format('alter role %I password %L', $1::text, $2::text)"
 CAN_SET_ROLE_SQL = "select pg_has_role(current_user, $1, 'SET')"
-HAS_FOREIGN_DATABASES_SQL = """select exists(select from pg_database
+HAS_OTHER_SYSTEMS_DATABASES_SQL = """select exists(select from pg_database
   where datname not in ('postgres', 'template0', 'template1') and datname !~ 'reglament_')"""
 """Tests whether other systems have databases on this server, and so need access to the default databases."""
 
@@ -26,11 +26,11 @@ class PostgresCluster(Protocol):
     """A PostgreSQL cluster that this process can connect to."""
 
     @property
-    def prefix(self) -> str:
+    def database_name_prefix(self) -> str:
         """The prefix of our database and role names in this cluster."""
         ...
 
-    def dsn(self, database: str, user: str = "postgres") -> str:
+    def build_database_dsn(self, database: str, user: str = "postgres") -> str:
         """Return the connection URL for a database and role, both named without the prefix.
 
         `postgres` is the administrator.
@@ -55,15 +55,15 @@ async def provision_databases(
     database. A role without a password is meant for a socket that only this user can reach. Raises RequirementsNotMet
     if the administrator lacks the rights.
     """
-    admin = await asyncpg.connect(cluster.dsn("postgres"))
+    admin = await asyncpg.connect(cluster.build_database_dsn("postgres"))
     try:
-        if not await admin.fetchval(HAS_FOREIGN_DATABASES_SQL):
+        if not await admin.fetchval(HAS_OTHER_SYSTEMS_DATABASES_SQL):
             with suppress(asyncpg.InsufficientPrivilegeError):
                 await admin.execute("revoke all on database postgres, template1 from public")
         for name in names:
-            await ensure_database(admin, name, cluster.prefix)
+            await ensure_database(admin, name, cluster.database_name_prefix)
             if password := (passwords or {}).get(name):
-                await set_password(admin, cluster.prefix + name, password)
+                await set_password(admin, cluster.database_name_prefix + name, password)
     except asyncpg.InsufficientPrivilegeError as refused:
         hint = "another administrator created the existing objects; set POSTGRES_ADMIN to that one, or change POSTGRES_PREFIX"
         raise RequirementsNotMet(f"PostgreSQL, rights: {refused}: {hint}") from None

@@ -11,11 +11,11 @@ from deploy.postgres.session import open_session
 from deploy.requirements import ServerRequirement
 from shared.kernel.postgres.collation import SELECT_COLLATION_FIXES_SQL
 
-MIN_VERSION = 17
+MIN_POSTGRES_VERSION = 17
 MIN_CONNECTIONS = 200
 LONG_TRANSACTION_AGE = timedelta(seconds=10)
 MAX_CLOCK_SKEW = timedelta(seconds=5)
-PROBE_TIMEOUT_SETTING = "61s"
+SESSION_SETTING_TEST_VALUE = "61s"
 """An unusual value that no server has by default. Reading it back shows whether session settings reach the server."""
 SELECT_SERVER_INFO_SQL = """select current_setting('server_version_num')::int / 10000 as version, version() as called,
     current_setting('idle_in_transaction_session_timeout') as timeout, pg_backend_pid() as pid, clock_timestamp() as now,
@@ -38,29 +38,32 @@ async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[
     """
     try:
         admin = await asyncpg.connect(
-            cluster.dsn("postgres"), server_settings={"idle_in_transaction_session_timeout": PROBE_TIMEOUT_SETTING}
+            cluster.build_database_dsn("postgres"),
+            server_settings={"idle_in_transaction_session_timeout": SESSION_SETTING_TEST_VALUE},
         )
     except (OSError, asyncpg.PostgresError, asyncpg.InterfaceError) as error:
         return [_report_unreachable(error)]
     try:
         started_at = datetime.now(UTC)
-        our_databases = [cluster.prefix + get_database_name(name) for name in names]
+        our_databases = [cluster.database_name_prefix + get_database_name(name) for name in names]
         server_info = await admin.fetchrow(SELECT_SERVER_INFO_SQL, our_databases)
         assert server_info is not None
         clock_skew = max(started_at - server_info["now"], server_info["now"] - datetime.now(UTC))
-        is_direct = (server_info["pid"], server_info["timeout"]) == (admin.get_server_pid(), PROBE_TIMEOUT_SETTING)
+        is_direct = (server_info["pid"], server_info["timeout"]) == (admin.get_server_pid(), SESSION_SETTING_TEST_VALUE)
         blocking_transaction = await admin.fetchrow(
             SELECT_BLOCKING_TRANSACTION_SQL, LONG_TRANSACTION_AGE, our_databases
         )
     finally:
         await admin.close()
-    existing = [name for name in names if cluster.prefix + get_database_name(name) in server_info["databases"]]
+    existing = [
+        name for name in names if cluster.database_name_prefix + get_database_name(name) in server_info["databases"]
+    ]
     return [
-        _check_no_pooler(is_direct),
+        _check_no_connection_pooler(is_direct),
         *_check_server(server_info),
         await _check_collation(cluster, existing),
-        _check_clock(clock_skew),
-        _check_foreign_transactions(blocking_transaction),
+        _check_clock_skew(clock_skew),
+        _check_other_systems_transactions(blocking_transaction),
     ]
 
 
@@ -70,14 +73,14 @@ def _build_requirement(name: str, met: bool, message: str, to_start: bool = True
 
 def _report_unreachable(error: Exception) -> ServerRequirement:
     if "startup parameter" in str(error):
-        return _check_no_pooler(False)
+        return _check_no_connection_pooler(False)
     reason = str(error) or type(error).__name__
     return _build_requirement(
         "connection", False, f"it can't be reached ({reason}); see POSTGRES_HOST, its password and PGSSLMODE"
     )
 
 
-def _check_no_pooler(is_direct: bool) -> ServerRequirement:
+def _check_no_connection_pooler(is_direct: bool) -> ServerRequirement:
     message = (
         "the services connect directly to the server"
         if is_direct
@@ -99,8 +102,8 @@ def _check_server(server_info: Any) -> list[ServerRequirement]:
     return [
         _build_requirement(
             "version",
-            server_info["version"] >= MIN_VERSION,
-            f"{server_info['called'].split(' on ')[0]}; {MIN_VERSION} or later is needed",
+            server_info["version"] >= MIN_POSTGRES_VERSION,
+            f"{server_info['called'].split(' on ')[0]}; {MIN_POSTGRES_VERSION} or later is needed",
         ),
         _build_requirement("rights", can_create, f"{server_info['role']} {rights}"),
         _build_requirement(
@@ -114,7 +117,9 @@ def _check_server(server_info: Any) -> list[ServerRequirement]:
 
 async def _check_collation(cluster: PostgresCluster, names: Iterable[str]) -> ServerRequirement:
     wrongly_sorted = [
-        get_database_name(name) for name in names if await _has_wrong_collation(cluster.dsn(get_database_name(name)))
+        get_database_name(name)
+        for name in names
+        if await _has_wrong_collation(cluster.build_database_dsn(get_database_name(name)))
     ]
     message = (
         "texts are sorted by their code points"
@@ -131,7 +136,7 @@ async def _has_wrong_collation(dsn: str) -> bool:
         return bool(await connection.fetch(SELECT_COLLATION_FIXES_SQL, "public", None))
 
 
-def _check_clock(clock_skew: timedelta) -> ServerRequirement:
+def _check_clock_skew(clock_skew: timedelta) -> ServerRequirement:
     seconds = round(max(clock_skew, timedelta()).total_seconds(), 1)
     return _build_requirement(
         "clock",
@@ -141,7 +146,7 @@ def _check_clock(clock_skew: timedelta) -> ServerRequirement:
     )
 
 
-def _check_foreign_transactions(blocking_transaction: Any) -> ServerRequirement:
+def _check_other_systems_transactions(blocking_transaction: Any) -> ServerRequirement:
     message = (
         "no transaction delays the services"
         if blocking_transaction is None

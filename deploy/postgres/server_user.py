@@ -11,7 +11,7 @@ from deploy.child import ServerStartFailed, defer_signals
 
 _CLONE_NEWUSER = 0x10000000
 _libc = ctypes.CDLL(None, use_errno=True)
-_NOBODY = pwd.getpwnam("nobody")
+_NOBODY_OS_USER = pwd.getpwnam("nobody")
 
 
 class UserHasNoName(ServerStartFailed):
@@ -25,7 +25,7 @@ class UserHasNoName(ServerStartFailed):
         )
 
 
-def choose_user_switch(*folders: Path) -> Callable[[], None] | None:
+def choose_os_user_switch_function(*folders: Path) -> Callable[[], None] | None:
     """Return the function that changes the child's user before it runs PostgreSQL, or None if the current user will do.
 
     The first choice is a user namespace in which this user is `nobody`. Files then keep their owner and permissions. If
@@ -40,8 +40,8 @@ def choose_user_switch(*folders: Path) -> Callable[[], None] | None:
     except (subprocess.SubprocessError, OSError):
         if os.geteuid() != 0:
             raise UserHasNoName from None
-        change_owner(folders, _NOBODY.pw_uid, _NOBODY.pw_gid)
-        return become_nobody
+        change_owner(folders, _NOBODY_OS_USER.pw_uid, _NOBODY_OS_USER.pw_gid)
+        return switch_to_user_nobody
     change_owner(folders, os.geteuid(), os.getegid())
     return enter_namespace_as_nobody
 
@@ -55,7 +55,7 @@ def _has_user_name() -> bool:
 
 def get_allowed_owner_ids() -> set[int]:
     """Return the user ids that may own the server's folders."""
-    return {os.geteuid()} if os.geteuid() != 0 else {0, _NOBODY.pw_uid}
+    return {os.geteuid()} if os.geteuid() != 0 else {0, _NOBODY_OS_USER.pw_uid}
 
 
 def enter_namespace_as_nobody() -> None:
@@ -64,14 +64,14 @@ def enter_namespace_as_nobody() -> None:
     if _libc.unshare(_CLONE_NEWUSER) != 0:
         raise OSError(ctypes.get_errno(), "user namespaces are forbidden here")
     Path("/proc/self/setgroups").write_text("deny")
-    Path("/proc/self/uid_map").write_text(f"{_NOBODY.pw_uid} {user} 1")
-    Path("/proc/self/gid_map").write_text(f"{_NOBODY.pw_gid} {group} 1")
+    Path("/proc/self/uid_map").write_text(f"{_NOBODY_OS_USER.pw_uid} {user} 1")
+    Path("/proc/self/gid_map").write_text(f"{_NOBODY_OS_USER.pw_gid} {group} 1")
 
 
-def become_nobody() -> None:
+def switch_to_user_nobody() -> None:
     os.setgroups([])
-    os.setgid(_NOBODY.pw_gid)
-    os.setuid(_NOBODY.pw_uid)
+    os.setgid(_NOBODY_OS_USER.pw_gid)
+    os.setuid(_NOBODY_OS_USER.pw_uid)
 
 
 def change_owner(folders: Iterable[Path], user: int, group: int) -> None:

@@ -72,7 +72,7 @@ class Client:
         response = await self.http.post(
             f"/api/intake/v1/sessions{path}", json=given, headers={"Accept-Language": self.language}
         )
-        session: dict[str, str] = _json_or_raise(response)
+        session: dict[str, str] = _parse_json_or_raise_api_error(response)
         return session
 
     async def get(self, path: str, **params: Any) -> Any:
@@ -85,7 +85,7 @@ class Client:
                 not (is_pending or "Reglament-Behind" in response.headers)
                 or asyncio.get_running_loop().time() > deadline
             ):
-                return _json_or_raise(response)
+                return _parse_json_or_raise_api_error(response)
 
     async def file(self, path: str) -> tuple[str, bytes]:
         """Download a file and return its name and content."""
@@ -104,14 +104,14 @@ class Client:
 
     async def put(self, path: str, body: Any) -> Any:
         """Send a PUT request without an idempotency key, for settings that are not commands of a regulation."""
-        return _json_or_raise(await self.http.put(path, json=body, headers=self._build_headers()))
+        return _parse_json_or_raise_api_error(await self.http.put(path, json=body, headers=self._build_headers()))
 
     async def command(self, path: str, body: Any = None, *, method: str = "POST", **options: Any) -> dict[str, Any]:
         """Send a command, retrying with the same idempotency key until it is accepted or finally refused."""
         response = await self._request_with_retries(
             method, path, {"Idempotency-Key": str(uuid4())}, json=body, **options
         )
-        result: dict[str, Any] = _json_or_raise(response)
+        result: dict[str, Any] = _parse_json_or_raise_api_error(response)
         self.tokens += [result["after"]] if result.get("after") else []
         return result
 
@@ -141,7 +141,7 @@ class Client:
         return {"Accept-Language": self.language, **bearer}
 
 
-def _json_or_raise(response: httpx.Response) -> Any:
+def _parse_json_or_raise_api_error(response: httpx.Response) -> Any:
     if response.is_error:
         raise Answered(response)
     return response.json() if response.content else {}

@@ -13,9 +13,9 @@ from typing import Any
 import httpx
 
 from reglament.client.client import Answered, Client
-from reglament.storage.home import Home
-from reglament.storage.home_folder import find_home_folder, write_privately
-from shared.tls import allow_home_made_ca
+from reglament.storage.home import InstallationHome
+from reglament.storage.home_folder import find_data_folder, write_owner_only_file
+from shared.tls import allow_self_made_certificate_authority
 
 LOGIN = "login.json"
 """Name of the file in the data folder that stores the session of `reglament login`."""
@@ -34,16 +34,16 @@ def known() -> tuple[str, str]:
 
     Raises NotServing if there is neither.
     """
-    login = find_home_folder() / LOGIN
+    login = find_data_folder() / LOGIN
     if login.exists():
         session: dict[str, str] = json.loads(login.read_text())
         return session["url"], session["token"]
-    if (find_home_folder() / "installation.json").exists() and (
-        serving := Home.open(find_home_folder()).read_serving_info()
+    if (find_data_folder() / "installation.json").exists() and (
+        serving := InstallationHome.open(find_data_folder()).read_running_server_info()
     ):
         return serving
     raise NotServing(
-        f"no installation is running in {find_home_folder()}; start it with `reglament run`, or use `reglament login`"
+        f"no installation is running in {find_data_folder()}; start it with `reglament run`, or use `reglament login`"
     )
 
 
@@ -70,7 +70,7 @@ def opened(url: str, patience: float, read: float | None = None) -> httpx.AsyncC
     the proxy set in the environment cannot be used.
     """
     timeout = httpx.Timeout(patience, read=read or patience)
-    ssl_context = allow_home_made_ca(httpx.create_ssl_context())
+    ssl_context = allow_self_made_certificate_authority(httpx.create_ssl_context())
     try:
         return httpx.AsyncClient(base_url=url, timeout=timeout, verify=ssl_context, trust_env=may_go_by_proxy(url))
     except (ImportError, ValueError) as error:
@@ -106,11 +106,11 @@ async def log_in(url: str, number: str, password: str) -> None:
 
 async def log_out() -> None:
     """End the session on the server, if it is reachable, and delete the saved session."""
-    if (find_home_folder() / LOGIN).exists():
+    if (find_data_folder() / LOGIN).exists():
         with suppress(NotServing, Answered):
             async with connected() as client:
                 await client.command("/api/intake/v1/sessions/current/end")
-        (find_home_folder() / LOGIN).unlink()
+        (find_data_folder() / LOGIN).unlink()
 
 
 async def has_another(token: str) -> bool:
@@ -121,15 +121,15 @@ async def has_another(token: str) -> bool:
 
 async def _refresh_token_if_expiring(http: httpx.AsyncClient) -> None:
     """Refresh the access token saved by `reglament login` if it is about to expire."""
-    login = find_home_folder() / LOGIN
+    login = find_data_folder() / LOGIN
     session = json.loads(login.read_text()) if login.exists() else {}
     if "renewal" in session and datetime.fromisoformat(session["expires_at"]) < datetime.now(UTC) + NEARLY_OVER:
         _save_session(session["url"], await Client(http).session("/renewals", renewal=session["renewal"]))
 
 
 def _save_session(url: str, session: dict[str, str]) -> None:
-    find_home_folder().mkdir(mode=0o700, parents=True, exist_ok=True)
-    write_privately(find_home_folder() / LOGIN, json.dumps({"url": url, **session}))
+    find_data_folder().mkdir(mode=0o700, parents=True, exist_ok=True)
+    write_owner_only_file(find_data_folder() / LOGIN, json.dumps({"url": url, **session}))
 
 
 async def application(client: Client, number: str) -> str:

@@ -44,17 +44,17 @@ def show(told: dict[str, Any], console: Console) -> None:
         console.print(f"{event['place']:3}. {event['at']} [bold]{event['event']}[/]{paragraph}", highlight=False)
         for line in event["lines"]:
             reasons, _, calendar = line.partition("; Calendar: ")
-            _print_detail(console, reasons if calendar in calendars else line)
+            _print_detail_line(console, reasons if calendar in calendars else line)
             calendars.add(calendar)
     for step in told["open"]:
         console.print(f"  →  open: {escape(step['title'])}", highlight=False)
-        _print_detail(console, f"{step['role_name']}, {until(step)} ({step['paragraph']})")
+        _print_detail_line(console, f"{step['role_name']}, {until(step)} ({step['paragraph']})")
     for contradiction in told["contradictions"]:
         console.print(f"  ≠  {escape(contradiction['about'])}", highlight=False)
-        _print_detail(console, f"{contradiction['in_use']}: {contradiction['why']}")
+        _print_detail_line(console, f"{contradiction['in_use']}: {contradiction['why']}")
 
 
-def _print_detail(console: Console, line: str) -> None:
+def _print_detail_line(console: Console, line: str) -> None:
     """Print a dimmed, indented line. Wrapped lines keep the indent."""
     console.print(Padding(f"[dim]{escape(line)}[/]", (0, 0, 0, 7), expand=False), highlight=False)
 
@@ -76,11 +76,11 @@ def _describe_event(
         "service": event["stream"].partition(":")[0],
         "paragraph": step.get("paragraph"),
         "rests_on": step.get("rests_on", []),
-        "lines": _build_detail_lines(event, step, entry, dependencies),
+        "lines": _build_event_detail_lines(event, step, entry, dependencies),
     }
 
 
-def _build_detail_lines(
+def _build_event_detail_lines(
     event: dict[str, Any], step: dict[str, Any], entry: dict[str, Any] | None, dependencies: list[str]
 ) -> list[str]:
     lines = [

@@ -2,16 +2,16 @@
 
 from reglament.client.client import Client
 from reglament.client.connection import PATIENCE, opened
-from reglament.storage.home import Home
-from shared.identity.digests import derive_installation_code
+from reglament.storage.home import InstallationHome
+from shared.identity.digests import derive_first_operator_setup_code
 
 
-def told(url: str, home: Home) -> str:
+def told(url: str, home: InstallationHome) -> str:
     """Return the URL and the installation code that the first operator needs to sign up."""
-    return f"Create the first operator at {url}/operator\nwith the code {derive_installation_code(home.secret)}"
+    return f"Create the first operator at {url}/operator\nwith the code {derive_first_operator_setup_code(home.secret)}"
 
 
-async def told_if_needed(url: str, home: Home) -> str:
+async def told_if_needed(url: str, home: InstallationHome) -> str:
     """Return the sign-up instructions if the installation has no operator yet, otherwise an empty string.
 
     A demo never needs them, because any visitor can take the operator role with one click.

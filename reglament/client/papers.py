@@ -16,11 +16,11 @@ async def fetch(client: Client, number: str, folder: Path) -> list[Path]:
     for service in SERVICES:
         for document in await client.get(f"/api/{service}/v1/applications/{application_id}/papers"):
             name, content = await client.file(document["href"])
-            written.append(_write_file(folder / name, content, written))
+            written.append(_write_under_unused_name(folder / name, content, written))
     return written
 
 
-def _write_file(path: Path, content: bytes, taken: Collection[Path]) -> Path:
+def _write_under_unused_name(path: Path, content: bytes, taken: Collection[Path]) -> Path:
     """Write the content under a name that is not taken yet, and return the path."""
     unused_path = _find_unused_path(path, taken)
     unused_path.parent.mkdir(parents=True, exist_ok=True)

@@ -29,7 +29,7 @@ async def stuck(client: Client) -> dict[str, Any]:
         records = await client.get(f"/api/{service}/v1/records/parked")
         lateness = await client.get(f"/api/{service}/v1/checks/late")
         found += [_describe_deferred_event(service, h) for h in held]
-        found += [_build_entry(service, "record", f"{r['topic']}: {r['reason']}", r["at"]) for r in records]
+        found += [_build_stuck_work_entry(service, "record", f"{r['topic']}: {r['reason']}", r["at"]) for r in records]
         found += [_describe_delay(service, entry) for entry in lateness["late"]]
         oldest += [lateness["oldest_transaction"]] if lateness["oldest_transaction"] else []
     numbers = await _fetch_case_numbers(client, {e["subject"] for e in found if e["subject"]})
@@ -53,19 +53,23 @@ def lines(told: dict[str, Any]) -> list[str]:
     return output or ["Nothing is stuck."]
 
 
-def _build_entry(service: str, kind: str, what: str, since: str | None, subject: str | None = None) -> Entry:
+def _build_stuck_work_entry(service: str, kind: str, what: str, since: str | None, subject: str | None = None) -> Entry:
     return {"service": service, "kind": kind, "subject": subject, "what": what, "since": since}
 
 
 def _describe_deferred_event(service: str, held: dict[str, Any]) -> Entry:
     if held["error"]:
-        return _build_entry(service, "parked", f"{held['reader']}: {held['error']}", held["since"], held["subject"])
+        return _build_stuck_work_entry(
+            service, "parked", f"{held['reader']}: {held['error']}", held["since"], held["subject"]
+        )
     reason = f"awaits {', '.join(held['awaits'])}" if held["awaits"] else "is queued behind another event"
-    return _build_entry(service, "waiting", f"{held['reader']} {reason}", held["since"], held["subject"])
+    return _build_stuck_work_entry(service, "waiting", f"{held['reader']} {reason}", held["since"], held["subject"])
 
 
 def _describe_delay(service: str, late: dict[str, Any]) -> Entry:
-    return _build_entry(service, late["kind"], LATE[late["kind"]].format(**late), late["since"], late["subject"])
+    return _build_stuck_work_entry(
+        service, late["kind"], LATE[late["kind"]].format(**late), late["since"], late["subject"]
+    )
 
 
 async def _fetch_case_numbers(client: Client, subjects: Iterable[str]) -> dict[str, str]:

@@ -20,9 +20,9 @@ class Show:
 
     def __call__(self, state: dict[str, Any]) -> None:
         if not self.told:
-            self._print(f"\n[bold]{state['number']}[/]  {state['procedure']['title']}")
-            self._print(f"[dim]{state['provider']['title']}; total due {_format_time(state['total_due'])}[/]\n")
-        for _, duplicates in groupby(self._find_new_entries(state), _grouping_key):
+            self._print_line(f"\n[bold]{state['number']}[/]  {state['procedure']['title']}")
+            self._print_line(f"[dim]{state['provider']['title']}; total due {_format_time(state['total_due'])}[/]\n")
+        for _, duplicates in groupby(self._find_unprinted_timeline_entries(state), _get_action_grouping_key):
             entry, *others = duplicates
             times = f" ×{len(others) + 1}" if others else ""
             self._print_action(entry, times) if "fact" in entry else self._print_message(entry)
@@ -30,16 +30,16 @@ class Show:
     def open_steps(self, state: dict[str, Any]) -> None:
         """Print each open step with its responsible role and deadline."""
         for step in state["open"]:
-            self._print(
+            self._print_line(
                 f"{ASIDE}→ {step['title']}\n{ASIDE}  [dim]{step['role_name']}, {until(step)} ({step['paragraph']})[/]"
             )
 
     def end(self, state: dict[str, Any]) -> None:
         """Print the final status of the case and the benefit granted, if any."""
-        self._print(f"\n[bold]{state['number']}[/]  {state['status']['title']}")
-        self._print(f"{_format_benefit(state['given']['gives'])}\n" if state["given"] else "")
+        self._print_line(f"\n[bold]{state['number']}[/]  {state['status']['title']}")
+        self._print_line(f"{_format_benefit(state['given']['gives'])}\n" if state["given"] else "")
 
-    def _find_new_entries(self, state: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    def _find_unprinted_timeline_entries(self, state: dict[str, Any]) -> Iterator[dict[str, Any]]:
         """Yield the entries not printed yet, in time order.
 
         System actions are skipped, because their messages are shown.
@@ -53,14 +53,14 @@ class Show:
     def _print_action(self, entry: dict[str, Any], times: str) -> None:
         outcome = "" if entry["outcome"] == "done" else f": {entry['outcome'].replace('-', ' ')}"
         mark = "[red]✗[/]" if entry["standing"] == "undid" else "[green]✓[/]"
-        self._print(f"{_format_time(entry['at'])}  {mark} {entry['title']}{outcome}{times}")
+        self._print_line(f"{_format_time(entry['at'])}  {mark} {entry['title']}{outcome}{times}")
         due = f", due {_format_time(entry['due'])}" if entry["due"] else ""
-        self._print(f"{ASIDE}[dim]{entry['role_name']}{due} ({entry['paragraph']})[/]")
+        self._print_line(f"{ASIDE}[dim]{entry['role_name']}{due} ({entry['paragraph']})[/]")
 
     def _print_message(self, message: dict[str, Any]) -> None:
-        self._print(f"{_format_time(message['at'])}  [cyan]✉ {message['title']}[/]")
+        self._print_line(f"{_format_time(message['at'])}  [cyan]✉ {message['title']}[/]")
 
-    def _print(self, line: str) -> None:
+    def _print_line(self, line: str) -> None:
         self.console.print(line, highlight=False)
 
 
@@ -87,7 +87,7 @@ def _parse_entry_time(entry: dict[str, Any]) -> datetime:
     return datetime.fromisoformat(entry["at"])
 
 
-def _grouping_key(entry: dict[str, Any]) -> tuple[object, ...]:
+def _get_action_grouping_key(entry: dict[str, Any]) -> tuple[object, ...]:
     """Return a key that is equal for identical actions of several people, such as members who sign a protocol."""
     return tuple(entry.get(key) for key in ("at", "title", "outcome", "role_name", "standing"))
 

@@ -9,7 +9,7 @@ from rich.tree import Tree
 
 from reglament.client.client import Client
 from reglament.client.connection import application
-from services.portal.operator.causes import ChildrenByParent, EventJson, extract_trace_id, group_by_cause
+from services.portal.operator.causes import EventJson, EventsByParentEventId, extract_trace_id, group_events_by_cause
 from shared.contracts.services import SERVICES
 
 WIDE = 10_000
@@ -22,7 +22,7 @@ async def trace(client: Client, number: str) -> dict[str, Any]:
     events: dict[str, EventJson] = {}
     for service in SERVICES:
         events |= {f["id"]: f for f in await client.get(f"/api/{service}/v1/facts/{subject}") if f["id"] not in events}
-    children_by_parent = group_by_cause(events)
+    children_by_parent = group_events_by_cause(events)
     return {
         "number": number,
         "application": subject,
@@ -34,7 +34,7 @@ def tree(told: dict[str, Any]) -> Tree:
     """Convert the result of `trace` to a Rich tree for the terminal."""
     root = Tree(f"[bold]{escape(told['number'])}[/]  [dim]{told['application']}[/]")
     for event in told["facts"]:
-        _add_branch(root, event)
+        _add_event_to_tree(root, event)
     return root
 
 
@@ -44,7 +44,7 @@ def show(told: dict[str, Any], console: Console) -> None:
     console.print(tree(told))
 
 
-def _describe_event(event: EventJson, children_by_parent: ChildrenByParent) -> dict[str, Any]:
+def _describe_event(event: EventJson, children_by_parent: EventsByParentEventId) -> dict[str, Any]:
     meta, step = event["meta"], event["data"].get("step") or {}
     return {
         "id": event["id"],
@@ -65,13 +65,13 @@ def _describe_event(event: EventJson, children_by_parent: ChildrenByParent) -> d
     }
 
 
-def _add_branch(branch: Tree, event: dict[str, Any]) -> None:
-    child_branch = branch.add(escape("  ".join(_build_label_parts(event))), highlight=False)
+def _add_event_to_tree(branch: Tree, event: dict[str, Any]) -> None:
+    child_branch = branch.add(escape("  ".join(_build_event_label_parts(event))), highlight=False)
     for child in event["facts"]:
-        _add_branch(child_branch, child)
+        _add_event_to_tree(child_branch, child)
 
 
-def _build_label_parts(event: dict[str, Any]) -> Iterator[str]:
+def _build_event_label_parts(event: dict[str, Any]) -> Iterator[str]:
     yield f"{event['type']} ({event['service']})"
     if event["step"]:
         part = f" by {event['part']}" if event["part"] else ""

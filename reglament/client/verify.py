@@ -47,7 +47,7 @@ class Verification:
                     for wrong in page["differences"]:
                         self._report_difference(service, **wrong)
         for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:
-            await self._compare_copies(source, reader)
+            await self._compare_event_copies(source, reader)
         await self._wait_for_events_in_transit()
         for part in self.unsettled.values():
             for place, (service, what) in part.items():
@@ -58,20 +58,20 @@ class Verification:
         self.differences.append({"service": service, "check": check, "subject": subject, "what": what})
         self.seen(self.differences[-1])
 
-    async def _compare_copies(self, source: str, reader: str) -> None:
+    async def _compare_event_copies(self, source: str, reader: str) -> None:
         """Compare a subscriber's copies with the source's events, range by range.
 
         Ranges with equal digests are skipped.
         """
         after = None
         while True:
-            original = await self._fetch_range(source, source, after)
-            copy = await self._fetch_range(reader, source, after, original["until"])
+            original = await self._fetch_event_range(source, source, after)
+            copy = await self._fetch_event_range(reader, source, after, original["until"])
             if original["until"] is None and copy["until"]:  # The subscriber has more events than the source.
-                original = await self._fetch_range(source, source, after, copy["until"])
+                original = await self._fetch_event_range(source, source, after, copy["until"])
             if original["digest"] != copy["digest"]:
                 part = source, reader, after, copy["until"]
-                self.unsettled[part] = await self._find_differences(*part)
+                self.unsettled[part] = await self._find_differing_events(*part)
             self.facts[source] += original["count"] if reader == READERS[source][0] else 0
             if (after := copy["until"]) is None:
                 return
@@ -82,16 +82,16 @@ class Verification:
         while any(self.unsettled.values()) and monotonic() < end:
             await asyncio.sleep(AGAIN)
             for part in [part for part, wrong in self.unsettled.items() if wrong]:
-                now = await self._find_differences(*part)
+                now = await self._find_differing_events(*part)
                 self.unsettled[part] = {place: now[place] for place in self.unsettled[part] if place in now}
 
-    async def _find_differences(self, source: str, reader: str, after: str | None, until: str | None) -> Wrong:
+    async def _find_differing_events(self, source: str, reader: str, after: str | None, until: str | None) -> Wrong:
         """Return the events that differ between source and subscriber in one range.
 
         The subscriber is queried first, so an event written between the two queries does not look lost at the source.
         """
-        copy = _index_by_position(await self._fetch_range(reader, source, after, until, listed=True))
-        original = _index_by_position(await self._fetch_range(source, source, after, until, listed=True))
+        copy = _index_events_by_position(await self._fetch_event_range(reader, source, after, until, listed=True))
+        original = _index_events_by_position(await self._fetch_event_range(source, source, after, until, listed=True))
         not_received = dict.fromkeys(original.keys() - copy.keys(), (reader, "the event has not arrived"))
         lost_at_source = dict.fromkeys(
             copy.keys() - original.keys(), (source, f"the event is missing here, but {reader} has it")
@@ -103,7 +103,7 @@ class Verification:
         }
         return dict(sorted((not_received | lost_at_source | altered).items()))
 
-    async def _fetch_range(
+    async def _fetch_event_range(
         self, service: str, source: str, after: str | None, until: str | None = None, listed: bool = False
     ) -> Section:
         params = {"of": source, "after": after, "until": until, "listed": listed or None}
@@ -112,5 +112,5 @@ class Verification:
         return section
 
 
-def _index_by_position(section: Section) -> dict[Place, tuple[str, str]]:
+def _index_events_by_position(section: Section) -> dict[Place, tuple[str, str]]:
     return {(stream, version): (id, digest) for stream, version, id, digest in section["facts"]}

@@ -12,15 +12,15 @@ from pydantic import BaseModel, Field
 
 from reglament.demo import legal_clock
 from reglament.demo.demonstration import DemoSession
+from reglament.demo.example_case_loading import UnknownExampleCase, load_example_case
 from reglament.demo.people import DEMO_PASSWORD, DEMO_USERS
-from reglament.demo.playback import Playback
-from reglament.demo.schemas import CasesShown, PersonShown, PlayShown, list_worked_cases
+from reglament.demo.playback import CasePlayback
+from reglament.demo.schemas import CasesShown, PersonShown, PlayShown, list_example_cases
 from reglament.demo.seed_data import create_accounts
-from reglament.demo.worked_cases import UnknownCase, load_worked_case
 from shared.refusal import NotFound
 from shared.texts.languages import Language, choose_locale
 from shared.web.access import allow_anyone
-from shared.web.idempotency import no_key_needed
+from shared.web.idempotency import allow_without_idempotency_key
 
 SESSIONS_PATH = "/api/intake/v1/sessions"
 
@@ -50,30 +50,32 @@ RequestLanguage = Annotated[Language, Depends(_get_request_language)]
 ServerUrl = Annotated[str, Depends(_get_server_url)]
 
 
-def build_router(prefix: str, get_operator_token: Callable[[], str]) -> APIRouter:
+def build_demo_router(prefix: str, get_operator_token: Callable[[], str]) -> APIRouter:
     """Build the router of the demo API. The operator's token is used to create the demo data."""
-    router = APIRouter(prefix=prefix, dependencies=[Depends(allow_anyone), Depends(no_key_needed)])
+    router = APIRouter(prefix=prefix, dependencies=[Depends(allow_anyone), Depends(allow_without_idempotency_key)])
     demonstration = DemoSession(get_operator_token)
-    _add_people_routes(router, demonstration)
+    _add_demo_user_routes(router, demonstration)
     _add_clock_routes(router, demonstration)
-    _add_playback_routes(router, demonstration)
+    _add_case_playback_routes(router, demonstration)
     return router
 
 
-def _add_people_routes(router: APIRouter, demonstration: DemoSession) -> None:
+def _add_demo_user_routes(router: APIRouter, demonstration: DemoSession) -> None:
     @router.get("/people", name="people", summary="List the demo users", tags=["people"])
     async def list_demo_people(address: ServerUrl, language: RequestLanguage) -> list[PersonShown]:
-        demonstration.start_seeding(address, language)
+        demonstration.start_seeding_demo_data(address, language)
         return [PersonShown.from_user(person, language) for person in DEMO_USERS.values()]
 
-    @router.post("/people/{handle}/sessions", summary="Log in as a demo user", tags=["people"])
-    async def log_in(handle: str, request: Request, address: ServerUrl, language: RequestLanguage) -> Response:
+    @router.post("/people/{handle}/sessions", name="log_in", summary="Log in as a demo user", tags=["people"])
+    async def log_in_as_demo_user(
+        handle: str, request: Request, address: ServerUrl, language: RequestLanguage
+    ) -> Response:
         """Log in as a demo user without a password. The response is the same as for a normal login."""
         if handle not in DEMO_USERS:
             raise NotFound
         credentials = {"number": DEMO_USERS[handle].number, "password": DEMO_PASSWORD}
         headers = {"Accept-Language": language, "User-Agent": request.headers.get("user-agent", "")}
-        async with demonstration.seeded_operator_client(address, language) as operator:
+        async with demonstration.operator_client_with_demo_data(address, language) as operator:
             response = await operator.http.post(SESSIONS_PATH, json=credentials, headers=headers)
             if response.status_code == 401:  # An earlier visitor changed this user's password.
                 await create_accounts(operator, [DEMO_USERS[handle]], ())
@@ -85,7 +87,7 @@ def _add_clock_routes(router: APIRouter, demonstration: DemoSession) -> None:
     @router.get("/clock/next", name="following", summary="Get the next deadline or sitting", tags=["clock"])
     async def get_next_deadline(address: ServerUrl, language: RequestLanguage) -> legal_clock.Coming | None:
         async with demonstration.operator_client(address, language) as operator:
-            return await legal_clock.find_next_milestone(operator, language)
+            return await legal_clock.find_next_deadline_or_sitting(operator, language)
 
     @router.post("/clock/moves", name="move", summary="Move the legal clock forward", tags=["clock"])
     async def advance_clock(
@@ -95,40 +97,43 @@ def _add_clock_routes(router: APIRouter, demonstration: DemoSession) -> None:
             return await legal_clock.move_clock(operator, by, language)
 
 
-def _add_playback_routes(router: APIRouter, demonstration: DemoSession) -> None:
+def _add_case_playback_routes(router: APIRouter, demonstration: DemoSession) -> None:
     @router.get("/cases", name="cases", summary="List the worked cases of every procedure", tags=["cases"])
-    async def get_worked_cases(language: RequestLanguage) -> list[CasesShown]:
-        return list_worked_cases(language)
+    async def get_example_cases(language: RequestLanguage) -> list[CasesShown]:
+        return list_example_cases(language)
 
     @router.get("/plays", name="plays", summary="List recent playbacks, newest first", tags=["cases"])
-    async def list_playbacks(language: RequestLanguage) -> list[PlayShown]:
+    async def list_case_playbacks(language: RequestLanguage) -> list[PlayShown]:
         return [PlayShown.from_playback(play, language) for play in demonstration.plays.recent]
 
     @router.post("/plays", name="begin", status_code=201, summary="Play a worked case", tags=["cases"])
-    async def start_playback(what: Begin, address: ServerUrl, language: RequestLanguage) -> PlayShown:
+    async def start_case_playback(what: Begin, address: ServerUrl, language: RequestLanguage) -> PlayShown:
         try:
-            play = Playback(*load_worked_case(what.procedure, what.case), autoplay=what.by_itself, language=language)
-        except UnknownCase:
+            play = CasePlayback(
+                *load_example_case(what.procedure, what.case), autoplay=what.by_itself, language=language
+            )
+        except UnknownExampleCase:
             raise NotFound from None
         return PlayShown.from_playback(
-            demonstration.plays.start(play, demonstration.seeded_operator_client(address, language)), language
+            demonstration.plays.start_playback(play, demonstration.operator_client_with_demo_data(address, language)),
+            language,
         )
 
     @router.get("/plays/{play}", name="one", summary="Get the progress of a playback", tags=["cases"])
-    async def get_playback(play: UUID, language: RequestLanguage) -> PlayShown:
-        return PlayShown.from_playback(demonstration.plays.find(play), language)
+    async def get_case_playback(play: UUID, language: RequestLanguage) -> PlayShown:
+        return PlayShown.from_playback(demonstration.plays.find_playback(play), language)
 
-    @router.post("/plays/{play}/step", summary="Play the next action, then pause", tags=["cases"])
-    async def step(play: UUID, language: RequestLanguage) -> PlayShown:
-        (playback := demonstration.plays.find(play)).step()
+    @router.post("/plays/{play}/step", name="step", summary="Play the next action, then pause", tags=["cases"])
+    async def play_next_case_action(play: UUID, language: RequestLanguage) -> PlayShown:
+        (playback := demonstration.plays.find_playback(play)).play_next_action()
         return PlayShown.from_playback(playback, language)
 
-    @router.post("/plays/{play}/resume", summary="Resume automatic playback", tags=["cases"])
-    async def resume(play: UUID, language: RequestLanguage) -> PlayShown:
-        (playback := demonstration.plays.find(play)).resume()
+    @router.post("/plays/{play}/resume", name="resume", summary="Resume automatic playback", tags=["cases"])
+    async def resume_case_playback(play: UUID, language: RequestLanguage) -> PlayShown:
+        (playback := demonstration.plays.find_playback(play)).resume()
         return PlayShown.from_playback(playback, language)
 
-    @router.post("/plays/{play}/stop", summary="Stop playback and leave the case open", tags=["cases"])
-    async def stop(play: UUID, language: RequestLanguage) -> PlayShown:
-        await (playback := demonstration.plays.find(play)).stop()
+    @router.post("/plays/{play}/stop", name="stop", summary="Stop playback and leave the case open", tags=["cases"])
+    async def stop_case_playback(play: UUID, language: RequestLanguage) -> PlayShown:
+        await (playback := demonstration.plays.find_playback(play)).stop()
         return PlayShown.from_playback(playback, language)

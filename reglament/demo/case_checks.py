@@ -3,26 +3,28 @@
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 
+from reglament.demo.example_case import BACKDATABLE_ACTIONS, OUTCOME_BY_OPTIONAL_ACTION, ExampleCase, ScriptedCaseAction
 from reglament.demo.form_answers import find_valid_answer
-from reglament.demo.people import MEMBER_HANDLES
-from reglament.demo.worked_case import BACKDATABLE_ACTIONS, OUTCOME_BY_OPTIONAL_ACTION, CaseAct, WorkedCase
+from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
 from shared.procedure.act import InForce
-from shared.procedure.checks import Fault
+from shared.procedure.checks import RegulationFault
 from shared.procedure.format import Action, After, Procedure, Step
 from shared.procedure.kinds import STEP_KINDS
 
-KINDS_REQUIRING_OUTCOME = ("check", "inquire", "report", "compute-income", "determine")
+STEP_KINDS_REQUIRING_OUTCOME = ("check", "inquire", "report", "compute-income", "determine")
 """Step kinds for which a scripted action must state its outcome."""
 
 
-def find_faults(worked_case: WorkedCase, procedure: Procedure, in_force: InForce | None = None) -> list[Fault]:
+def find_example_case_errors(
+    worked_case: ExampleCase, procedure: Procedure, in_force: InForce | None = None
+) -> list[RegulationFault]:
     """Return all faults of a worked case. If `in_force` is given, also check that the act is in force on filing day."""
     rules = (
-        _check_channel,
+        _check_filing_channel,
         _check_scripted_actions,
         _check_form_can_be_filled,
-        _check_prerequisites,
-        _check_call_is_open,
+        _check_step_prerequisites,
+        _check_call_for_applications_is_open,
         _check_expected_outcome,
         _check_expected_actions,
     )
@@ -31,39 +33,43 @@ def find_faults(worked_case: WorkedCase, procedure: Procedure, in_force: InForce
         *_check_vote_counts(worked_case),
         *(fault for rule in rules for fault in rule(worked_case, procedure)),
     ]
-    return [*faults, *(_check_act_in_force(worked_case, in_force) if in_force else ())]
+    return [*faults, *(_check_legal_act_in_force(worked_case, in_force) if in_force else ())]
 
 
-def _check_act_in_force(worked_case: WorkedCase, in_force: InForce) -> Iterator[Fault]:
+def _check_legal_act_in_force(worked_case: ExampleCase, in_force: InForce) -> Iterator[RegulationFault]:
     first = worked_case.acts[0]
     day = _parse_time(first.receipt or first.at).date()
-    if not in_force.includes(day):
+    if not in_force.includes_day(day):
         until = f" until {in_force.until}" if in_force.until else ""
         message = f"the act isn't in force on {day}; it applies from {in_force.since}{until}"
-        yield Fault(("acts", 0, "receipt" if first.receipt else "at"), message)
+        yield RegulationFault(("acts", 0, "receipt" if first.receipt else "at"), message)
 
 
-def _check_channel(worked_case: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
+def _check_filing_channel(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     if worked_case.channel not in procedure.channels:
-        yield Fault(("channel",), f"the procedure's channels are: {', '.join(procedure.channels)}")
+        yield RegulationFault(("channel",), f"the procedure's channels are: {', '.join(procedure.channels)}")
     elif worked_case.channel == "portal" and worked_case.acts[0].receipt:
-        yield Fault(("acts", 0, "receipt"), "an online application is received when it is registered: give only `at`")
+        yield RegulationFault(
+            ("acts", 0, "receipt"), "an online application is received when it is registered: give only `at`"
+        )
 
 
-def _check_scripted_actions(worked_case: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
+def _check_scripted_actions(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     if worked_case.acts[0].do != "register":
-        yield Fault(("acts", 0, "do"), "a case begins with register")
+        yield RegulationFault(("acts", 0, "do"), "a case begins with register")
     for i, act in enumerate(worked_case.acts):
-        yield from (Fault(("acts", i, key), message) for key, message in _check_scripted_action(act, procedure))
+        yield from (
+            RegulationFault(("acts", i, key), message) for key, message in _check_scripted_action(act, procedure)
+        )
 
 
-def _check_scripted_action(act: CaseAct, procedure: Procedure) -> Iterator[tuple[str, str]]:
+def _check_scripted_action(act: ScriptedCaseAction, procedure: Procedure) -> Iterator[tuple[str, str]]:
     steps = [step for _, step in procedure.steps.values() if step.kind == act.do]
     grounds = {g.code for g in procedure.refusal_grounds}
     if act.do in STEP_KINDS and not steps:
         yield "do", f"no action of this procedure has a step of the kind {act.do}"
     outcomes = STEP_KINDS[act.do].outcomes if act.do in STEP_KINDS else ()
-    if act.do in KINDS_REQUIRING_OUTCOME and act.outcome is None:
+    if act.do in STEP_KINDS_REQUIRING_OUTCOME and act.outcome is None:
         yield "do", f"give the outcome of {act.do}: {' or '.join(outcomes)}"
     if act.outcome is not None and act.outcome not in outcomes:
         yield "outcome", f"{act.do} cannot have the outcome {act.outcome}; write {' or '.join(outcomes) or 'none'}"
@@ -75,31 +81,31 @@ def _check_scripted_action(act: CaseAct, procedure: Procedure) -> Iterator[tuple
         yield "stated", f"only these actions can be backdated: {', '.join(BACKDATABLE_ACTIONS)}"
 
 
-def _check_form_can_be_filled(_: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
+def _check_form_can_be_filled(_: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     form = procedure.form.project
     for name in form.get("required", ()):
         if name in form.get("properties", {}) and find_valid_answer(name, form["properties"][name]) is None:
             message = f"the demo applicant has no answer to {name}; give that question `examples` in the form"
-            yield Fault(("acts", 0, "do"), message)
+            yield RegulationFault(("acts", 0, "do"), message)
 
 
-def _check_chronology(worked_case: WorkedCase) -> Iterator[Fault]:
+def _check_chronology(worked_case: ExampleCase) -> Iterator[RegulationFault]:
     """Check that actions are in time order, that backdated times are in the past, and that sittings are in the
     future.
     """
     earlier = worked_case.acts[0].at
     for i, act in enumerate(worked_case.acts):
         if _parse_time(act.at) < _parse_time(earlier):
-            yield Fault(("acts", i, "at"), f"{act.at} is before {earlier}, the time of the previous action")
+            yield RegulationFault(("acts", i, "at"), f"{act.at} is before {earlier}, the time of the previous action")
         for key, moment in (("stated", act.stated), ("receipt", act.receipt)):
             if moment and _parse_time(moment) > _parse_time(act.at):
-                yield Fault(("acts", i, key), f"{moment} is later than {act.at}, when it is entered")
+                yield RegulationFault(("acts", i, key), f"{moment} is later than {act.at}, when it is entered")
         if act.sitting and _parse_time(act.sitting) <= _parse_time(act.at):
-            yield Fault(("acts", i, "sitting"), f"the sitting must be later than {act.at}")
+            yield RegulationFault(("acts", i, "sitting"), f"the sitting must be later than {act.at}")
         earlier = act.at
 
 
-def _check_prerequisites(worked_case: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
+def _check_step_prerequisites(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     """Check that each manual step that an action waits for was done earlier with the right outcome, or was skipped."""
     for i, act in enumerate(worked_case.acts):
         done = {a.do: a.outcome for a in worked_case.acts[:i]}
@@ -109,91 +115,105 @@ def _check_prerequisites(worked_case: WorkedCase, procedure: Procedure) -> Itera
             if before.automatic or before.code in skipped or len(_find_steps_of_kind(procedure, before.kind)) > 1:
                 continue
             if before.kind not in done:
-                yield Fault(("acts", i, "do"), f"{act.do} waits for {after}, but no earlier action does {before.kind}")
-            elif _has_different_outcome(after, done[before.kind]):
-                yield Fault(("acts", i, "do"), f"{act.do} waits for {after}, but its outcome is {done[before.kind]}")
+                yield RegulationFault(
+                    ("acts", i, "do"), f"{act.do} waits for {after}, but no earlier action does {before.kind}"
+                )
+            elif _differs_from_required_outcome(after, done[before.kind]):
+                yield RegulationFault(
+                    ("acts", i, "do"), f"{act.do} waits for {after}, but its outcome is {done[before.kind]}"
+                )
 
 
-def _find_skipped_steps(acts: Sequence[CaseAct], procedure: Procedure) -> set[str]:
+def _find_skipped_steps(acts: Sequence[ScriptedCaseAction], procedure: Procedure) -> set[str]:
     """Return the conditional steps that are skipped because their condition step ended differently or was skipped."""
     ended = {a.step or step.code: a.outcome for a in acts for step in _find_steps_of_kind(procedure, a.do)[:1]}
     skipped: set[str] = set()
     for _, step in procedure.steps.values():
-        if any(only.step in skipped or _has_different_outcome(only, ended.get(only.step)) for only in step.only):
+        if any(
+            only.step in skipped or _differs_from_required_outcome(only, ended.get(only.step)) for only in step.only
+        ):
             skipped.add(step.code)
     return skipped
 
 
-def _check_vote_counts(worked_case: WorkedCase) -> Iterator[Fault]:
+def _check_vote_counts(worked_case: ExampleCase) -> Iterator[RegulationFault]:
     absent = 0
     for i, act in enumerate(worked_case.acts):
         absent = act.absent if act.do == "sit" else absent
-        present_count = len(MEMBER_HANDLES) - absent
-        if not 0 <= absent <= len(MEMBER_HANDLES):
-            yield Fault(("acts", i, "absent"), f"the demo body has {len(MEMBER_HANDLES)} members")
+        present_count = len(COMMISSION_MEMBER_USERNAMES) - absent
+        if not 0 <= absent <= len(COMMISSION_MEMBER_USERNAMES):
+            yield RegulationFault(
+                ("acts", i, "absent"), f"the demo body has {len(COMMISSION_MEMBER_USERNAMES)} members"
+            )
         elif min(act.in_favour, act.against) < 0 or act.in_favour + act.against > present_count:
-            message = f"{present_count} members can vote: the demo body has {len(MEMBER_HANDLES)}, with {absent} absent"
-            yield Fault(("acts", i, "in_favour"), message)
+            message = f"{present_count} members can vote: the demo body has {len(COMMISSION_MEMBER_USERNAMES)}, with {absent} absent"
+            yield RegulationFault(("acts", i, "in_favour"), message)
 
 
-def _check_call_is_open(worked_case: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
+def _check_call_for_applications_is_open(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     first = worked_case.acts[0]
-    if procedure.calls and not procedure.calls.find_open_at_local_time(_parse_time(first.receipt or first.at)):
+    if procedure.calls and not procedure.calls.find_application_period_at_local_time(
+        _parse_time(first.receipt or first.at)
+    ):
         key = "receipt" if first.receipt else "at"
         announced = ", ".join(f"{c.opens} – {c.closes}" for c in procedure.calls.announced)
-        yield Fault(("acts", 0, key), f"applications are accepted only during a call: {announced}")
+        yield RegulationFault(("acts", 0, key), f"applications are accepted only during a call: {announced}")
 
 
-def _check_expected_outcome(worked_case: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
+def _check_expected_outcome(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     chosen = [OUTCOME_BY_OPTIONAL_ACTION[act.do] for act in worked_case.acts if act.do in OUTCOME_BY_OPTIONAL_ACTION]
     possible_outcomes = chosen[-1:] or ["refused", procedure.result]
     if worked_case.expect.outcome not in possible_outcomes:
         message = (
             f"this case cannot have the outcome {worked_case.expect.outcome}; write {' or '.join(possible_outcomes)}"
         )
-        yield Fault(("expect", "outcome"), message)
+        yield RegulationFault(("expect", "outcome"), message)
 
 
-def _check_expected_actions(worked_case: WorkedCase, procedure: Procedure) -> Iterator[Fault]:
+def _check_expected_actions(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     """Check that the script starts every expected action, and that every action it completes is listed as expected."""
     expected = [action.code for action in worked_case.expect.actions]
     actions_by_code = {action.code: action for action in procedure.actions}
     for i, code in enumerate(expected):
         if code not in actions_by_code:
             message = f"there is no action {code}; there are: {', '.join(actions_by_code)}"
-            yield Fault(("expect", "actions", i, "code"), message)
+            yield RegulationFault(("expect", "actions", i, "code"), message)
         elif not _is_action_started(actions_by_code[code], worked_case):
             kinds = " or ".join(step.kind for step in actions_by_code[code].steps)
-            yield Fault(("expect", "actions", i, "code"), f"{code} can't be complete: no scripted action does {kinds}")
+            yield RegulationFault(
+                ("expect", "actions", i, "code"), f"{code} can't be complete: no scripted action does {kinds}"
+            )
     for action in procedure.actions:
         if action.code not in expected and _is_action_completed(action, worked_case, procedure):
-            yield Fault(("expect", "actions"), f"{action.code} is missing, although the script completes it")
+            yield RegulationFault(("expect", "actions"), f"{action.code} is missing, although the script completes it")
 
 
-def _is_action_started(action: Action, worked_case: WorkedCase) -> bool:
+def _is_action_started(action: Action, worked_case: ExampleCase) -> bool:
     done = {act.do for act in worked_case.acts}
     return any(step.automatic or step.kind in done for step in action.steps)
 
 
-def _is_action_completed(action: Action, worked_case: WorkedCase, procedure: Procedure) -> bool:
+def _is_action_completed(action: Action, worked_case: ExampleCase, procedure: Procedure) -> bool:
     """Return True if the action has a time limit and each of its steps is certainly done or excluded by an outcome."""
     done = {act.do: act.outcome for act in worked_case.acts}
     timed = action.term is not None and action.term_for is None
-    reachable_steps = [step for step in action.steps if not _is_step_excluded(step, done, procedure)]
+    reachable_steps = [step for step in action.steps if not _is_step_ruled_out_by_outcome(step, done, procedure)]
     begun = any(step.kind in done for step in reachable_steps)
-    return timed and begun and all(_is_step_certainly_done(step, worked_case, procedure) for step in reachable_steps)
+    return timed and begun and all(_does_script_complete_step(step, worked_case, procedure) for step in reachable_steps)
 
 
-def _is_step_certainly_done(step: Step, worked_case: WorkedCase, procedure: Procedure) -> bool:
+def _does_script_complete_step(step: Step, worked_case: ExampleCase, procedure: Procedure) -> bool:
     times = sum(act.do == step.kind for act in worked_case.acts)
     return step.automatic or (times >= max(1, len(step.parts)) and len(_find_steps_of_kind(procedure, step.kind)) == 1)
 
 
-def _is_step_excluded(step: Step, done: Mapping[str, str | None], procedure: Procedure) -> bool:
-    return any(_has_different_outcome(after, done.get(procedure.steps[after.step][1].kind)) for after in step.after)
+def _is_step_ruled_out_by_outcome(step: Step, done: Mapping[str, str | None], procedure: Procedure) -> bool:
+    return any(
+        _differs_from_required_outcome(after, done.get(procedure.steps[after.step][1].kind)) for after in step.after
+    )
 
 
-def _has_different_outcome(after: After, outcome: str | None) -> bool:
+def _differs_from_required_outcome(after: After, outcome: str | None) -> bool:
     """Return True if the awaited step ended with another outcome than required. An unstated outcome gives False."""
     return None not in (after.outcome, outcome) and after.outcome != outcome
 

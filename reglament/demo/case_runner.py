@@ -5,20 +5,29 @@ from typing import Any
 
 from reglament.client.client import Client
 from reglament.client.connection import opened
-from reglament.demo.driver import CaseDriver, StateCallback
+from reglament.demo.driver import CaseStateCallback, ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.worked_case import WorkedCase, parse_local_time
+from reglament.demo.example_case import ExampleCase, parse_local_time
 from shared.procedure.editions import PublishedEdition
 
-REPORTED_ACTION_FIELDS = ("code", "actor", "started_at", "due_at", "completed_at", "paragraph", "because", "event")
+ACTION_FIELDS_IN_CASE_REPORT = (
+    "code",
+    "actor",
+    "started_at",
+    "due_at",
+    "completed_at",
+    "paragraph",
+    "because",
+    "event",
+)
 
 
-async def run_worked_case(
+async def run_example_case(
     url: str,
     token: str,
     published: PublishedEdition,
-    worked_case: WorkedCase,
-    on_state: StateCallback,
+    worked_case: ExampleCase,
+    on_state: CaseStateCallback,
     by_certificate: bool = False,
 ) -> dict[str, Any]:
     """Run a worked case through the API at `url`, using the operator's token to create the demo data.
@@ -28,9 +37,11 @@ async def run_worked_case(
     started_at = time.monotonic()
     async with opened(url, 30) as http:
         stage = DemoEnvironment(http, Client(http, token), published)
-        await stage.prepare(parse_local_time(worked_case.acts[0].receipt or worked_case.acts[0].at, stage.zone))
-        driver = CaseDriver(stage, worked_case, on_state, by_certificate)
-        state = await driver.play()
+        await stage.prepare_demo_data(
+            parse_local_time(worked_case.acts[0].receipt or worked_case.acts[0].at, stage.time_zone)
+        )
+        driver = ExampleCaseDriver(stage, worked_case, on_state, by_certificate)
+        state = await driver.play_all_actions()
     return build_case_report(state, published, time.monotonic() - started_at)
 
 
@@ -44,7 +55,7 @@ def build_case_report(state: dict[str, Any], published: PublishedEdition, second
         "channel": state["channel"],
         "outcome": result.get("outcome"),
         "given": state["given"] and state["given"]["gives"],
-        "actions": [{key: action[key] for key in REPORTED_ACTION_FIELDS} for action in state["actions"]],
+        "actions": [{key: action[key] for key in ACTION_FIELDS_IN_CASE_REPORT} for action in state["actions"]],
         "escalations": [
             {key: escalation[key] for key in ("event", "action", "due")} for escalation in state["escalations"]
         ],
@@ -53,7 +64,9 @@ def build_case_report(state: dict[str, Any], published: PublishedEdition, second
     }
 
 
-def compare_with_expected(result: dict[str, Any], published: PublishedEdition, worked_case: WorkedCase) -> list[str]:
+def compare_case_with_expected_result(
+    result: dict[str, Any], published: PublishedEdition, worked_case: ExampleCase
+) -> list[str]:
     """Return the differences between the case's actual result and the one worked out by hand."""
     zone, differences = (
         published.edition.act.zone,

@@ -8,60 +8,68 @@ from functools import partial
 
 from asn1crypto import core
 
-from reglament.demo.certificates import CertificateHolder, GostKey, create_root_authority
-from reglament.demo.people import APPLICANT, DEMO_USERS
+from reglament.demo.certificates import CertificateWithKey, GostKey, create_root_certificate_authority
+from reglament.demo.people import DEMO_APPLICANT, DEMO_USERS
 from shared.calendar.clock import Clock
 from shared.eds.notary import SignatureVerifier
 from shared.eds.trust import DEMO_EXTENSION_OID, TrustConfig, load_trust_config
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 
-AUTHORITY_NAME = "КӨРСЕТІЛІМНІҢ КУӘЛАНДЫРУШЫ ОРТАЛЫҒЫ"
-PERSON_KEY_PURPOSES = ("1.2.398.3.3.4.1.1",)
-HEAD_KEY_PURPOSES = ("1.2.398.3.3.4.1.2", "1.2.398.3.3.4.1.2.1")
+DEMO_CERTIFICATE_AUTHORITY_NAME = "КӨРСЕТІЛІМНІҢ КУӘЛАНДЫРУШЫ ОРТАЛЫҒЫ"
+INDIVIDUAL_KEY_USAGE_OIDS = ("1.2.398.3.3.4.1.1",)
+ORGANISATION_HEAD_KEY_USAGE_OIDS = ("1.2.398.3.3.4.1.2", "1.2.398.3.3.4.1.2.1")
 ORGANISATION_NAME = "«Көрсетілім» ЖШС"
 NAMES_BY_IIN = {person.number: person.name for person in DEMO_USERS.values()}
 
 
 @dataclass
-class DemonstrationAuthority:
+class DemoCertificateAuthority:
     secret: bytes
     clock: Clock
-    root: CertificateHolder = field(init=False)
-    _holders: dict[tuple[str, str | None], CertificateHolder] = field(default_factory=dict)
+    root: CertificateWithKey = field(init=False)
+    _holders: dict[tuple[str, str | None], CertificateWithKey] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self.root = create_root_authority(AUTHORITY_NAME, GostKey(self.secret, "authority"), DEMO_EXTENSION_OID)
+        self.root = create_root_certificate_authority(
+            DEMO_CERTIFICATE_AUTHORITY_NAME, GostKey(self.secret, "authority"), DEMO_EXTENSION_OID
+        )
 
     @property
-    def trust(self) -> TrustConfig:
+    def trust_configuration(self) -> TrustConfig:
         return TrustConfig("either", (self.root.certificate,), self.answer_ocsp_request)
 
     async def answer_ocsp_request(self, request: bytes) -> bytes:
         return self.root.build_ocsp_response(request, await self.clock.now(), {"good": core.Null()})
 
-    def get_holder(self, iin: str | None, bin_: str | None = None) -> CertificateHolder:
+    def get_certificate_and_key(self, iin: str | None, bin_: str | None = None) -> CertificateWithKey:
         """Return the certificate and key for an IIN. If a BIN is given, the person is certified as that organisation's
         head.
         """
-        number = iin or APPLICANT.number
+        number = iin or DEMO_APPLICANT.number
         if (number, bin_) not in self._holders:
             subject = {
-                "common_name": NAMES_BY_IIN.get(number, APPLICANT.name).upper(),
+                "common_name": NAMES_BY_IIN.get(number, DEMO_APPLICANT.name).upper(),
                 "serial_number": f"IIN{number}",
                 "country_name": "KZ",
                 **({"organization_name": ORGANISATION_NAME, "organizational_unit_name": f"BIN{bin_}"} if bin_ else {}),
             }
             issue = partial(
-                self.root.issue, purposes=("email_protection", *(HEAD_KEY_PURPOSES if bin_ else PERSON_KEY_PURPOSES))
+                self.root.issue_certificate,
+                purposes=(
+                    "email_protection",
+                    *(ORGANISATION_HEAD_KEY_USAGE_OIDS if bin_ else INDIVIDUAL_KEY_USAGE_OIDS),
+                ),
             )
             self._holders[number, bin_] = issue(subject, GostKey(self.secret, f"{number} {bin_}"))
         return self._holders[number, bin_]
 
 
-def build_notary(clock: Clock, secret: bytes) -> SignatureVerifier:
+def build_signature_verifier(clock: Clock, secret: bytes) -> SignatureVerifier:
     """Build the signature verifier. A demo trusts its own authority; other installations use the operator's trust file.
 
     Raises InvalidRegulation if that file is invalid.
     """
     demonstration = isinstance(clock, DemonstrationClock)
-    return SignatureVerifier(DemonstrationAuthority(secret, clock).trust if demonstration else load_trust_config())
+    return SignatureVerifier(
+        DemoCertificateAuthority(secret, clock).trust_configuration if demonstration else load_trust_config()
+    )

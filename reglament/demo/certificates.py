@@ -11,13 +11,13 @@ from asn1crypto import cms, core, keys, ocsp, x509
 
 from shared.eds import gost
 from shared.eds.certificates import GOST_KEY_OID, Certificate
-from shared.eds.streebog import streebog
+from shared.eds.streebog import compute_streebog_digest
 from shared.identity.digests import keyed_digest
 
-DEFAULT_VALIDITY = datetime(2010, 1, 1, tzinfo=UTC), datetime(2049, 12, 31, tzinfo=UTC)
+DEFAULT_CERTIFICATE_VALIDITY = datetime(2010, 1, 1, tzinfo=UTC), datetime(2049, 12, 31, tzinfo=UTC)
 """Validity period that covers every year in which a demo's legal clock can be."""
 SIGNER_KEY_USAGE = {"digital_signature", "non_repudiation"}
-AUTHORITY_KEY_USAGE = {"key_cert_sign", "crl_sign"}
+CERTIFICATE_AUTHORITY_KEY_USAGE = {"key_cert_sign", "crl_sign"}
 
 
 class SigningKey(Protocol):
@@ -27,7 +27,7 @@ class SigningKey(Protocol):
     signing: str
 
     @property
-    def info(self) -> keys.PublicKeyInfo: ...
+    def public_key_info(self) -> keys.PublicKeyInfo: ...
 
     def digest(self, content: bytes) -> bytes: ...
 
@@ -44,46 +44,46 @@ class GostKey:
     signing = "1.2.398.3.10.1.1.2.3.2"
 
     @cached_property
-    def info(self) -> keys.PublicKeyInfo:
-        x, y, _ = gost.multiply_and_add(self._derive_scalar(), gost.BASE_POINT).affine
-        key = core.OctetString(b"".join(part.to_bytes(gost.NUMBER_BYTES, "little") for part in (x, y)))
+    def public_key_info(self) -> keys.PublicKeyInfo:
+        x, y, _ = gost.multiply_and_add_curve_points(self._derive_secret_integer(), gost.CURVE_BASE_POINT).affine_point
+        key = core.OctetString(b"".join(part.to_bytes(gost.CURVE_INTEGER_SIZE_BYTES, "little") for part in (x, y)))
         kind = _build_asn1_sequence(core.ObjectIdentifier(GOST_KEY_OID))
         return keys.PublicKeyInfo.load(_build_asn1_sequence(kind, core.OctetBitString(key.dump())).dump())
 
     def digest(self, content: bytes) -> bytes:
-        return streebog(content)
+        return compute_streebog_digest(content)
 
     def sign(self, content: bytes) -> bytes:
-        nonce = self._derive_scalar(hashlib.sha256(content).hexdigest())
-        r = gost.multiply_and_add(nonce, gost.BASE_POINT).affine.x % gost.GROUP_ORDER
-        s = (r * self._derive_scalar() + nonce * gost.digest_to_scalar(content)) % gost.GROUP_ORDER
-        return b"".join(part.to_bytes(gost.NUMBER_BYTES, "little") for part in (r, s))
+        nonce = self._derive_secret_integer(hashlib.sha256(content).hexdigest())
+        r = gost.multiply_and_add_curve_points(nonce, gost.CURVE_BASE_POINT).affine_point.x % gost.CURVE_GROUP_ORDER
+        s = (r * self._derive_secret_integer() + nonce * gost.digest_to_scalar(content)) % gost.CURVE_GROUP_ORDER
+        return b"".join(part.to_bytes(gost.CURVE_INTEGER_SIZE_BYTES, "little") for part in (r, s))
 
-    def _derive_scalar(self, label: str = "") -> int:
+    def _derive_secret_integer(self, label: str = "") -> int:
         """Derive a number from the secret, the key's name and a label. It cannot be guessed without the secret."""
         return (
             int("".join(keyed_digest(self.secret, "eds", self.name, label, half) for half in "12"), 16)
-            % gost.GROUP_ORDER
+            % gost.CURVE_GROUP_ORDER
         )
 
 
 @dataclass(frozen=True)
-class CertificateHolder:
+class CertificateWithKey:
     """A certificate together with its private key."""
 
     certificate: Certificate
     key: SigningKey
 
-    def issue(
+    def issue_certificate(
         self,
         subject: Mapping[str, str],
         key: SigningKey,
-        term: tuple[datetime, datetime] = DEFAULT_VALIDITY,
+        term: tuple[datetime, datetime] = DEFAULT_CERTIFICATE_VALIDITY,
         usage: Iterable[str] = SIGNER_KEY_USAGE,
         purposes: Iterable[str] = ("email_protection",),
-    ) -> "CertificateHolder":
-        issuer_name = self.certificate.asn1.subject
-        return CertificateHolder(
+    ) -> "CertificateWithKey":
+        issuer_name = self.certificate.parsed_certificate.subject
+        return CertificateWithKey(
             _build_certificate(subject, key, issuer_name, self.key, term, usage, purposes, ()), key
         )
 
@@ -96,7 +96,7 @@ class CertificateHolder:
                 {"type": "message_digest", "values": [self.key.digest(content)]},
             ]
         )
-        certificate = self.certificate.asn1
+        certificate = self.certificate.parsed_certificate
         signer = {
             "version": "v1",
             "sid": cms.SignerIdentifier(
@@ -122,7 +122,7 @@ class CertificateHolder:
         [single_request] = ocsp.OCSPRequest.load(request)["tbs_request"]["request_list"]
         data = ocsp.ResponseData(
             {
-                "responder_id": ocsp.ResponderId("by_name", self.certificate.asn1.subject),
+                "responder_id": ocsp.ResponderId("by_name", self.certificate.parsed_certificate.subject),
                 "produced_at": at,
                 "responses": [
                     {"cert_id": single_request["req_cert"], "cert_status": ocsp.CertStatus(status), "this_update": at}
@@ -133,19 +133,26 @@ class CertificateHolder:
             "tbs_response_data": data,
             "signature_algorithm": {"algorithm": self.key.signing},
             "signature": self.key.sign(data.dump()),
-            "certs": [self.certificate.asn1],
+            "certs": [self.certificate.parsed_certificate],
         }
         response_bytes = {"response_type": "basic_ocsp_response", "response": ocsp.BasicOCSPResponse(basic)}
         return bytes(ocsp.OCSPResponse({"response_status": "successful", "response_bytes": response_bytes}).dump())
 
 
-def create_root_authority(name: str, key: SigningKey, *marker_extensions: str) -> CertificateHolder:
+def create_root_certificate_authority(name: str, key: SigningKey, *marker_extensions: str) -> CertificateWithKey:
     """Create a self-signed authority. `marker_extensions` are the OIDs of extensions that carry no value."""
     subject = {"country_name": "KZ", "common_name": name}
     issuer_name = x509.Name.build(subject)
-    return CertificateHolder(
+    return CertificateWithKey(
         _build_certificate(
-            subject, key, issuer_name, key, DEFAULT_VALIDITY, AUTHORITY_KEY_USAGE, (), marker_extensions
+            subject,
+            key,
+            issuer_name,
+            key,
+            DEFAULT_CERTIFICATE_VALIDITY,
+            CERTIFICATE_AUTHORITY_KEY_USAGE,
+            (),
+            marker_extensions,
         ),
         key,
     )
@@ -162,9 +169,13 @@ def _build_certificate(
     marker_extensions: Iterable[str],
 ) -> Certificate:
     since, until = (x509.Time({"utc_time": at}) for at in validity)
-    serial = int(hashlib.sha256(repr((subject, validity, key.info.dump())).encode()).hexdigest()[:30], 16)
+    serial = int(hashlib.sha256(repr((subject, validity, key.public_key_info.dump())).encode()).hexdigest()[:30], 16)
     extensions = [
-        {"extn_id": "basic_constraints", "critical": True, "extn_value": {"ca": usage is AUTHORITY_KEY_USAGE}},
+        {
+            "extn_id": "basic_constraints",
+            "critical": True,
+            "extn_value": {"ca": usage is CERTIFICATE_AUTHORITY_KEY_USAGE},
+        },
         {"extn_id": "key_usage", "critical": True, "extn_value": set(usage)},
         *({"extn_id": "extended_key_usage", "extn_value": [*purposes]} for _ in [purposes] if purposes),
         *(
@@ -180,7 +191,7 @@ def _build_certificate(
             "issuer": issuer,
             "validity": {"not_before": since, "not_after": until},
             "subject": x509.Name.build(dict(subject)),
-            "subject_public_key_info": key.info,
+            "subject_public_key_info": key.public_key_info,
             "extensions": extensions,
         }
     )
@@ -193,7 +204,7 @@ def _build_certificate(
 
 
 def _build_asn1_sequence(*parts: Any) -> core.Sequence:
-    class Parts(core.Sequence):  # type: ignore[misc]
+    class Asn1Sequence(core.Sequence):  # type: ignore[misc]
         _fields = [(str(index), core.Any) for index, _ in enumerate(parts)]  # noqa: RUF012
 
-    return Parts({str(index): part for index, part in enumerate(parts)})
+    return Asn1Sequence({str(index): part for index, part in enumerate(parts)})

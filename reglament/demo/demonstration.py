@@ -11,8 +11,8 @@ import httpx
 
 from reglament.client.client import Answered, Client
 from reglament.demo.people import DEMO_USERS
-from reglament.demo.playback import PlaybackRegistry
-from reglament.demo.seed_data import create_accounts, ensure_body, ensure_budgets, list_provider_codes
+from reglament.demo.playback import CasePlaybackRegistry
+from reglament.demo.seed_data import create_accounts, ensure_budgets, ensure_commission_or_council, list_provider_codes
 from reglament.storage.demonstration_start import get_demo_start_time
 from shared.procedure.editions import PublishedEdition, load_all_editions
 from shared.texts.languages import Language
@@ -32,7 +32,7 @@ class DemoSession:
     """The demo's playbacks and its one-time seeding. `token` returns the operator's access token."""
 
     token: Callable[[], str]
-    plays: PlaybackRegistry = field(default_factory=PlaybackRegistry)
+    plays: CasePlaybackRegistry = field(default_factory=CasePlaybackRegistry)
     _is_seeded: bool = False
     _seeding_task: asyncio.Task[None] | None = None
     _seeding_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
@@ -44,18 +44,18 @@ class DemoSession:
         ) as http:
             yield Client(http, self.token(), language)
 
-    def start_seeding(self, address: str, language: Language) -> None:
+    def start_seeding_demo_data(self, address: str, language: Language) -> None:
         """Start creating the demo data in the background, while the visitor reads the list of users."""
         if self._seeding_task is None:
-            self._seeding_task = asyncio.create_task(self._seed_ignoring_errors(address, language))
+            self._seeding_task = asyncio.create_task(self._seed_demo_data_ignoring_errors(address, language))
 
-    async def _seed_ignoring_errors(self, address: str, language: Language) -> None:
+    async def _seed_demo_data_ignoring_errors(self, address: str, language: Language) -> None:
         with suppress(Answered, httpx.HTTPError):  # The next request that needs the data tries again.
-            async with self.seeded_operator_client(address, language):
+            async with self.operator_client_with_demo_data(address, language):
                 pass
 
     @asynccontextmanager
-    async def seeded_operator_client(self, address: str, language: Language) -> AsyncIterator[Client]:
+    async def operator_client_with_demo_data(self, address: str, language: Language) -> AsyncIterator[Client]:
         """Yield the operator's client once the demo data for all procedures exists. Seeding runs once per process."""
         async with self.operator_client(address, language) as operator:
             async with self._seeding_lock:
@@ -74,7 +74,7 @@ async def _seed_demo_data(operator: Client, procedures: list[PublishedEdition]) 
     sitting = [(p.edition.procedure.body, p) for p in latest_first]
     firsts = {(body.kind, p.edition.procedure.provider.code): p for body, p in sitting if body}.values()
     await asyncio.gather(
-        *(ensure_body(operator, accounts, p.edition.procedure, get_demo_start_time(p)) for p in firsts)
+        *(ensure_commission_or_council(operator, accounts, p.edition.procedure, get_demo_start_time(p)) for p in firsts)
     )
     for published in procedures:
         await ensure_budgets(operator, published.edition, get_demo_start_time(published))

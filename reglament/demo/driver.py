@@ -9,27 +9,27 @@ from uuid import uuid4
 
 from reglament.client.client import PATIENCE, Client
 from reglament.demo import signing
-from reglament.demo.environment import DemoEnvironment, InventedApplicant, make_scan_pdf
+from reglament.demo.environment import DemoEnvironment, FictionalApplicant, make_scan_pdf
+from reglament.demo.example_case import ExampleCase, ScriptedCaseAction, parse_local_time
 from reglament.demo.legal_clock import are_overdue_steps_escalated
-from reglament.demo.online_filing import DRAFTS_PATH, fill_draft
+from reglament.demo.online_filing import DRAFTS_PATH, fill_draft_application
 from reglament.demo.people import (
+    COMMISSION_MEMBER_USERNAMES,
     DEMO_PASSWORD,
+    DEMO_USERNAME_BY_ROLE,
     DEMO_USERS,
-    EXPERT_HANDLES,
-    HANDLE_BY_ROLE,
-    MEMBER_HANDLES,
+    EXPERT_USERNAMES,
     VOTING_ORDER,
 )
-from reglament.demo.worked_case import CaseAct, WorkedCase, parse_local_time
-from shared.procedure.benefits import MCI
+from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 from shared.procedure.format import Step
-from shared.procedure.kinds import PARTY_ROLES
+from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 
-StateCallback = Callable[[dict[str, Any]], None]
+CaseStateCallback = Callable[[dict[str, Any]], None]
 
 
 @dataclass
-class CaseDriver:
+class ExampleCaseDriver:
     """Plays one worked case through the API. The `seen` callback receives the cabinet's state after each action.
 
     Each kind of scripted action has a method of the same name. It returns the `after` token of its last command, or an
@@ -39,24 +39,24 @@ class CaseDriver:
     """
 
     stage: DemoEnvironment
-    worked: WorkedCase
-    seen: StateCallback = lambda _: None
+    worked: ExampleCase
+    seen: CaseStateCallback = lambda _: None
     by_certificate: bool = False
-    applicant: InventedApplicant = field(init=False)
+    applicant: FictionalApplicant = field(init=False)
     application: str = ""
     sitting: str = ""
-    present: tuple[str, ...] = MEMBER_HANDLES
+    present: tuple[str, ...] = COMMISSION_MEMBER_USERNAMES
     _cabinet: Client | None = None
     _last_action_time: str = ""
 
     def __post_init__(self) -> None:
-        self.applicant = InventedApplicant.generate(uuid4().hex, self.stage.published)
+        self.applicant = FictionalApplicant.generate_applicant(uuid4().hex, self.stage.published)
 
     @property
     def is_filed_online(self) -> bool:
         return self.worked.channel == "portal"
 
-    async def play(self) -> dict[str, Any]:
+    async def play_all_actions(self) -> dict[str, Any]:
         """Perform every scripted action and return the final state shown in the applicant's cabinet."""
         state: dict[str, Any] = {}
         for act in self.worked.acts:
@@ -64,7 +64,7 @@ class CaseDriver:
             self.seen(state)
         return state
 
-    async def perform_action(self, act: CaseAct) -> dict[str, Any]:
+    async def perform_action(self, act: ScriptedCaseAction) -> dict[str, Any]:
         """Perform one scripted action at its legal time and return the cabinet's state afterwards."""
         # The clock keeps running, so setting the same minute again would move it back.
         if act.at != self._last_action_time:
@@ -76,13 +76,13 @@ class CaseDriver:
         """Return the case's state once the system has finished its automatic steps, so that the clock can move on."""
         deadline = asyncio.get_running_loop().time() + PATIENCE
         while True:
-            state = await self.fetch_state(after)
+            state = await self.fetch_case_state(after)
             is_busy = state["withdrawal"] or any(step["role"] == "system" for step in state["open"])
             if not is_busy or asyncio.get_running_loop().time() > deadline:
                 return state
             await asyncio.sleep(0.02)
 
-    async def fetch_state(self, after: str) -> dict[str, Any]:
+    async def fetch_case_state(self, after: str) -> dict[str, Any]:
         path, params = f"/api/cabinet/v1/applications/{self.application}", {"after": after} if after else {}
         return dict(await (await self.get_applicant_client()).get(path, **params))
 
@@ -92,9 +92,9 @@ class CaseDriver:
         It logs in with the code on the receipt, or by certificate for online filing.
         """
         if self._cabinet is None and self.is_filed_online:
-            self._cabinet = await signing.log_in(self.stage.http, self.applicant.number)
+            self._cabinet = await signing.log_in_with_certificate(self.stage.http, self.applicant.number)
         if self._cabinet is None:
-            clerk = await self.stage.get_client(self.find_actor_handle("register"))
+            clerk = await self.stage.get_client(self.find_username_for_step_kind("register"))
             receipt = await clerk.get(f"/api/intake/v1/applications/{self.application}/receipt")
             opening = {"number": self.applicant.number, "application": receipt["number"], "code": receipt["code"]}
             claims = "/api/intake/v1/accounts/claims"
@@ -103,21 +103,21 @@ class CaseDriver:
         return self._cabinet
 
     def parse_local_time(self, text: str) -> datetime:
-        return parse_local_time(text, self.stage.zone)
+        return parse_local_time(text, self.stage.time_zone)
 
-    def build_backdating_field(self, act: CaseAct) -> dict[str, str]:
+    def build_backdating_field(self, act: ScriptedCaseAction) -> dict[str, str]:
         """Return the `at` field for a command that records an earlier action, or an empty dict."""
         return {"at": self.parse_local_time(act.stated).isoformat()} if act.stated else {}
 
-    def get_action_method(self, kind: str) -> Callable[[CaseAct], Awaitable[str]]:
+    def get_action_method(self, kind: str) -> Callable[[ScriptedCaseAction], Awaitable[str]]:
         """Return the method that performs scripted actions of this kind. It has the same name as the kind."""
-        done: Callable[[CaseAct], Awaitable[str]] = getattr(self, kind.replace("-", "_"))
+        done: Callable[[ScriptedCaseAction], Awaitable[str]] = getattr(self, kind.replace("-", "_"))
         return done
 
-    async def overdue(self, act: CaseAct) -> str:
+    async def overdue(self, act: ScriptedCaseAction) -> str:
         """Wait until the deadline sweep has escalated every overdue open step."""
         deadline, now = asyncio.get_running_loop().time() + PATIENCE, self.parse_local_time(act.at)
-        while not are_overdue_steps_escalated(await self.fetch_state(""), now):
+        while not are_overdue_steps_escalated(await self.fetch_case_state(""), now):
             if asyncio.get_running_loop().time() > deadline:
                 break
             await asyncio.sleep(0.05)
@@ -141,12 +141,12 @@ class CaseDriver:
         done = await cabinet.command(path, await signing.add_signature(cabinet, self.applicant.number, path, body))
         return str(done["after"])
 
-    def find_step(self, act: CaseAct) -> Step:
+    def find_step_for_action(self, act: ScriptedCaseAction) -> Step:
         """Return the procedure step that a scripted action performs."""
         steps = self.stage.published.edition.procedure.steps.values()
         return next(s for _, s in steps if s.kind == act.do and act.step in (None, s.code))
 
-    def build_benefit_fields(self, act: CaseAct) -> dict[str, Any]:
+    def build_benefit_fields(self, act: ScriptedCaseAction) -> dict[str, Any]:
         """Return the benefit that the action proposes or grants.
 
         The default is the procedure's first benefit, in full.
@@ -156,25 +156,27 @@ class CaseDriver:
         max_count = str(benefit.max_amount) if benefit and benefit.up_to else None
         return {"what": benefit.code if benefit else act.what, "count": act.count or max_count}
 
-    def find_actor_handle(self, kind: str) -> str:
+    def find_username_for_step_kind(self, kind: str) -> str:
         """Return the handle of the demo user whose role performs steps of this kind."""
         steps = self.stage.published.edition.procedure.steps.values()
-        return next(HANDLE_BY_ROLE[step.role] for _, step in steps if step.kind == kind and not step.automatic)
+        return next(DEMO_USERNAME_BY_ROLE[step.role] for _, step in steps if step.kind == kind and not step.automatic)
 
     # -- intake
 
-    async def register(self, act: CaseAct) -> str:
-        return await (self._file_online() if self.is_filed_online else self._file_at_counter(act))
+    async def register(self, act: ScriptedCaseAction) -> str:
+        return await (
+            self._file_application_online() if self.is_filed_online else self._file_application_at_counter(act)
+        )
 
-    async def _file_online(self) -> str:
+    async def _file_application_online(self) -> str:
         cabinet = await self.get_applicant_client()
-        draft = await fill_draft(cabinet, self.applicant, self.stage.published.edition)
+        draft = await fill_draft_application(cabinet, self.applicant, self.stage.published.edition)
         read = {"digest": (await cabinet.get(f"{DRAFTS_PATH}/{draft}"))["digest"], "consent": True}
         after, self.application = await self.sign_as_applicant(f"{DRAFTS_PATH}/{draft}/filing", read), draft
         return after
 
-    async def _file_at_counter(self, act: CaseAct) -> str:
-        clerk = await self.stage.get_client(self.find_actor_handle("register"))
+    async def _file_application_at_counter(self, act: ScriptedCaseAction) -> str:
+        clerk = await self.stage.get_client(self.find_username_for_step_kind("register"))
         documents = []
         for code, content in self.applicant.documents:
             file = {"file": ("scan.pdf", content, "application/pdf")}
@@ -204,42 +206,42 @@ class CaseDriver:
             result = await clerk.command(f"/api/intake/v1/applications/{self.application}/people", files=file)
         return str(result["after"])
 
-    async def check(self, act: CaseAct) -> str:
+    async def check(self, act: ScriptedCaseAction) -> str:
         path = f"/api/intake/v1/applications/{self.application}"
         if act.outcome == "admitted":
             return await self.send_command(
-                self.find_actor_handle("check"), f"{path}/admission", self.build_backdating_field(act)
+                self.find_username_for_step_kind("check"), f"{path}/admission", self.build_backdating_field(act)
             )
         reasons = "Топтамада бизнес-жоспардың сметасы жоқ."
         return await self.send_signed_command(
-            self.find_actor_handle("check"),
+            self.find_username_for_step_kind("check"),
             f"{path}/refusal",
             {"ground": act.ground, "reasons": reasons, **self.build_backdating_field(act)},
         )
 
-    async def assign(self, act: CaseAct) -> str:
+    async def assign(self, act: ScriptedCaseAction) -> str:
         path = f"/api/intake/v1/applications/{self.application}/executor"
         return await self.send_command(
-            self.find_actor_handle("assign"), path, {"executor": self.stage.accounts["executor"]}
+            self.find_username_for_step_kind("assign"), path, {"executor": self.stage.accounts["executor"]}
         )
 
-    async def send(self, act: CaseAct) -> str:
+    async def send(self, act: ScriptedCaseAction) -> str:
         return await self.send_command(
-            self.find_actor_handle("send"), f"/api/intake/v1/applications/{self.application}/materials", {}
+            self.find_username_for_step_kind("send"), f"/api/intake/v1/applications/{self.application}/materials", {}
         )
 
-    async def ask_for_corrections(self, act: CaseAct) -> str:
+    async def ask_for_corrections(self, act: ScriptedCaseAction) -> str:
         procedure = self.stage.published.edition.procedure
         assert procedure.corrections, "the procedure does not allow corrections"
         path = f"/api/intake/v1/applications/{self.application}/correction-requests"
         payload = {"documents": [self.applicant.documents[0][0]], "reasons": "Құжатта қол жоқ."}
-        return await self.send_command(HANDLE_BY_ROLE[procedure.corrections.role], path, payload)
+        return await self.send_command(DEMO_USERNAME_BY_ROLE[procedure.corrections.role], path, payload)
 
-    async def correct_package(self, act: CaseAct) -> str:
+    async def correct_package(self, act: ScriptedCaseAction) -> str:
         """Upload a new scan of the requested document in the applicant's cabinet."""
         return await self._submit_documents("corrected-documents", self.applicant.documents[0][0])
 
-    async def bring(self, act: CaseAct) -> str:
+    async def bring(self, act: ScriptedCaseAction) -> str:
         if act.outcome == "missed":
             return await self.send_command(
                 "executor", f"/api/intake/v1/applications/{self.application}/missed-documents", {}
@@ -260,7 +262,7 @@ class CaseDriver:
         path = f"/api/intake/v1/applications/{self.application}/{route}"
         return str((await cabinet.command(path, {"documents": documents}))["after"])
 
-    async def withdraw(self, act: CaseAct) -> str:
+    async def withdraw(self, act: ScriptedCaseAction) -> str:
         result = await (await self.get_applicant_client()).command(
             f"/api/intake/v1/applications/{self.application}/withdrawal", {}
         )
@@ -268,73 +270,79 @@ class CaseDriver:
 
     # -- expertise
 
-    async def examine(self, act: CaseAct) -> str:
+    async def examine(self, act: ScriptedCaseAction) -> str:
         """Run the institute's expertise: appoint the experts, submit their opinions, and file the lead's conclusion."""
         path = f"/api/expertise/v1/expertises/{self.application}"
-        experts = [self.stage.accounts[e] for e in EXPERT_HANDLES]
+        experts = [self.stage.accounts[e] for e in EXPERT_USERNAMES]
         await self.send_command("institute-head", f"{path}/experts", {"experts": experts, "lead": experts[0]})
         expertise_rules = self.stage.published.edition.procedure.expertise
         points = {c.code: c.most for c in (expertise_rules.criteria if expertise_rules else ())}
         payload = {"points": points, "recommended": True, "words": "Жоба жаңа, орындалуға жарамды."}
-        for expert in EXPERT_HANDLES:
+        for expert in EXPERT_USERNAMES:
             await self.send_command(expert, f"{path}/opinions", payload)
-        return await self.send_signed_command(EXPERT_HANDLES[0], f"{path}/conclusion", payload)
+        return await self.send_signed_command(EXPERT_USERNAMES[0], f"{path}/conclusion", payload)
 
-    async def report(self, act: CaseAct) -> str:
-        step = self.find_step(act)
+    async def report(self, act: ScriptedCaseAction) -> str:
+        step = self.find_step_for_action(act)
         payload = {"step": step.code, "outcome": act.outcome, "findings": "Үй-жай орнында қаралды."}
         return await self.send_signed_command(
-            HANDLE_BY_ROLE[step.role], f"/api/expertise/v1/applications/{self.application}/reports", payload
+            DEMO_USERNAME_BY_ROLE[step.role], f"/api/expertise/v1/applications/{self.application}/reports", payload
         )
 
-    async def pass_on(self, act: CaseAct) -> str:
-        step = self.find_step(act)
+    async def pass_on(self, act: ScriptedCaseAction) -> str:
+        step = self.find_step_for_action(act)
         path = f"/api/expertise/v1/applications/{self.application}/passed-papers"
-        return await self.send_command(HANDLE_BY_ROLE[step.role], path, {"step": step.code})
+        return await self.send_command(DEMO_USERNAME_BY_ROLE[step.role], path, {"step": step.code})
 
-    async def inquire(self, act: CaseAct) -> str:
+    async def inquire(self, act: ScriptedCaseAction) -> str:
         payload = {"asked": "Мұрағаттан тұрғын үй туралы анықтама сұратылды."} if act.outcome == "asked" else {}
         return await self.send_command(
-            self.find_actor_handle("inquire"), f"/api/expertise/v1/applications/{self.application}/inquiries", payload
+            self.find_username_for_step_kind("inquire"),
+            f"/api/expertise/v1/applications/{self.application}/inquiries",
+            payload,
         )
 
-    async def compute_income(self, act: CaseAct) -> str:
+    async def compute_income(self, act: ScriptedCaseAction) -> str:
         """Report the income of a household of two with one earner, clearly below or far above the act's threshold."""
         means = self.stage.published.edition.procedure.means
         assert means
-        low_income = 0 if means.at_most.of == MCI else means.at_most.percent * means.months * 1000 // 3
+        low_income = (
+            0
+            if means.at_most.of == MONTHLY_CALCULATION_INDEX_CODE
+            else means.at_most.percent * means.months * 1000 // 3
+        )
         earned = {
             "0": str(low_income if act.outcome == "positive" else means.at_most.percent * means.months * 5000),
             "1": "0",
         }
         payload = {"incomes": earned, "findings": "Үш айдағы табыс туралы анықтамалар бойынша."}
         return await self.send_signed_command(
-            self.find_actor_handle("compute-income"),
+            self.find_username_for_step_kind("compute-income"),
             f"/api/expertise/v1/applications/{self.application}/income",
             payload,
         )
 
     # -- commission
 
-    async def convene(self, act: CaseAct) -> str:
+    async def convene(self, act: ScriptedCaseAction) -> str:
         starts_at = self.parse_local_time(act.sitting or act.at).isoformat()
         agenda = {"body": self.stage.body, "starts_at": starts_at, "place": "3-кабинет", "agenda": [self.application]}
-        executor = await self.stage.get_client(self.find_actor_handle("convene"))
+        executor = await self.stage.get_client(self.find_username_for_step_kind("convene"))
         result = await executor.command("/api/commission/v1/sittings", agenda)
         self.sitting = result["id"]
         return ""
 
-    async def sit(self, act: CaseAct) -> str:
-        self.present = MEMBER_HANDLES[: len(MEMBER_HANDLES) - act.absent]
+    async def sit(self, act: ScriptedCaseAction) -> str:
+        self.present = COMMISSION_MEMBER_USERNAMES[: len(COMMISSION_MEMBER_USERNAMES) - act.absent]
         present_accounts = [self.stage.accounts[m] for m in self.present]
-        await self.send_command("secretary", f"{self._sitting_path}/roll-call", {"present": present_accounts})
+        await self.send_command("secretary", f"{self._sitting_api_path}/roll-call", {"present": present_accounts})
         noted = {"note": "Жоба таныстырылды, сұрақтарға жауап берілді."}
         result = await self.send_command("secretary", f"{self._agenda_item_path}/note", noted)
         if self.stage.published.edition.procedure.gives:
             await self.send_command("secretary", f"{self._agenda_item_path}/proposal", self.build_benefit_fields(act))
         return result
 
-    async def decide(self, act: CaseAct) -> str:
+    async def decide(self, act: ScriptedCaseAction) -> str:
         voters = [member for member in VOTING_ORDER if member in self.present]
         for index, member in enumerate(voters):
             choice = "for" if index < act.in_favour else "against" if index < act.in_favour + act.against else "abstain"
@@ -343,11 +351,13 @@ class CaseDriver:
             "secretary", f"{self._agenda_item_path}/decision", {"reasons": "Шарттарға сәйкестігі талқыланды."}
         )
 
-    async def draw_protocol(self, act: CaseAct) -> str:
-        return await self.send_command("secretary", f"{self._sitting_path}/protocol", self.build_backdating_field(act))
+    async def draw_protocol(self, act: ScriptedCaseAction) -> str:
+        return await self.send_command(
+            "secretary", f"{self._sitting_api_path}/protocol", self.build_backdating_field(act)
+        )
 
-    async def sign_protocol(self, act: CaseAct) -> str:
-        protocol, after = await self._fetch_protocol(), ""
+    async def sign_protocol(self, act: ScriptedCaseAction) -> str:
+        protocol, after = await self._fetch_sitting_protocol(), ""
         for signer in protocol["signers"]:
             after = await self.sign_or_record_absence(signer["member"], protocol["digest"])
         return after
@@ -357,22 +367,22 @@ class CaseDriver:
         handle = next(h for h, account in self.stage.accounts.items() if account == member)
         if handle in (*self.present, "secretary"):
             return await self.send_signed_command(
-                handle, f"{self._sitting_path}/protocol/signatures", {"digest": digest}
+                handle, f"{self._sitting_api_path}/protocol/signatures", {"digest": digest}
             )
         absent = {"member": member, "reason": "Отырысқа қатысқан жоқ."}
-        return await self.send_command("secretary", f"{self._sitting_path}/protocol/refusals", absent)
+        return await self.send_command("secretary", f"{self._sitting_api_path}/protocol/refusals", absent)
 
-    async def approve_protocol(self, act: CaseAct) -> str:
-        payload = {"digest": (await self._fetch_protocol())["digest"]}
+    async def approve_protocol(self, act: ScriptedCaseAction) -> str:
+        payload = {"digest": (await self._fetch_sitting_protocol())["digest"]}
         return await self.send_signed_command(
-            "chair", f"{self._sitting_path}/protocol/approval", {**payload, **self.build_backdating_field(act)}
+            "chair", f"{self._sitting_api_path}/protocol/approval", {**payload, **self.build_backdating_field(act)}
         )
 
-    async def sign_contract(self, act: CaseAct) -> str:
+    async def sign_contract(self, act: ScriptedCaseAction) -> str:
         contract = await (await self.stage.get_client("head")).get(f"{self._contract_path}")
         payload = {"party": act.party, "digest": contract["digest"]}
         if act.party != "applicant":
-            handle = HANDLE_BY_ROLE[PARTY_ROLES[act.party or ""]]
+            handle = DEMO_USERNAME_BY_ROLE[SIGNER_ROLE_BY_CONTRACT_PARTY[act.party or ""]]
             return await self.send_signed_command(handle, f"{self._contract_path}/signatures", payload)
         if self.is_filed_online:
             return await self.sign_as_applicant(f"{self._contract_path}/signatures", payload)
@@ -380,59 +390,63 @@ class CaseDriver:
         signed = {"digest": contract["digest"]}
         return await self.send_command("clerk", f"{self._contract_path}/paper-signature", data=signed, files=file)
 
-    async def decline(self, act: CaseAct) -> str:
+    async def decline(self, act: ScriptedCaseAction) -> str:
         result = await (await self.get_applicant_client()).command(f"{self._contract_path}/decline", {})
         return str(result["after"])
 
-    async def close(self, act: CaseAct) -> str:
+    async def close(self, act: ScriptedCaseAction) -> str:
         return await self.send_command(
             "head", f"{self._contract_path}/closure", {"reason": "Мерзімі өтті, шартқа қол қойылмады."}
         )
 
-    async def determine(self, act: CaseAct) -> str:
+    async def determine(self, act: ScriptedCaseAction) -> str:
         path, procedure = (
             f"/api/commission/v1/determinations/{self.application}",
             self.stage.published.edition.procedure,
         )
         if act.outcome == "refused":
             refusal = {"ground": act.ground, "reasons": "Талаптар орындалмаған."}
-            return await self.send_signed_command(self.find_actor_handle("determine"), f"{path}/refusal", refusal)
+            return await self.send_signed_command(
+                self.find_username_for_step_kind("determine"), f"{path}/refusal", refusal
+            )
         payload = self.build_benefit_fields(act) if procedure.gives and not (procedure.body or procedure.people) else {}
-        return await self.send_signed_command(self.find_actor_handle("determine"), f"{path}/grant", payload)
+        return await self.send_signed_command(self.find_username_for_step_kind("determine"), f"{path}/grant", payload)
 
-    async def pay(self, act: CaseAct) -> str:
+    async def pay(self, act: ScriptedCaseAction) -> str:
         return await self.send_command(
-            self.find_actor_handle("pay"), f"/api/commission/v1/lists/{self.application}/payment", {}
+            self.find_username_for_step_kind("pay"), f"/api/commission/v1/lists/{self.application}/payment", {}
         )
 
-    async def prepare_result(self, act: CaseAct) -> str:
+    async def prepare_result(self, act: ScriptedCaseAction) -> str:
         steps = self.stage.published.edition.procedure.steps.values()
         give = self.send_command if any(step.kind == "sign-result" for _, step in steps) else self.send_signed_command
-        return await give(self.find_actor_handle("prepare-result"), self._result_path, {})
+        return await give(self.find_username_for_step_kind("prepare-result"), self._case_result_api_path, {})
 
-    async def sign_result(self, act: CaseAct) -> str:
-        documents = (await (await self.stage.get_client("clerk")).get(self._result_path))["papers"]
+    async def sign_result(self, act: ScriptedCaseAction) -> str:
+        documents = (await (await self.stage.get_client("clerk")).get(self._case_result_api_path))["papers"]
         payload = {"papers": {paper["paper"]: paper["digest"] for paper in documents}}
         return await self.send_signed_command(
-            self.find_actor_handle("sign-result"), f"{self._result_path}/signature", payload
+            self.find_username_for_step_kind("sign-result"), f"{self._case_result_api_path}/signature", payload
         )
 
-    async def register_result(self, act: CaseAct) -> str:
+    async def register_result(self, act: ScriptedCaseAction) -> str:
         return await self.send_command(
-            self.find_actor_handle("register-result"), f"{self._result_path}/registration", {}
+            self.find_username_for_step_kind("register-result"), f"{self._case_result_api_path}/registration", {}
         )
 
-    async def issue(self, act: CaseAct) -> str:
+    async def issue(self, act: ScriptedCaseAction) -> str:
         return await self.send_command(
-            self.find_actor_handle("issue"), f"{self._result_path}/issue", {"channel": self._delivery_channel}
+            self.find_username_for_step_kind("issue"),
+            f"{self._case_result_api_path}/issue",
+            {"channel": self._delivery_channel},
         )
 
     # -- notification
 
-    async def notify(self, act: CaseAct) -> str:
+    async def notify(self, act: ScriptedCaseAction) -> str:
         path = f"/api/notification/v1/applications/{self.application}/notices"
         return await self.send_signed_command(
-            self.find_actor_handle("notify"), path, {"channel": self._delivery_channel}
+            self.find_username_for_step_kind("notify"), path, {"channel": self._delivery_channel}
         )
 
     @property
@@ -442,20 +456,20 @@ class CaseDriver:
     # -- API paths
 
     @property
-    def _sitting_path(self) -> str:
+    def _sitting_api_path(self) -> str:
         return f"/api/commission/v1/sittings/{self.sitting}"
 
     @property
     def _agenda_item_path(self) -> str:
-        return f"{self._sitting_path}/items/{self.application}"
+        return f"{self._sitting_api_path}/items/{self.application}"
 
     @property
     def _contract_path(self) -> str:
         return f"/api/commission/v1/contracts/{self.application}"
 
     @property
-    def _result_path(self) -> str:
+    def _case_result_api_path(self) -> str:
         return f"/api/commission/v1/results/{self.application}"
 
-    async def _fetch_protocol(self) -> dict[str, Any]:
-        return dict(await (await self.stage.get_client("secretary")).get(f"{self._sitting_path}/protocol"))
+    async def _fetch_sitting_protocol(self) -> dict[str, Any]:
+        return dict(await (await self.stage.get_client("secretary")).get(f"{self._sitting_api_path}/protocol"))

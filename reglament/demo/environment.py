@@ -14,18 +14,18 @@ import httpx
 
 from reglament.client.client import Client
 from reglament.demo.form_answers import fill_project_form
-from reglament.demo.people import DEMO_PASSWORD, OFFICIALS, make_valid_number
+from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD, make_valid_iin_or_bin
 from reglament.demo.seed_data import (
     create_accounts,
-    ensure_body,
     ensure_budgets,
+    ensure_commission_or_council,
     ensure_subsistence_minimum,
     list_provider_codes,
 )
 from shared.procedure.editions import PublishedEdition
 
 BENEFICIARY_NAMES = ("Әбдіқадыр Сейітов", "Мария Ивановна Ким", "Зейнеп Оразбаева")
-RELOGIN_SECONDS = 600.0
+LOGIN_REUSE_SECONDS = 600.0
 """How long a login is reused. Access tokens last a little longer."""
 
 
@@ -42,24 +42,24 @@ class DemoEnvironment:
     _clients: dict[str, tuple[Client, float]] = field(default_factory=dict)
 
     @property
-    def provider(self) -> str:
+    def provider_code(self) -> str:
         return self.published.edition.procedure.provider.code
 
     @property
-    def zone(self) -> str:
+    def time_zone(self) -> str:
         return self.published.edition.act.zone
 
-    async def prepare(self, day: datetime) -> "DemoEnvironment":
+    async def prepare_demo_data(self, day: datetime) -> "DemoEnvironment":
         """Move the clock to `day` and create the officials, the deciding body and the budgets.
 
         Existing data is reused.
         """
         edition = self.published.edition
         await self.move_clock(day)
-        self.accounts |= await create_accounts(self.operator, OFFICIALS, list_provider_codes(edition))
-        self._numbers |= {person.handle: person.number for person in OFFICIALS}
+        self.accounts |= await create_accounts(self.operator, DEMO_OFFICIALS, list_provider_codes(edition))
+        self._numbers |= {person.handle: person.number for person in DEMO_OFFICIALS}
         if edition.procedure.body:
-            self.body = await ensure_body(self.operator, self.accounts, edition.procedure, day)
+            self.body = await ensure_commission_or_council(self.operator, self.accounts, edition.procedure, day)
         await ensure_budgets(self.operator, edition, day)
         await ensure_subsistence_minimum(self.operator, edition, day)
         return self
@@ -68,7 +68,7 @@ class DemoEnvironment:
         caller, until = self._clients.get(handle, (None, 0.0))
         if caller is None or monotonic() > until:
             caller = await self.operator.log_in(self._numbers[handle], DEMO_PASSWORD)
-            self._clients[handle] = caller, monotonic() + RELOGIN_SECONDS
+            self._clients[handle] = caller, monotonic() + LOGIN_REUSE_SECONDS
         return caller
 
     async def add_user(self, handle: str, number: str, account: str) -> None:
@@ -80,7 +80,7 @@ class DemoEnvironment:
 
 
 @dataclass(frozen=True)
-class InventedApplicant:
+class FictionalApplicant:
     """A fictional applicant with attachments, a household member and, for organisations, a list of beneficiaries."""
 
     number: str
@@ -92,7 +92,7 @@ class InventedApplicant:
     people: tuple[tuple[str, str], ...] = ()
 
     @classmethod
-    def generate(cls, seed: str, published: PublishedEdition) -> "InventedApplicant":
+    def generate_applicant(cls, seed: str, published: PublishedEdition) -> "FictionalApplicant":
         rng = random.Random(seed)  # noqa: S311 - generates demo data, not secrets
         number, relative = _generate_iin(rng), _generate_iin(rng)
         people = tuple((_generate_iin(rng), name) for name in BENEFICIARY_NAMES)
@@ -122,7 +122,7 @@ class InventedApplicant:
 
 def _generate_iin(rng: random.Random) -> str:
     birth_date = f"{rng.randint(60, 99):02d}{rng.randint(1, 12):02d}{rng.randint(1, 28):02d}"
-    return make_valid_number(f"{birth_date}{rng.choice((3, 4))}{rng.randint(0, 9999):04d}")
+    return make_valid_iin_or_bin(f"{birth_date}{rng.choice((3, 4))}{rng.randint(0, 9999):04d}")
 
 
 def make_scan_pdf(text: str) -> bytes:

@@ -14,15 +14,15 @@ import yaml
 
 from reglament.client.client import PATIENCE, Client
 from reglament.client.connection import NotServing, opened
-from reglament.demo.people import DEMO_PASSWORD, make_valid_number
-from reglament.demo.worked_cases import UnknownCase
-from services.scoring.sheet.edition import ScaleEdition, load_installed_editions
+from reglament.demo.example_case_loading import UnknownExampleCase
+from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
+from services.scoring.sheet.edition import ScoringRulesEdition, load_installed_editions
 from shared.procedure.basics import RegulationModel
 from shared.procedure.editions import find_all_act_folders, read_act_code
 
 SCORING_API_PATH = "/api/scoring/v1"
 EXAMPLES_FOLDER = "examples"
-DEMO_BODY_NAME = {
+DEMO_STATE_BODY_NAME = {
     "kk": "Облыстың денсаулық сақтау басқармасы",
     "ru": "Управление здравоохранения области",
     "en": "Health department",
@@ -30,16 +30,16 @@ DEMO_BODY_NAME = {
 ProgressCallback = Callable[[str], None]
 
 
-class ExpectedRow(RegulationModel):
+class ExpectedEvaluationRow(RegulationModel):
     outcome: str
     points: int
 
 
-class ExpectedSheet(RegulationModel):
+class ExpectedEvaluationSheet(RegulationModel):
     """The evaluation sheet expected from a sample table, calculated by hand."""
 
     period: int
-    rows: dict[str, ExpectedRow]
+    rows: dict[str, ExpectedEvaluationRow]
     total: int
     max: int
 
@@ -48,10 +48,10 @@ class ExpectedSheet(RegulationModel):
 class SampleEvaluation:
     """A sample table of facts for one part of the evaluation sheet, with the expected result."""
 
-    edition: ScaleEdition
+    edition: ScoringRulesEdition
     part: str
     table: Path
-    expect: ExpectedSheet
+    expect: ExpectedEvaluationSheet
 
     @property
     def code(self) -> str:
@@ -68,7 +68,7 @@ def load_sample_evaluations() -> dict[str, SampleEvaluation]:
         for table in _list_sample_tables(folder)
     }
     found = [
-        SampleEvaluation(editions_by_act[code], table.stem, table, _load_expected_sheet(table))
+        SampleEvaluation(editions_by_act[code], table.stem, table, _load_expected_evaluation_sheet(table))
         for table, code in tables.items()
     ]
     return {sample.code: sample for sample in found}
@@ -78,11 +78,11 @@ def _list_sample_tables(folder: Path) -> list[Path]:
     return [path for path in sorted((folder / EXAMPLES_FOLDER).glob("*")) if path.suffix in (".csv", ".xlsx")]
 
 
-def _load_expected_sheet(table: Path) -> ExpectedSheet:
-    return ExpectedSheet.model_validate(yaml.safe_load(table.with_suffix(".yaml").read_text()))
+def _load_expected_evaluation_sheet(table: Path) -> ExpectedEvaluationSheet:
+    return ExpectedEvaluationSheet.model_validate(yaml.safe_load(table.with_suffix(".yaml").read_text()))
 
 
-def compare_with_expected(result: dict[str, Any], sample: SampleEvaluation) -> list[str]:
+def compare_scores_with_expected(result: dict[str, Any], sample: SampleEvaluation) -> list[str]:
     """Return the differences between the computed sheet and the one calculated by hand."""
     actual = {row["number"]: (row["outcome"], row["points"]) for row in result["sheet"]["rows"]}
     expected_rows = {number: (row.outcome, row.points) for number, row in sample.expect.rows.items()}
@@ -106,7 +106,7 @@ def find_sample_evaluation(code: str) -> SampleEvaluation | None:
     if code in found:
         return found[code]
     if code.partition("/")[0] in acts:
-        raise UnknownCase(f"there is no sample evaluation {code}; available: {', '.join(sorted(found))}")
+        raise UnknownExampleCase(f"there is no sample evaluation {code}; available: {', '.join(sorted(found))}")
     return None
 
 
@@ -117,7 +117,7 @@ async def run_sample_evaluation(
     started_at = time.monotonic()
     async with opened(url, 120) as http:
         story = EvaluationScenario(Client(http, token), sample, on_progress)
-        result = await story.play()
+        result = await story.run_evaluation()
     return {**result, "seconds": round(time.monotonic() - started_at, 2)}
 
 
@@ -129,11 +129,11 @@ class EvaluationScenario:
     sample: SampleEvaluation
     on_progress: ProgressCallback
 
-    async def play(self) -> dict[str, Any]:
+    async def run_evaluation(self) -> dict[str, Any]:
         zone = ZoneInfo(self.sample.edition.evaluation.act.zone)
         day = datetime(self.sample.expect.period + 1, 4, 3, 11, tzinfo=zone)
         await self.operator.put("/api/demonstration/v1/clock", {"now": day.isoformat()})
-        body = await self._create_body()
+        body = await self._create_evaluated_state_body()
         authority, evaluated_body = (
             await self._create_user("evaluator"),
             await self._create_user("evaluated-body", body=body["id"]),
@@ -152,20 +152,20 @@ class EvaluationScenario:
         digest = (await authority.get(path))["to_sign"]["digest"]
         await authority.command(f"{path}/approval", {"digest": digest})
         self.on_progress("approval")
-        return await self._build_result(authority, path, body)
+        return await self._build_evaluation_result(authority, path, body)
 
-    async def _create_body(self) -> dict[str, Any]:
+    async def _create_evaluated_state_body(self) -> dict[str, Any]:
         """Register a new body for each run, so that evaluations approved earlier are unaffected."""
-        number = make_valid_number(f"9{int(uuid4()) % 10**10:010d}")
-        payload = {"bin": number, "name": DEMO_BODY_NAME, "kind": "local-executive-body"}
+        number = make_valid_iin_or_bin(f"9{int(uuid4()) % 10**10:010d}")
+        payload = {"bin": number, "name": DEMO_STATE_BODY_NAME, "kind": "local-executive-body"}
         return {
             "id": (await self.operator.command(f"{SCORING_API_PATH}/bodies", payload))["id"],
             "bin": number,
-            "name": DEMO_BODY_NAME,
+            "name": DEMO_STATE_BODY_NAME,
         }
 
     async def _create_user(self, role: str, **scope: str) -> Client:
-        number = make_valid_number(f"8{int(uuid4()) % 10**10:010d}")
+        number = make_valid_iin_or_bin(f"8{int(uuid4()) % 10**10:010d}")
         grants = [{"role": role, **scope}]
         account = {
             "number": number,
@@ -182,7 +182,7 @@ class EvaluationScenario:
         result = await authority.command(f"{path}/imports", files={"file": (self.sample.table.name, table)})
         self.on_progress(f"import of {result['rows']} organisations, {result['facts']} facts")
 
-    async def _build_result(self, authority: Client, path: str, body: dict[str, Any]) -> dict[str, Any]:
+    async def _build_evaluation_result(self, authority: Client, path: str, body: dict[str, Any]) -> dict[str, Any]:
         sheet = await authority.get(f"{path}/sheet")
         return {
             "procedure": self.sample.code,

@@ -4,9 +4,9 @@ from typing import Any
 
 from jsonschema import Draft202012Validator
 
-ANSWERS_BY_FIELD = {"title": "Наубайхана", "kind_of_activity": "Нан пісіру", "amount": "3000000.00"}
-LONG_ANSWER = "Жоба ауданда жаңа жұмыс орындарын ашады, шикізат жергілікті шаруа қожалықтарынан алынады."
-FALLBACK_ANSWERS = (
+DEMO_ANSWERS_BY_FORM_FIELD = {"title": "Наубайхана", "kind_of_activity": "Нан пісіру", "amount": "3000000.00"}
+LONG_TEXT_FORM_ANSWER = "Жоба ауданда жаңа жұмыс орындарын ашады, шикізат жергілікті шаруа қожалықтарынан алынады."
+FALLBACK_FORM_ANSWERS = (
     "Көрсетілген",
     "3000000.00",
     "3000000",
@@ -24,8 +24,8 @@ FALLBACK_ANSWERS = (
     "01-234-056-789",
     "Иә",
     "A",
-    LONG_ANSWER,
-    LONG_ANSWER * 9,
+    LONG_TEXT_FORM_ANSWER,
+    LONG_TEXT_FORM_ANSWER * 9,
     *("1" * digits for digits in range(1, 21)),
 )
 """Answers tried in order: text, amounts, dates, times, numbers, contacts, a bank account, a land plot, long text,
@@ -53,7 +53,7 @@ def find_valid_answer(name: str, schema: dict[str, Any]) -> str | None:
         *declared,
         *schema.get("enum", ()),
         *schema.get("examples", ()),
-        *([ANSWERS_BY_FIELD[name]] if name in ANSWERS_BY_FIELD else ()),
-        *FALLBACK_ANSWERS,
+        *([DEMO_ANSWERS_BY_FORM_FIELD[name]] if name in DEMO_ANSWERS_BY_FORM_FIELD else ()),
+        *FALLBACK_FORM_ANSWERS,
     )
     return next((text for text in candidates if isinstance(text, str) and validator.is_valid(text)), None)

@@ -8,16 +8,16 @@ from pydantic import AwareDatetime, BaseModel, Field
 from reglament.client.client import Client
 from reglament.demo.action_labels import get_action_title
 from shared.texts.languages import Language
-from shared.web.commands import Instant
+from shared.web.commands import LegalDatetime
 
 CLOCK_PATH = "/api/demonstration/v1/clock"
-CLOCK_STEPS = {"hour": timedelta(hours=1), "day": timedelta(days=1)}
+CLOCK_INCREMENT_BY_NAME = {"hour": timedelta(hours=1), "day": timedelta(days=1)}
 
 
 class LegalTime(BaseModel):
     """Current legal time of the demo. The clock keeps running from this value."""
 
-    now: Instant
+    now: LegalDatetime
 
 
 class Coming(BaseModel):
@@ -36,7 +36,7 @@ class Move(BaseModel):
     by: Literal["hour", "day", "next"]
 
 
-async def find_next_milestone(operator: Client, language: Language) -> Coming | None:
+async def find_next_deadline_or_sitting(operator: Client, language: Language) -> Coming | None:
     """Return the next deadline or sitting, whichever is earlier, or None if there is neither."""
     now = datetime.fromisoformat((await operator.get(CLOCK_PATH))["now"])
     found = [
@@ -62,8 +62,8 @@ async def _find_next_sitting(operator: Client, now: datetime, language: Language
 async def move_clock(operator: Client, by: Move, language: Language) -> LegalTime:
     """Move the legal clock forward. A move to "next" does nothing if no deadline or sitting lies ahead."""
     now = datetime.fromisoformat((await operator.get(CLOCK_PATH))["now"])
-    milestone = await find_next_milestone(operator, language) if by.by == "next" else None
-    target = milestone.at if milestone else now + CLOCK_STEPS.get(by.by, timedelta())
+    milestone = await find_next_deadline_or_sitting(operator, language) if by.by == "next" else None
+    target = milestone.at if milestone else now + CLOCK_INCREMENT_BY_NAME.get(by.by, timedelta())
     return LegalTime.model_validate(await operator.put(CLOCK_PATH, {"now": target.isoformat()}))
 
 

@@ -10,22 +10,22 @@ from typing import Any
 from asn1crypto import pem
 from fastapi import WebSocket, WebSocketDisconnect
 
-from reglament.demo.certificate_authority import DemonstrationAuthority
-from reglament.demo.certificates import CertificateHolder
+from reglament.demo.certificate_authority import DemoCertificateAuthority
+from reglament.demo.certificates import CertificateWithKey
 
-GREETING = {"result": {"version": "1.4"}}
-SUPPORTED_MODULE_AND_METHOD = ("kz.gov.pki.knca.basics", "sign")
+NCALAYER_GREETING_MESSAGE = {"result": {"version": "1.4"}}
+NCALAYER_SIGN_MODULE_AND_METHOD = ("kz.gov.pki.knca.basics", "sign")
 
 
-async def serve_ncalayer_socket(socket: WebSocket, authority: DemonstrationAuthority) -> None:
+async def serve_ncalayer_socket(socket: WebSocket, authority: DemoCertificateAuthority) -> None:
     """Answer signing requests until the browser disconnects."""
     await socket.accept()
-    await socket.send_json(GREETING)
+    await socket.send_json(NCALAYER_GREETING_MESSAGE)
     try:
         while True:
             message = json.loads(await socket.receive_text())
             now = await authority.clock.now()
-            response = await asyncio.to_thread(handle_message, message, authority, now)
+            response = await asyncio.to_thread(handle_ncalayer_message, message, authority, now)
             await socket.send_text(json.dumps(response, ensure_ascii=False))
     except (
         WebSocketDisconnect,
@@ -35,24 +35,27 @@ async def serve_ncalayer_socket(socket: WebSocket, authority: DemonstrationAutho
         return
 
 
-def handle_message(message: Any, authority: DemonstrationAuthority, now: datetime) -> dict[str, Any]:
-    if not isinstance(message, dict) or (message.get("module"), message.get("method")) != SUPPORTED_MODULE_AND_METHOD:
+def handle_ncalayer_message(message: Any, authority: DemoCertificateAuthority, now: datetime) -> dict[str, Any]:
+    if (
+        not isinstance(message, dict)
+        or (message.get("module"), message.get("method")) != NCALAYER_SIGN_MODULE_AND_METHOD
+    ):
         return {"status": False, "code": "MODULE_NOT_FOUND", "message": "MODULE_NOT_FOUND", "details": ""}
     try:
-        return {"status": True, "body": {"result": _sign_all(message["args"], authority, now)}}
+        return {"status": True, "body": {"result": _sign_all_payloads(message["args"], authority, now)}}
     except (KeyError, TypeError, AttributeError, ValueError):
         return {"status": False, "code": "INVOCATION_ERROR", "message": "INVOCATION_ERROR", "details": ""}
 
 
-def _sign_all(arguments: Any, authority: DemonstrationAuthority, now: datetime) -> str | list[str]:
+def _sign_all_payloads(arguments: Any, authority: DemoCertificateAuthority, now: datetime) -> str | list[str]:
     signer = arguments.get("signerParams", {})
-    holder = authority.get_holder(signer.get("iin"), signer.get("bin"))
+    holder = authority.get_certificate_and_key(signer.get("iin"), signer.get("bin"))
     data, signing_params = arguments["data"], arguments.get("signingParams", {})
     items = data if isinstance(data, list) else [data]
-    signed = [_sign_item(item, signing_params, holder, now) for item in items]
+    signed = [_sign_payload(item, signing_params, holder, now) for item in items]
     return signed if isinstance(data, list) else signed[0]
 
 
-def _sign_item(data: str, signing_params: Mapping[str, Any], holder: CertificateHolder, now: datetime) -> str:
+def _sign_payload(data: str, signing_params: Mapping[str, Any], holder: CertificateWithKey, now: datetime) -> str:
     content = b64decode(data) if signing_params.get("decode") else data.encode()
     return str(pem.armor("CMS", holder.sign(content, now)).decode())

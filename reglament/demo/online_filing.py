@@ -3,13 +3,13 @@
 from typing import Any
 
 from reglament.client.client import Client
-from reglament.demo.environment import InventedApplicant
+from reglament.demo.environment import FictionalApplicant
 from shared.procedure.act import Edition
 
 DRAFTS_PATH = "/api/intake/v1/drafts"
 
 
-async def fill_draft(caller: Client, applicant: InventedApplicant, edition: Edition) -> str:
+async def fill_draft_application(caller: Client, applicant: FictionalApplicant, edition: Edition) -> str:
     """Create a draft application, fill in all required data and attachments, and return the draft's id."""
     draft = str((await caller.command(DRAFTS_PATH, {"procedure": edition.code}))["id"])
     own_data = {name: value for name, value in applicant.to_payload().items() if name != "number"}

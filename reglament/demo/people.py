@@ -7,8 +7,8 @@ from shared.identity.number import compute_check_digit
 from shared.identity.roles import Role
 
 DEMO_PASSWORD = "demonstration-only"  # noqa: S105 - a demo installation prints this password
-EXPERT_HANDLES = ("expert-1", "expert-2")
-HANDLE_BY_ROLE = {
+EXPERT_USERNAMES = ("expert-1", "expert-2")
+DEMO_USERNAME_BY_ROLE = {
     Role.CHANCELLERY: "clerk",
     Role.EXECUTOR: "executor",
     Role.HEAD: "head",
@@ -18,10 +18,10 @@ HANDLE_BY_ROLE = {
     Role.INSTITUTE_HEAD: "institute-head",
 }
 """The demo user for each role that a single person performs."""
-MEMBER_HANDLES = ("chair", "deputy", "member-1", "member-2", "member-3")
+COMMISSION_MEMBER_USERNAMES = ("chair", "deputy", "member-1", "member-2", "member-3")
 VOTING_ORDER = ("member-1", "member-2", "member-3", "deputy", "chair")
 """Order in which members vote. Votes in favour are assigned first, then votes against; the chair is last."""
-SETTLEMENT_OFFICE_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
+VILLAGE_OFFICE_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
 """The only roles granted at settlement offices. Offices have no bodies, and a browser cannot store more roles."""
 
 
@@ -34,7 +34,7 @@ class DemoUser:
     name: str
     roles: tuple[Role, ...]
 
-    def build_grants(self, providers: Iterable[str]) -> list[dict[str, str]]:
+    def build_role_grants(self, providers: Iterable[str]) -> list[dict[str, str]]:
         """Return the user's role grants at these providers. Applicants and operators belong to no provider."""
         if self.roles in ((Role.APPLICANT,), (Role.OPERATOR,)):
             return [{"role": role} for role in self.roles]
@@ -42,11 +42,11 @@ class DemoUser:
         return [
             {"role": role, "provider": provider}
             for role, provider in pairs
-            if "/" not in provider or role in SETTLEMENT_OFFICE_ROLES
+            if "/" not in provider or role in VILLAGE_OFFICE_ROLES
         ]
 
 
-def make_valid_number(first_eleven: str) -> str:
+def make_valid_iin_or_bin(first_eleven: str) -> str:
     """Return a valid IIN or BIN: these eleven digits plus the check digit, or the next number that can be issued."""
     digits = int(first_eleven)
     while (last := compute_check_digit(f"{digits:011d}")) is None:
@@ -54,22 +54,22 @@ def make_valid_number(first_eleven: str) -> str:
     return f"{digits:011d}{last}"
 
 
-OFFICIALS = (
-    DemoUser("clerk", make_valid_number("85031545001"), "Асель Төлеген", (Role.CHANCELLERY,)),
-    DemoUser("executor", make_valid_number("80062230002"), "Ерлан Сағатов", (Role.EXECUTOR,)),
-    DemoUser("head", make_valid_number("71110930003"), "Гүлнар Омарова", (Role.HEAD,)),
-    DemoUser("secretary", make_valid_number("89042545004"), "Дина Ким", (Role.SECRETARY,)),
-    DemoUser("chair", make_valid_number("68020130005"), "Болат Есенов", (Role.MEMBER, Role.CHAIR)),
-    DemoUser("deputy", make_valid_number("74071940006"), "Ирина Павлова", (Role.MEMBER, Role.CHAIR)),
-    DemoUser("member-1", make_valid_number("77093030007"), "Нұрлан Әбдіров", (Role.MEMBER,)),
-    DemoUser("member-2", make_valid_number("82051840008"), "Мадина Жұмабек", (Role.MEMBER,)),
-    DemoUser("member-3", make_valid_number("79122830009"), "Сергей Ли", (Role.MEMBER,)),
-    DemoUser("institute-head", make_valid_number("66101840011"), "Серік Жанатов", (Role.INSTITUTE_HEAD,)),
-    DemoUser("expert-1", make_valid_number("81120330012"), "Лаура Бекова", (Role.INSTITUTE_EXPERT,)),
-    DemoUser("expert-2", make_valid_number("76052640013"), "Виктор Цой", (Role.INSTITUTE_EXPERT,)),
-    DemoUser("agency", make_valid_number("84081440010"), "Айгерім Нұрпейіс", (Role.FINANCIAL_AGENCY,)),
+DEMO_OFFICIALS = (
+    DemoUser("clerk", make_valid_iin_or_bin("85031545001"), "Асель Төлеген", (Role.CHANCELLERY,)),
+    DemoUser("executor", make_valid_iin_or_bin("80062230002"), "Ерлан Сағатов", (Role.EXECUTOR,)),
+    DemoUser("head", make_valid_iin_or_bin("71110930003"), "Гүлнар Омарова", (Role.HEAD,)),
+    DemoUser("secretary", make_valid_iin_or_bin("89042545004"), "Дина Ким", (Role.SECRETARY,)),
+    DemoUser("chair", make_valid_iin_or_bin("68020130005"), "Болат Есенов", (Role.MEMBER, Role.CHAIR)),
+    DemoUser("deputy", make_valid_iin_or_bin("74071940006"), "Ирина Павлова", (Role.MEMBER, Role.CHAIR)),
+    DemoUser("member-1", make_valid_iin_or_bin("77093030007"), "Нұрлан Әбдіров", (Role.MEMBER,)),
+    DemoUser("member-2", make_valid_iin_or_bin("82051840008"), "Мадина Жұмабек", (Role.MEMBER,)),
+    DemoUser("member-3", make_valid_iin_or_bin("79122830009"), "Сергей Ли", (Role.MEMBER,)),
+    DemoUser("institute-head", make_valid_iin_or_bin("66101840011"), "Серік Жанатов", (Role.INSTITUTE_HEAD,)),
+    DemoUser("expert-1", make_valid_iin_or_bin("81120330012"), "Лаура Бекова", (Role.INSTITUTE_EXPERT,)),
+    DemoUser("expert-2", make_valid_iin_or_bin("76052640013"), "Виктор Цой", (Role.INSTITUTE_EXPERT,)),
+    DemoUser("agency", make_valid_iin_or_bin("84081440010"), "Айгерім Нұрпейіс", (Role.FINANCIAL_AGENCY,)),
 )
-APPLICANT = DemoUser("applicant", make_valid_number("90051440021"), "Алия Серікқызы", (Role.APPLICANT,))
-OPERATOR = DemoUser("operator", make_valid_number("83112230022"), "Тимур Ахметов", (Role.OPERATOR,))
-DEMO_USERS = {person.handle: person for person in (APPLICANT, *OFFICIALS, OPERATOR)}
+DEMO_APPLICANT = DemoUser("applicant", make_valid_iin_or_bin("90051440021"), "Алия Серікқызы", (Role.APPLICANT,))
+DEMO_OPERATOR = DemoUser("operator", make_valid_iin_or_bin("83112230022"), "Тимур Ахметов", (Role.OPERATOR,))
+DEMO_USERS = {person.handle: person for person in (DEMO_APPLICANT, *DEMO_OFFICIALS, DEMO_OPERATOR)}
 """All demo users that a visitor can log in as, by handle."""

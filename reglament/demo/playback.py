@@ -8,41 +8,41 @@ from uuid import UUID, uuid4
 
 from reglament.client.client import Answered, Client
 from reglament.demo.action_labels import get_action_title
-from reglament.demo.driver import CaseDriver
+from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import APPLICANT
-from reglament.demo.worked_case import WorkedCase, parse_local_time
+from reglament.demo.example_case import ExampleCase, parse_local_time
+from reglament.demo.people import DEMO_APPLICANT
 from shared.procedure.editions import PublishedEdition
 from shared.refusal import NotFound, Refused
 from shared.telemetry.log import log_failure
 from shared.texts.languages import Language
 
-PAUSE_SECONDS = 1.0
+PAUSE_BETWEEN_ACTIONS_SECONDS = 1.0
 """Pause before each action, and again while the action is shown as current."""
 MAX_PLAYBACKS_KEPT = 20
 
-OperatorConnection = AbstractAsyncContextManager[Client]
+OperatorClientContextManager = AbstractAsyncContextManager[Client]
 """Context manager that yields the operator's client, which creates the demo data."""
-PlayState = Literal["playing", "ended", "stopped", "failed"]
+CasePlaybackState = Literal["playing", "ended", "stopped", "failed"]
 
 
 class CaseUnderWay(Refused):
     """Another worked case is being played. Only one can run at a time, because both would move the same legal clock."""
 
 
-class PlaybackDriver(CaseDriver):
+class CasePlaybackDriver(ExampleCaseDriver):
     """Case driver that always uses the demo applicant, so that a visitor can log in as that applicant."""
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        self.applicant = replace(self.applicant, number=APPLICANT.number)
+        self.applicant = replace(self.applicant, number=DEMO_APPLICANT.number)
 
     async def get_applicant_client(self) -> Client:
-        return await self.stage.get_client(APPLICANT.handle)
+        return await self.stage.get_client(DEMO_APPLICANT.handle)
 
 
 @dataclass
-class Playback:
+class CasePlayback:
     """Playback of one worked case.
 
     `done` counts the completed actions. `problem` says why the next action failed, in the `language` of the visitor who
@@ -50,11 +50,11 @@ class Playback:
     """
 
     published: PublishedEdition
-    worked_case: WorkedCase
+    worked_case: ExampleCase
     autoplay: bool
     language: Language
     id: UUID = field(default_factory=uuid4)
-    state: PlayState = "playing"
+    state: CasePlaybackState = "playing"
     done: int = 0
     is_performing: bool = False
     application: str | None = None
@@ -63,10 +63,10 @@ class Playback:
     _wake_up: asyncio.Event = field(default_factory=asyncio.Event)
     _task: asyncio.Task[None] | None = None
 
-    def start(self, operator: OperatorConnection) -> None:
-        self._task = asyncio.create_task(self._play(operator))
+    def start(self, operator: OperatorClientContextManager) -> None:
+        self._task = asyncio.create_task(self._play_case(operator))
 
-    def step(self) -> None:
+    def play_next_action(self) -> None:
         """Perform the next action now, then pause until the next `step`."""
         self.autoplay = False
         if not self.is_performing:
@@ -84,28 +84,28 @@ class Playback:
             self._wake_up.set()
             await asyncio.wait({self._task})
 
-    async def _play(self, operator: OperatorConnection) -> None:
+    async def _play_case(self, operator: OperatorClientContextManager) -> None:
         try:
             async with operator as client:
-                await self._perform_actions(client)
+                await self._perform_scripted_actions(client)
         except Exception as error:
             log_failure("play-failed", error)
             problem = error.problem if isinstance(error, Answered) else {}
             messages = [problem[key] for key in ("title", "detail", "fix") if problem.get(key)]
             self.state, self.problem = "failed", " ".join(messages) or get_action_title("failed", self.language)
 
-    async def _perform_actions(self, operator: Client) -> None:
+    async def _perform_scripted_actions(self, operator: Client) -> None:
         stage = DemoEnvironment(operator.http, operator, self.published)
         first = self.worked_case.acts[0]
-        await stage.prepare(parse_local_time(first.receipt or first.at, stage.zone))
-        await stage.add_user(APPLICANT.handle, APPLICANT.number, "")
-        driver = PlaybackDriver(stage, self.worked_case)
+        await stage.prepare_demo_data(parse_local_time(first.receipt or first.at, stage.time_zone))
+        await stage.add_user(DEMO_APPLICANT.handle, DEMO_APPLICANT.number, "")
+        driver = CasePlaybackDriver(stage, self.worked_case)
         for act in self.worked_case.acts:
             await self._wait_for_next_action()
             if self.state == "stopped":
                 return
             self.is_performing = True
-            await asyncio.sleep(PAUSE_SECONDS if self.autoplay else 0)
+            await asyncio.sleep(PAUSE_BETWEEN_ACTIONS_SECONDS if self.autoplay else 0)
             self.number = (await driver.perform_action(act))["number"]
             self.application, self.is_performing, self.done = driver.application, False, self.done + 1
         self.state = "ended"
@@ -113,18 +113,18 @@ class Playback:
     async def _wait_for_next_action(self) -> None:
         """Wait until the pause is over or a visitor requests the next action."""
         with suppress(TimeoutError):
-            async with asyncio.timeout(PAUSE_SECONDS if self.autoplay else None):
+            async with asyncio.timeout(PAUSE_BETWEEN_ACTIONS_SECONDS if self.autoplay else None):
                 await self._wake_up.wait()
         self._wake_up.clear()
 
 
 @dataclass
-class PlaybackRegistry:
+class CasePlaybackRegistry:
     """The most recent playbacks of this process, newest first."""
 
-    recent: list[Playback] = field(default_factory=list)
+    recent: list[CasePlayback] = field(default_factory=list)
 
-    def start(self, play: Playback, operator: OperatorConnection) -> Playback:
+    def start_playback(self, play: CasePlayback, operator: OperatorClientContextManager) -> CasePlayback:
         """Register and start a playback. Raises CaseUnderWay if another one is running."""
         if any(p.state == "playing" for p in self.recent):
             raise CaseUnderWay
@@ -132,7 +132,7 @@ class PlaybackRegistry:
         play.start(operator)
         return play
 
-    def find(self, play: UUID) -> Playback:
+    def find_playback(self, play: UUID) -> CasePlayback:
         """Return the playback with this id. Raises NotFound."""
         if found := next((p for p in self.recent if p.id == play), None):
             return found

@@ -7,15 +7,15 @@ from uuid import UUID
 import yaml
 from pydantic import AwareDatetime, BaseModel, Field
 
-from reglament.demo.action_labels import get_action_title, list_actors
+from reglament.demo.action_labels import get_action_title, list_demo_users_for_action
+from reglament.demo.example_case import ScriptedCaseAction, parse_local_time
+from reglament.demo.example_case_loading import find_example_case_files
 from reglament.demo.people import DemoUser
-from reglament.demo.playback import Playback, PlayState
-from reglament.demo.worked_case import CaseAct, parse_local_time
-from reglament.demo.worked_cases import find_case_files
+from reglament.demo.playback import CasePlayback, CasePlaybackState
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 
 
 class RoleShown(BaseModel):
@@ -33,7 +33,9 @@ class PersonShown(BaseModel):
 
     @classmethod
     def from_user(cls, person: DemoUser, language: Language) -> "PersonShown":
-        roles = [RoleShown(code=role, title=display_name("roles", role, language)) for role in person.roles]
+        roles = [
+            RoleShown(code=role, title=get_display_name_for_code("roles", role, language)) for role in person.roles
+        ]
         return cls(handle=person.handle, name=person.name, number=person.number, roles=roles)
 
 
@@ -53,7 +55,7 @@ class CasesShown(BaseModel):
 
 
 @cache
-def list_worked_cases(language: Language) -> list[CasesShown]:
+def list_example_cases(language: Language) -> list[CasesShown]:
     """Return the worked cases of every procedure that has any."""
     found = ((published.edition, _load_case_titles(code)) for code, published in load_all_editions().items())
     return [
@@ -76,7 +78,7 @@ def _load_case_titles(procedure: str) -> dict[str, dict[str, str]]:
     """
     return {
         name: yaml.load(path.read_text(), yaml.CSafeLoader)["title"]
-        for name, path in find_case_files(procedure).items()
+        for name, path in find_example_case_files(procedure).items()
     }
 
 
@@ -104,7 +106,7 @@ class PlayShown(BaseModel):
     id: UUID
     procedure: str
     title: str
-    state: PlayState
+    state: CasePlaybackState
     by_itself: bool = Field(description="Whether playback advances automatically")
     application: str | None
     number: str | None = Field(examples=["KRG/2019/000001"])
@@ -112,7 +114,7 @@ class PlayShown(BaseModel):
     acts: list[ActShown]
 
     @classmethod
-    def from_playback(cls, play: Playback, language: Language) -> "PlayShown":
+    def from_playback(cls, play: CasePlayback, language: Language) -> "PlayShown":
         return cls(
             id=play.id,
             procedure=play.published.edition.code,
@@ -128,11 +130,13 @@ class PlayShown(BaseModel):
         )
 
 
-def _build_action_response(play: Playback, index: int, act: CaseAct, language: Language) -> ActShown:
+def _build_action_response(play: CasePlayback, index: int, act: ScriptedCaseAction, language: Language) -> ActShown:
     edition = play.published.edition
     by = [
-        ActorShown(handle=person.handle, name=person.name, role=display_name("roles", person.roles[-1], language))
-        for person in list_actors(act, edition.procedure, play.worked_case.channel)
+        ActorShown(
+            handle=person.handle, name=person.name, role=get_display_name_for_code("roles", person.roles[-1], language)
+        )
+        for person in list_demo_users_for_action(act, edition.procedure, play.worked_case.channel)
     ]
     return ActShown(
         title=get_action_title(act.do, language),
@@ -142,7 +146,7 @@ def _build_action_response(play: Playback, index: int, act: CaseAct, language: L
     )
 
 
-def _get_action_state(play: Playback, index: int) -> Literal["done", "now", "next", "later"]:
+def _get_action_state(play: CasePlayback, index: int) -> Literal["done", "now", "next", "later"]:
     if index < play.done:
         return "done"
     if index > play.done:

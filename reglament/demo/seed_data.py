@@ -5,16 +5,16 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from reglament.client.client import Answered, Client
-from reglament.demo.people import DEMO_PASSWORD, DEMO_USERS, MEMBER_HANDLES, OFFICIALS, DemoUser
+from reglament.demo.people import COMMISSION_MEMBER_USERNAMES, DEMO_OFFICIALS, DEMO_PASSWORD, DEMO_USERS, DemoUser
 from shared.procedure.act import Edition
-from shared.procedure.figures import load_figures
+from shared.procedure.figures import load_reference_amounts
 from shared.procedure.format import Procedure
 
 DEMO_BUDGET_TENGE = "50000000.00"
 DEMO_SUBSISTENCE_MINIMUM_TENGE = "40000.00"
-DEMO_FIGURE_SOURCE = "Demonstration"
+DEMO_REFERENCE_AMOUNT_SOURCE = "Demonstration"
 ACTS_PATH = "/api/intake/v1/acts"
-SEAT_BY_HANDLE = {"chair": "chair", "deputy": "deputy", "secretary": "secretary"}
+COMMISSION_SEAT_BY_USERNAME = {"chair": "chair", "deputy": "deputy", "secretary": "secretary"}
 
 
 async def create_accounts(operator: Client, people: Sequence[DemoUser], providers: Iterable[str]) -> dict[str, str]:
@@ -25,14 +25,19 @@ async def create_accounts(operator: Client, people: Sequence[DemoUser], provider
     password = {} if await _can_log_in(operator, people[-1]) else {"password": DEMO_PASSWORD}
     accounts, providers = {}, list(providers)
     for person in people:
-        account = {"number": person.number, "name": person.name, "grants": person.build_grants(providers), **password}
+        account = {
+            "number": person.number,
+            "name": person.name,
+            "grants": person.build_role_grants(providers),
+            **password,
+        }
         accounts[person.handle] = str((await operator.command("/api/intake/v1/accounts", account))["id"])
     return accounts
 
 
 def list_provider_codes(edition: Edition) -> list[str]:
     """Return the codes of the provider and of all settlement offices, since a demo visitor may choose any of them."""
-    return [edition.procedure.provider.code, *edition.act.office_scopes()]
+    return [edition.procedure.provider.code, *edition.act.list_office_role_scopes()]
 
 
 async def ensure_budgets(operator: Client, edition: Edition, day: datetime) -> None:
@@ -53,7 +58,7 @@ async def ensure_budgets(operator: Client, edition: Edition, day: datetime) -> N
 async def ensure_subsistence_minimum(operator: Client, edition: Edition, day: datetime) -> None:
     """Enter a made-up regional subsistence minimum if the procedure needs one and none is built in or entered."""
     means = edition.procedure.means
-    if means is None or load_figures()[means.at_most.of].since:
+    if means is None or load_reference_amounts()[means.at_most.of].since:
         return
     entered = [
         figure for act in await operator.get(ACTS_PATH) if act["code"] == edition.act.code for figure in act["figures"]
@@ -64,7 +69,7 @@ async def ensure_subsistence_minimum(operator: Client, edition: Edition, day: da
                 "figure": means.at_most.of,
                 "tenge": DEMO_SUBSISTENCE_MINIMUM_TENGE,
                 "since": f"{year}-01-01",
-                "source": DEMO_FIGURE_SOURCE,
+                "source": DEMO_REFERENCE_AMOUNT_SOURCE,
             }
             await operator.command(f"{ACTS_PATH}/{edition.act.code}/figures", figure_entry)
 
@@ -79,22 +84,24 @@ async def _can_log_in(operator: Client, person: DemoUser) -> bool:
     return True
 
 
-async def ensure_body(operator: Client, accounts: dict[str, str], procedure: Procedure, day: datetime) -> str:
+async def ensure_commission_or_council(
+    operator: Client, accounts: dict[str, str], procedure: Procedure, day: datetime
+) -> str:
     """Return the id of a body whose members on that day are exactly the demo users, creating it if needed.
 
     Visitors may have formed other bodies for the same procedures.
     """
-    kind, provider, seats = procedure.sitting_body.kind, procedure.provider.code, _get_demo_seats(accounts)
+    kind, provider, seats = procedure.deciding_body.kind, procedure.provider.code, _get_demo_commission_seats(accounts)
     candidates = [
         b for b in await operator.get("/api/commission/v1/bodies") if (b["kind"], b["provider"]) == (kind, provider)
     ]
     if existing_id := next(
-        (b["id"] for b in candidates if _get_seats_on_day(b, day.date().isoformat()) == seats.items()), None
+        (b["id"] for b in candidates if _get_commission_seats_on_day(b, day.date().isoformat()) == seats.items()), None
     ):
         return str(existing_id)
     created = await operator.command("/api/commission/v1/bodies", {"kind": kind, "provider": provider})
     since = (day - timedelta(days=365)).date().isoformat()
-    names = {accounts[person.handle]: person.name for person in OFFICIALS}
+    names = {accounts[person.handle]: person.name for person in DEMO_OFFICIALS}
     for account, seat in seats.items():
         path = f"/api/commission/v1/bodies/{created['id']}/appointments"
         appointment = {"account": account, "seat": seat, "since": since, "name": names[account]}
@@ -102,12 +109,15 @@ async def ensure_body(operator: Client, accounts: dict[str, str], procedure: Pro
     return str(created["id"])
 
 
-def _get_demo_seats(accounts: dict[str, str]) -> dict[str, str]:
+def _get_demo_commission_seats(accounts: dict[str, str]) -> dict[str, str]:
     """Return the seat (chair, deputy, secretary or member) of each demo user in a body, by account id."""
-    return {accounts[handle]: SEAT_BY_HANDLE.get(handle, "member") for handle in (*MEMBER_HANDLES, "secretary")}
+    return {
+        accounts[handle]: COMMISSION_SEAT_BY_USERNAME.get(handle, "member")
+        for handle in (*COMMISSION_MEMBER_USERNAMES, "secretary")
+    }
 
 
-def _get_seats_on_day(body: dict[str, Any], day: str) -> set[tuple[str, str]]:
+def _get_commission_seats_on_day(body: dict[str, Any], day: str) -> set[tuple[str, str]]:
     """Return the (account, seat) pairs of a body on the given day."""
     return {
         (membership["account"], membership["seat"])

@@ -29,7 +29,7 @@ async def request_signature(http: httpx.AsyncClient, text: str, **signer: str) -
         return str(json.loads(await socket.recv())["body"]["result"])
 
 
-async def log_in(http: httpx.AsyncClient, number: str) -> Client:
+async def log_in_with_certificate(http: httpx.AsyncClient, number: str) -> Client:
     """Log in by certificate as the person with this IIN."""
     caller = Client(http)
     text = (await caller.session("/challenges"))["text"]

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from reglament.gateway.upstreams import PORTAL, UpstreamName
+from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UpstreamName
 from shared.contracts.services import Service
 
 if TYPE_CHECKING:
@@ -20,31 +20,31 @@ app = typer.Typer(
 
 
 @app.command("provision")
-def provision() -> None:
+def provision_databases_command() -> None:
     """Create the databases and roles, and apply migrations."""
     from reglament.distributed import processes
 
-    _run_process(processes.provision)
+    _run_process(processes.provision_databases)
 
 
 @app.command("topics")
-def topics() -> None:
+def create_kafka_topics_command() -> None:
     """Create the Kafka topics, users and access rights."""
     from reglament.distributed import processes
 
-    _run_process(processes.topics)
+    _run_process(processes.create_kafka_topics)
 
 
 @app.command("api")
-def api(service: Annotated[UpstreamName, typer.Argument(help="Name of the service, or portal.")]) -> None:
+def run_api_command(service: Annotated[UpstreamName, typer.Argument(help="Name of the service, or portal.")]) -> None:
     """Serve the REST API of one service, or the portal's pages."""
     from reglament.distributed import processes
 
-    _run_process(processes.run_portal if service == PORTAL else partial(processes.run_api, service))
+    _run_process(processes.run_portal if service == PORTAL_UPSTREAM_NAME else partial(processes.run_api, service))
 
 
 @app.command("worker")
-def worker(service: Annotated[Service, typer.Argument(help="Name of the service.")]) -> None:
+def run_worker_command(service: Annotated[Service, typer.Argument(help="Name of the service.")]) -> None:
     """Run a service's background work: outbox relay, Kafka consumer, reactions and projections."""
     from reglament.distributed import processes
 
@@ -52,7 +52,7 @@ def worker(service: Annotated[Service, typer.Argument(help="Name of the service.
 
 
 @app.command("front")
-def front() -> None:
+def run_gateway_command() -> None:
     """Run the gateway, which serves all APIs and the portal at one address."""
     from reglament.distributed import processes
 
@@ -66,7 +66,7 @@ def _run_process(main: Callable[["Settings"], Coroutine[Any, Any, None]]) -> Non
     from shared.procedure.editions import InvalidRegulation
 
     try:
-        processes.run(main)
+        processes.run_process_main(main)
     except (ConfigurationError, RequirementsNotMet, InvalidRegulation) as error:
         typer.echo(str(error), err=True)
         raise typer.Exit(2) from None

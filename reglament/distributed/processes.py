@@ -16,38 +16,38 @@ from deploy.kafka.agencies import load_agencies
 from deploy.kafka.retention import enforce_retention
 from deploy.postgres.requirements import check_postgres_requirements
 from deploy.requirements import enforce_requirements
-from reglament.demo.certificate_authority import build_notary
+from reglament.demo.certificate_authority import build_signature_verifier
 from reglament.foreground import stop_on_sigterm
 from reglament.gateway.cors import add_cors
-from reglament.gateway.proxies import Proxies, read_upstreams
+from reglament.gateway.proxies import ServiceProxies, read_upstream_urls
 from reglament.gateway.router import PrefixRouter
 from reglament.http_server import bind_socket, serve_app
-from reglament.interpreter import tune_after_startup
-from reglament.process_app import PROCESS_PATH_PREFIXES, build_process_app
-from reglament.service_apps import NODE_BUILDERS, build_portal_app, build_service_apps
+from reglament.interpreter import tune_interpreter_after_startup
+from reglament.process_app import NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app
+from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_portal_app, build_service_apps
 from reglament.settings import Settings
 from reglament.storage import stores
 from services.intake.main import begin
 from services.portal.main import create_http_client
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import SERVICES, topics_read_by
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.restore_guard import RestoredBehind
-from shared.kernel.subscriptions.notify import exchange_notifications
+from shared.kernel.subscriptions.notify import exchange_commit_notifications
 from shared.telemetry.exporting import export_spans
 from shared.telemetry.log import configure_logging, log
 from shared.transport.cluster import CREATE_TOPICS_TIMEOUT_SECONDS, KafkaCluster, create_topics
 from shared.transport.dead_letters import DeadLetterCipher
-from shared.transport.receiver import run_receiver
-from shared.transport.relay import run_relay
+from shared.transport.receiver import run_kafka_event_receiver
+from shared.transport.relay import run_outbox_relay
 from shared.web.connection_capacity import raise_open_file_limit
-from shared.web.load_shedding import PROBE_PATHS
-from shared.web.service_app import create_probe_app
+from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
+from shared.web.service_app import create_health_and_metrics_app
 
 MAX_KAFKA_READY_CHECKS = 10
 
 
-def run(main: Callable[[Settings], Coroutine[Any, Any, None]]) -> None:
+def run_process_main(main: Callable[[Settings], Coroutine[Any, Any, None]]) -> None:
     """Run a process's main function until it returns or the process is stopped. Raises ConfigurationError for a bad setting."""
     configure_logging()
     stop_on_sigterm()
@@ -60,7 +60,7 @@ def run(main: Callable[[Settings], Coroutine[Any, Any, None]]) -> None:
         runner.run(main(settings))
 
 
-async def provision(settings: Settings) -> None:
+async def provision_databases(settings: Settings) -> None:
     """Create databases and roles and apply migrations. Run it before the first start and after every upgrade.
 
     Raises RequirementsNotMet.
@@ -72,7 +72,7 @@ async def provision(settings: Settings) -> None:
     log("provisioned")
 
 
-async def topics(settings: Settings) -> None:
+async def create_kafka_topics(settings: Settings) -> None:
     """Create the Kafka topics and access rights, as far as this administrator is allowed to. Raises RequirementsNotMet."""
     admin, granted = settings.kafka_cluster("admin"), load_agencies()
     passwords = {user: settings.require_secret(f"kafka-{user}") for user in (*SERVICES, *granted)}
@@ -100,45 +100,55 @@ async def _wait_for_kafka_grants(admin: KafkaCluster, services: dict[str, KafkaC
 
 async def run_api(service: str, settings: Settings) -> None:
     """Serve the HTTP API of one service. Background work is left to the service's worker."""
-    async with _open_node(service, settings) as node:
-        node.start_loops({"bells": partial(exchange_notifications, node.store)})
-        answering = build_service_apps(node, settings, build_notary(node.clock, settings.secret))
+    async with _open_service_node(service, settings) as node:
+        node.start_background_loops({"bells": partial(exchange_commit_notifications, node.store)})
+        answering = build_service_apps(node, settings, build_signature_verifier(node.clock, settings.secret))
         await _serve_http(
             settings,
-            PrefixRouter(answering, build_process_app(node.clock, settings, partial(find_readiness_problems, node))),
+            PrefixRouter(
+                answering, build_health_and_demo_app(node.clock, settings, partial(find_readiness_problems, node))
+            ),
         )
 
 
 async def run_worker(service: str, settings: Settings) -> None:
     """Run the background work of one service: outbox relay, Kafka consumer, reactions and projections."""
-    async with _open_node(service, settings) as node:
+    async with _open_service_node(service, settings) as node:
         cluster = settings.kafka_cluster(service)
-        node.loops["bells"] = partial(exchange_notifications, node.store)
-        node.loops["relay"] = partial(run_relay, node.store, cluster)
+        node.loops["bells"] = partial(exchange_commit_notifications, node.store)
+        node.loops["relay"] = partial(run_outbox_relay, node.store, cluster)
         if topics_read_by(service):
-            node.loops["receiver"] = partial(run_receiver, node.store, cluster, DeadLetterCipher(settings.secret))
+            node.loops["receiver"] = partial(
+                run_kafka_event_receiver, node.store, cluster, DeadLetterCipher(settings.secret)
+            )
         await node.start()
         if service == "intake":
-            await begin(node, settings.secret, build_notary(node.clock, settings.secret))
-        await _serve_http(settings, build_process_app(SystemClock(), settings, partial(find_readiness_problems, node)))
+            await begin(node, settings.secret, build_signature_verifier(node.clock, settings.secret))
+        await _serve_http(
+            settings, build_health_and_demo_app(SystemClock(), settings, partial(find_readiness_problems, node))
+        )
 
 
 async def run_gateway(settings: Settings) -> None:
     """Serve all APIs at one address and, in a demo, the legal clock."""
-    async with _open_clock(settings) as clock, Proxies(read_upstreams()) as proxy:
+    async with _open_clock(settings) as clock, ServiceProxies(read_upstream_urls()) as proxy:
         operator = partial(settings.require_secret, "demonstration-operator")
-        own = dict.fromkeys(PROCESS_PATH_PREFIXES, build_process_app(clock, settings, proxy.readiness, operator))
-        await _serve_http(settings, PrefixRouter(add_cors({**proxy.apps, **own}), proxy.pages))
+        own = dict.fromkeys(
+            NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app(clock, settings, proxy.find_unready_services, operator)
+        )
+        await _serve_http(settings, PrefixRouter(add_cors({**proxy.api_proxies_by_prefix, **own}), proxy.portal_proxy))
 
 
 async def run_portal(settings: Settings) -> None:
     """Serve the portal's pages. The portal calls the APIs through the gateway, like any other client."""
     async with create_http_client(settings.portal_interface) as http:
         answering = build_portal_app(http, settings.require_secret("portal-secret"))
-        await _serve_http(settings, PrefixRouter(dict.fromkeys(PROBE_PATHS, create_probe_app()), answering))
+        await _serve_http(
+            settings, PrefixRouter(dict.fromkeys(HEALTH_AND_METRICS_PATHS, create_health_and_metrics_app()), answering)
+        )
 
 
-async def find_readiness_problems(node: Node) -> dict[str, str]:
+async def find_readiness_problems(node: ServiceNode) -> dict[str, str]:
     """Return the reasons why this process should not receive requests.
 
     Being restored behind other services is not such a reason: operators must be able to ask the service which events it
@@ -152,7 +162,7 @@ async def find_readiness_problems(node: Node) -> dict[str, str]:
 
 
 @asynccontextmanager
-async def _open_node(service: str, settings: Settings) -> AsyncIterator[Node]:
+async def _open_service_node(service: str, settings: Settings) -> AsyncIterator[ServiceNode]:
     async with AsyncExitStack() as exit_stack:
         clock = await exit_stack.enter_async_context(_open_clock(settings))
         event_store, vault = (
@@ -161,7 +171,7 @@ async def _open_node(service: str, settings: Settings) -> AsyncIterator[Node]:
         )
         exit_stack.push_async_callback(event_store.close)
         exit_stack.push_async_callback(vault.close)
-        node = NODE_BUILDERS[service](event_store, vault, clock)
+        node = NODE_BUILDER_BY_SERVICE[service](event_store, vault, clock)
         exit_stack.push_async_callback(node.stop)
         yield node
 
@@ -179,7 +189,7 @@ async def _open_clock(settings: Settings) -> AsyncIterator[Clock]:
 
 
 async def _serve_http(settings: Settings, app: ASGIApp) -> None:
-    tune_after_startup()
-    with bind_socket(*settings.address) as listener:
+    tune_interpreter_after_startup()
+    with bind_socket(*settings.listen_address) as listener:
         async with serve_app(app, listener) as server:
             await server

@@ -24,14 +24,14 @@ from reglament.client.connection import NotServing
 from reglament.client.first_operator import told_if_needed
 from reglament.client.timeline import Show
 from reglament.demo import evaluation
-from reglament.demo.case_runner import compare_with_expected, run_worked_case
-from reglament.demo.people import DEMO_PASSWORD, OFFICIALS
-from reglament.demo.worked_case import WorkedCase
-from reglament.demo.worked_cases import UnknownCase, load_worked_case
-from reglament.embedded.serving import Mode, serve
+from reglament.demo.case_runner import compare_case_with_expected_result, run_example_case
+from reglament.demo.example_case import ExampleCase
+from reglament.demo.example_case_loading import UnknownExampleCase, load_example_case
+from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD
+from reglament.embedded.serving import RunMode, serve_installation
 from reglament.foreground import PortUnavailable, read_port
-from reglament.storage.home import Home, WrongInstallationKind
-from reglament.storage.home_folder import HomeUnusable, find_home_folder
+from reglament.storage.home import InstallationHome, WrongInstallationKind
+from reglament.storage.home_folder import InstallationHomeUnusable, find_data_folder
 from shared.calendar.rules import InvalidCalendar
 from shared.environment import ConfigurationError
 from shared.procedure.editions import InvalidRegulation, PublishedEdition
@@ -43,8 +43,8 @@ EXPECTED_ERRORS = (
     KafkaUnavailable,
     ServerStartFailed,
     WrongInstallationKind,
-    HomeUnusable,
-    UnknownCase,
+    InstallationHomeUnusable,
+    UnknownExampleCase,
     InvalidRegulation,
     InvalidCalendar,
     Answered,
@@ -53,39 +53,39 @@ EXPECTED_ERRORS = (
     DiskFullError,
     OSError,
 )
-MODES = ("embedded", "kafka")
-OTHER_API_NAMES = ("expertise", "commission", "notification", "cabinet", "scoring")
-DemoRunner = Callable[[str, Home], Awaitable[dict[str, Any]]]
+RUN_MODES = ("embedded", "kafka")
+API_NAMES_EXCEPT_INTAKE = ("expertise", "commission", "notification", "cabinet", "scoring")
+DemoRunner = Callable[[str, InstallationHome], Awaitable[dict[str, Any]]]
 """Function that runs a demo at a URL, for the installation in a data folder, and returns the report."""
-ResultComparer = Callable[[dict[str, Any]], list[str]]
+DemoResultChecker = Callable[[dict[str, Any]], list[str]]
 
 
-def run(demonstration: bool, mode: str) -> int:
+def run_embedded_installation(demonstration: bool, mode: str) -> int:
     """Serve until the process is stopped, and return the exit code."""
     console = Console()
 
-    async def work(url: str) -> None:
+    async def run_while_serving(url: str) -> None:
         started()
         if home.demonstration and not home.has_played_sample_case:
             console.print(f"Open [bold]{url}/[/]\n", highlight=False)
             console.print("Playing a sample grant case, from the counter to a GOST-signed contract:")
-            await _show_first_case(url, home, console)
+            await _play_initial_example_case(url, home, console)
         _print_welcome(console, url, home, await told_if_needed(url, home))
         await asyncio.Event().wait()
 
     try:
-        chosen, is_new = _parse_mode(mode), not os.access(find_home_folder() / "installation.json", os.F_OK)
-        home = Home.open(None, demonstration)
+        chosen, is_new = _parse_run_mode(mode), not os.access(find_data_folder() / "installation.json", os.F_OK)
+        home = InstallationHome.open(None, demonstration)
         with _startup_spinner(console) as started:
-            serve(home, chosen, read_port(), work)
+            serve_installation(home, chosen, read_port(), run_while_serving)
     except KeyboardInterrupt:
         pass
     except PortUnavailable as error:
         if is_new:
-            home.forget_kind()
+            home.clear_demo_flag()
         return _report_error(error)
     except AlreadyRunning as error:
-        url, _ = home.read_serving_info() or ("", "")
+        url, _ = home.read_running_server_info() or ("", "")
         return _report_error(NotServing(f"Reglament is already running: open {url}/") if url else error)
     except EXPECTED_ERRORS as error:
         return _report_error(error)
@@ -93,7 +93,7 @@ def run(demonstration: bool, mode: str) -> int:
     return 0
 
 
-def demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, url: str | None = None) -> int:
+def run_demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, url: str | None = None) -> int:
     """Run one case or evaluation in its own data folder, or on the running installation at `url`.
 
     Return the exit code, which is 0 if the result matches the one worked out by hand.
@@ -102,9 +102,9 @@ def demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, url:
     try:
         show, compare = _select_demo(procedure, channel, case, console)
         if url:
-            result = asyncio.run(_run_demo_at_url(url, Home.open(None, demonstration=True), show))
+            result = asyncio.run(_run_demo_at_url(url, InstallationHome.open(None, demonstration=True), show))
         else:
-            result = _run_demo_in_own_home(_parse_mode(mode), show, console)
+            result = _run_demo_in_own_data_folder(_parse_run_mode(mode), show, console)
     except KeyboardInterrupt:
         return 130
     except EXPECTED_ERRORS as error:
@@ -117,33 +117,37 @@ def demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, url:
     return 1 if mismatches else 0
 
 
-def _select_demo(procedure: str, channel: str, case: str, console: Console) -> tuple[DemoRunner, ResultComparer]:
+def _select_demo(procedure: str, channel: str, case: str, console: Console) -> tuple[DemoRunner, DemoResultChecker]:
     """Return the function that runs the chosen demo and the function that checks its result. Raises UnknownCase."""
     if sample := evaluation.find_sample_evaluation(procedure):
-        return partial(_show_evaluation, sample, console), partial(evaluation.compare_with_expected, sample=sample)
-    published, worked_case = load_worked_case(procedure, case, channel)
+        return partial(_run_and_print_evaluation, sample, console), partial(
+            evaluation.compare_scores_with_expected, sample=sample
+        )
+    published, worked_case = load_example_case(procedure, case, channel)
     if channel not in (channels := published.edition.procedure.channels):
-        raise UnknownCase(f"{procedure} does not support the channel {channel}; it supports: {', '.join(channels)}")
+        raise UnknownExampleCase(
+            f"{procedure} does not support the channel {channel}; it supports: {', '.join(channels)}"
+        )
     if worked_case.channel != channel:
-        raise UnknownCase(
+        raise UnknownExampleCase(
             f"the case {case} uses the channel {worked_case.channel}: add --channel {worked_case.channel}"
         )
-    shows = partial(_show_case, published=published, worked_case=worked_case, console=console)
-    return shows, partial(compare_with_expected, published=published, worked_case=worked_case)
+    shows = partial(_run_and_print_example_case, published=published, worked_case=worked_case, console=console)
+    return shows, partial(compare_case_with_expected_result, published=published, worked_case=worked_case)
 
 
-async def _run_demo_at_url(url: str, home: Home, show: DemoRunner) -> dict[str, Any]:
+async def _run_demo_at_url(url: str, home: InstallationHome, show: DemoRunner) -> dict[str, Any]:
     try:
         return await show(url, home)
     except (httpx.TransportError, httpx.InvalidURL) as error:
         raise NotServing(f"cannot connect to {url}: {error}") from None
 
 
-def _run_demo_in_own_home(mode: Mode, show: DemoRunner, console: Console) -> dict[str, Any]:
+def _run_demo_in_own_data_folder(mode: RunMode, show: DemoRunner, console: Console) -> dict[str, Any]:
     result: dict[str, Any] = {}
     with tempfile.TemporaryDirectory(prefix="reglament-", ignore_cleanup_errors=True) as temp_folder:
         configured_home = os.environ.get("REGLAMENT_HOME")
-        home = Home.open(Path(configured_home or temp_folder), demonstration=True)
+        home = InstallationHome.open(Path(configured_home or temp_folder), demonstration=True)
         with _startup_spinner(console) as started:
 
             async def work(url: str) -> None:
@@ -151,15 +155,15 @@ def _run_demo_in_own_home(mode: Mode, show: DemoRunner, console: Console) -> dic
                 result.update(await show(url, home))
                 home.mark_sample_case_played()  # The next start on this folder must not play another sample case.
 
-            serve(home, mode, read_port(0), work, is_temporary=not configured_home)
+            serve_installation(home, mode, read_port(0), work, is_temporary=not configured_home)
     return result
 
 
-async def _show_evaluation(
-    sample: evaluation.SampleEvaluation, console: Console, url: str, home: Home
+async def _run_and_print_evaluation(
+    sample: evaluation.SampleEvaluation, console: Console, url: str, home: InstallationHome
 ) -> dict[str, Any]:
     result = await evaluation.run_sample_evaluation(
-        url, home.operator_token(), sample, lambda step: console.print(f"  [green]✓[/] {step}")
+        url, home.issue_operator_token(), sample, lambda step: console.print(f"  [green]✓[/] {step}")
     )
     for row in result["sheet"]["rows"]:
         console.print(f"{row['number']:<4} {row['points']}/{row['max']}  {row['criterion']}", highlight=False)
@@ -178,15 +182,15 @@ def _startup_spinner(console: Console) -> Iterator[Callable[[], None]]:
         status.stop()
 
 
-async def _show_first_case(url: str, home: Home, console: Console) -> None:
+async def _play_initial_example_case(url: str, home: InstallationHome, console: Console) -> None:
     """Play the sample case of a new demo.
 
     Visitors can move the clock or perform its actions meanwhile. The case then stops, but the installation keeps
     running.
     """
     try:
-        await _show_case(
-            url, home, *load_worked_case("karaganda-2019/new-business-ideas", "granted"), console, by_certificate=True
+        await _run_and_print_example_case(
+            url, home, *load_example_case("karaganda-2019/new-business-ideas", "granted"), console, by_certificate=True
         )
     except Exception as error:
         log_failure("first-case-failed", error)
@@ -194,43 +198,45 @@ async def _show_first_case(url: str, home: Home, console: Console) -> None:
     home.mark_sample_case_played()
 
 
-async def _show_case(
+async def _run_and_print_example_case(
     url: str,
-    home: Home,
+    home: InstallationHome,
     published: PublishedEdition,
-    worked_case: WorkedCase,
+    worked_case: ExampleCase,
     console: Console,
     by_certificate: bool = False,
 ) -> dict[str, Any]:
     show, last = Show(console), {}
 
-    def on_state(state: dict[str, Any]) -> None:
+    def on_case_state(state: dict[str, Any]) -> None:
         last.update(state)
         show(state)
 
-    result = await run_worked_case(url, home.operator_token(), published, worked_case, on_state, by_certificate)
+    result = await run_example_case(
+        url, home.issue_operator_token(), published, worked_case, on_case_state, by_certificate
+    )
     show.end(last)
     return result
 
 
-def _print_welcome(console: Console, url: str, home: Home, first_operator_hint: str) -> None:
+def _print_welcome(console: Console, url: str, home: InstallationHome, first_operator_hint: str) -> None:
     """Print the URL first, then the first-operator instructions, the demo users and the API documentation links."""
     console.print(f"Open [bold]{url}/[/]{first_operator_hint}", highlight=False)
     if home.demonstration:
         console.print(f"\nDemo users, all with the password [bold]{DEMO_PASSWORD}[/]:")
         people = Table.grid(padding=(0, 2))
-        for person in OFFICIALS:
+        for person in DEMO_OFFICIALS:
             people.add_row(f"  {person.number}", person.name, ", ".join(person.roles))
         console.print(people, highlight=False)
     console.print(f"\nAPI documentation: {url}/api/intake/v1/docs", highlight=False)
-    console.print(f"  and the same for {', '.join(OTHER_API_NAMES)}", highlight=False)
+    console.print(f"  and the same for {', '.join(API_NAMES_EXCEPT_INTAKE)}", highlight=False)
     console.print(f"Data is stored in {home.path}. Press Ctrl-C to stop.", highlight=False)
 
 
-def _parse_mode(mode: str) -> Mode:
-    if mode not in MODES:
-        raise UnknownCase(f"there is no mode {mode}; there are: {', '.join(MODES)}")
-    return cast("Mode", mode)
+def _parse_run_mode(mode: str) -> RunMode:
+    if mode not in RUN_MODES:
+        raise UnknownExampleCase(f"there is no mode {mode}; there are: {', '.join(RUN_MODES)}")
+    return cast("RunMode", mode)
 
 
 def _report_error(error: Exception) -> int:

@@ -13,26 +13,28 @@ from typing import Literal
 import uvloop
 
 from deploy.child import ServerStartFailed
-from deploy.kafka.broker import Broker
+from deploy.kafka.broker import LocalKafkaBroker
 from deploy.postgres.embedded import AlreadyRunning, EmbeddedPostgres
 from reglament.embedded.system import EmbeddedSystem
 from reglament.foreground import bind_port, ignore_stop_signals, stop_on_sigterm
 from reglament.http_server import serve_app
-from reglament.interpreter import tune_after_startup
-from reglament.storage.home import Home
+from reglament.interpreter import tune_interpreter_after_startup
+from reglament.storage.home import InstallationHome
 from reglament.storage.log_files import LogRotator
 from shared.telemetry.exporting import export_spans
 from shared.telemetry.log import configure_logging, log
 from shared.transport.cluster import KafkaCluster
 from shared.web.connection_capacity import raise_open_file_limit
 
-Mode = Literal["embedded", "kafka"]
+RunMode = Literal["embedded", "kafka"]
 SERVER_CHECK_INTERVAL_SECONDS = 0.2
-ServingTask = Callable[[str], Awaitable[None]]
+TaskToRunWhileServing = Callable[[str], Awaitable[None]]
 """Function that runs while the installation serves at the given URL. The installation stops when it returns."""
 
 
-def serve(home: Home, mode: Mode, port: int, work: ServingTask, *, is_temporary: bool = False) -> None:
+def serve_installation(
+    home: InstallationHome, mode: RunMode, port: int, work: TaskToRunWhileServing, *, is_temporary: bool = False
+) -> None:
     """Start the installation, run `work`, then stop everything. Call it from the main thread.
 
     `is_temporary` means that the data folder is deleted afterwards. Raises AlreadyRunning, PortUnavailable, KafkaUnavailable or
@@ -50,25 +52,30 @@ def serve(home: Home, mode: Mode, port: int, work: ServingTask, *, is_temporary:
             servers.callback(postgres.stop_immediately)
         external_bootstrap = os.environ.get("KAFKA_BOOTSTRAP") if mode == "kafka" else None
         broker = (
-            servers.enter_context(Broker(home.path / "kafka")) if mode == "kafka" and not external_bootstrap else None
+            servers.enter_context(LocalKafkaBroker(home.path / "kafka"))
+            if mode == "kafka" and not external_bootstrap
+            else None
         )
         bootstrap = broker.bootstrap if broker else external_bootstrap
         system = EmbeddedSystem(home, postgres, KafkaCluster(bootstrap) if bootstrap else None)
         servers.enter_context(export_spans(os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT")))
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
-            runner.run(_serve(system, listener, work, [postgres, broker] if broker else [postgres]))
+            runner.run(_serve_embedded_system(system, listener, work, [postgres, broker] if broker else [postgres]))
 
 
-async def _serve(
-    system: EmbeddedSystem, listener: socket.socket, work: ServingTask, servers: Sequence[EmbeddedPostgres | Broker]
+async def _serve_embedded_system(
+    system: EmbeddedSystem,
+    listener: socket.socket,
+    work: TaskToRunWhileServing,
+    servers: Sequence[EmbeddedPostgres | LocalKafkaBroker],
 ) -> None:
     url = f"http://127.0.0.1:{listener.getsockname()[1]}"
     watchdog = asyncio.ensure_future(_restart_dead_servers(servers, LogRotator(system.home.path)))
     try:
         app = await system.start()
-        tune_after_startup()
+        tune_interpreter_after_startup()
         async with serve_app(app, listener) as server:
-            system.home.record_serving(url)
+            system.home.save_running_server_info(url)
             work_task = asyncio.ensure_future(work(url))
             await asyncio.wait({work_task, server, watchdog}, return_when=asyncio.FIRST_COMPLETED)
             for task in (work_task, watchdog):
@@ -81,11 +88,11 @@ async def _serve(
     finally:
         ignore_stop_signals()
         watchdog.cancel()
-        system.home.record_stopped()
+        system.home.delete_running_server_info()
         await system.stop()
 
 
-async def _restart_dead_servers(servers: Sequence[EmbeddedPostgres | Broker], logs: LogRotator) -> None:
+async def _restart_dead_servers(servers: Sequence[EmbeddedPostgres | LocalKafkaBroker], logs: LogRotator) -> None:
     """Keep restarting servers that have died, and rotate the log files.
 
     A restart must run in the main thread, so it blocks the event loop for about a second.

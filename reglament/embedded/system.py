@@ -11,24 +11,24 @@ from starlette.types import ASGIApp
 
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.demo.certificate_authority import build_notary
+from reglament.demo.certificate_authority import build_signature_verifier
 from reglament.gateway.cors import add_cors
 from reglament.gateway.router import PrefixRouter
-from reglament.process_app import PROCESS_PATH_PREFIXES, build_process_app
-from reglament.service_apps import NODE_BUILDERS, build_portal_app, build_service_apps
+from reglament.process_app import NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app
+from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_portal_app, build_service_apps
 from reglament.storage import stores
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from services.intake.main import begin
 from services.portal import main as portal
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import READERS, SERVICES, topics_read_by
 from shared.eds.notary import SignatureVerifier
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.transport.cluster import KafkaCluster, create_topics
 from shared.transport.copying import copy_events_forever, copy_watermarks_forever
 from shared.transport.dead_letters import DeadLetterCipher
-from shared.transport.receiver import run_receiver
-from shared.transport.relay import run_relay
+from shared.transport.receiver import run_kafka_event_receiver
+from shared.transport.relay import run_outbox_relay
 
 CLOSE_TIMEOUT_SECONDS = 3.0
 """How long to wait for each database pool or HTTP client to close."""
@@ -38,10 +38,10 @@ CLOSE_TIMEOUT_SECONDS = 3.0
 class EmbeddedSystem:
     """The running single-process system. If `cluster` is None, events are copied between stores without Kafka."""
 
-    home: Home
+    home: InstallationHome
     postgres: EmbeddedPostgres
     cluster: KafkaCluster | None = None
-    nodes: dict[str, Node] = field(default_factory=dict)
+    nodes: dict[str, ServiceNode] = field(default_factory=dict)
     _close_callbacks: list[Callable[[], Awaitable[object]]] = field(default_factory=list)
 
     async def start(self) -> ASGIApp:
@@ -49,11 +49,11 @@ class EmbeddedSystem:
         await stores.prepare_databases(self.postgres, self.home.demonstration)
         clock = await self._open_clock()
         for service in SERVICES:
-            self.nodes[service] = await self._build_node(service, clock)
+            self.nodes[service] = await self._build_service_node(service, clock)
         await self._connect_services()
         for node in self.nodes.values():
             await node.start()
-        notary = build_notary(clock, self.home.secret)
+        notary = build_signature_verifier(clock, self.home.secret)
         await begin(self.nodes["intake"], self.home.secret, notary)
         return self._build_gateway(clock, notary)
 
@@ -65,7 +65,7 @@ class EmbeddedSystem:
                 async with asyncio.timeout(CLOSE_TIMEOUT_SECONDS):
                     await close()
 
-    async def readiness(self) -> dict[str, str]:
+    async def check_readiness(self) -> dict[str, str]:
         """Return the reason for each failing readiness check, keyed by `service.check`."""
         states = {name: await node.check_readiness() for name, node in self.nodes.items()}
         return {f"{name}.{check}": reason for name, failing in states.items() for check, reason in failing.items()}
@@ -77,13 +77,13 @@ class EmbeddedSystem:
         self._close_callbacks.append(clock.pool.close)
         return clock
 
-    async def _build_node(self, service: str, clock: Clock) -> Node:
+    async def _build_service_node(self, service: str, clock: Clock) -> ServiceNode:
         store, vault = (
             await stores.open_event_store(self.postgres, service),
             await stores.open_vault(self.postgres, service),
         )
         self._close_callbacks += [store.close, vault.close]
-        return NODE_BUILDERS[service](store, vault, clock)
+        return NODE_BUILDER_BY_SERVICE[service](store, vault, clock)
 
     async def _connect_services(self) -> None:
         """Add the loops that carry events between services. This is the only difference between the two modes."""
@@ -99,9 +99,9 @@ class EmbeddedSystem:
         except KafkaError as error:
             raise KafkaUnavailable(f"Kafka at {self.cluster.bootstrap} did not become ready: {error}") from None
         for service, node in self.nodes.items():
-            node.loops["relay"] = partial(run_relay, node.store, self.cluster)
+            node.loops["relay"] = partial(run_outbox_relay, node.store, self.cluster)
             if topics_read_by(service):
-                node.loops["receiver"] = partial(run_receiver, node.store, self.cluster, seal)
+                node.loops["receiver"] = partial(run_kafka_event_receiver, node.store, self.cluster, seal)
 
     def _build_gateway(self, clock: Clock, notary: SignatureVerifier) -> ASGIApp:
         api_apps = {
@@ -110,8 +110,9 @@ class EmbeddedSystem:
             for path, app in build_service_apps(node, self.home, notary).items()
         }
         own = dict.fromkeys(
-            PROCESS_PATH_PREFIXES, build_process_app(clock, self.home, self.readiness, self.home.operator_token)
+            NON_PORTAL_PATH_PREFIXES,
+            build_health_and_demo_app(clock, self.home, self.check_readiness, self.home.issue_operator_token),
         )
         http = portal.create_http_client()
         self._close_callbacks.append(http.aclose)
-        return PrefixRouter(add_cors({**api_apps, **own}), build_portal_app(http, self.home.portal_secret))
+        return PrefixRouter(add_cors({**api_apps, **own}), build_portal_app(http, self.home.portal_form_signing_key))

@@ -8,7 +8,7 @@ from starlette.types import ASGIApp
 
 from reglament.gateway.portal_proxy import PortalProxy
 from reglament.gateway.proxy_http import ServiceProxy
-from reglament.gateway.upstreams import PORTAL, UPSTREAM_NAMES, Upstreams
+from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES, UpstreamUrls
 from shared.contracts.topics import SERVICES
 
 SERVICE_BY_API_NAME = {**{service: service for service in SERVICES}, "cabinet": "notification"}
@@ -17,34 +17,34 @@ MAX_PORTAL_CONNECTIONS = 8192
 """Connection limit for the portal. It is high because each open page with live updates holds a connection."""
 
 
-def read_upstreams() -> dict[str, Upstreams]:
+def read_upstream_urls() -> dict[str, UpstreamUrls]:
     """Return each service's URLs, from UPSTREAM_INTAKE and similar variables. The default is the container's name."""
-    return {s: Upstreams(os.environ.get(f"UPSTREAM_{s.upper()}") or f"http://{s}-api:8000") for s in UPSTREAM_NAMES}
+    return {s: UpstreamUrls(os.environ.get(f"UPSTREAM_{s.upper()}") or f"http://{s}-api:8000") for s in UPSTREAM_NAMES}
 
 
-class Proxies:
+class ServiceProxies:
     """The reverse proxies to all services. Use it as an async context manager, which closes them."""
 
-    def __init__(self, upstreams_by_service: Mapping[str, Upstreams]) -> None:
+    def __init__(self, upstreams_by_service: Mapping[str, UpstreamUrls]) -> None:
         self._proxies = {
             service: PortalProxy(service_upstreams, MAX_PORTAL_CONNECTIONS)
-            if service == PORTAL
+            if service == PORTAL_UPSTREAM_NAME
             else ServiceProxy(service_upstreams)
             for service, service_upstreams in upstreams_by_service.items()
         }
 
     @property
-    def apps(self) -> dict[str, ASGIApp]:
+    def api_proxies_by_prefix(self) -> dict[str, ASGIApp]:
         proxies = self._proxies
         return {
             f"/api/{name}/v1": proxies[service] for name, service in SERVICE_BY_API_NAME.items() if service in proxies
         }
 
     @property
-    def pages(self) -> ASGIApp:
-        return self._proxies[PORTAL]
+    def portal_proxy(self) -> ASGIApp:
+        return self._proxies[PORTAL_UPSTREAM_NAME]
 
-    async def readiness(self) -> dict[str, str]:
+    async def find_unready_services(self) -> dict[str, str]:
         """Return the services that have no ready process."""
         return {service: "no-process-ready" for service, proxy in self._proxies.items() if not await proxy.is_ready()}
 

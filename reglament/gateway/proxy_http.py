@@ -10,14 +10,14 @@ from starlette.responses import Response
 from starlette.types import Message, Receive, Scope, Send
 
 from reglament.gateway.proxy_socket import proxy_websocket
-from reglament.gateway.upstreams import Upstreams
-from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS
+from reglament.gateway.upstreams import UpstreamUrls
+from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.refusal import Unavailable
 from shared.web.connection_capacity import build_retry_later_response, has_connection_capacity
 from shared.web.problem import build_problem_response
 
-Headers = list[tuple[bytes, bytes]]
+RawHttpHeaders = list[tuple[bytes, bytes]]
 # Hop-by-hop headers (RFC 9110 §7.6.1). The gateway also handles `expect` and sets `date` itself.
 HOP_BY_HOP_HEADERS = {
     b"connection",
@@ -28,20 +28,20 @@ HOP_BY_HOP_HEADERS = {
     b"transfer-encoding",
     b"upgrade",
 }
-DROPPED_REQUEST_HEADERS = HOP_BY_HOP_HEADERS | {
+REQUEST_HEADERS_NOT_FORWARDED = HOP_BY_HOP_HEADERS | {
     b"expect",
     b"x-forwarded-for",
     b"x-forwarded-host",
     b"x-forwarded-proto",
 }
-DROPPED_RESPONSE_HEADERS = HOP_BY_HOP_HEADERS | {b"date", b"server"}
+RESPONSE_HEADERS_NOT_FORWARDED = HOP_BY_HOP_HEADERS | {b"date", b"server"}
 EVENT_STREAM_CONTENT_TYPE = b"text/event-stream"
 SAFE_METHODS = {"GET", "HEAD", "OPTIONS"}
 CONNECT_ERRORS = (httpcore.ConnectError, httpcore.ConnectTimeout)
 TRANSPORT_ERRORS = (httpcore.NetworkError, httpcore.ProtocolError, httpcore.TimeoutException)
 DEFAULT_TIMEOUTS_SECONDS = {"connect": 2.0, "pool": 5.0, "write": 30.0, "read": 60.0}
-CHECK_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": CHECK_TIMEOUT_SECONDS}
-IMPORT_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 3600.0}
+CONSISTENCY_CHECK_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": CONSISTENCY_CHECK_TIMEOUT_SECONDS}
+TABLE_IMPORT_TIMEOUTS_SECONDS = DEFAULT_TIMEOUTS_SECONDS | {"read": 3600.0}
 # Shorter than the services' keep-alive, so that a request rarely uses a connection that was just closed.
 KEEPALIVE_SECONDS = 3.0
 
@@ -53,7 +53,7 @@ class ServiceProxy:
     Idempotency-Key.
     """
 
-    def __init__(self, upstreams: Upstreams, connections: int = 512) -> None:
+    def __init__(self, upstreams: UpstreamUrls, connections: int = 512) -> None:
         self.upstreams = upstreams
         self._pool = httpcore.AsyncConnectionPool(max_connections=connections, keepalive_expiry=KEEPALIVE_SECONDS)
         self._probes = httpcore.AsyncConnectionPool(
@@ -63,7 +63,7 @@ class ServiceProxy:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         headers = build_forwarded_headers(scope)
         if scope["type"] == "websocket":
-            await proxy_websocket(self.upstreams, _get_raw_target(scope), headers, scope, receive, send)
+            await proxy_websocket(self.upstreams, _get_raw_path_and_query(scope), headers, scope, receive, send)
         elif (response := await self._send_upstream(scope, headers, receive)) is None:
             await self.build_unavailable_response(scope)(scope, receive, send)
         elif not _is_event_stream(response):
@@ -80,7 +80,7 @@ class ServiceProxy:
 
     async def is_ready(self) -> bool:
         """Return True if at least one process of the service reports that it is ready."""
-        for url in self.upstreams.round_robin():
+        for url in self.upstreams.iter_urls_round_robin():
             with suppress(*CONNECT_ERRORS, *TRANSPORT_ERRORS):
                 extensions = {"timeout": dict.fromkeys(DEFAULT_TIMEOUTS_SECONDS, 2.0)}
                 if (await self._probes.request("GET", f"{url}/ready", extensions=extensions)).status == 200:
@@ -91,10 +91,10 @@ class ServiceProxy:
         await self._pool.aclose()
         await self._probes.aclose()
 
-    async def _send_upstream(self, scope: Scope, headers: Headers, receive: Receive) -> httpcore.Response | None:
+    async def _send_upstream(self, scope: Scope, headers: RawHttpHeaders, receive: Receive) -> httpcore.Response | None:
         """Send the request and return the response with its body unread. Return None if it could not be completed."""
         body = _stream_request_body(receive) if _has_body(scope) else None
-        for url in self.upstreams.round_robin():
+        for url in self.upstreams.iter_urls_round_robin():
             request = httpcore.Request(
                 scope["method"],
                 _build_upstream_url(url, scope),
@@ -118,20 +118,20 @@ def choose_timeouts(scope: Scope) -> dict[str, float]:
     An operator's check may scan a whole event store, and an imported table may have 100,000 rows.
     """
     if scope["path"].endswith("/imports"):
-        return IMPORT_TIMEOUTS_SECONDS
-    return CHECK_TIMEOUTS_SECONDS if "/checks/" in scope["path"] else DEFAULT_TIMEOUTS_SECONDS
+        return TABLE_IMPORT_TIMEOUTS_SECONDS
+    return CONSISTENCY_CHECK_TIMEOUTS_SECONDS if "/checks/" in scope["path"] else DEFAULT_TIMEOUTS_SECONDS
 
 
-def build_forwarded_headers(scope: Scope) -> Headers:
+def build_forwarded_headers(scope: Scope) -> RawHttpHeaders:
     """Return the headers to send upstream: without hop-by-hop headers, and with X-Forwarded-* headers added."""
-    received: Headers = [(name.lower(), value) for name, value in scope["headers"]]
+    received: RawHttpHeaders = [(name.lower(), value) for name, value in scope["headers"]]
     connection_headers = {
         n.strip().lower() for name, value in received if name == b"connection" for n in value.split(b",")
     }
     headers = [
         (name, value)
         for name, value in received
-        if name not in DROPPED_REQUEST_HEADERS and name not in connection_headers
+        if name not in REQUEST_HEADERS_NOT_FORWARDED and name not in connection_headers
     ]
     if any(name == b"transfer-encoding" for name, _ in received):  # It overrides Content-Length (RFC 9112 §6.3).
         headers = [(name, value) for name, value in headers if name != b"content-length"]
@@ -145,7 +145,7 @@ def build_forwarded_headers(scope: Scope) -> Headers:
     return [*headers, *((name, value) for name, value in forwarding_headers.items() if value)]
 
 
-def _get_raw_target(scope: Scope) -> bytes:
+def _get_raw_path_and_query(scope: Scope) -> bytes:
     """Return the path and query string exactly as they were received."""
     path: bytes = scope.get("raw_path") or scope["path"].encode()
     return path + (b"?" + scope["query_string"] if scope["query_string"] else b"")
@@ -153,7 +153,7 @@ def _get_raw_target(scope: Scope) -> bytes:
 
 def _build_upstream_url(base: str, scope: Scope) -> httpcore.URL:
     url = httpcore.URL(base)
-    return httpcore.URL(scheme=url.scheme, host=url.host, port=url.port, target=_get_raw_target(scope))
+    return httpcore.URL(scheme=url.scheme, host=url.host, port=url.port, target=_get_raw_path_and_query(scope))
 
 
 def _has_body(scope: Scope) -> bool:
@@ -185,8 +185,8 @@ async def _stream_response(response: httpcore.Response, send: Send) -> None:
             }
         )
         async for chunk in response.aiter_stream():
-            await send(_build_body_message(chunk, more=True))
-        await send(_build_body_message(b"", more=False))
+            await send(_build_asgi_body_message(chunk, more=True))
+        await send(_build_asgi_body_message(b"", more=False))
     finally:
         await response.aclose()
 
@@ -213,9 +213,9 @@ async def _wait_for_disconnect(receive: Receive) -> None:
         pass
 
 
-def _build_body_message(body: bytes, *, more: bool) -> Message:
+def _build_asgi_body_message(body: bytes, *, more: bool) -> Message:
     return {"type": "http.response.body", "body": body, "more_body": more}
 
 
-def _filter_response_headers(headers: Iterable[tuple[bytes, bytes]]) -> Headers:
-    return [(name.lower(), value) for name, value in headers if name.lower() not in DROPPED_RESPONSE_HEADERS]
+def _filter_response_headers(headers: Iterable[tuple[bytes, bytes]]) -> RawHttpHeaders:
+    return [(name.lower(), value) for name, value in headers if name.lower() not in RESPONSE_HEADERS_NOT_FORWARDED]

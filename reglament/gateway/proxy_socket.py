@@ -11,23 +11,23 @@ from websockets.exceptions import ConnectionClosed, InvalidHandshake, InvalidSta
 from websockets.http11 import Response as Refusal
 from websockets.typing import Subprotocol
 
-from reglament.gateway.upstreams import Upstreams
+from reglament.gateway.upstreams import UpstreamUrls
 from shared.refusal import Overloaded, Unavailable
 from shared.web.connection_capacity import has_connection_capacity
 from shared.web.problem import build_problem_response
 
 # The WebSocket client library sets the handshake headers itself.
 HANDSHAKE_HEADER_PREFIXES = (b"sec-websocket-", b"host", b"user-agent", b"content-length", b"transfer-encoding")
-CLOSE_NO_STATUS = 1005
-CLOSE_ABNORMAL = 1006
-CLOSE_SERVICE_RESTART = 1012
+WEBSOCKET_CLOSE_NO_STATUS = 1005
+WEBSOCKET_CLOSE_ABNORMAL = 1006
+WEBSOCKET_CLOSE_SERVICE_RESTART = 1012
 HTTP_SERVICE_UNAVAILABLE = 503
-FORWARDED_REFUSAL_HEADERS = ("content-type", "content-language", "retry-after")
+HEADERS_FORWARDED_ON_FAILED_HANDSHAKE = ("content-type", "content-language", "retry-after")
 """Headers that are passed on when the service refuses the handshake."""
 
 
 async def proxy_websocket(
-    upstreams: Upstreams,
+    upstreams: UpstreamUrls,
     target: bytes,
     headers: list[tuple[bytes, bytes]],
     scope: Scope,
@@ -46,23 +46,25 @@ async def proxy_websocket(
     if socket is None:
         await build_problem_response(scope, Unavailable())(scope, receive, send)
     elif isinstance(socket, Refusal):
-        refusal_headers = {name: socket.headers[name] for name in FORWARDED_REFUSAL_HEADERS if name in socket.headers}
+        refusal_headers = {
+            name: socket.headers[name] for name in HEADERS_FORWARDED_ON_FAILED_HANDSHAKE if name in socket.headers
+        }
         await Response(bytes(socket.body or b""), socket.status_code, refusal_headers)(scope, receive, send)
     else:
         async with socket:
             await send({"type": "websocket.accept", "subprotocol": socket.subprotocol})
-            await _forward_both_ways(socket, receive, send)
+            await _forward_frames_both_ways(socket, receive, send)
 
 
 async def _connect_upstream(
-    upstreams: Upstreams, target: bytes, headers: list[tuple[bytes, bytes]], subprotocols: list[str]
+    upstreams: UpstreamUrls, target: bytes, headers: list[tuple[bytes, bytes]], subprotocols: list[str]
 ) -> ClientConnection | Refusal | None:
     forwarded_headers = [
         (n.decode("latin-1"), v.decode("latin-1")) for n, v in headers if not n.startswith(HANDSHAKE_HEADER_PREFIXES)
     ]
     agent = next((value.decode("latin-1") for name, value in headers if name == b"user-agent"), None)
     refusal = None
-    for url in upstreams.round_robin():
+    for url in upstreams.iter_urls_round_robin():
         try:
             return await connect(
                 url.replace("http", "ws", 1) + target.decode("latin-1"),
@@ -83,7 +85,7 @@ async def _connect_upstream(
     return refusal
 
 
-async def _forward_both_ways(socket: ClientConnection, receive: Receive, send: Send) -> None:
+async def _forward_frames_both_ways(socket: ClientConnection, receive: Receive, send: Send) -> None:
     inbound_task = asyncio.ensure_future(_forward_to_service(socket, receive))
     try:
         await _forward_to_client(socket, send)
@@ -96,17 +98,23 @@ async def _forward_to_service(socket: ClientConnection, receive: Receive) -> Non
     while (message := await receive())["type"] == "websocket.receive":
         with suppress(ConnectionClosed):
             await socket.send(_get_frame_content(message))
-    code = message.get("code") or CLOSE_NO_STATUS
-    await socket.close(code if code not in (CLOSE_NO_STATUS, CLOSE_ABNORMAL) else 1000, message.get("reason") or "")
+    code = message.get("code") or WEBSOCKET_CLOSE_NO_STATUS
+    await socket.close(
+        code if code not in (WEBSOCKET_CLOSE_NO_STATUS, WEBSOCKET_CLOSE_ABNORMAL) else 1000, message.get("reason") or ""
+    )
 
 
 async def _forward_to_client(socket: ClientConnection, send: Send) -> None:
     """Forward the service's frames until its socket closes. A client that disconnects also closes that socket."""
     async for frame in _read_frames(socket):
         await send({"type": "websocket.send", "text" if isinstance(frame, str) else "bytes": frame})
-    code = socket.close_code or CLOSE_ABNORMAL
+    code = socket.close_code or WEBSOCKET_CLOSE_ABNORMAL
     close_fields = {
-        "code": 1000 if code == CLOSE_NO_STATUS else CLOSE_SERVICE_RESTART if code == CLOSE_ABNORMAL else code
+        "code": 1000
+        if code == WEBSOCKET_CLOSE_NO_STATUS
+        else WEBSOCKET_CLOSE_SERVICE_RESTART
+        if code == WEBSOCKET_CLOSE_ABNORMAL
+        else code
     }
     with suppress(RuntimeError, OSError):  # the caller closed first
         await send({"type": "websocket.close", **close_fields, "reason": socket.close_reason or ""})

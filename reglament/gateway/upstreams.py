@@ -7,14 +7,14 @@ from typing import Literal, get_args
 
 from shared.contracts.services import Service
 
-FILE_PREFIX = "file:"
-PORTAL = "portal"
+UPSTREAM_FILE_SETTING_PREFIX = "file:"
+PORTAL_UPSTREAM_NAME = "portal"
 UpstreamName = Literal[Service, "portal"]
 UPSTREAM_NAMES: tuple[str, ...] = get_args(UpstreamName)
 """Everything behind the gateway: the services and the portal."""
 
 
-class Upstreams:
+class UpstreamUrls:
     """Base URLs of a service's processes.
 
     Configured as comma-separated URLs, or as `file:/path` to a file with one URL per line, which is reloaded when it
@@ -22,12 +22,16 @@ class Upstreams:
     """
 
     def __init__(self, setting: str) -> None:
-        self._file = Path(setting.removeprefix(FILE_PREFIX)) if setting.startswith(FILE_PREFIX) else None
+        self._file = (
+            Path(setting.removeprefix(UPSTREAM_FILE_SETTING_PREFIX))
+            if setting.startswith(UPSTREAM_FILE_SETTING_PREFIX)
+            else None
+        )
         self._urls = [] if self._file else [url.strip().rstrip("/") for url in setting.split(",") if url.strip()]
         self._file_mtime_ns = 0
         self._call_counter = count()
 
-    def round_robin(self) -> Iterator[str]:
+    def iter_urls_round_robin(self) -> Iterator[str]:
         """Yield each URL once, starting with a different one on every call."""
         urls = self._load_urls()
         first = next(self._call_counter)

@@ -9,14 +9,14 @@ from typing import Annotated, Literal
 
 import typer
 
-from reglament.output import AsJson
+from reglament.output import JsonOutputOption
 
 FolderArgument = Annotated[Path | None, typer.Argument(help="Folder of one act or of several. Default: all acts.")]
 LanguageOption = Annotated[str, typer.Option(help="Output language: kk, ru or en.")]
 ProcedureArgument = Annotated[str, typer.Argument(help="Procedure code (act/procedure), or the path of its YAML file.")]
 
 app = typer.Typer(no_args_is_help=True)
-procedures = typer.Typer(no_args_is_help=True, help="List, show and compare procedures.")
+procedures_app = typer.Typer(no_args_is_help=True, help="List, show and compare procedures.")
 
 
 @app.command()
@@ -28,7 +28,7 @@ def due(
     zone: Annotated[str | None, typer.Option(help="Time zone of the office. Default: Asia/Almaty.")] = None,
     provider: Annotated[str | None, typer.Option(help="Use this provider's time zone and working hours.")] = None,
     lang: Annotated[Literal["kk", "ru", "en"], typer.Option(help="Language of the explanation.")] = "en",
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Calculate a legal deadline and explain the calculation.
 
@@ -45,9 +45,9 @@ def due(
     )
     failed = False
     for number, question in enumerate(questions, 1):
-        result = lines.answer_question(number, question, lang)
+        result = lines.calculate_deadline_for_query(number, question, lang)
         failed |= "error" in result
-        typer.echo(lines.format_result(result, as_json), err="error" in result and not as_json)
+        typer.echo(lines.format_deadline_result(result, as_json), err="error" in result and not as_json)
     if failed:
         raise typer.Exit(2)
 
@@ -58,7 +58,7 @@ def lint(
     covering: Annotated[
         bool, typer.Option("--coverage", help="Map each sub-item of the act to its data, and report gaps.")
     ] = False,
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Check acts for errors and for contradictions in their texts.
 
@@ -71,18 +71,18 @@ def lint(
     """
     from reglament.law.lint import run
 
-    raise typer.Exit(run.lint(folder, covering, as_json))
+    raise typer.Exit(run.lint_legal_acts(folder, covering, as_json))
 
 
 @app.command("score")
-def score_sheet(
+def score_evaluation_sheet(
     sheet: Annotated[str, typer.Argument(help="Part of the sheet, such as state-institutions or state-enterprises.")],
     facts: Annotated[Path, typer.Argument(metavar="FACTS.json", help="Reported facts; see facts.schema.json.")],
     change: Annotated[
         Path | None, typer.Option("--if", metavar="CHANGE.json", help='What-if change: {"organisation", "fact"}.')
     ] = None,
     lang: LanguageOption = "en",
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Calculate an evaluation sheet from a file of facts, and explain each score.
 
@@ -94,22 +94,22 @@ def score_sheet(
     """
     from reglament.law import score
 
-    raise typer.Exit(score.score_sheet(sheet, facts, change, lang, as_json))
+    raise typer.Exit(score.score_and_print_evaluation_sheet(sheet, facts, change, lang, as_json))
 
 
-@procedures.command("list")
-def list_procedures(as_json: AsJson = False) -> None:
+@procedures_app.command("list")
+def list_procedures(as_json: JsonOutputOption = False) -> None:
     """List all available procedures, with the dates on which their acts are in force."""
     from reglament.law.procedures import run
 
     run.print_procedure_list(as_json)
 
 
-@procedures.command("show")
+@procedures_app.command("show")
 def show_procedure(
     code: ProcedureArgument,
     lang: LanguageOption = "en",
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Show a procedure: its actions, time limits, paragraphs and portal steps, and how contradictions are resolved."""
     from reglament.law.procedures import run
@@ -117,8 +117,8 @@ def show_procedure(
     run.print_procedure(code, lang, as_json)
 
 
-@procedures.command("diff")
-def diff_procedures(old: ProcedureArgument, new: ProcedureArgument, as_json: AsJson = False) -> None:
+@procedures_app.command("diff")
+def diff_procedures(old: ProcedureArgument, new: ProcedureArgument, as_json: JsonOutputOption = False) -> None:
     """Describe the changes between two editions of a procedure, and who is affected by each."""
     from reglament.law.procedures import run
 

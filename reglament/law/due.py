@@ -7,15 +7,15 @@ from functools import cache
 from typing import Any
 
 from shared.calendar.calendar import Calendar
-from shared.calendar.deadline_query import InvalidQuery, answer_query
+from shared.calendar.deadline_query import InvalidDeadlineQuery, answer_deadline_query
 from shared.calendar.reason import Locale
 
 TIME_UNIT_BY_SUFFIX = {"m": "minutes", "h": "hours", "wd": "working_days", "d": "days", "mo": "months"}
-Question = Mapping[str, Any] | str
+DeadlineQuery = Mapping[str, Any] | str
 """A parsed deadline question, or an error message if the input could not be parsed."""
 
 
-def parse_arguments(moment: str, term: str | None, zone: str | None, provider: str | None) -> Iterator[Question]:
+def parse_arguments(moment: str, term: str | None, zone: str | None, provider: str | None) -> Iterator[DeadlineQuery]:
     found = re.fullmatch(r"([0-9]{1,9})(m|h|wd|d|mo)", term or "")
     if found is None:
         yield "the second argument is the term: a number with m, h, wd (working days), d (days) or mo (months), such as 3wd"
@@ -25,19 +25,19 @@ def parse_arguments(moment: str, term: str | None, zone: str | None, provider: s
         yield {**where, **stated, "from": moment, "term": {TIME_UNIT_BY_SUFFIX[found[2]]: int(found[1])}}
 
 
-def parse_lines(lines: Iterable[str]) -> Iterator[Question]:
+def parse_lines(lines: Iterable[str]) -> Iterator[DeadlineQuery]:
     for line in lines:
         if line.strip():
             yield _parse_line(line)
 
 
-def answer_question(line_number: int, question: Question, locale: Locale) -> dict[str, Any]:
+def calculate_deadline_for_query(line_number: int, question: DeadlineQuery, locale: Locale) -> dict[str, Any]:
     """Return the deadline (`due`) with its explanation (`because`), or an `error` with the line number and a fix."""
     if isinstance(question, str):
         return {"error": f"line {line_number}: {question}"}
     try:
-        return dict(answer_query(question, _get_provider_calendar, locale))
-    except InvalidQuery as error:
+        return dict(answer_deadline_query(question, _get_provider_calendar, locale))
+    except InvalidDeadlineQuery as error:
         return {"error": f"line {line_number}: {error}"}
 
 
@@ -69,7 +69,7 @@ def _load_provider_calendars() -> dict[str, list[Calendar]]:
     return found
 
 
-def format_result(result: Mapping[str, Any], as_json: bool) -> str:
+def format_deadline_result(result: Mapping[str, Any], as_json: bool) -> str:
     if as_json:
         return json.dumps(result, ensure_ascii=False)
     if "error" in result:
@@ -77,7 +77,7 @@ def format_result(result: Mapping[str, Any], as_json: bool) -> str:
     return "\n".join([str(result["due"]), *(f"  {reason}" for reason in result["because"])])
 
 
-def _parse_line(line: str) -> Question:
+def _parse_line(line: str) -> DeadlineQuery:
     try:
         question = json.loads(line.removeprefix("\ufeff"))  # Notepad and PowerShell write a byte order mark.
     except (ValueError, RecursionError) as error:

@@ -10,14 +10,14 @@ from pydantic import BaseModel, ValidationError
 from pydantic_core import ErrorDetails
 
 from reglament.output import print_json
-from shared.procedure.checks import Fault
-from shared.procedure.editions import FileFault, InvalidRegulation
+from shared.procedure.checks import RegulationFault
+from shared.procedure.editions import InvalidRegulation, RegulationFileFault
 from shared.refusal import Refused
 from shared.texts.languages import LANGUAGES, Language
-from shared.texts.texts import problem_text
+from shared.texts.texts import render_problem_text
 
-M = TypeVar("M", bound=BaseModel)
-T = TypeVar("T")
+ModelT = TypeVar("ModelT", bound=BaseModel)
+ResultT = TypeVar("ResultT")
 EXIT_INVALID_INPUT = 2
 HINT_BY_ERROR_TYPE = {
     "extra_forbidden": ": unknown field; correct its spelling or remove it",
@@ -31,7 +31,7 @@ class InvalidArgument(Exception):
     """A command's argument is unusable, for example because no file, procedure or language has that name."""
 
 
-def load_or_exit(load: Callable[[], T], as_json: bool) -> T:
+def load_input_or_exit(load: Callable[[], ResultT], as_json: bool) -> ResultT:
     """Return the result of `load`.
 
     If the input is invalid, print each error with file and line, and exit with code 2.
@@ -39,7 +39,7 @@ def load_or_exit(load: Callable[[], T], as_json: bool) -> T:
     try:
         return load()
     except InvalidRegulation as invalid:
-        errors = [fault_to_json(error) for error in invalid.errors]
+        errors = [validation_error_to_json(error) for error in invalid.errors]
         messages = [str(e) for e in invalid.errors]
     except InvalidArgument as error:
         errors, messages = [{"file": None, "line": None, "where": "", "what": str(error)}], [str(error)]
@@ -50,7 +50,7 @@ def load_or_exit(load: Callable[[], T], as_json: bool) -> T:
     raise typer.Exit(EXIT_INVALID_INPUT)
 
 
-def fault_to_json(fault: FileFault) -> dict[str, Any]:
+def validation_error_to_json(fault: RegulationFileFault) -> dict[str, Any]:
 
     return {"file": str(fault.path), "line": fault.line, "where": fault.key_path, "what": fault.message}
 
@@ -63,22 +63,25 @@ def parse_language(code: str) -> Language:
     return language
 
 
-def read_json(path: Path, model: type[M]) -> M:
+def read_json(path: Path, model: type[ModelT]) -> ModelT:
     """Parse a JSON file into the model. Raises InvalidRegulation if it is unreadable or invalid."""
     try:
         return model.model_validate_json(path.read_bytes().removeprefix(BOM_UTF8))
     except ValidationError as error:
         faults = [
-            FileFault(path, None, ".".join(map(str, e["loc"])), _describe_validation_error(e)) for e in error.errors()
+            RegulationFileFault(path, None, ".".join(map(str, e["loc"])), _describe_validation_error(e))
+            for e in error.errors()
         ]
         raise InvalidRegulation(faults) from None
     except OSError as error:
-        raise InvalidRegulation([FileFault(path, None, "", f"{error.strerror}: give the path of a file")]) from None
+        raise InvalidRegulation(
+            [RegulationFileFault(path, None, "", f"{error.strerror}: give the path of a file")]
+        ) from None
 
 
-def raise_on_faults(path: Path, found_faults: Iterable[Fault]) -> None:
+def raise_on_validation_errors(path: Path, found_faults: Iterable[RegulationFault]) -> None:
     """Raise InvalidRegulation if a check beyond the file format found any faults."""
-    faults = [FileFault(path, None, ".".join(map(str, fault.loc)), fault.message) for fault in found_faults]
+    faults = [RegulationFileFault(path, None, ".".join(map(str, fault.loc)), fault.message) for fault in found_faults]
     if faults:
         raise InvalidRegulation(faults)
 
@@ -86,6 +89,6 @@ def raise_on_faults(path: Path, found_faults: Iterable[Fault]) -> None:
 def _describe_validation_error(error: ErrorDetails) -> str:
     cause = error.get("ctx", {}).get("error")
     if isinstance(cause, Refused):
-        text = problem_text(cause.code(), "en", cause.params)
+        text = render_problem_text(cause.code(), "en", cause.params)
         return f"{text.title}. {text.fix}"
     return error["msg"].removeprefix("Value error, ") + HINT_BY_ERROR_TYPE.get(error["type"], "")

@@ -5,35 +5,35 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from reglament.law.input import InvalidArgument, load_or_exit
-from reglament.law.procedures.find import find_edition
+from reglament.law.input import InvalidArgument, load_input_or_exit
+from reglament.law.procedures.find import find_procedure_edition
 from services.intake.act.commands import TakeOver
 from services.intake.act.regional_copy import write_regional_copy
 from shared.documents.templates import find_act_folder
-from shared.procedure.validation_messages import describe_errors
-from shared.texts.strict_yaml import KeyPath
+from shared.procedure.validation_messages import describe_validation_errors
+from shared.texts.strict_yaml import YamlKeyPath
 
 
-def write_new_act(folder: Path, source: str, **answers: Any) -> None:
+def create_legal_act_from_existing(folder: Path, source: str, **answers: Any) -> None:
     """Write a new act based on the procedure `source` and the region's `answers`. Exit with code 2 on an error."""
-    load_or_exit(lambda: _copy_act(folder, source, answers), as_json=False)
+    load_input_or_exit(lambda: _copy_legal_act(folder, source, answers), as_json=False)
 
 
-def _copy_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
+def _copy_legal_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
     if folder.exists():
         raise InvalidArgument(f"{folder} already exists; choose a new folder")
-    act, _, procedure = find_edition(source).code.partition("/")
+    act, _, procedure = find_procedure_edition(source).code.partition("/")
     source_folder = find_act_folder(act)
     assert source_folder
     try:
         takeover = TakeOver(code=folder.resolve().name, **answers)
     except ValidationError as error:
         raise InvalidArgument(
-            "\n".join(f"{_describe_field(loc)}: {message}" for loc, message in describe_errors(error))
+            "\n".join(f"{_describe_field(loc)}: {message}" for loc, message in describe_validation_errors(error))
         ) from None
     for other in takeover.also:
-        find_edition(f"{act}/{other}")  # Raises an error that lists the existing procedures.
-    if takeover.units and not find_edition(source).act.units:
+        find_procedure_edition(f"{act}/{other}")  # Raises an error that lists the existing procedures.
+    if takeover.units and not find_procedure_edition(source).act.units:
         raise InvalidArgument(f"{source} has no settlements; omit --unit")
     try:
         write_regional_copy(source_folder, procedure, takeover, folder)
@@ -41,5 +41,5 @@ def _copy_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
         raise InvalidArgument(f"{folder} can't be written: {error.strerror}") from None
 
 
-def _describe_field(loc: KeyPath) -> str:
+def _describe_field(loc: YamlKeyPath) -> str:
     return "the folder's name, which is the act's code" if tuple(loc) == ("code",) else ".".join(map(str, loc))

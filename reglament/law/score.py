@@ -4,67 +4,76 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from reglament.law.input import load_or_exit, parse_language, raise_on_faults, read_json
+from reglament.law.input import load_input_or_exit, parse_language, raise_on_validation_errors, read_json
 from reglament.output import print_json, print_lines
-from services.scoring.sheet.compute import judge_organisations, merge_by_bin, score_part, tally_verdicts
-from services.scoring.sheet.edition import EditionNotFound, PartNotFound, ScaleEdition, find_edition_for_period
+from services.scoring.sheet.compute import (
+    assess_organisations,
+    count_verdicts_by_row,
+    merge_organisations_by_business_id,
+    score_sheet_part,
+)
+from services.scoring.sheet.edition import EditionNotFound, PartNotFound, ScoringRulesEdition, find_edition_for_period
 from services.scoring.sheet.effect import find_row_changes, replace_fact
 from services.scoring.sheet.fact_validation import validate_fact, validate_facts
-from services.scoring.sheet.facts import CheckedBin, Fact, Facts, StrictData
+from services.scoring.sheet.facts import Fact, Facts, StrictData, ValidatedBusinessId
 from services.scoring.sheet.result import Sheet
-from shared.procedure.editions import FileFault, InvalidRegulation
+from shared.procedure.editions import InvalidRegulation, RegulationFileFault
 from shared.texts.languages import Language
 
 EXIT_NOT_ENOUGH_DATA = 3
 
 
-class ChangedFact(StrictData):
+class WhatIfFactChange(StrictData):
     """A what-if change: a fact that replaces all reports of the same fact for one organisation."""
 
-    organisation: CheckedBin
+    organisation: ValidatedBusinessId
     fact: Fact
 
 
-def score_sheet(sheet: str, facts: Path, change: Path | None, lang: str, as_json: bool) -> int:
+def score_and_print_evaluation_sheet(sheet: str, facts: Path, change: Path | None, lang: str, as_json: bool) -> int:
     """Score one part of the evaluation sheet, print it, and return the exit code."""
-    language = load_or_exit(lambda: parse_language(lang), as_json)
-    read, edition = load_or_exit(lambda: _load_facts_and_edition(sheet, facts), as_json)
-    scored = score_part(edition, sheet, read)
-    changed = change and load_or_exit(lambda: _simulate_change(edition, sheet, read, change), as_json)
-    result = _sheet_to_json(scored, language) | ({} if changed is None else {"if": changed})
+    language = load_input_or_exit(lambda: parse_language(lang), as_json)
+    read, edition = load_input_or_exit(lambda: _load_reported_facts_and_regulation(sheet, facts), as_json)
+    scored = score_sheet_part(edition, sheet, read)
+    changed = change and load_input_or_exit(lambda: _simulate_what_if_change(edition, sheet, read, change), as_json)
+    result = _evaluation_sheet_to_json(scored, language) | ({} if changed is None else {"if": changed})
     if as_json:
         print_json(result)
     else:
-        print_lines(_format_sheet(result))
+        print_lines(_format_evaluation_sheet(result))
     return EXIT_NOT_ENOUGH_DATA if scored.total is None else 0
 
 
-def _load_facts_and_edition(sheet: str, path: Path) -> tuple[Facts, ScaleEdition]:
+def _load_reported_facts_and_regulation(sheet: str, path: Path) -> tuple[Facts, ScoringRulesEdition]:
     facts = read_json(path, Facts)
-    raise_on_faults(path, validate_facts(facts))
+    raise_on_validation_errors(path, validate_facts(facts))
     try:
         edition = find_edition_for_period(facts.period)
-        edition.part(sheet)
+        edition.get_sheet_part(sheet)
     except (EditionNotFound, PartNotFound) as error:
-        raise InvalidRegulation([FileFault(path, None, "", str(error))]) from None
+        raise InvalidRegulation([RegulationFileFault(path, None, "", str(error))]) from None
     return facts, edition
 
 
-def _simulate_change(edition: ScaleEdition, sheet: str, facts: Facts, path: Path) -> dict[str, Any]:
+def _simulate_what_if_change(edition: ScoringRulesEdition, sheet: str, facts: Facts, path: Path) -> dict[str, Any]:
     """Return the rows whose scores a what-if change would alter, and the new total."""
-    change = read_json(path, ChangedFact)
-    raise_on_faults(path, validate_fact(change.fact, facts.period, "fact"))
-    kind = edition.part(sheet).kind
-    matching = (o for o in merge_by_bin(facts.organisations) if o.bin == change.organisation and o.kind == kind)
+    change = read_json(path, WhatIfFactChange)
+    raise_on_validation_errors(path, validate_fact(change.fact, facts.period, "fact"))
+    kind = edition.get_sheet_part(sheet).kind
+    matching = (
+        o
+        for o in merge_organisations_by_business_id(facts.organisations)
+        if o.bin == change.organisation and o.kind == kind
+    )
     organisation = next(matching, None)
     if organisation is None:
         message = "the facts have no such organisation for this sheet; give a BIN that appears in them"
-        raise InvalidRegulation([FileFault(path, None, "organisation", message)])
-    tallies = tally_verdicts(judge_organisations(edition, sheet, facts))
+        raise InvalidRegulation([RegulationFileFault(path, None, "organisation", message)])
+    tallies = count_verdicts_by_row(assess_organisations(edition, sheet, facts))
     other = replace_fact(organisation, change.fact)
     changes = find_row_changes(edition, sheet, facts.period, tallies, organisation, other)
-    others = (*(o for o in merge_by_bin(facts.organisations) if o.bin != other.bin), other)
-    total = score_part(edition, sheet, facts.model_copy(update={"organisations": others})).total
+    others = (*(o for o in merge_organisations_by_business_id(facts.organisations) if o.bin != other.bin), other)
+    total = score_sheet_part(edition, sheet, facts.model_copy(update={"organisations": others})).total
     return {
         "organisation": organisation.bin,
         "fact": change.fact.key,
@@ -75,7 +84,7 @@ def _simulate_change(edition: ScaleEdition, sheet: str, facts: Facts, path: Path
     }
 
 
-def _sheet_to_json(sheet: Sheet, language: Language) -> dict[str, Any]:
+def _evaluation_sheet_to_json(sheet: Sheet, language: Language) -> dict[str, Any]:
     return {
         "edition": sheet.edition,
         "part": sheet.part,
@@ -91,7 +100,7 @@ def _score_to_json(outcome: str | None, points: int | None) -> dict[str, Any]:
     return {"outcome": outcome, "points": points}
 
 
-def _format_sheet(result: dict[str, Any]) -> Iterator[str]:
+def _format_evaluation_sheet(result: dict[str, Any]) -> Iterator[str]:
     for row in result["rows"]:
         points = "–" if row["points"] is None else row["points"]
         yield f"{row['number']:<4} {points:>2}/{row['max']}  {row['criterion']}"

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from reglament.operate.rest import call_api
-from reglament.output import AsJson, format_indented_json, print_result
+from reglament.output import JsonOutputOption, format_indented_json, print_result
 
 if TYPE_CHECKING:
     from reglament.client.client import Client
 
 UUID_PATTERN = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 ACCOUNTS_PATH = "/api/intake/v1/accounts"
-BODY_LIST_PATHS = ("/api/commission/v1/bodies", "/api/scoring/v1/bodies")
+COMMISSION_AND_STATE_BODY_LIST_PATHS = ("/api/commission/v1/bodies", "/api/scoring/v1/bodies")
 REQUIRED_SCOPE_BY_ROLE = {
     "evaluated-body": ("@BODY", re.compile(f"@{UUID_PATTERN.pattern}")),
     "reporter": ("@BIN@BODY", re.compile(f"@[0-9]{{12}}@{UUID_PATTERN.pattern}")),
@@ -33,13 +33,13 @@ RolesOption = Annotated[
 
 
 @app.command("roles")
-def list_roles(as_json: AsJson = False) -> None:
+def list_roles(as_json: JsonOutputOption = False) -> None:
     """List the roles, and the provider or body that each must be granted for."""
-    from shared.texts.texts import display_name
+    from shared.texts.texts import get_display_name_for_code
 
-    suffixes = _get_scope_suffixes()
+    suffixes = _get_role_scope_suffixes()
     rows = [
-        {"role": f"{role}{suffixes.get(role, '')}", "name": display_name("roles", role, "en")}
+        {"role": f"{role}{suffixes.get(role, '')}", "name": get_display_name_for_code("roles", role, "en")}
         for role in _list_grantable_roles()
     ]
     print_result(rows, as_json, lambda t: "\n".join(f"{row['role']:30}{row['name']}" for row in t))
@@ -50,14 +50,14 @@ def add_account(
     name: Annotated[str, typer.Argument(help="Full name, as shown next to the official's actions.")],
     role: RolesOption,
     email: Annotated[str | None, typer.Option(help="E-mail address for notices of sittings.")] = None,
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Create an official's account, or add roles to an existing one.
 
     Prompts for the IIN and a password. If the password is left empty, prints a one-time code with which the official
     sets one.
     """
-    grants = [_parse_grant(r) for r in role]
+    grants = [_parse_role_grant(r) for r in role]
     _validate_role_scopes(role)
     number = typer.prompt("IIN", err=True)
     password = typer.prompt(
@@ -80,7 +80,9 @@ async def _create_account(client: "Client", payload: dict[str, Any]) -> dict[str
     """Create the account, with a one-time code if it has no password. In a terminal, ask before changing an existing one."""
     from reglament.client.client import Answered
 
-    await _ensure_bodies_exist(client, {grant["body"] for grant in payload["grants"] if "body" in grant})
+    await _check_commissions_and_state_bodies_exist(
+        client, {grant["body"] for grant in payload["grants"] if "body" in grant}
+    )
     try:
         created = await client.command(ACCOUNTS_PATH, {**payload, "must_be_new": sys.stdin.isatty()})
     except Answered as error:
@@ -94,7 +96,7 @@ async def _create_account(client: "Client", payload: dict[str, Any]) -> dict[str
 
 
 @app.command("code")
-def give_code(as_json: AsJson = False) -> None:
+def issue_password_reset_code(as_json: JsonOutputOption = False) -> None:
     """Print a one-time code for setting a new or forgotten password. Prompts for the IIN or BIN."""
     number = typer.prompt("IIN or BIN", err=True)
     print_result(
@@ -107,13 +109,13 @@ def _format_one_time_code(code: Mapping[str, Any]) -> str:
 
 
 @app.command("revoke")
-def revoke_roles(account: AccountArgument, role: RolesOption, as_json: AsJson = False) -> None:
+def revoke_roles(account: AccountArgument, role: RolesOption, as_json: JsonOutputOption = False) -> None:
     """Revoke roles from an account. A logged-in user keeps them for a few more minutes."""
-    grants = [_parse_grant(r) for r in role]
+    grants = [_parse_role_grant(r) for r in role]
 
-    async def revoke(client: "Client") -> dict[str, Any]:
-        held = {_format_grant(grant) for grant in (await client.get(f"{ACCOUNTS_PATH}/{account}"))["grants"]}
-        if unknown := [text for text in map(_format_grant, grants) if text not in held]:
+    async def send_revoke_requests(client: "Client") -> dict[str, Any]:
+        held = {_format_role_grant(grant) for grant in (await client.get(f"{ACCOUNTS_PATH}/{account}"))["grants"]}
+        if unknown := [text for text in map(_format_role_grant, grants) if text not in held]:
             raise typer.BadParameter(
                 f"the account does not have {', '.join(unknown)}; it has: {', '.join(sorted(held)) or '–'}"
             )
@@ -121,16 +123,16 @@ def revoke_roles(account: AccountArgument, role: RolesOption, as_json: AsJson = 
             await client.command(f"{ACCOUNTS_PATH}/{account}/revocations", grant)
         return {}
 
-    print_result(call_api(revoke), as_json, lambda _: "Done.")
+    print_result(call_api(send_revoke_requests), as_json, lambda _: "Done.")
 
 
 @app.command("show")
-def show_account(account: AccountArgument, as_json: AsJson = False) -> None:
+def show_account(account: AccountArgument, as_json: JsonOutputOption = False) -> None:
     """Show an account's name, language, e-mail address and roles."""
     print_result(call_api(lambda client: client.get(f"{ACCOUNTS_PATH}/{account}")), as_json, format_indented_json)
 
 
-def _parse_grant(text: str) -> dict[str, str]:
+def _parse_role_grant(text: str) -> dict[str, str]:
     """Parse a `--role` value. After `@`, a UUID is a body; anything else is a provider or a reporting organisation."""
     role, *scopes = text.split("@")
     if role not in (known := _list_grantable_roles()):
@@ -138,7 +140,7 @@ def _parse_grant(text: str) -> dict[str, str]:
     return {"role": role, **{"body" if UUID_PATTERN.fullmatch(scope) else "provider": scope for scope in scopes}}
 
 
-def _format_grant(grant: Mapping[str, str | None]) -> str:
+def _format_role_grant(grant: Mapping[str, str | None]) -> str:
     return "@".join(filter(None, (grant["role"], grant.get("provider"), grant.get("body"))))
 
 
@@ -149,12 +151,12 @@ def _list_grantable_roles() -> list[str]:
     return [role.value for role in Role if role is not Role.SYSTEM]
 
 
-def _get_scope_suffixes() -> dict[str, str]:
+def _get_role_scope_suffixes() -> dict[str, str]:
     """Return the suffix, such as `@PROVIDER`, of each scoped role. Installation-wide roles are not included."""
-    from services.intake.account.grants import BODY_SEAT_ROLES, PROVIDER_ROLES
+    from services.intake.account.grants import COMMISSION_OR_COUNCIL_ROLES, ROLES_REQUIRING_PROVIDER
 
     return {
-        **dict.fromkeys(PROVIDER_ROLES | BODY_SEAT_ROLES, "@PROVIDER"),
+        **dict.fromkeys(ROLES_REQUIRING_PROVIDER | COMMISSION_OR_COUNCIL_ROLES, "@PROVIDER"),
         **{role: form for role, (form, _) in REQUIRED_SCOPE_BY_ROLE.items()},
     }
 
@@ -162,7 +164,7 @@ def _get_scope_suffixes() -> dict[str, str]:
 def _validate_role_scopes(roles: list[str]) -> None:
     for text in roles:
         role, at, scopes = text.partition("@")
-        if at and role not in _get_scope_suffixes():
+        if at and role not in _get_role_scope_suffixes():
             raise typer.BadParameter(f"{role} applies to the whole installation; write {role}", param_hint="--role")
         form, pattern = REQUIRED_SCOPE_BY_ROLE.get(role, ("", None))
         if pattern and not pattern.fullmatch(at + scopes):
@@ -170,8 +172,10 @@ def _validate_role_scopes(roles: list[str]) -> None:
             raise typer.BadParameter(message, param_hint="--role")
 
 
-async def _ensure_bodies_exist(client: "Client", bodies: set[str]) -> None:
-    known = {body["id"]: body for path in BODY_LIST_PATHS if bodies for body in await client.get(path)}
+async def _check_commissions_and_state_bodies_exist(client: "Client", bodies: set[str]) -> None:
+    known = {
+        body["id"]: body for path in COMMISSION_AND_STATE_BODY_LIST_PATHS if bodies for body in await client.get(path)
+    }
     if unknown := bodies - known.keys():
         choices = "; there are: " + ", ".join(known) if known else "; there is none yet"
         raise typer.BadParameter(f"there is no body {', '.join(unknown)}{choices}", param_hint="--role")

@@ -10,11 +10,11 @@ from typing import Annotated, Any
 import typer
 
 from reglament.operate.rest import call_api
-from reglament.output import AsJson, print_result
+from reglament.output import JsonOutputOption, print_result
 
 ACTS_PATH = "/api/intake/v1/acts"
 DATE_FORMATS = ["%Y-%m-%d", "%d.%m.%Y"]
-DEFAULT_ZONE = "Asia/Almaty"
+DEFAULT_TIME_ZONE = "Asia/Almaty"
 NEXT_STEPS_MESSAGE = """Written in {folder}. Run `reglament lint {folder}` to see what you still need to review.
 Then publish it: on the page /acts as a ZIP archive, or with `reglament act publish {folder}`."""
 
@@ -28,21 +28,21 @@ def _make_pattern_parser(pattern: str, error_message: str) -> Callable[[str], st
     return parse
 
 
-PREFIX_PARSER = _make_pattern_parser("[A-Z]{2,6}", "write two to six capital Latin letters, such as ABA")
-TEXT_PARSER = _make_pattern_parser(r".*\S.*", "this must not be empty")
+CASE_NUMBER_PREFIX_PARSER = _make_pattern_parser("[A-Z]{2,6}", "write two to six capital Latin letters, such as ABA")
+NON_EMPTY_TEXT_PARSER = _make_pattern_parser(r".*\S.*", "this must not be empty")
 
 app = typer.Typer(no_args_is_help=True, help="Create and publish your region's own act.")
-SourceOption = Annotated[
+SourceProcedureOption = Annotated[
     str, typer.Option("--from", metavar="ACT/PROCEDURE", help="Procedure to copy; see `procedures list`.")
 ]
-ZoneOption = Annotated[
+TimeZoneOption = Annotated[
     str | None,
-    typer.Option(help=f"Time zone. Prompted in a terminal, otherwise {DEFAULT_ZONE}.", show_default=False),
+    typer.Option(help=f"Time zone. Prompted in a terminal, otherwise {DEFAULT_TIME_ZONE}.", show_default=False),
 ]
-OtherProceduresOption = Annotated[
+ExtraProceduresToCopyOption = Annotated[
     list[str] | None, typer.Option(metavar="PROCEDURE", help="Also copy this procedure of the act. Repeatable.")
 ]
-SettlementsOption = Annotated[
+SettlementNamesOption = Annotated[
     list[str] | None, typer.Option(metavar="KK/RU/EN", help="A settlement's name in three languages. Repeatable.")
 ]
 
@@ -53,54 +53,67 @@ def _prompted_option(text: str, **more: Any) -> Any:
 
 
 @app.command("new")
-def new_act(
+def create_legal_act(
     folder: Annotated[Path, typer.Argument(help="New folder. Its name is the act's code, such as abai-2027.")],
-    source: SourceOption,
-    name_kk: Annotated[str, _prompted_option("Provider's name in Kazakh", parser=TEXT_PARSER, metavar="TEXT")],
-    name_ru: Annotated[str, _prompted_option("Provider's name in Russian", parser=TEXT_PARSER, metavar="TEXT")],
-    name_en: Annotated[str, _prompted_option("Provider's name in English", parser=TEXT_PARSER, metavar="TEXT")],
-    prefix: Annotated[
-        str, _prompted_option("Prefix of application numbers, such as ABA", parser=PREFIX_PARSER, metavar="LETTERS")
+    source: SourceProcedureOption,
+    name_kk: Annotated[
+        str, _prompted_option("Provider's name in Kazakh", parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
     ],
-    number: Annotated[str, _prompted_option("Number of the act", parser=TEXT_PARSER, metavar="TEXT")],
+    name_ru: Annotated[
+        str, _prompted_option("Provider's name in Russian", parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
+    ],
+    name_en: Annotated[
+        str, _prompted_option("Provider's name in English", parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
+    ],
+    prefix: Annotated[
+        str,
+        _prompted_option(
+            "Prefix of application numbers, such as ABA", parser=CASE_NUMBER_PREFIX_PARSER, metavar="LETTERS"
+        ),
+    ],
+    number: Annotated[str, _prompted_option("Number of the act", parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")],
     adopted: Annotated[datetime, _prompted_option("Adopted on, such as 2027-01-10", formats=DATE_FORMATS)],
     registered: Annotated[
         datetime, _prompted_option("Registered with the justice authorities on", formats=DATE_FORMATS)
     ],
-    registered_as: Annotated[str, _prompted_option("Registration number", parser=TEXT_PARSER, metavar="TEXT")],
+    registered_as: Annotated[
+        str, _prompted_option("Registration number", parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
+    ],
     since: Annotated[datetime, _prompted_option("First day in force", formats=DATE_FORMATS)],
-    zone: ZoneOption = None,
-    also: OtherProceduresOption = None,
-    unit: SettlementsOption = None,
+    zone: TimeZoneOption = None,
+    also: ExtraProceduresToCopyOption = None,
+    unit: SettlementNamesOption = None,
 ) -> None:
     """Create a region's own act by copying an existing one.
 
     Prompts for the provider, number, dates and time zone. Everything else is copied, and marked where you must compare
     it with your region's text.
     """
-    from reglament.law.new_act import write_new_act
+    from reglament.law.new_act import create_legal_act_from_existing
 
     if zone is None:
-        zone = typer.prompt("Time zone", DEFAULT_ZONE) if sys.stdin.isatty() else DEFAULT_ZONE
+        zone = typer.prompt("Time zone", DEFAULT_TIME_ZONE) if sys.stdin.isatty() else DEFAULT_TIME_ZONE
     days = {"adopted": adopted.date(), "registered": registered.date(), "since": since.date()}
     name = {"kk": name_kk, "ru": name_ru, "en": name_en}
     more = {"zone": zone, "also": also or (), "units": "\n".join(unit or ())}
-    write_new_act(folder, source, name=name, prefix=prefix, number=number, registered_as=registered_as, **more, **days)
+    create_legal_act_from_existing(
+        folder, source, name=name, prefix=prefix, number=number, registered_as=registered_as, **more, **days
+    )
     typer.echo(NEXT_STEPS_MESSAGE.format(folder=folder))
 
 
 @app.command("publish")
-def publish_act(
+def publish_legal_act(
     act: Annotated[Path, typer.Argument(exists=True, help="The act's folder, or a ZIP archive of it.")],
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Publish an act to the running installation.
 
     If the act has errors, nothing is published and each error is printed with its file and line.
     """
-    from services.intake.act.archive import pack_act
+    from services.intake.act.archive import pack_act_archive
 
-    archive = act.read_bytes() if act.is_file() else pack_act(act)
+    archive = act.read_bytes() if act.is_file() else pack_act_archive(act)
     files = {"file": (f"{act.stem}.zip", archive, "application/zip")}
     result = call_api(lambda client: client.command(ACTS_PATH, files=files), "Validating the act …")
     print_result(

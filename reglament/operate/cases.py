@@ -4,21 +4,21 @@ from typing import Annotated, Any
 
 import typer
 
-from reglament.operate.rest import call_api, run_or_exit
-from reglament.output import AsJson, print_json
+from reglament.operate.rest import call_api, run_async_or_exit_on_error
+from reglament.output import JsonOutputOption, print_json
 
 app = typer.Typer(no_args_is_help=True)
-NumberArgument = Annotated[str, typer.Argument(help="Application number, such as KRG/2019/000001.")]
+ApplicationNumberArgument = Annotated[str, typer.Argument(help="Application number, such as KRG/2019/000001.")]
 
 
 @app.command("explain")
-def explain_case(number: NumberArgument, as_json: AsJson = False) -> None:
+def explain_case(number: ApplicationNumberArgument, as_json: JsonOutputOption = False) -> None:
     """Show a case's history: each event with its legal paragraph, deadline and the events it depends on."""
     from rich.console import Console
 
     from reglament.client import explain
 
-    result = run_or_exit(explain.history(number))
+    result = run_async_or_exit_on_error(explain.history(number))
     if as_json:
         print_json(result)
     else:
@@ -26,7 +26,7 @@ def explain_case(number: NumberArgument, as_json: AsJson = False) -> None:
 
 
 @app.command("watch")
-def watch_case(number: NumberArgument, as_json: AsJson = False) -> None:
+def watch_case(number: ApplicationNumberArgument, as_json: JsonOutputOption = False) -> None:
     """Follow a case live, as the applicant sees it, until it ends or you press Ctrl-C."""
     from rich.console import Console
 
@@ -35,18 +35,18 @@ def watch_case(number: NumberArgument, as_json: AsJson = False) -> None:
 
     show = Show(Console())
 
-    def on_state(state: dict[str, Any]) -> None:
+    def on_case_state(state: dict[str, Any]) -> None:
         if as_json:
             print_json(state)
         else:
             show(state)
             show.open_steps(state)
 
-    run_or_exit(watch.watch(number, on_state))
+    run_async_or_exit_on_error(watch.watch(number, on_case_state))
 
 
 @app.command()
-def trace(number: NumberArgument, as_json: AsJson = False) -> None:
+def trace(number: ApplicationNumberArgument, as_json: JsonOutputOption = False) -> None:
     """Show a case's events as a tree of causes, with service, time and trace id."""
     from rich.console import Console
 

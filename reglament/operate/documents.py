@@ -11,12 +11,12 @@ from reglament.operate.rest import call_api
 from reglament.output import print_lines
 
 app = typer.Typer(no_args_is_help=True)
-EXIT_NOT_GENUINE = 1
+EXIT_CODE_DOCUMENT_NOT_GENUINE = 1
 ISSUER_KEY_PATTERN = re.compile(r"[0-9A-Fa-f]{64}")
 
 
 @app.command("paper")
-def print_papers(
+def download_render_or_verify_document(
     of: Annotated[
         list[str],
         typer.Argument(help="Application number, or `draw ACT/PROCEDURE PAPER`, or `check FILE`.", metavar="NUMBER"),
@@ -36,7 +36,7 @@ def print_papers(
     """
     match of:
         case ["draw", procedure, kind]:
-            _write_sample(procedure, kind, output)
+            _write_sample_document(procedure, kind, output)
         case ["draw", *_]:
             raise typer.BadParameter(
                 "give the procedure and the document: draw karaganda-2019/new-business-ideas contract"
@@ -49,12 +49,12 @@ def print_papers(
             _download_documents(" ".join(of), output)
 
 
-def _write_sample(procedure: str, kind: str, output: Path) -> None:
-    from reglament.law.input import load_or_exit
-    from reglament.law.sample_document import render_sample
+def _write_sample_document(procedure: str, kind: str, output: Path) -> None:
+    from reglament.law.input import load_input_or_exit
+    from reglament.law.sample_document import render_sample_document
 
     try:
-        print_lines([str(load_or_exit(lambda: render_sample(procedure, kind, output), as_json=False))])
+        print_lines([str(load_input_or_exit(lambda: render_sample_document(procedure, kind, output), as_json=False))])
     except OSError as error:
         raise typer.BadParameter(f"{output} can't be written: {error.strerror}") from None
 
@@ -69,19 +69,19 @@ def _download_documents(number: str, output: Path) -> None:
 
 
 def _verify_document(file: Path, issuer: str | None) -> None:
-    from shared.documents.seal import SealBroken, SealMissing, verify_seal
+    from shared.documents.seal import PdfSealBroken, PdfSealMissing, verify_pdf_seal
 
     if issuer is not None and not ISSUER_KEY_PATTERN.fullmatch(issuer.strip()):
         raise typer.BadParameter(
             "--issuer takes a key: 64 hexadecimal digits, as returned by /api/intake/v1/papers/key"
         )
     try:
-        key = verify_seal(content := file.read_bytes())
+        key = verify_pdf_seal(content := file.read_bytes())
     except OSError as error:
         raise typer.BadParameter(f"{file} can't be read: {error.strerror}") from None
-    except SealMissing:
+    except PdfSealMissing:
         problem = "It has no seal: Reglament did not issue it, another program re-saved it, or it predates seals."
-    except SealBroken:
+    except PdfSealBroken:
         problem = "It was changed after it was issued."
     else:
         _verify_embedded_signatures(content)
@@ -95,7 +95,7 @@ def _verify_document(file: Path, issuer: str | None) -> None:
             return
         problem = f"The file comes from another issuer, whose key is\n{key}"
     typer.echo(problem)
-    raise typer.Exit(EXIT_NOT_GENUINE)
+    raise typer.Exit(EXIT_CODE_DOCUMENT_NOT_GENUINE)
 
 
 def _verify_embedded_signatures(content: bytes) -> None:
@@ -105,13 +105,15 @@ def _verify_embedded_signatures(content: bytes) -> None:
     """
     from shared.documents.embedded_signatures import verify_embedded_signatures
     from shared.refusal import Refused
-    from shared.texts.texts import problem_text
+    from shared.texts.texts import render_problem_text
 
     try:
         found = verify_embedded_signatures(content)
     except Refused as refused:
-        typer.echo(f"A signature in the file is invalid. {problem_text(refused.code(), 'en', refused.params).title}.")
-        raise typer.Exit(EXIT_NOT_GENUINE) from None
+        typer.echo(
+            f"A signature in the file is invalid. {render_problem_text(refused.code(), 'en', refused.params).title}."
+        )
+        raise typer.Exit(EXIT_CODE_DOCUMENT_NOT_GENUINE) from None
     for signed, at in found.signatures:
         signer = ", ".join(filter(None, (signed.holder.name, signed.holder.organisation)))
         typer.echo(

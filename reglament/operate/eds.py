@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from reglament.output import AsJson, print_result
+from reglament.output import JsonOutputOption, print_result
 
 if TYPE_CHECKING:
     from shared.eds.trust import TrustConfig
@@ -27,7 +27,7 @@ def check(
     file: Annotated[Path | None, typer.Argument(help="Path of eds.yaml. Default: REGLAMENT_EDS.")] = None,
     signed: Annotated[Path | None, typer.Option(help="Any file that you have signed.")] = None,
     signature: Annotated[Path | None, typer.Option(help="Your detached CMS signature of that file.")] = None,
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Check the trusted certificate authorities and their revocation service. Exit code 1 if a check fails.
 
@@ -48,7 +48,7 @@ def check(
     async def collect_results() -> list[dict[str, Any]]:
         return [
             {"what": subject, "holds": passed, "says": message}
-            async for subject, passed, message in _run_checks(path, own_signature)
+            async for subject, passed, message in _run_signature_setup_checks(path, own_signature)
         ]
 
     verdicts = asyncio.run(collect_results())
@@ -62,13 +62,15 @@ def check(
         raise typer.Exit(EXIT_CHECK_FAILED)
 
 
-async def _run_checks(path: Path, own_signature: tuple[bytes, bytes] | None) -> AsyncIterator[tuple[str, bool, str]]:
+async def _run_signature_setup_checks(
+    path: Path, own_signature: tuple[bytes, bytes] | None
+) -> AsyncIterator[tuple[str, bool, str]]:
     """Yield (subject, passed, message) for each check. `own_signature` is a file and the operator's signature of it."""
-    from shared.eds.trust import read_trust
+    from shared.eds.trust import read_trust_config_file
     from shared.procedure.editions import InvalidRegulation
 
     try:
-        trust = read_trust(path)
+        trust = read_trust_config_file(path)
     except InvalidRegulation as invalid:
         yield "authorities", False, str(invalid)
         return
@@ -83,7 +85,7 @@ async def _run_checks(path: Path, own_signature: tuple[bytes, bytes] | None) -> 
             )
     yield "revocation", *(await _check_ocsp(trust))
     if own_signature:
-        yield "your signature", *(await _check_own_signature(trust, *own_signature))
+        yield "your signature", *(await _check_operator_signature(trust, *own_signature))
 
 
 async def _check_ocsp(trust: "TrustConfig") -> tuple[bool, str]:
@@ -105,19 +107,19 @@ async def _check_ocsp(trust: "TrustConfig") -> tuple[bool, str]:
     )
 
 
-async def _check_own_signature(trust: "TrustConfig", signed: bytes, signature: bytes) -> tuple[bool, str]:
+async def _check_operator_signature(trust: "TrustConfig", signed: bytes, signature: bytes) -> tuple[bool, str]:
     from shared.eds.notary import SignatureVerifier
     from shared.eds.refusals import SignatureBroken
     from shared.refusal import Refused
-    from shared.texts.texts import problem_text
+    from shared.texts.texts import render_problem_text
 
     try:
         notary, now = SignatureVerifier(trust), datetime.now(UTC)
-        found = await notary.verify(signed, signature, now)
-        await notary.collect_evidence(found, now)
+        found = await notary.verify_signature(signed, signature, now)
+        await notary.collect_signature_evidence(found, now)
     except SignatureBroken:
         return False, "it is not a CMS signature of the file given as --signed"
     except Refused as refused:
-        text = problem_text(refused.code(), "en", refused.params)
+        text = render_problem_text(refused.code(), "en", refused.params)
         return False, " ".join(filter(None, (f"{text.title}.", text.detail, text.fix)))
     return True, ", ".join(filter(None, (found.holder.name, found.holder.organisation)))

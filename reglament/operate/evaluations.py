@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from reglament.operate.rest import call_api
-from reglament.output import AsJson, print_result
+from reglament.output import JsonOutputOption, print_result
 
 if TYPE_CHECKING:
     from reglament.client.client import Client
@@ -17,7 +17,7 @@ IMPORT_TIMEOUT_SECONDS = 3600.0
 
 
 @app.command("list")
-def list_evaluations(as_json: AsJson = False) -> None:
+def list_evaluations(as_json: JsonOutputOption = False) -> None:
     """List the evaluations that you may see: id, period, part, stage, and the body's BIN and name."""
     print_result(
         call_api(fetch_all_evaluations),
@@ -36,10 +36,10 @@ def _format_evaluation(data: dict[str, Any]) -> str:
 
 
 @app.command("import")
-def import_table(
+def import_evaluation_table(
     evaluation: Annotated[str, typer.Argument(help="Evaluation id, as shown by `evaluation list`.")],
     table: Annotated[Path, typer.Argument(exists=True, dir_okay=False, help="XLSX or CSV in the template's format.")],
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Import a table of facts into an evaluation.
 

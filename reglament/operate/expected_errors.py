@@ -8,7 +8,7 @@ from deploy.postgres.embedded import AlreadyRunning
 from reglament.client.client import Answered
 from reglament.client.connection import NotServing, UnknownNumber
 from reglament.storage.backup import CannotRestore
-from reglament.storage.home_folder import HomeUnusable
+from reglament.storage.home_folder import InstallationHomeUnusable
 from shared.environment import ConfigurationError
 
 EXPECTED_ERRORS = (
@@ -19,7 +19,7 @@ EXPECTED_ERRORS = (
     AlreadyRunning,
     ServerStartFailed,
     ConnectionClosed,
-    HomeUnusable,
+    InstallationHomeUnusable,
     ConfigurationError,
     httpx.HTTPError,
     httpx.InvalidURL,

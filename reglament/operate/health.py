@@ -5,9 +5,9 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from reglament.operate.rest import call_api, run_or_exit
-from reglament.output import AsJson, print_result
-from reglament.storage.home_folder import find_home_folder
+from reglament.operate.rest import call_api, run_async_or_exit_on_error
+from reglament.output import JsonOutputOption, print_result
+from reglament.storage.home_folder import find_data_folder
 
 if TYPE_CHECKING:
     from reglament.client.client import Client
@@ -19,7 +19,7 @@ EXIT_CHECK_FAILED = 1
 @app.command()
 def verify(
     patience: Annotated[float, typer.Option(help="Seconds to wait for events that are still in transit.")] = 20.0,
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Check the consistency of all stored data. Exit code 1 if a difference is found.
 
@@ -27,7 +27,7 @@ def verify(
     ran once, and that read models match their events.
     """
     from reglament.client.verify import Verification
-    from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS
+    from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS
 
     def print_difference(difference: dict[str, str]) -> None:
         if not as_json:
@@ -36,39 +36,39 @@ def verify(
     async def run_verification(client: "Client") -> dict[str, Any]:
         return await Verification(client, print_difference, patience).run()
 
-    report = call_api(run_verification, "Checking every event store …", CHECK_TIMEOUT_SECONDS)
-    print_result(report, as_json, _format_summary)
+    report = call_api(run_verification, "Checking every event store …", CONSISTENCY_CHECK_TIMEOUT_SECONDS)
+    print_result(report, as_json, _format_verification_summary)
     if not report["clean"]:
         raise typer.Exit(EXIT_CHECK_FAILED)
 
 
 @app.command()
-def stuck(as_json: AsJson = False) -> None:
+def stuck(as_json: JsonOutputOption = False) -> None:
     """List work that waits for a delayed event, a dead letter or a lagging service, and show the oldest open
     transaction.
     """
     from reglament.client import stuck as waiting
-    from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS
+    from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS
 
     print_result(
-        call_api(waiting.stuck, timeout_seconds=CHECK_TIMEOUT_SECONDS),
+        call_api(waiting.stuck, timeout_seconds=CONSISTENCY_CHECK_TIMEOUT_SECONDS),
         as_json,
         lambda report: "\n".join(waiting.lines(report)),
     )
 
 
 @app.command()
-def check(as_json: AsJson = False) -> None:
+def check(as_json: JsonOutputOption = False) -> None:
     """Check that PostgreSQL, Kafka and this machine meet the requirements. Exit code 1 if they do not."""
     from reglament.requirements_check import check_requirements
 
-    requirements = run_or_exit(check_requirements(find_home_folder()), "Checking the servers …")
+    requirements = run_async_or_exit_on_error(check_requirements(find_data_folder()), "Checking the servers …")
     lines = [f"{'✓' if need.met else '✗'} {need.server}, {need.name}: {need.says}" for need in requirements]
     print_result([asdict(need) for need in requirements], as_json, lambda _: "\n".join(lines))
     if not all(need.met for need in requirements):
         raise typer.Exit(EXIT_CHECK_FAILED)
 
 
-def _format_summary(report: dict[str, Any]) -> str:
+def _format_verification_summary(report: dict[str, Any]) -> str:
     events = ", ".join(f"{count} of {service}" for service, count in report["facts"].items())
     return f"{len(report['differences'])} differences; public events compared: {events}"

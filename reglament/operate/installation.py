@@ -5,9 +5,9 @@ from typing import Annotated
 
 import typer
 
-from reglament.operate.rest import call_api, run_or_exit
-from reglament.output import AsJson, print_result
-from reglament.storage.home_folder import find_home_folder
+from reglament.operate.rest import call_api, run_async_or_exit_on_error
+from reglament.output import JsonOutputOption, print_result
+from reglament.storage.home_folder import find_data_folder
 from shared.contracts.services import SERVICES, Service
 
 app = typer.Typer(no_args_is_help=True)
@@ -27,7 +27,7 @@ def _parse_service_name(name: str) -> str:
 def rebuild(
     service: Annotated[Service, typer.Argument(help="Service that owns the read model.")],
     view: Annotated[str, typer.Argument(help="Name of the read model, such as cabinet or queue.")],
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Rebuild a read model from its service's events. The old one stays in use until the new one is ready."""
     result = call_api(lambda client: client.command(f"/api/{service}/v1/views/{view}/rebuild"), "Rebuilding …")
@@ -36,22 +36,23 @@ def rebuild(
 
 @app.command()
 def login(
-    url: Annotated[str, typer.Argument(help="Base URL, such as https://reglament.example.kz")], as_json: AsJson = False
+    url: Annotated[str, typer.Argument(help="Base URL, such as https://reglament.example.kz")],
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Log in to another installation with an IIN or BIN and a password. Later commands go to that installation."""
     from reglament.client.connection import log_in
 
     number = typer.prompt("IIN or BIN", err=True)
-    run_or_exit(log_in(url, number, typer.prompt("Password", hide_input=True, err=True)))
+    run_async_or_exit_on_error(log_in(url, number, typer.prompt("Password", hide_input=True, err=True)))
     print_result({"url": url}, as_json, lambda t: f"Logged in at {t['url']}.")
 
 
 @app.command()
-def logout(as_json: AsJson = False) -> None:
+def logout(as_json: JsonOutputOption = False) -> None:
     """Log out. Later commands go to the local installation again."""
     from reglament.client.connection import log_out
 
-    run_or_exit(log_out())
+    run_async_or_exit_on_error(log_out())
     print_result({}, as_json, lambda _: "Logged out.")
 
 
@@ -62,13 +63,13 @@ def backup(
         list[str] | None,
         typer.Option("--service", parser=_parse_service_name, metavar="SERVICE", help="Only this service. Repeatable."),
     ] = None,
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Back up every service's database and the key vault to a folder. The installation may be running."""
     from reglament.storage import backup as backups
 
-    files = run_or_exit(
-        backups.create_backup(find_home_folder(), to, tuple(service or SERVICES)), "Backing up; writes are paused …"
+    files = run_async_or_exit_on_error(
+        backups.create_backup(find_data_folder(), to, tuple(service or SERVICES)), "Backing up; writes are paused …"
     )
     print_result([str(f) for f in files], as_json, "\n".join)
 
@@ -77,15 +78,15 @@ def backup(
 def restore(
     source: Annotated[Path, typer.Argument(help="Folder written by `reglament backup`.")],
     service: Annotated[Service | None, typer.Option(help="Restore only this service.")] = None,
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Restore a full backup into a new REGLAMENT_HOME, or restore one service of a stopped installation."""
     from reglament.storage import restore as restoring
 
     if service is None:
-        names = run_or_exit(restoring.restore_all(find_home_folder(), source), "Restoring …")
+        names = run_async_or_exit_on_error(restoring.restore_full_backup(find_data_folder(), source), "Restoring …")
         return print_result(names, as_json, lambda t: "\n".join(f"restored {name}" for name in t))
-    missing = run_or_exit(restoring.restore_service(find_home_folder(), source, service), "Restoring …")
+    missing = run_async_or_exit_on_error(restoring.restore_service(find_data_folder(), source, service), "Restoring …")
     result = {"restored": service, "missing": missing}
     return print_result(
         result, as_json, lambda t: f"restored {t['restored']}" + (MISSING_EVENTS_WARNING.format(**t) if missing else "")

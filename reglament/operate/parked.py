@@ -5,25 +5,27 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from reglament.operate.rest import call_api
-from reglament.output import AsJson, format_indented_json, print_result
+from reglament.output import JsonOutputOption, format_indented_json, print_result
 from shared.contracts.services import SERVICES, Service
 
 if TYPE_CHECKING:
     from reglament.client.client import Client
 
 ServiceArgument = Annotated[Service, typer.Argument(help="Service name, the first column of `parked list`.")]
-ReaderOrRecordArgument = Annotated[
+SubscriberOrKafkaRecordArgument = Annotated[
     str, typer.Argument(help="For an event: the subscriber (READER). For a Kafka record: its id.")
 ]
-SubjectArgument = Annotated[str | None, typer.Argument(help="For an event: its subject, such as the application id.")]
+EventSubjectIdArgument = Annotated[
+    str | None, typer.Argument(help="For an event: its subject, such as the application id.")
+]
 EventIdArgument = Annotated[str | None, typer.Argument(help="For an event: its id, as shown by `parked show`.")]
 app = typer.Typer(no_args_is_help=True, help="Manage dead letters: events and Kafka records that failed.")
 
 
 @app.command("list")
-def list_parked(
+def list_dead_letters(
     waiting: Annotated[bool, typer.Option(help="Include events that only wait for other events.")] = False,
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """List the dead letters (parked events and Kafka records) of all services."""
 
@@ -44,8 +46,11 @@ def list_parked(
 
 
 @app.command("show")
-def show_parked(
-    service: ServiceArgument, what: ReaderOrRecordArgument, subject: SubjectArgument = None, as_json: AsJson = False
+def show_dead_letter(
+    service: ServiceArgument,
+    what: SubscriberOrKafkaRecordArgument,
+    subject: EventSubjectIdArgument = None,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Show a dead letter in full.
 
@@ -64,8 +69,11 @@ def show_parked(
 
 
 @app.command("retry")
-def retry_parked(
-    service: ServiceArgument, what: ReaderOrRecordArgument, subject: SubjectArgument = None, as_json: AsJson = False
+def retry_dead_letter(
+    service: ServiceArgument,
+    what: SubscriberOrKafkaRecordArgument,
+    subject: EventSubjectIdArgument = None,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Process a dead letter again.
 
@@ -76,12 +84,12 @@ def retry_parked(
 
 
 @app.command("discard")
-def discard_parked(
+def discard_dead_letter(
     service: ServiceArgument,
-    what: ReaderOrRecordArgument,
-    subject: SubjectArgument = None,
+    what: SubscriberOrKafkaRecordArgument,
+    subject: EventSubjectIdArgument = None,
     fact: EventIdArgument = None,
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Discard a dead letter without processing it.
 

@@ -6,13 +6,13 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal, NoReturn, get_args
 
 import typer
 
-from reglament.gateway.upstreams import PORTAL, UPSTREAM_NAMES, UpstreamName
-from reglament.output import AsJson, print_result
-from reglament.storage.home_folder import find_home_folder
+from reglament.gateway.upstreams import PORTAL_UPSTREAM_NAME, UPSTREAM_NAMES, UpstreamName
+from reglament.output import JsonOutputOption, print_result
+from reglament.storage.home_folder import find_data_folder
 from shared.contracts.services import SERVICES
 
 if TYPE_CHECKING:
-    from reglament.stack.control import ProcessRow, StackState
+    from reglament.stack.control import ProcessStatus, StackState
 
 app = typer.Typer(no_args_is_help=True)
 ProcessRole = Literal["api", "worker"]
@@ -39,24 +39,24 @@ def stack(
 
 
 @app.command()
-def secrets(as_json: AsJson = False) -> None:
+def secrets(as_json: JsonOutputOption = False) -> None:
     """Write the secret files that docker-compose.yml needs into REGLAMENT_HOME. They are for a demo unless DEMO=0."""
     from reglament.client.first_operator import told
     from reglament.stack import start as stacks
 
     written, home = stacks.prepare_container_secrets()
     print_result(str(written), as_json, str)
-    if not home.demonstration and (serving := home.read_serving_info()):
+    if not home.demonstration and (serving := home.read_running_server_info()):
         typer.echo(told(serving[0], home), err=True)
 
 
 @app.command()
-def ps(as_json: AsJson = False) -> None:
+def ps(as_json: JsonOutputOption = False) -> None:
     """List the processes of the running stack."""
-    from reglament.stack.control import StackNotRunning, read_state
+    from reglament.stack.control import StackNotRunning, read_stack_state
 
     try:
-        rows = read_state(find_home_folder()).processes
+        rows = read_stack_state(find_data_folder()).processes
     except StackNotRunning:
         rows = []
     entries = [{name: getattr(r, name) for name in ("name", "service", "role", "pid", "port", "ready")} for r in rows]
@@ -64,12 +64,12 @@ def ps(as_json: AsJson = False) -> None:
 
 
 @app.command()
-def down(as_json: AsJson = False) -> None:
+def down(as_json: JsonOutputOption = False) -> None:
     """Stop the running stack and wait until all its processes have exited."""
     from reglament.stack.control import StackNotRunning, stop_stack
 
     try:
-        stop_stack(find_home_folder())
+        stop_stack(find_data_folder())
     except StackNotRunning:
         pass
     except TimeoutError as error:
@@ -83,56 +83,56 @@ def scale(
     service: Annotated[UpstreamName, typer.Argument(help="Name of the service, or portal.")],
     role: Annotated[ProcessRole, typer.Argument(help="api serves requests; worker does the background work.")],
     count: Annotated[int, typer.Argument(min=0, max=32, help="Number of processes to run.")],
-    as_json: AsJson = False,
+    as_json: JsonOutputOption = False,
 ) -> None:
     """Set the number of API or worker processes of a service, and wait until the change is complete."""
-    if (service, role) == (PORTAL, "worker"):
+    if (service, role) == (PORTAL_UPSTREAM_NAME, "worker"):
         raise typer.BadParameter("the portal has no workers", param_hint="role")
     _send_supervisor_request(do="scale", name=f"{service}-{role}", count=count)
 
-    def is_scaled(state: "StackState") -> bool:
+    def is_scaling_complete(state: "StackState") -> bool:
         matching = [r for r in state.processes if (r.service, r.role) == (service, role)]
         return len(matching) == count and all(r.ready for r in matching)
 
-    _wait_for_state(is_scaled)
+    _wait_for_stack_state(is_scaling_complete)
     if as_json:
         ps(as_json)
 
 
 @app.command()
 def restart(
-    name: Annotated[str, typer.Argument(help="Process name, as shown by `ps`.")], as_json: AsJson = False
+    name: Annotated[str, typer.Argument(help="Process name, as shown by `ps`.")], as_json: JsonOutputOption = False
 ) -> None:
     """Restart one process gracefully and wait until it is ready."""
-    row = next((r for r in _read_state_or_exit().processes if r.name == name), None)
+    row = next((r for r in _read_stack_state_or_exit().processes if r.name == name), None)
     if row is None or row.role not in (*get_args(ProcessRole), "front"):
         _exit_with_error(f"there is no process {name} to restart; `reglament ps` lists them")
     _send_supervisor_request(do="restart", name=name, pid=row.pid)
-    _wait_for_state(lambda state: any(r.name == name and r.pid != row.pid and r.ready for r in state.processes))
+    _wait_for_stack_state(lambda state: any(r.name == name and r.pid != row.pid and r.ready for r in state.processes))
     if as_json:
         ps(as_json)
 
 
 def _send_supervisor_request(**fields: Any) -> None:
-    from reglament.stack.control import SupervisorRequest, send_request
+    from reglament.stack.control import SupervisorRequest, send_supervisor_request
 
-    _read_state_or_exit()
-    send_request(find_home_folder(), SupervisorRequest(**fields))
+    _read_stack_state_or_exit()
+    send_supervisor_request(find_data_folder(), SupervisorRequest(**fields))
 
 
-def _wait_for_state(condition: "Callable[[StackState], bool]") -> None:
+def _wait_for_stack_state(condition: "Callable[[StackState], bool]") -> None:
     deadline = time.monotonic() + SUPERVISOR_TIMEOUT_SECONDS
-    while not condition(_read_state_or_exit()):
+    while not condition(_read_stack_state_or_exit()):
         if time.monotonic() > deadline:
             _exit_with_error("timed out; `reglament ps` shows the current state")
         time.sleep(0.05)
 
 
-def _read_state_or_exit() -> "StackState":
-    from reglament.stack.control import StackNotRunning, read_state
+def _read_stack_state_or_exit() -> "StackState":
+    from reglament.stack.control import StackNotRunning, read_stack_state
 
     try:
-        return read_state(find_home_folder())
+        return read_stack_state(find_data_folder())
     except StackNotRunning as error:
         _exit_with_error(str(error))
 
@@ -142,6 +142,6 @@ def _exit_with_error(message: str) -> NoReturn:
     raise typer.Exit(2)
 
 
-def _format_process(row: "ProcessRow") -> str:
+def _format_process(row: "ProcessStatus") -> str:
     where = f"  port {row.port}" if row.port else ""
     return f"{row.name:24}{row.pid or '-':>8}{where}{'' if row.ready else '  not ready'}"

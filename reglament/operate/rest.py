@@ -12,10 +12,10 @@ import typer
 if TYPE_CHECKING:
     from reglament.client.client import Client
 
-T = TypeVar("T")
+ResultT = TypeVar("ResultT")
 
 
-def run_or_exit(work: Awaitable[T], spinner_text: str = "") -> T:
+def run_async_or_exit_on_error(work: Awaitable[ResultT], spinner_text: str = "") -> ResultT:
     """Run an awaitable, with an optional spinner. On an expected error, print its message and exit with code 2."""
     import asyncio
 
@@ -23,12 +23,12 @@ def run_or_exit(work: Awaitable[T], spinner_text: str = "") -> T:
 
     from reglament.operate.expected_errors import EXPECTED_ERRORS
 
-    async def wait() -> T:
+    async def await_with_spinner() -> ResultT:
         return await work
 
     try:
         with Console(stderr=True).status(spinner_text) if spinner_text else nullcontext():
-            return asyncio.run(wait())
+            return asyncio.run(await_with_spinner())
     except EXPECTED_ERRORS as error:
         typer.echo(_format_error(error), err=True)
         raise typer.Exit(2) from None
@@ -41,13 +41,13 @@ def _format_error(error: Exception) -> str:
 
 
 def call_api(
-    request: "Callable[[Client], Awaitable[T]]", spinner_text: str = "", timeout_seconds: float | None = None
-) -> T:
+    request: "Callable[[Client], Awaitable[ResultT]]", spinner_text: str = "", timeout_seconds: float | None = None
+) -> ResultT:
     """Run `request` with a client of the current installation. `timeout_seconds` overrides the read timeout."""
     from reglament.client.connection import connected
 
-    async def connect_and_call() -> T:
+    async def connect_and_call_api() -> ResultT:
         async with connected(timeout_seconds) as client:
             return await request(client)
 
-    return run_or_exit(connect_and_call(), spinner_text)
+    return run_async_or_exit_on_error(connect_and_call_api(), spinner_text)

@@ -12,13 +12,13 @@ MIN_RESTART_DELAY_SECONDS = 0.1
 MAX_RESTART_DELAY_SECONDS = 10.0
 """Upper limit of the restart backoff. A process that ran for longer than this resets the backoff."""
 
-DRAIN_SECONDS = 0.3
+TRAFFIC_DRAIN_SECONDS = 0.3
 """Time for the gateway to learn that a process is about to stop."""
 KILL_TIMEOUT_SECONDS = 10.0
 """Time that a process has to finish its work after SIGTERM, before it is killed."""
 
 
-class Process(Protocol):
+class ProcessHandle(Protocol):
     @property
     def pid(self) -> int: ...
 
@@ -29,7 +29,7 @@ class Process(Protocol):
     def send_signal(self, number: signal.Signals) -> None: ...
 
 
-class Phase(StrEnum):
+class ProcessPhase(StrEnum):
     WAITING = "waiting"
     STARTING = "starting"
     READY = "ready"
@@ -45,12 +45,12 @@ class SupervisedProcess:
     """
 
     name: str
-    spawn: Callable[[], Process]
+    spawn: Callable[[], ProcessHandle]
     is_ready: Callable[[], bool]
     runs_once: bool = False
-    phase: Phase = Phase.WAITING
+    phase: ProcessPhase = ProcessPhase.WAITING
     failures: int = 0
-    process: Process | None = None
+    process: ProcessHandle | None = None
     _should_restart: bool = True
     _next_action_at: float = 0.0
     _started_at: float = 0.0
@@ -61,63 +61,63 @@ class SupervisedProcess:
         return self.process.pid if self.process else None
 
     @property
-    def is_stopping_for_good(self) -> bool:
+    def is_stopping_permanently(self) -> bool:
         """True if the process is stopping and will not be restarted."""
-        return self.phase is Phase.LEAVING and not self._should_restart
+        return self.phase is ProcessPhase.LEAVING and not self._should_restart
 
     def request_stop(self, now: float, *, restart: bool) -> None:
         """Stop the process gracefully: drain its traffic, send SIGTERM, and finally SIGKILL.
 
         A restart requested while the process is stopping for good does not bring it back.
         """
-        self._should_restart = restart and not self.is_stopping_for_good
+        self._should_restart = restart and not self.is_stopping_permanently
         if self.process is None:
-            self.phase = Phase.WAITING if restart else Phase.DONE
-        elif self.phase is not Phase.LEAVING:
+            self.phase = ProcessPhase.WAITING if restart else ProcessPhase.DONE
+        elif self.phase is not ProcessPhase.LEAVING:
             self.phase, self._next_action_at, self._sigterm_sent = (
-                Phase.LEAVING,
-                now + (0.0 if self.runs_once else DRAIN_SECONDS),
+                ProcessPhase.LEAVING,
+                now + (0.0 if self.runs_once else TRAFFIC_DRAIN_SECONDS),
                 False,
             )
 
-    def tick(self, now: float) -> None:
+    def advance_state(self, now: float) -> None:
         """Advance the state machine. `now` is a reading of the monotonic clock."""
-        if self.phase is Phase.DONE:
+        if self.phase is ProcessPhase.DONE:
             return
         if self.process is None:
-            self._start_when_due(now)
+            self._start_after_restart_delay(now)
         elif (code := self.process.poll()) is not None:
             self._on_exit(code, now)
-        elif self.phase is Phase.STARTING and not self.runs_once and self.is_ready():
-            self.phase = Phase.READY
-        elif self.phase is Phase.LEAVING and now >= self._next_action_at:
+        elif self.phase is ProcessPhase.STARTING and not self.runs_once and self.is_ready():
+            self.phase = ProcessPhase.READY
+        elif self.phase is ProcessPhase.LEAVING and now >= self._next_action_at:
             self.process.send_signal(signal.SIGKILL if self._sigterm_sent else signal.SIGTERM)
             self._sigterm_sent, self._next_action_at = True, now + KILL_TIMEOUT_SECONDS
 
-    def _start_when_due(self, now: float) -> None:
+    def _start_after_restart_delay(self, now: float) -> None:
         if now < self._next_action_at:
             return
         try:
             with defer_signals():
                 self.process = self.spawn()
         except OSError:  # Out of memory or disk space for now.
-            self._back_off(now)
+            self._schedule_restart_with_backoff(now)
         else:
-            self.phase, self._started_at = Phase.STARTING, now
+            self.phase, self._started_at = ProcessPhase.STARTING, now
 
     def _on_exit(self, code: int, now: float) -> None:
         self.process = None
-        if (self.phase is Phase.LEAVING and not self._should_restart) or (self.runs_once and code == 0):
-            self.phase = Phase.DONE
+        if (self.phase is ProcessPhase.LEAVING and not self._should_restart) or (self.runs_once and code == 0):
+            self.phase = ProcessPhase.DONE
             return
-        planned = self.phase is Phase.LEAVING
-        self.phase, self._should_restart, self._next_action_at = Phase.WAITING, True, now
+        planned = self.phase is ProcessPhase.LEAVING
+        self.phase, self._should_restart, self._next_action_at = ProcessPhase.WAITING, True, now
         if planned or now - self._started_at > MAX_RESTART_DELAY_SECONDS:
             self.failures = 0
         if not planned:
-            self._back_off(now)
+            self._schedule_restart_with_backoff(now)
 
-    def _back_off(self, now: float) -> None:
+    def _schedule_restart_with_backoff(self, now: float) -> None:
         self.failures += 1
         self._next_action_at = now + min(
             MIN_RESTART_DELAY_SECONDS * 2 ** (self.failures - 1), MAX_RESTART_DELAY_SECONDS

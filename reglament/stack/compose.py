@@ -14,9 +14,9 @@ import yaml
 
 COMPOSE_FILE = Path(__file__).parents[2] / "deploy" / "docker-compose.yml"
 IMAGE_NAME = "reglament"
-VARIABLE_PATTERN = re.compile(r"\$\{(?P<name>[A-Z0-9_]+)(?P<how>:?-)(?P<default>[^}]*)\}")
-HEALTHY = "service_healthy"
-COMPLETED = "service_completed_successfully"
+COMPOSE_VARIABLE_PATTERN = re.compile(r"\$\{(?P<name>[A-Z0-9_]+)(?P<how>:?-)(?P<default>[^}]*)\}")
+DEPENDS_ON_HEALTHY_CONDITION = "service_healthy"
+DEPENDS_ON_COMPLETED_CONDITION = "service_completed_successfully"
 
 
 class UnsupportedComposeFeature(Exception):
@@ -42,7 +42,9 @@ class ComposeService:
 def load_compose_services(variables: Mapping[str, str]) -> dict[str, ComposeService]:
     """Return Reglament's Compose services by name, with `variables` substituted. Raises UnsupportedComposeFeature."""
     return {
-        name: _parse_service(name, s, variables) for name, s in _read_compose_file().items() if s["image"] == IMAGE_NAME
+        name: _parse_compose_service(name, s, variables)
+        for name, s in _read_compose_file().items()
+        if s["image"] == IMAGE_NAME
     }
 
 
@@ -53,28 +55,28 @@ def _read_compose_file() -> dict[str, dict[str, Any]]:
     return services
 
 
-def interpolate(text: str, variables: Mapping[str, str]) -> str:
+def interpolate_compose_variables(text: str, variables: Mapping[str, str]) -> str:
     """Substitute `${NAME-default}` and `${NAME:-default}`; the second form treats an empty variable as unset.
 
     Raises UnsupportedComposeFeature for any other use of `$`.
     """
 
-    def substitute(match: re.Match[str]) -> str:
+    def substitute_variable(match: re.Match[str]) -> str:
         value = variables.get(match["name"])
         return match["default"] if value is None or (value == "" and match["how"] == ":-") else value
 
-    if "$" in VARIABLE_PATTERN.sub("", text):
+    if "$" in COMPOSE_VARIABLE_PATTERN.sub("", text):
         raise UnsupportedComposeFeature(f"not a variable with a default: {text}")
-    return VARIABLE_PATTERN.sub(substitute, text)
+    return COMPOSE_VARIABLE_PATTERN.sub(substitute_variable, text)
 
 
-def _parse_service(name: str, service: Mapping[str, Any], variables: Mapping[str, str]) -> ComposeService:
+def _parse_compose_service(name: str, service: Mapping[str, Any], variables: Mapping[str, str]) -> ComposeService:
     if service["restart"] not in ("on-failure", "unless-stopped"):
         raise UnsupportedComposeFeature(f"restart: {service['restart']}")
     return ComposeService(
         name=name,
-        command=tuple(interpolate(str(word), variables) for word in service["command"]),
-        environment={k: interpolate(str(v), variables) for k, v in service["environment"].items()},
+        command=tuple(interpolate_compose_variables(str(word), variables) for word in service["command"]),
+        environment={k: interpolate_compose_variables(str(v), variables) for k, v in service["environment"].items()},
         secrets=tuple(service["secrets"]),
         depends_on={other: dependency["condition"] for other, dependency in service["depends_on"].items()},
         restart=service["restart"],

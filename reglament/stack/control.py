@@ -13,10 +13,10 @@ from uuid import uuid4
 
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
-from reglament.storage.home_folder import write_privately
+from reglament.storage.home_folder import write_owner_only_file
 
-STATE_FILE = "stack.json"
-REQUESTS_FOLDER = "requests"
+SUPERVISOR_STATE_FILE = "stack.json"
+SUPERVISOR_REQUESTS_FOLDER = "requests"
 
 
 class StackNotRunning(Exception):
@@ -24,7 +24,7 @@ class StackNotRunning(Exception):
 
 
 @dataclass(frozen=True)
-class ProcessRow:
+class ProcessStatus:
     """Status of one long-running process.
 
     `service` is the service's folder name; `port` is where it listens, if at all.
@@ -48,14 +48,14 @@ class StackState:
     supervisor: int
     begun: int
     url: str
-    processes: list[ProcessRow] = field(default_factory=list)
+    processes: list[ProcessStatus] = field(default_factory=list)
 
     @property
     def is_alive(self) -> bool:
         return get_process_start_time(self.supervisor) == self.begun
 
 
-def create_initial_state(url: str) -> StackState:
+def create_initial_stack_state(url: str) -> StackState:
     """Return the state of the current process as a supervisor that has not started anything yet."""
     return StackState(os.getpid(), get_process_start_time(os.getpid()) or 0, url)
 
@@ -80,41 +80,41 @@ def get_process_start_time(pid: int) -> int | None:
     return None if fields[0] == "Z" else int(fields[19])
 
 
-def write_state(home: Path, state: StackState) -> None:
-    write_privately(home / STATE_FILE, json.dumps(asdict(state)))
+def write_stack_state(home: Path, state: StackState) -> None:
+    write_owner_only_file(home / SUPERVISOR_STATE_FILE, json.dumps(asdict(state)))
 
 
-def claim_home(home: Path, state: StackState) -> bool:
+def claim_data_folder(home: Path, state: StackState) -> bool:
     """Write the state unless another supervisor is running in this data folder. Return True if it was written."""
     try:
-        read_state(home)
+        read_stack_state(home)
     except StackNotRunning:
-        write_state(home, state)
+        write_stack_state(home, state)
         return True
     return False
 
 
-def read_state(home: Path) -> StackState:
+def read_stack_state(home: Path) -> StackState:
     """Return the state of the running stack. Raises StackNotRunning."""
     try:
-        content = json.loads((home / STATE_FILE).read_text())
+        content = json.loads((home / SUPERVISOR_STATE_FILE).read_text())
     except FileNotFoundError:
         raise StackNotRunning(f"no stack is running in {home}; start it with `reglament stack`") from None
-    state = StackState(**{**content, "processes": [ProcessRow(**row) for row in content["processes"]]})
+    state = StackState(**{**content, "processes": [ProcessStatus(**row) for row in content["processes"]]})
     if not state.is_alive:
         raise StackNotRunning(f"the stack in {home} was killed; start it with `reglament stack`")
     return state
 
 
-def send_request(home: Path, request: SupervisorRequest) -> None:
-    folder = home / REQUESTS_FOLDER
+def send_supervisor_request(home: Path, request: SupervisorRequest) -> None:
+    folder = home / SUPERVISOR_REQUESTS_FOLDER
     folder.mkdir(mode=0o700, exist_ok=True)
-    write_privately(folder / f"{time.time_ns()}-{uuid4()}.json", request.model_dump_json())
+    write_owner_only_file(folder / f"{time.time_ns()}-{uuid4()}.json", request.model_dump_json())
 
 
-def take_requests(home: Path) -> Iterator[SupervisorRequest]:
+def pop_supervisor_requests(home: Path) -> Iterator[SupervisorRequest]:
     """Yield and delete the pending requests, oldest first. Invalid requests are skipped."""
-    folder = home / REQUESTS_FOLDER
+    folder = home / SUPERVISOR_REQUESTS_FOLDER
     for path in sorted(folder.iterdir()) if folder.exists() else ():
         if path.suffix != ".json":
             continue
@@ -126,7 +126,7 @@ def take_requests(home: Path) -> Iterator[SupervisorRequest]:
 
 def stop_stack(home: Path, seconds: float = 90) -> None:
     """Tell the supervisor to stop, and wait until all processes have exited. Raises StackNotRunning or TimeoutError."""
-    state = read_state(home)
+    state = read_stack_state(home)
     os.kill(state.supervisor, signal.SIGTERM)
     start_times = {row.pid: get_process_start_time(row.pid) for row in state.processes if row.pid} | {
         state.supervisor: state.begun

@@ -8,12 +8,12 @@ from pathlib import Path
 
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-from reglament.storage.home import Home
-from reglament.storage.home_folder import write_privately
+from reglament.storage.home import InstallationHome
+from reglament.storage.home_folder import write_owner_only_file
 from shared.contracts.topics import SERVICES
 
 SECRETS_FOLDER = "secrets"
-SERVER_USERS = ("admin", *SERVICES)
+POSTGRES_AND_KAFKA_USERS = ("admin", *SERVICES)
 SMTP_PASSWORD_FILE = "smtp-password"  # noqa: S105 - a file name
 """The mail server's password. The file is empty until the operator fills it in."""
 
@@ -21,7 +21,7 @@ DEMO_OPERATOR_TOKEN_FILE = "demonstration-operator"  # noqa: S105 - a file name
 """The token with which a demo creates its data. The file is empty in a real installation."""
 
 
-def write_secrets(home: Home, agencies: Iterable[str] = ()) -> Path:
+def write_secrets(home: InstallationHome, agencies: Iterable[str] = ()) -> Path:
     """Create any missing secret files and return their folder. The keys of an existing embedded installation are kept.
 
     Only this user can enter the folder. The files are world-readable, because they are mounted one by one into
@@ -30,18 +30,19 @@ def write_secrets(home: Home, agencies: Iterable[str] = ()) -> Path:
     folder = home.path / SECRETS_FOLDER
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     folder.chmod(0o700)
-    passwords = [f"postgres-{role}" for role in (*SERVER_USERS, "demonstration")]
-    passwords += [f"kafka-{user}" for user in (*SERVER_USERS, *agencies)]
+    passwords = [f"postgres-{role}" for role in (*POSTGRES_AND_KAFKA_USERS, "demonstration")]
+    passwords += [f"kafka-{user}" for user in (*POSTGRES_AND_KAFKA_USERS, *agencies)]
     for name in passwords:
         if not (folder / name).exists():
             _write_secret(folder / name, secrets.token_urlsafe(24))
     if not (folder / SMTP_PASSWORD_FILE).exists():
         _write_secret(folder / SMTP_PASSWORD_FILE, "")
     _write_secret(folder / "secret", home.secret.hex())
-    _write_secret(folder / "portal-secret", home.portal_secret)
+    _write_secret(folder / "portal-secret", home.portal_form_signing_key)
     if not (folder / DEMO_OPERATOR_TOKEN_FILE).exists():
         _write_secret(
-            folder / DEMO_OPERATOR_TOKEN_FILE, home.operator_token(timedelta(days=3650)) if home.demonstration else ""
+            folder / DEMO_OPERATOR_TOKEN_FILE,
+            home.issue_operator_token(timedelta(days=3650)) if home.demonstration else "",
         )
     _write_secret(folder / "signing-key.pem", (home.path / "signing-key.pem").read_text())
     _write_secret(
@@ -56,9 +57,9 @@ def copy_selected_secrets(source: Path, names: Iterable[str], folder: Path) -> N
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(mode=0o700, parents=True)
     for name in names:
-        write_privately(folder / name, (source / name).read_text())
+        write_owner_only_file(folder / name, (source / name).read_text())
 
 
 def _write_secret(path: Path, text: str) -> None:
-    write_privately(path, text)
+    write_owner_only_file(path, text)
     path.chmod(0o644)

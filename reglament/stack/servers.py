@@ -8,7 +8,7 @@ from pathlib import Path
 from deploy.child import ServerStartFailed
 from deploy.kafka.cluster import BrokerCluster
 from deploy.postgres.embedded import AlreadyRunning, EmbeddedPostgres
-from reglament.stack.control import ProcessRow
+from reglament.stack.control import ProcessStatus
 from shared.telemetry.log import log
 
 # The administrator needs no password, because only this user can reach the socket. Services use passwords.
@@ -35,7 +35,7 @@ class LocalServers:
         self._next_restart_at: defaultdict[str, float] = defaultdict(float)
 
     @property
-    def variables(self) -> dict[str, str]:
+    def compose_variables(self) -> dict[str, str]:
         """Variables that point docker-compose.yml at these servers. Settings meant for external servers are cleared."""
         return {
             **dict.fromkeys(
@@ -60,26 +60,26 @@ class LocalServers:
         self.brokers.stop(BROKER_STOP_TIMEOUT_SECONDS)
         self.postgres.stop()
 
-    def restart_dead(self, now: float) -> None:
+    def restart_dead_servers(self, now: float) -> None:
         """Restart servers that have died. Wait for PostgreSQL to start, but not for a broker."""
         if not self.postgres.is_running and now >= self._next_restart_at["postgres"]:
-            self._record_death("postgres", now)
+            self._record_server_exit("postgres", now)
             self.postgres.stop()
             # Old processes may linger, or the disk is full.
             with contextlib.suppress(AlreadyRunning, ServerStartFailed, OSError):
                 self.postgres.start()
         for number, pid in enumerate(self.brokers.pids):
             if pid is None and now >= self._next_restart_at[f"kafka-{number + 1}"]:
-                self._record_death(f"kafka-{number + 1}", now)
+                self._record_server_exit(f"kafka-{number + 1}", now)
                 with contextlib.suppress(OSError):
-                    self.brokers.launch_one(number)
+                    self.brokers.launch_broker(number)
 
-    def _record_death(self, name: str, now: float) -> None:
+    def _record_server_exit(self, name: str, now: float) -> None:
         log("server-died", server=name)
         self._next_restart_at[name] = now + RESTART_DELAY_SECONDS
 
-    def list_processes(self) -> Iterator[ProcessRow]:
+    def list_processes(self) -> Iterator[ProcessStatus]:
         running = self.postgres.is_running
-        yield ProcessRow("postgres", "postgres", "database", self.postgres.pid if running else None, None, running)
+        yield ProcessStatus("postgres", "postgres", "database", self.postgres.pid if running else None, None, running)
         for number, (pid, port) in enumerate(zip(self.brokers.pids, self._ports, strict=True), 1):
-            yield ProcessRow(f"kafka-{number}", "kafka", "broker", pid, port, pid is not None)
+            yield ProcessStatus(f"kafka-{number}", "kafka", "broker", pid, port, pid is not None)

@@ -19,12 +19,12 @@ from typing import NoReturn
 
 from deploy.child import exit_with_parent
 from reglament.distributed.commands import app
-from reglament.interpreter import tune_after_startup
+from reglament.interpreter import tune_interpreter_after_startup
 from reglament.stack.compose import ComposeService
 from reglament.stack.secret_files import SECRETS_FOLDER, copy_selected_secrets
 
 PRELOADED_MODULE = "reglament.distributed.processes"
-_PR_SET_NAME = 15
+_PRCTL_SET_PROCESS_NAME = 15
 
 
 class ForkedProcess:
@@ -56,10 +56,10 @@ def preload_service_code() -> Iterator[None]:
     finally:
         thread.join()
         gc.collect()
-        tune_after_startup()  # Otherwise garbage collection in the children would copy the shared memory pages.
+        tune_interpreter_after_startup()  # Otherwise garbage collection in the children would copy the shared memory pages.
 
 
-def spawn(home: Path, name: str, service: ComposeService) -> ForkedProcess:
+def spawn_service_process(home: Path, name: str, service: ComposeService) -> ForkedProcess:
     """Fork a process that logs to `home/logs/NAME.log` and dies with this one. Call it only from the main thread."""
     copy_selected_secrets(
         home / SECRETS_FOLDER, _list_secret_names(home / SECRETS_FOLDER, service), Path(service.environment["SECRETS"])
@@ -80,7 +80,7 @@ def _run_in_child(log_file: Path, name: str, service: ComposeService, die_with_p
             signal.signal(number, signal.SIG_DFL)
         die_with_parent()
         os.setsid()  # Ctrl-C in the terminal must reach only the supervisor.
-        ctypes.CDLL(None).prctl(_PR_SET_NAME, name.encode())
+        ctypes.CDLL(None).prctl(_PRCTL_SET_PROCESS_NAME, name.encode())
         _redirect_standard_streams(log_file)
         os.environ.clear()
         os.environ.update({"PATH": os.defpath, **service.environment})

@@ -19,13 +19,18 @@ from reglament.client.first_operator import told_if_needed
 from reglament.foreground import PortUnavailable, bind_port, ignore_stop_signals, read_port, stop_on_sigterm
 from reglament.gateway.upstreams import UPSTREAM_NAMES
 from reglament.stack.compose import load_compose_services
-from reglament.stack.control import REQUESTS_FOLDER, STATE_FILE, claim_home, create_initial_state
+from reglament.stack.control import (
+    SUPERVISOR_REQUESTS_FOLDER,
+    SUPERVISOR_STATE_FILE,
+    claim_data_folder,
+    create_initial_stack_state,
+)
 from reglament.stack.secret_files import write_secrets
 from reglament.stack.servers import LocalServers
 from reglament.stack.spawning import preload_service_code
-from reglament.stack.supervisor import TICK_SECONDS, UPSTREAMS_FOLDER, Supervisor
-from reglament.storage.home import Home, WrongInstallationKind
-from reglament.storage.home_folder import HomeUnusable
+from reglament.stack.supervisor import SUPERVISOR_LOOP_INTERVAL_SECONDS, UPSTREAM_URL_FILES_FOLDER, Supervisor
+from reglament.storage.home import InstallationHome, WrongInstallationKind
+from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.log_files import LogRotator
 from shared.eds.trust import load_trust_config
 from shared.procedure.editions import InvalidRegulation
@@ -38,7 +43,7 @@ EXPECTED_ERRORS = (
     KafkaUnavailable,
     ServerStartFailed,
     WrongInstallationKind,
-    HomeUnusable,
+    InstallationHomeUnusable,
     InvalidRegulation,
     ValueError,
 )
@@ -52,18 +57,18 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
     stop_on_sigterm()
     raise_open_file_limit()
     try:
-        home, url = _open_home(), f"http://127.0.0.1:{_choose_gateway_port()}"
+        home, url = _open_data_folder(), f"http://127.0.0.1:{_choose_gateway_port()}"
         if not home.demonstration:
             load_trust_config()  # Fail here on a bad trust file, not in the logs of processes that cannot start.
         with ExitStack() as exit_stack:
             console.print("Starting PostgreSQL, Kafka and the services …")
             servers, supervisor = _start_stack(home, url, brokers, counts, exit_stack)
-            home.record_serving(url)
+            home.save_running_server_info(url)
             console.print(f"Open [bold]{url}/[/]{asyncio.run(told_if_needed(url, home))}\n", highlight=False)
             console.print(f"`reglament ps` lists the processes. Data is in {home.path}. Press Ctrl-C to stop.")
             logs = LogRotator(home.path)
             while True:
-                _supervise_once(servers, supervisor)
+                _run_supervisor_iteration(servers, supervisor)
                 logs.rotate_if_due(time.monotonic())
     except KeyboardInterrupt:
         console.print("Stopped.")
@@ -73,30 +78,30 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
     return 0
 
 
-def prepare_container_secrets() -> tuple[Path, Home]:
+def prepare_container_secrets() -> tuple[Path, InstallationHome]:
     """Write the secret files for containers, and record the URL at which the command line will find the installation.
 
     Return the secrets folder and the home. Raises WrongInstallationKind, HomeUnusable or PortUnavailable.
     """
-    home = _open_home()
+    home = _open_data_folder()
     if EmbeddedPostgres(home.path).owner_pid is None:
-        home.record_serving(f"http://{os.environ.get('HOST') or '127.0.0.1'}:{read_port()}")
+        home.save_running_server_info(f"http://{os.environ.get('HOST') or '127.0.0.1'}:{read_port()}")
     return write_secrets(home, load_agencies()), home
 
 
-def _open_home() -> Home:
-    return Home.open(None, os.environ.get("DEMO") != "0")
+def _open_data_folder() -> InstallationHome:
+    return InstallationHome.open(None, os.environ.get("DEMO") != "0")
 
 
 def _start_stack(
-    home: Home, url: str, brokers: int, counts: Mapping[str, int], exit_stack: ExitStack
+    home: InstallationHome, url: str, brokers: int, counts: Mapping[str, int], exit_stack: ExitStack
 ) -> tuple[LocalServers, Supervisor]:
     """Start the servers and processes and wait until all are ready. `exit_stack` stops them in reverse order."""
-    if claim_home(
-        home.path, create_initial_state(url)
+    if claim_data_folder(
+        home.path, create_initial_stack_state(url)
     ):  # Claim it first, so that `reglament down` works during startup.
-        exit_stack.callback((home.path / STATE_FILE).unlink, missing_ok=True)
-        shutil.rmtree(home.path / REQUESTS_FOLDER, ignore_errors=True)
+        exit_stack.callback((home.path / SUPERVISOR_STATE_FILE).unlink, missing_ok=True)
+        shutil.rmtree(home.path / SUPERVISOR_REQUESTS_FOLDER, ignore_errors=True)
     agency_grants = load_agencies()
     secrets = write_secrets(home, agency_grants)
     servers = LocalServers(home.path, brokers, (secrets / "kafka-admin").read_text())
@@ -104,8 +109,8 @@ def _start_stack(
     with preload_service_code():
         servers.start()
     configure_logging(stream=exit_stack.enter_context((home.path / "stack.log").open("a", buffering=1)))
-    exit_stack.callback(home.record_stopped)
-    stack_variables = {**build_compose_variables(home), **servers.variables, "PORTAL_INTERFACE": url}
+    exit_stack.callback(home.delete_running_server_info)
+    stack_variables = {**build_compose_variables(home), **servers.compose_variables, "PORTAL_INTERFACE": url}
     supervisor = Supervisor(
         home.path,
         lambda overrides: load_compose_services({**stack_variables, **overrides}),
@@ -116,26 +121,26 @@ def _start_stack(
     exit_stack.callback(supervisor.stop)
     exit_stack.callback(ignore_stop_signals)
     while not supervisor.is_ready:
-        _supervise_once(servers, supervisor)
+        _run_supervisor_iteration(servers, supervisor)
         if name := supervisor.find_failing_process(MAX_STARTUP_FAILURES):
             raise ServerStartFailed(f"{name} fails to start", home.path / "logs" / f"{name}.log")
     return servers, supervisor
 
 
-def build_compose_variables(home: Home) -> dict[str, str]:
+def build_compose_variables(home: InstallationHome) -> dict[str, str]:
     """Return the variables for docker-compose.yml, except the server addresses.
 
     As in Compose, the environment counts.
     """
-    upstreams = {f"{s.upper()}_API_URLS": f"file:{home.path / UPSTREAMS_FOLDER / s}" for s in UPSTREAM_NAMES}
+    upstreams = {f"{s.upper()}_API_URLS": f"file:{home.path / UPSTREAM_URL_FILES_FOLDER / s}" for s in UPSTREAM_NAMES}
     telemetry = os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT", "")
     return {**os.environ, **upstreams, "DEMO": str(int(home.demonstration)), "OTEL_EXPORTER_OTLP_ENDPOINT": telemetry}
 
 
-def _supervise_once(servers: LocalServers, supervisor: Supervisor) -> None:
-    supervisor.tick()
-    servers.restart_dead(time.monotonic())
-    time.sleep(TICK_SECONDS)
+def _run_supervisor_iteration(servers: LocalServers, supervisor: Supervisor) -> None:
+    supervisor.run_iteration()
+    servers.restart_dead_servers(time.monotonic())
+    time.sleep(SUPERVISOR_LOOP_INTERVAL_SECONDS)
 
 
 def _choose_gateway_port() -> int:

@@ -8,19 +8,25 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from deploy.kafka.addresses import find_free_ports
-from reglament.stack.child import Phase, SupervisedProcess
-from reglament.stack.compose import COMPLETED, HEALTHY, ComposeService
-from reglament.stack.control import ProcessRow, SupervisorRequest, create_initial_state, take_requests, write_state
-from reglament.stack.spawning import ForkedProcess, is_ready_on_port, spawn
-from reglament.storage.home_folder import write_privately
+from reglament.stack.child import ProcessPhase, SupervisedProcess
+from reglament.stack.compose import DEPENDS_ON_COMPLETED_CONDITION, DEPENDS_ON_HEALTHY_CONDITION, ComposeService
+from reglament.stack.control import (
+    ProcessStatus,
+    SupervisorRequest,
+    create_initial_stack_state,
+    pop_supervisor_requests,
+    write_stack_state,
+)
+from reglament.stack.spawning import ForkedProcess, is_ready_on_port, spawn_service_process
+from reglament.storage.home_folder import write_owner_only_file
 from shared.telemetry.log import log
 
-TICK_SECONDS = 0.05
-UPSTREAMS_FOLDER = "upstreams"
+SUPERVISOR_LOOP_INTERVAL_SECONDS = 0.05
+UPSTREAM_URL_FILES_FOLDER = "upstreams"
 
 
 @dataclass
-class Replica:
+class ServiceReplica:
     """One process of a Compose service."""
 
     definition: ComposeService
@@ -29,17 +35,19 @@ class Replica:
     child: SupervisedProcess
 
     @property
-    def service(self) -> str:
+    def service_name(self) -> str:
         return self.definition.command[-1]
 
     @property
-    def role(self) -> str:
+    def process_role(self) -> str:
         return self.definition.command[1]
 
     @property
-    def row(self) -> ProcessRow:
+    def process_status(self) -> ProcessStatus:
         child = self.child
-        return ProcessRow(child.name, self.service, self.role, child.pid, self.port, child.phase is Phase.READY)
+        return ProcessStatus(
+            child.name, self.service_name, self.process_role, child.pid, self.port, child.phase is ProcessPhase.READY
+        )
 
 
 class Supervisor:
@@ -55,83 +63,85 @@ class Supervisor:
         compose: Callable[[Mapping[str, str]], dict[str, ComposeService]],
         counts: Mapping[str, int],
         url: str,
-        list_servers: Callable[[], Iterator[ProcessRow]],
+        list_servers: Callable[[], Iterator[ProcessStatus]],
     ) -> None:
         self._home, self._compose, self._list_servers = home, compose, list_servers
-        self._state = create_initial_state(url)
-        self._replicas: list[Replica] = []
+        self._state = create_initial_stack_state(url)
+        self._replicas: list[ServiceReplica] = []
         self._written: dict[Path, str] = {}
         (home / "logs").mkdir(exist_ok=True, mode=0o700)
-        (home / UPSTREAMS_FOLDER).mkdir(exist_ok=True, mode=0o700)
+        (home / UPSTREAM_URL_FILES_FOLDER).mkdir(exist_ok=True, mode=0o700)
         for definition in compose({}).values():
-            self._scale(definition, counts.get(definition.name, 1))
+            self._scale_service(definition, counts.get(definition.name, 1))
 
     @property
-    def replicas(self) -> tuple[Replica, ...]:
+    def replicas(self) -> tuple[ServiceReplica, ...]:
         return tuple(self._replicas)
 
     @property
     def is_ready(self) -> bool:
-        return all(m.child.phase in (Phase.READY, Phase.DONE) for m in self._replicas)
+        return all(m.child.phase in (ProcessPhase.READY, ProcessPhase.DONE) for m in self._replicas)
 
     def find_failing_process(self, min_failures: int) -> str | None:
         """Return the name of a process that has failed this many times in quick succession, or None."""
         return next((m.child.name for m in self._replicas if m.child.failures >= min_failures), None)
 
-    def tick(self) -> None:
+    def run_iteration(self) -> None:
         """Handle pending requests, advance every process, and write the state files if anything changed."""
         now = time.monotonic()
-        for request in take_requests(self._home):
+        for request in pop_supervisor_requests(self._home):
             self._handle_request(request, now)
         for replica in self._replicas:
-            if replica.child.process is not None or self._may_start(replica.definition):
-                self._tick_replica(replica, now)
-        self._replicas = [m for m in self._replicas if m.child.phase is not Phase.DONE or m.definition.runs_once]
+            if replica.child.process is not None or self._may_start_service(replica.definition):
+                self._advance_replica_state(replica, now)
+        self._replicas = [m for m in self._replicas if m.child.phase is not ProcessPhase.DONE or m.definition.runs_once]
         with contextlib.suppress(OSError):  # The disk is full: try again on the next tick.
             self._write_state_files()
 
     def stop(self) -> None:
         """Stop the gateway first, then the APIs, then the workers."""
         for role in ("front", "api", "worker", "provision", "topics"):
-            matching = [m for m in self._replicas if m.role == role]
+            matching = [m for m in self._replicas if m.process_role == role]
             for replica in matching:
                 replica.child.request_stop(time.monotonic(), restart=False)
             while any(m.child.process for m in matching):
                 for replica in self._replicas:
-                    replica.child.tick(time.monotonic())
-                time.sleep(TICK_SECONDS / 5)
+                    replica.child.advance_state(time.monotonic())
+                time.sleep(SUPERVISOR_LOOP_INTERVAL_SECONDS / 5)
 
     # -- internals
 
-    def _tick_replica(self, replica: Replica, now: float) -> None:
+    def _advance_replica_state(self, replica: ServiceReplica, now: float) -> None:
         before, pid = replica.child.phase, replica.child.pid
-        replica.child.tick(now)
-        if before is not Phase.LEAVING and pid and not replica.child.pid and not replica.definition.runs_once:
+        replica.child.advance_state(now)
+        if before is not ProcessPhase.LEAVING and pid and not replica.child.pid and not replica.definition.runs_once:
             log("process-died", process=replica.child.name, pid=pid)
-        if before is Phase.STARTING and replica.child.phase is Phase.WAITING:
-            replica.port = self._find_free_port() if replica.role != "front" else replica.port
+        if before is ProcessPhase.STARTING and replica.child.phase is ProcessPhase.WAITING:
+            replica.port = self._find_free_port() if replica.process_role != "front" else replica.port
 
-    def _may_start(self, definition: ComposeService) -> bool:
+    def _may_start_service(self, definition: ComposeService) -> bool:
         return all(self._is_dependency_met(other, condition) for other, condition in definition.depends_on.items())
 
     def _is_dependency_met(self, other: str, condition: str) -> bool:
         """Return True if a dependency is satisfied. PostgreSQL and Kafka always are, because they start first."""
         phases = [m.child.phase for m in self._replicas if m.definition.name == other]
-        wanted = {HEALTHY: Phase.READY, COMPLETED: Phase.DONE}[condition]
+        wanted = {DEPENDS_ON_HEALTHY_CONDITION: ProcessPhase.READY, DEPENDS_ON_COMPLETED_CONDITION: ProcessPhase.DONE}[
+            condition
+        ]
         return not phases or any(phase is wanted for phase in phases)
 
     def _handle_request(self, request: SupervisorRequest, now: float) -> None:
         log("asked", what=request.do, name=request.name)
         if request.do == "scale" and (definition := self._compose({}).get(request.name)):
-            self._scale(definition, request.count)
+            self._scale_service(definition, request.count)
         for replica in self._replicas:
             if request.do == "restart" and (replica.child.name, replica.child.pid) == (request.name, request.pid):
                 replica.child.request_stop(now, restart=True)
 
-    def _scale(self, definition: ComposeService, count: int) -> None:
+    def _scale_service(self, definition: ComposeService, count: int) -> None:
         """Start or stop processes to reach `count`. The highest numbers stop first, and free numbers are reused."""
         matching = sorted((m for m in self._replicas if m.definition.name == definition.name), key=lambda m: m.number)
-        staying = [m for m in matching if not m.child.is_stopping_for_good]
+        staying = [m for m in matching if not m.child.is_stopping_permanently]
         for replica in staying[count:]:
             replica.child.request_stop(time.monotonic(), restart=False)
         taken = {m.number for m in matching}
@@ -139,41 +149,45 @@ class Supervisor:
         for _ in range(count - len(staying)):
             self._replicas.append(self._create_replica(definition, next(free)))
 
-    def _create_replica(self, definition: ComposeService, number: int) -> Replica:
+    def _create_replica(self, definition: ComposeService, number: int) -> ServiceReplica:
         is_singleton = definition.runs_once or definition.name == "front"
         name = definition.name if is_singleton else f"{definition.name}-{number}"
         port = int(self._state.url.rpartition(":")[2]) if definition.name == "front" else self._find_free_port()
         child = SupervisedProcess(
-            name, lambda: self._spawn(replica), lambda: is_ready_on_port(replica.port), runs_once=definition.runs_once
+            name,
+            lambda: self._spawn_replica(replica),
+            lambda: is_ready_on_port(replica.port),
+            runs_once=definition.runs_once,
         )
-        return (replica := Replica(definition, number, port, child))
+        return (replica := ServiceReplica(definition, number, port, child))
 
     def _find_free_port(self) -> int:
         """Return a free port that is not assigned to another replica, which may not have bound its port yet."""
         assigned = {m.port for m in self._replicas}
         return next(port for port in find_free_ports(len(assigned) + 1) if port not in assigned)
 
-    def _spawn(self, replica: Replica) -> ForkedProcess:
+    def _spawn_replica(self, replica: ServiceReplica) -> ForkedProcess:
         """Start a replica with the Compose file's environment, its own port and its own secrets folder."""
         name = replica.child.name
         listen = f"{replica.definition.name.upper().replace('-', '_')}_LISTEN"
         overrides = {listen: f"127.0.0.1:{replica.port}", "SECRETS": str(self._home / "given" / name)}
         definition = self._compose(overrides)[replica.definition.name]
-        return spawn(self._home, name, definition)
+        return spawn_service_process(self._home, name, definition)
 
     def _write_state_files(self) -> None:
-        rows = [*(m.row for m in self._replicas if not m.definition.runs_once), *self._list_servers()]
-        apis = [m for m in self._replicas if m.role == "api"]
-        for service in {m.service for m in apis}:
-            ready = [m.port for m in apis if m.service == service and m.child.phase is Phase.READY]
+        rows = [*(m.process_status for m in self._replicas if not m.definition.runs_once), *self._list_servers()]
+        apis = [m for m in self._replicas if m.process_role == "api"]
+        for service in {m.service_name for m in apis}:
+            ready = [m.port for m in apis if m.service_name == service and m.child.phase is ProcessPhase.READY]
             self._write_if_changed(
-                self._home / UPSTREAMS_FOLDER / service, "".join(f"http://127.0.0.1:{port}\n" for port in ready)
+                self._home / UPSTREAM_URL_FILES_FOLDER / service,
+                "".join(f"http://127.0.0.1:{port}\n" for port in ready),
             )
         if rows != self._state.processes:
-            write_state(self._home, state := replace(self._state, processes=rows))
+            write_stack_state(self._home, state := replace(self._state, processes=rows))
             self._state = state
 
     def _write_if_changed(self, path: Path, text: str) -> None:
         if self._written.get(path) != text:
-            write_privately(path, text)
+            write_owner_only_file(path, text)
             self._written[path] = text

@@ -44,18 +44,18 @@ async def create_backup(home: Path, folder: Path, services: tuple[str, ...] = SE
                 files = [_dump_database(cluster, service, staging / "services") for service in services]
                 if set(services) == set(SERVICES):
                     files += [
-                        _dump_database(cluster, name, staging / "services") for name in _list_clock_databases(home)
+                        _dump_database(cluster, name, staging / "services") for name in _list_demo_clock_databases(home)
                     ]
                     files.append(_dump_database(cluster, "vault", staging / "vault"))
                     copy_secrets(home, staging / "vault")
                     _write_backup_time(staging / "vault")
-        _move_into_place(staging, folder)
+        _replace_old_backup_files(staging, folder)
     finally:
         shutil.rmtree(staging, ignore_errors=True)
     return [folder / file.relative_to(staging) for file in files]
 
 
-def _move_into_place(staging: Path, folder: Path) -> None:
+def _replace_old_backup_files(staging: Path, folder: Path) -> None:
     """Move the new files over the old backup.
 
     The timestamp file is deleted first and moved last. Restore requires it, so a half-replaced backup is never
@@ -75,7 +75,9 @@ async def _block_writes(cluster: PostgresCluster, services: tuple[str, ...]) -> 
     """Lock the services' event tables against writes; reads continue. Closing the connections releases the locks."""
     async with contextlib.AsyncExitStack() as connections:
         for service in sorted(services):
-            connection = await connections.enter_async_context(open_session(cluster.dsn(get_database_name(service))))
+            connection = await connections.enter_async_context(
+                open_session(cluster.build_database_dsn(get_database_name(service)))
+            )
             await connection.execute(LOCK_EVENTS_SQL)
         yield
 
@@ -84,12 +86,14 @@ def _dump_database(cluster: PostgresCluster, name: str, folder: Path) -> Path:
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     file = folder / f"{name}.dump"
     exclusions = ("--exclude-schema=views", *(f"--exclude-table-data={name}" for name in ("sessions", "challenges")))
-    run_postgres_tool("pg_dump", cluster.dsn(get_database_name(name)), "--format=custom", *exclusions, f"--file={file}")
+    run_postgres_tool(
+        "pg_dump", cluster.build_database_dsn(get_database_name(name)), "--format=custom", *exclusions, f"--file={file}"
+    )
     file.chmod(0o600)
     return file
 
 
-def _list_clock_databases(home: Path) -> list[str]:
+def _list_demo_clock_databases(home: Path) -> list[str]:
     """Return the name of the legal clock's database in a list if this is a demo, else an empty list."""
     return ["demonstration"] if json.loads((home / "installation.json").read_text())["demonstration"] else []
 

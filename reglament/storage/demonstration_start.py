@@ -6,13 +6,13 @@ from zoneinfo import ZoneInfo
 
 from shared.procedure.editions import PublishedEdition, load_all_editions
 
-OPENING_TIME = time(9)
+OFFICE_OPENING_TIME = time(9)
 
 
 def get_demo_start_time(published: PublishedEdition) -> datetime:
     """Return the morning of the day on which this procedure's demo starts."""
     day = published.edition.procedure.demonstration.starts_on
-    return datetime.combine(day, OPENING_TIME, ZoneInfo(published.edition.act.zone))
+    return datetime.combine(day, OFFICE_OPENING_TIME, ZoneInfo(published.edition.act.zone))
 
 
 def choose_initial_clock_time() -> datetime:

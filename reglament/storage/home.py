@@ -12,14 +12,14 @@ from uuid import UUID
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 
-from reglament.storage.home_folder import HomeUnusable, find_home_folder, write_privately
+from reglament.storage.home_folder import InstallationHomeUnusable, find_data_folder, write_owner_only_file
 from shared.identity.digests import keyed_digest
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import create_key_pair, issue_token, load_private_key
 
 CLI_OPERATOR_ACCOUNT = UUID(int=1)
 """The account that the local command line acts as. It has no password."""
-SAMPLE_CASE_MARKER_FILE = "shown"
+SAMPLE_CASE_PLAYED_MARKER_FILE = "shown"
 OPERATOR_TOKEN_LIFETIME = timedelta(days=30)
 
 
@@ -28,25 +28,25 @@ class WrongInstallationKind(Exception):
 
 
 @dataclass(frozen=True)
-class Home:
+class InstallationHome:
     """The data folder of an installation, readable only by its owner."""
 
     path: Path
     demonstration: bool
 
     @classmethod
-    def open(cls, path: Path | None, demonstration: bool | None = None) -> "Home":
+    def open(cls, path: Path | None, demonstration: bool | None = None) -> "InstallationHome":
         """Open the installation in `path` or in the default folder, creating it on first use.
 
         If `demonstration` is None, either kind is accepted. Raises WrongInstallationKind or HomeUnusable.
         """
-        home_path = path.absolute() if path else find_home_folder()
+        home_path = path.absolute() if path else find_data_folder()
         try:
             kind = _read_or_set_demo_flag(home_path, bool(demonstration))
             home = cls(home_path, kind)
             _ = home.secret, home.private_key
         except (OSError, ValueError, KeyError) as error:
-            raise HomeUnusable(f"{home_path} can't be used as a data folder: {error}") from error
+            raise InstallationHomeUnusable(f"{home_path} can't be used as a data folder: {error}") from error
         if demonstration not in (None, kind):
             kind_name, start_hint = (
                 ("demonstration", "`run --demo`") if kind else ("real", "`run` without --demo, or DEMO=0,")
@@ -56,7 +56,7 @@ class Home:
             )
         return home
 
-    def forget_kind(self) -> None:
+    def clear_demo_flag(self) -> None:
         """Forget whether this is a demo, so that the next start can choose again.
 
         Use it only if nothing has started yet.
@@ -66,44 +66,48 @@ class Home:
     @property
     def has_played_sample_case(self) -> bool:
         """True if this demo has already played its sample case."""
-        return (self.path / SAMPLE_CASE_MARKER_FILE).exists()
+        return (self.path / SAMPLE_CASE_PLAYED_MARKER_FILE).exists()
 
     def mark_sample_case_played(self) -> None:
-        write_privately(self.path / SAMPLE_CASE_MARKER_FILE, "")
+        write_owner_only_file(self.path / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
 
     @cached_property
     def secret(self) -> bytes:
         """Secret key for keyed digests and one-time codes."""
-        return bytes.fromhex(self._read_or_create("secret", lambda: secrets.token_hex(32)))
+        return bytes.fromhex(self._read_or_create_file("secret", lambda: secrets.token_hex(32)))
 
     @cached_property
     def private_key(self) -> Ed25519PrivateKey:
-        return load_private_key(self._read_or_create("signing-key.pem", lambda: create_key_pair()[0].decode()).encode())
+        return load_private_key(
+            self._read_or_create_file("signing-key.pem", lambda: create_key_pair()[0].decode()).encode()
+        )
 
     @cached_property
     def public_key(self) -> Ed25519PublicKey:
         return self.private_key.public_key()
 
     @property
-    def portal_secret(self) -> str:
+    def portal_form_signing_key(self) -> str:
         """Key with which the portal signs its forms. It is the same in both run modes and is used for nothing else."""
         return keyed_digest(self.secret, "portal")
 
-    def operator_token(self, lifetime: timedelta = OPERATOR_TOKEN_LIFETIME) -> str:
+    def issue_operator_token(self, lifetime: timedelta = OPERATOR_TOKEN_LIFETIME) -> str:
         """Issue an operator and auditor token for the local command line."""
         grants = (Grant(role=Role.OPERATOR), Grant(role=Role.AUDITOR))
         return issue_token(
             self.private_key, account=CLI_OPERATOR_ACCOUNT, grants=grants, language="en", lifetime=lifetime
         )
 
-    def record_serving(self, url: str) -> None:
+    def save_running_server_info(self, url: str) -> None:
         """Save the URL and an operator token in the file where the command line looks for them."""
-        write_privately(self.path / "serving.json", json.dumps({"url": url, "token": self.operator_token()}))
+        write_owner_only_file(
+            self.path / "serving.json", json.dumps({"url": url, "token": self.issue_operator_token()})
+        )
 
-    def record_stopped(self) -> None:
+    def delete_running_server_info(self) -> None:
         (self.path / "serving.json").unlink(missing_ok=True)
 
-    def read_serving_info(self) -> tuple[str, str] | None:
+    def read_running_server_info(self) -> tuple[str, str] | None:
         """Return the URL and operator token of the running installation, or None.
 
         The token is renewed at half its lifetime.
@@ -113,14 +117,14 @@ class Home:
             return None
         serving_info = json.loads(path.read_text())
         if time() - path.stat().st_mtime > OPERATOR_TOKEN_LIFETIME.total_seconds() / 2:
-            self.record_serving(serving_info["url"])
-            return self.read_serving_info()
+            self.save_running_server_info(serving_info["url"])
+            return self.read_running_server_info()
         return serving_info["url"], serving_info["token"]
 
-    def _read_or_create(self, name: str, make: Callable[[], str]) -> str:
+    def _read_or_create_file(self, name: str, make: Callable[[], str]) -> str:
         path = self.path / name
         if not path.exists():
-            write_privately(path, make())
+            write_owner_only_file(path, make())
         return path.read_text()
 
 
@@ -129,5 +133,5 @@ def _read_or_set_demo_flag(folder: Path, demonstration: bool) -> bool:
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     info_file = folder / "installation.json"
     if not info_file.exists():
-        write_privately(info_file, json.dumps({"demonstration": demonstration}))
+        write_owner_only_file(info_file, json.dumps({"demonstration": demonstration}))
     return bool(json.loads(info_file.read_text())["demonstration"])

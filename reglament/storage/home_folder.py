@@ -5,15 +5,15 @@ from pathlib import Path
 
 from deploy.xdg import get_data_dir
 
-_LOCAL_HOME = Path(".reglament")
-_CHECKOUT_MARKER = Path("reglament/cli.py")
+_LOCAL_DATA_FOLDER = Path(".reglament")
+_SOURCE_CHECKOUT_MARKER_FILE = Path("reglament/cli.py")
 
 
-class HomeUnusable(Exception):
+class InstallationHomeUnusable(Exception):
     """The data folder cannot be created or read, or its content is damaged."""
 
 
-def find_home_folder() -> Path:
+def find_data_folder() -> Path:
     """Return the data folder. Raises HomeUnusable.
 
     Use REGLAMENT_HOME if set; else `.reglament` if it exists here or this is a source checkout; else the user's data
@@ -22,12 +22,16 @@ def find_home_folder() -> Path:
     if configured := os.environ.get("REGLAMENT_HOME"):
         return Path(configured).absolute()
     try:
-        return _LOCAL_HOME.absolute() if _LOCAL_HOME.exists() or _CHECKOUT_MARKER.exists() else get_data_dir()
+        return (
+            _LOCAL_DATA_FOLDER.absolute()
+            if _LOCAL_DATA_FOLDER.exists() or _SOURCE_CHECKOUT_MARKER_FILE.exists()
+            else get_data_dir()
+        )
     except RuntimeError as error:
-        raise HomeUnusable(f"set REGLAMENT_HOME to a data folder: {error}") from None
+        raise InstallationHomeUnusable(f"set REGLAMENT_HOME to a data folder: {error}") from None
 
 
-def write_privately(path: Path, text: str) -> None:
+def write_owner_only_file(path: Path, text: str) -> None:
     """Write a file atomically, readable only by this user."""
     temporary = path.with_suffix(".new")
     temporary.touch(mode=0o600)

@@ -10,11 +10,13 @@ from deploy.postgres.session import open_session
 from shared.contracts.topics import READERS, SERVICES
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
 
-STREAM_HEADS_SQL = "select stream, max(version) as head from events where stream >= $1 and stream < $2 group by stream"
+LATEST_STREAM_VERSIONS_SQL = (
+    "select stream, max(version) as head from events where stream >= $1 and stream < $2 group by stream"
+)
 FIND_LAGGING_STREAMS_SQL = """select stream from unnest($1::text[], $2::int[]) c(stream, head)
   where head > coalesce((select max(version) from events e where e.stream = c.stream), 0)"""
 STREAM_VERSIONS_SQL = "select stream, version from events where stream = any($1::text[])"
-RECORD_MISSING_SQL = """insert into missing select c.stream, c.version from unnest($1::text[], $2::int[]) c(stream, version)
+RECORD_MISSING_EVENTS_SQL = """insert into missing select c.stream, c.version from unnest($1::text[], $2::int[]) c(stream, version)
   where not exists (select from events e where (e.stream, e.version) = (c.stream, c.version)) on conflict do nothing"""
 PAGE_SIZE = 10_000
 
@@ -24,31 +26,31 @@ async def record_missing_events(cluster: PostgresCluster) -> dict[str, int]:
 
     A service's own streams have no gaps, so single events are compared only where a copy's latest version is higher.
     """
-    return {service: await _record_missing_for_service(cluster, service) for service in SERVICES}
+    return {service: await _record_missing_events_of_service(cluster, service) for service in SERVICES}
 
 
-async def _record_missing_for_service(cluster: PostgresCluster, service: str) -> int:
+async def _record_missing_events_of_service(cluster: PostgresCluster, service: str) -> int:
     async with _connect_as_admin(cluster, service) as own_connection, own_connection.transaction():
         await own_connection.execute("delete from missing")
         for reader in READERS[service]:
             async with _connect_as_admin(cluster, reader) as subscriber_connection:
-                await _compare_with_subscriber(subscriber_connection, own_connection, service)
+                await _compare_events_with_subscriber(subscriber_connection, own_connection, service)
         return int(await own_connection.fetchval("select count(*) from missing"))
 
 
 @asynccontextmanager
 async def _connect_as_admin(cluster: PostgresCluster, service: str) -> AsyncIterator[asyncpg.Connection]:
     """Yield an administrator connection to the service's database, with timeouts switched off."""
-    async with open_session(cluster.dsn(get_database_name(service))) as connection:
+    async with open_session(cluster.build_database_dsn(get_database_name(service))) as connection:
         await connection.execute(DISABLE_TIMEOUTS_SQL)
         yield connection
 
 
-async def _compare_with_subscriber(
+async def _compare_events_with_subscriber(
     subscriber_connection: asyncpg.Connection, own_connection: asyncpg.Connection, service: str
 ) -> None:
     async with subscriber_connection.transaction():
-        cursor = await subscriber_connection.cursor(STREAM_HEADS_SQL, f"{service}:", f"{service};")
+        cursor = await subscriber_connection.cursor(LATEST_STREAM_VERSIONS_SQL, f"{service}:", f"{service};")
         while heads := await cursor.fetch(PAGE_SIZE):
             behind = await own_connection.fetch(
                 FIND_LAGGING_STREAMS_SQL, [h["stream"] for h in heads], [h["head"] for h in heads]
@@ -56,5 +58,5 @@ async def _compare_with_subscriber(
             if behind:
                 rows = await subscriber_connection.fetch(STREAM_VERSIONS_SQL, [b["stream"] for b in behind])
                 await own_connection.execute(
-                    RECORD_MISSING_SQL, [r["stream"] for r in rows], [r["version"] for r in rows]
+                    RECORD_MISSING_EVENTS_SQL, [r["stream"] for r in rows], [r["version"] for r in rows]
                 )

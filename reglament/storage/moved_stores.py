@@ -9,10 +9,10 @@ from deploy.postgres.session import open_session
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
 
-REACTION_NAMES_LIKE = "%-reactions"
+REACTION_NAME_SQL_LIKE_PATTERN = "%-reactions"
 # Compare with the snapshot, not with this transaction's id. That id is assigned before the query runs, so events
 # committed in between would seem to come from the future.
-IS_MOVED_STORE_SQL = """select to_regnamespace('views') is null
+IS_STORE_FROM_OTHER_CLUSTER_SQL = """select to_regnamespace('views') is null
   or exists(select from events where tx >= pg_snapshot_xmax(pg_current_snapshot()))
   or exists(select from cursors where tx >= pg_snapshot_xmax(pg_current_snapshot()))"""
 # Move each reaction's checkpoint to just before its first unprocessed event. Reprocessing an event is harmless, because
@@ -25,17 +25,17 @@ RESET_TRANSACTION_IDS_SQL = "update events set tx = '3' where tx <> '3'"
 ERASED_PERSONS_SQL = "select subject from events where type = $1"
 
 
-async def is_moved_store(dsn: str) -> bool:
+async def is_store_from_other_cluster(dsn: str) -> bool:
     """Return True if the store has transaction ids from this server's future, as after `pg_dump` into a new server.
 
     Subscribers of such a store would skip new events. A store restored from `reglament backup` is recognised by its
     missing read model schema.
     """
     async with open_session(dsn) as connection:
-        return bool(await connection.fetchval(IS_MOVED_STORE_SQL))
+        return bool(await connection.fetchval(IS_STORE_FROM_OTHER_CLUSTER_SQL))
 
 
-async def adopt_moved_store(dsn: str, role: str) -> None:
+async def repair_store_from_other_cluster(dsn: str, role: str) -> None:
     """Reset transaction ids, checkpoints and read models in one transaction.
 
     `dsn` must connect as the database's owner. `role` is the service's database role.
@@ -43,9 +43,9 @@ async def adopt_moved_store(dsn: str, role: str) -> None:
     async with open_session(dsn) as connection:
         await connection.execute(DISABLE_TIMEOUTS_SQL)
         async with connection.transaction():
-            await connection.execute("delete from cursors where name not like $1", REACTION_NAMES_LIKE)
-            await connection.execute("delete from held where reader not like $1", REACTION_NAMES_LIKE)
-            await connection.execute(RESET_REACTION_CHECKPOINTS_SQL, REACTION_NAMES_LIKE)
+            await connection.execute("delete from cursors where name not like $1", REACTION_NAME_SQL_LIKE_PATTERN)
+            await connection.execute("delete from held where reader not like $1", REACTION_NAME_SQL_LIKE_PATTERN)
+            await connection.execute(RESET_REACTION_CHECKPOINTS_SQL, REACTION_NAME_SQL_LIKE_PATTERN)
             await connection.execute("update held set tx = '3'")
             await connection.execute(RESET_TRANSACTION_IDS_SQL)
             await connection.execute("delete from views")
@@ -53,11 +53,13 @@ async def adopt_moved_store(dsn: str, role: str) -> None:
             await connection.execute(f"grant usage, create on schema views to {role}")
 
 
-async def repeat_erasures(cluster: PostgresCluster) -> None:
+async def reapply_personal_data_erasures(cluster: PostgresCluster) -> None:
     """Delete the keys of all persons recorded as erased, in case the vault's backup is older than the event store's."""
     async with (
-        open_session(cluster.dsn(get_database_name("intake"), get_owner_role("intake"))) as intake_connection,
-        open_session(cluster.dsn(get_database_name("vault"), get_owner_role("vault"))) as vault,
+        open_session(
+            cluster.build_database_dsn(get_database_name("intake"), get_owner_role("intake"))
+        ) as intake_connection,
+        open_session(cluster.build_database_dsn(get_database_name("vault"), get_owner_role("vault"))) as vault,
     ):
         erased = [r["subject"] for r in await intake_connection.fetch(ERASED_PERSONS_SQL, ApplicantErased.name())]
         await vault.execute("delete from keys where person = any($1::uuid[])", erased)

@@ -8,7 +8,7 @@ from pathlib import Path
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import PostgresCluster
 from reglament.settings import Settings
-from reglament.storage.home_folder import HomeUnusable
+from reglament.storage.home_folder import InstallationHomeUnusable
 
 
 @contextmanager
@@ -21,10 +21,12 @@ def open_postgres(home: Path, new: bool = False) -> Iterator[PostgresCluster]:
         yield Settings.from_environment({"SECRETS": str(home / "secrets"), **os.environ})
         return
     if not (home / "installation.json").exists():
-        raise HomeUnusable(f"{home} holds no installation, and POSTGRES_HOST is not set; `reglament run` makes one")
+        raise InstallationHomeUnusable(
+            f"{home} holds no installation, and POSTGRES_HOST is not set; `reglament run` makes one"
+        )
     embedded = EmbeddedPostgres(home)
     if not new and not embedded.data.exists():
-        raise HomeUnusable(f"{home} holds no databases; if they are on another server, set POSTGRES_HOST")
+        raise InstallationHomeUnusable(f"{home} holds no databases; if they are on another server, set POSTGRES_HOST")
     if embedded.owner_pid is not None:  # In a running stack, only the administrator needs no password.
         yield Settings.from_environment({"POSTGRES_HOST": str(embedded.socket)})
         return

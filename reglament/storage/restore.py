@@ -21,9 +21,9 @@ from deploy.postgres.provision import (
 from deploy.postgres.session import open_session
 from reglament.storage import stores
 from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, CannotRestore, copy_secrets, run_postgres_tool
-from reglament.storage.home import SAMPLE_CASE_MARKER_FILE, Home
-from reglament.storage.home_folder import write_privately
-from reglament.storage.moved_stores import adopt_moved_store, repeat_erasures
+from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
+from reglament.storage.home_folder import write_owner_only_file
+from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_store_from_other_cluster
 from reglament.storage.postgres import open_postgres
 from shared.contracts.topics import READERS, SERVICES
 
@@ -31,13 +31,13 @@ from shared.contracts.topics import READERS, SERVICES
 RESET_DELIVERY_CHECKPOINTS_SQL = "delete from cursors where name = $1 or name like 'kafka:%'"
 
 
-async def restore_all(home: Path, folder: Path) -> list[str]:
+async def restore_full_backup(home: Path, folder: Path) -> list[str]:
     """Create a new installation in `home` from a full backup, and return the names of the restored databases.
 
     The databases go into `home`, or onto the server in POSTGRES_HOST. The folder is built under a temporary name and
     renamed at the end, so a failure leaves nothing behind. Raises CannotRestore.
     """
-    _require_empty_home(home)
+    _require_empty_data_folder(home)
     files = _find_dump_files(folder)
     require_recent_backup(folder / "vault", datetime.now(UTC))
     staging = home.with_name(f"{home.name}.restoring")
@@ -46,7 +46,7 @@ async def restore_all(home: Path, folder: Path) -> list[str]:
         copy_secrets(folder / "vault", staging)
         with open_postgres(staging, new=True) as cluster:
             await _restore_databases(cluster, files)
-        write_privately(staging / SAMPLE_CASE_MARKER_FILE, "")
+        write_owner_only_file(staging / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
         staging.rename(home)
     finally:
         shutil.rmtree(staging, ignore_errors=True)
@@ -73,20 +73,20 @@ async def restore_service(home: Path, folder: Path, service: str) -> int:
         await stores.create_databases(postgres)
         await _replace_database(postgres, service, file)
         for neighbour in (s for s in SERVICES if s == service or service in READERS[s]):
-            async with open_session(postgres.dsn(get_database_name(neighbour))) as connection:
+            async with open_session(postgres.build_database_dsn(get_database_name(neighbour))) as connection:
                 await connection.execute(RESET_DELIVERY_CHECKPOINTS_SQL, f"copy:{service}")
-        return (await stores.prepare_databases(postgres, Home.open(home).demonstration))[service]
+        return (await stores.prepare_databases(postgres, InstallationHome.open(home).demonstration))[service]
 
 
 async def _replace_database(postgres: EmbeddedPostgres, service: str, file: Path) -> None:
     """Restore the dump into a new database, then swap it with the old one in a single transaction."""
     name, staging, old = (get_database_name(n) for n in (service, f"{service}_restored", f"{service}_replaced"))
-    async with open_session(postgres.dsn("postgres")) as admin:
+    async with open_session(postgres.build_database_dsn("postgres")) as admin:
         for leftover in (staging, old):
             await admin.execute(f"drop database if exists {leftover}")
         await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=get_owner_role(service)))
-        run_postgres_tool("pg_restore", postgres.dsn(staging), "--exit-on-error", str(file))
-        await adopt_moved_store(postgres.dsn(staging, get_owner_role(service)), service)
+        run_postgres_tool("pg_restore", postgres.build_database_dsn(staging), "--exit-on-error", str(file))
+        await repair_store_from_other_cluster(postgres.build_database_dsn(staging, get_owner_role(service)), service)
         await admin.execute(
             f"begin; alter database {name} rename to {old}; alter database {staging} rename to {name}; end"
         )
@@ -111,19 +111,22 @@ async def _restore_databases(cluster: PostgresCluster, files: dict[str, Path]) -
     async with _drop_databases_on_failure(cluster):
         await stores.create_databases(cluster)
         for name, file in files.items():
-            run_postgres_tool("pg_restore", cluster.dsn(get_database_name(name)), "--exit-on-error", str(file))
-        for service in SERVICES:
-            await adopt_moved_store(
-                cluster.dsn(get_database_name(service), get_owner_role(service)), cluster.prefix + service
+            run_postgres_tool(
+                "pg_restore", cluster.build_database_dsn(get_database_name(name)), "--exit-on-error", str(file)
             )
-        await repeat_erasures(cluster)
+        for service in SERVICES:
+            await repair_store_from_other_cluster(
+                cluster.build_database_dsn(get_database_name(service), get_owner_role(service)),
+                cluster.database_name_prefix + service,
+            )
+        await reapply_personal_data_erasures(cluster)
 
 
 @asynccontextmanager
 async def _drop_databases_on_failure(cluster: PostgresCluster) -> AsyncIterator[None]:
     """Require that none of the databases exists yet, and drop them all if the block fails."""
-    names = [cluster.prefix + get_database_name(name) for name in stores.DATABASES]
-    async with open_session(cluster.dsn("postgres")) as admin:
+    names = [cluster.database_name_prefix + get_database_name(name) for name in stores.DATABASES]
+    async with open_session(cluster.build_database_dsn("postgres")) as admin:
         if existing := await admin.fetchval(
             "select min(datname) from pg_database where datname = any($1::text[])", names
         ):
@@ -138,7 +141,7 @@ async def _drop_databases_on_failure(cluster: PostgresCluster) -> AsyncIterator[
             raise
 
 
-def _require_empty_home(home: Path) -> None:
+def _require_empty_data_folder(home: Path) -> None:
     if home.exists() and any(home.iterdir()):
         raise CannotRestore(f"{home} is not empty; restore into a new REGLAMENT_HOME")
 

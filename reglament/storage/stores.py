@@ -9,7 +9,11 @@ from deploy.postgres.provision import PostgresCluster, get_database_name, get_ow
 from deploy.postgres.session import open_session
 from reglament.storage.demonstration_start import choose_initial_clock_time
 from reglament.storage.missing_events import record_missing_events
-from reglament.storage.moved_stores import adopt_moved_store, is_moved_store, repeat_erasures
+from reglament.storage.moved_stores import (
+    is_store_from_other_cluster,
+    reapply_personal_data_erasures,
+    repair_store_from_other_cluster,
+)
 from shared.contracts.topics import SERVICES
 from shared.kernel.migrate import migrate
 from shared.kernel.postgres.connections import open_pool
@@ -17,12 +21,12 @@ from shared.kernel.postgres.pool import Pool
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL as VAULT_SCHEMA
-from shared.kernel.store.vault import NoVault, Vault
+from shared.kernel.store.vault import DisabledKeyVault, KeyVault
 from shared.telemetry.log import log
 
 PACKAGE_ROOT = Path(__file__).parents[2]
 DATABASES = (*SERVICES, "vault", "demonstration")
-VAULT_GRANTS = {"intake": "select, insert, delete"} | dict.fromkeys(
+KEY_VAULT_PRIVILEGES_BY_SERVICE = {"intake": "select, insert, delete"} | dict.fromkeys(
     ("expertise", "commission", "notification"), "select"
 )
 
@@ -43,62 +47,74 @@ async def prepare_databases(
     for service in SERVICES:
         migrations_folder = PACKAGE_ROOT / "services" / service / "migrations"
         await migrate(
-            cluster.dsn(get_database_name(service), get_owner_role(service)),
-            cluster.prefix + service,
+            cluster.build_database_dsn(get_database_name(service), get_owner_role(service)),
+            cluster.database_name_prefix + service,
             migrations_folder,
         )
-    await _prepare_vault(cluster)
+    await _prepare_key_vault_database(cluster)
     if demonstration:
-        await _prepare_clock(cluster)
-    await _adopt_moved_stores(cluster)
+        await _prepare_demo_clock_database(cluster)
+    await _repair_stores_from_other_cluster(cluster)
     return await record_missing_events(cluster)
 
 
-async def _adopt_moved_stores(cluster: PostgresCluster) -> None:
+async def _repair_stores_from_other_cluster(cluster: PostgresCluster) -> None:
     """Make event stores that were moved here with PostgreSQL's own tools usable, as `restore` does."""
-    owners = {service: cluster.dsn(get_database_name(service), get_owner_role(service)) for service in SERVICES}
-    if any([await is_moved_store(dsn) for dsn in owners.values()]):
-        await repeat_erasures(cluster)  # Do this first: once the stores are adopted, this branch never runs again.
+    owners = {
+        service: cluster.build_database_dsn(get_database_name(service), get_owner_role(service)) for service in SERVICES
+    }
+    if any([await is_store_from_other_cluster(dsn) for dsn in owners.values()]):
+        await reapply_personal_data_erasures(
+            cluster
+        )  # Do this first: once the stores are adopted, this branch never runs again.
         for service, dsn in owners.items():
-            await adopt_moved_store(dsn, cluster.prefix + service)
+            await repair_store_from_other_cluster(dsn, cluster.database_name_prefix + service)
         log("logs-began-anew")
 
 
 async def open_event_store(cluster: PostgresCluster, service: str) -> EventStore:
-    return await EventStore(service, cluster.dsn(get_database_name(service), service)).open()
+    return await EventStore(service, cluster.build_database_dsn(get_database_name(service), service)).open()
 
 
-async def open_vault(cluster: PostgresCluster, service: str) -> Vault:
+async def open_vault(cluster: PostgresCluster, service: str) -> KeyVault:
     """Open the key vault with this service's database privileges. A service with none gets an empty vault."""
-    if service not in VAULT_GRANTS:
-        return NoVault()
-    return Vault(await _open_small_pool(cluster.dsn(get_database_name("vault"), service)))
+    if service not in KEY_VAULT_PRIVILEGES_BY_SERVICE:
+        return DisabledKeyVault()
+    return KeyVault(await _open_small_connection_pool(cluster.build_database_dsn(get_database_name("vault"), service)))
 
 
 async def open_clock(cluster: PostgresCluster) -> DemonstrationClock:
-    return DemonstrationClock(await _open_small_pool(cluster.dsn(get_database_name("demonstration"), "demonstration")))
+    return DemonstrationClock(
+        await _open_small_connection_pool(
+            cluster.build_database_dsn(get_database_name("demonstration"), "demonstration")
+        )
+    )
 
 
-async def _open_small_pool(dsn: str) -> Pool[asyncpg.Record]:
+async def _open_small_connection_pool(dsn: str) -> Pool[asyncpg.Record]:
     return await open_pool(dsn, 4, asyncpg.Record)
 
 
-async def _prepare_vault(cluster: PostgresCluster) -> None:
-    async with open_session(cluster.dsn(get_database_name("vault"), get_owner_role("vault"))) as connection:
+async def _prepare_key_vault_database(cluster: PostgresCluster) -> None:
+    async with open_session(
+        cluster.build_database_dsn(get_database_name("vault"), get_owner_role("vault"))
+    ) as connection:
         await connection.execute(VAULT_SCHEMA)
-        for service, privileges in VAULT_GRANTS.items():
-            role = cluster.prefix + service
+        for service, privileges in KEY_VAULT_PRIVILEGES_BY_SERVICE.items():
+            role = cluster.database_name_prefix + service
             await connection.execute(
-                f"grant connect on database {cluster.prefix}{get_database_name('vault')} to {role}"
+                f"grant connect on database {cluster.database_name_prefix}{get_database_name('vault')} to {role}"
             )
             await connection.execute(f"grant {privileges} on keys to {role}")
 
 
-async def _prepare_clock(cluster: PostgresCluster) -> None:
+async def _prepare_demo_clock_database(cluster: PostgresCluster) -> None:
     async with open_session(
-        cluster.dsn(get_database_name("demonstration"), get_owner_role("demonstration"))
+        cluster.build_database_dsn(get_database_name("demonstration"), get_owner_role("demonstration"))
     ) as connection:
-        pool = await _open_small_pool(cluster.dsn(get_database_name("demonstration"), get_owner_role("demonstration")))
+        pool = await _open_small_connection_pool(
+            cluster.build_database_dsn(get_database_name("demonstration"), get_owner_role("demonstration"))
+        )
         await DemonstrationClock(pool).initialize(choose_initial_clock_time())
         await pool.close()
-        await connection.execute(f"grant select, update on clock to {cluster.prefix}demonstration")
+        await connection.execute(f"grant select, update on clock to {cluster.database_name_prefix}demonstration")

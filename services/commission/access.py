@@ -7,26 +7,26 @@ from fastapi import Depends
 from shared.case.refusals import UnknownApplication
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, NotYourProvider
-from shared.web.access import allow
-from shared.web.command_request import CommandRequest, command_from
+from shared.web.access import allow_roles
+from shared.web.command_request import CommandRequest, command_request_for_roles
 
-PREFIX = "/api/commission/v1"
+COMMISSION_API_PREFIX = "/api/commission/v1"
 
-SEATED_ROLES = (Role.MEMBER, Role.CHAIR, Role.SECRETARY)
-PROVIDER_ROLES = (Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY)
-CONVENER_ROLES = (*PROVIDER_ROLES, Role.SECRETARY)
+SITTING_PARTICIPANT_ROLES = (Role.MEMBER, Role.CHAIR, Role.SECRETARY)
+PROVIDER_OFFICIAL_ROLES = (Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY)
+SITTING_CONVENER_ROLES = (*PROVIDER_OFFICIAL_ROLES, Role.SECRETARY)
 """The roles that arrange agendas in at least one procedure. A case's own step says which of them applies."""
-VIEWER_ROLES = (*PROVIDER_ROLES, *SEATED_ROLES, Role.AUDITOR)
+SITTING_VIEWER_ROLES = (*PROVIDER_OFFICIAL_ROLES, *SITTING_PARTICIPANT_ROLES, Role.AUDITOR)
 
-OperatorOrAuditor = Annotated[Caller, Depends(allow(Role.OPERATOR, Role.AUDITOR))]
-ByOperator = Annotated[CommandRequest, command_from(Role.OPERATOR)]
-ByConvener = Annotated[CommandRequest, command_from(*CONVENER_ROLES)]
-BySecretary = Annotated[CommandRequest, command_from(Role.SECRETARY)]
-ByMember = Annotated[CommandRequest, command_from(*SEATED_ROLES)]
-ByChancellery = Annotated[CommandRequest, command_from(Role.CHANCELLERY)]
-ByHead = Annotated[CommandRequest, command_from(Role.HEAD)]
-Member = Annotated[Caller, Depends(allow(*SEATED_ROLES))]
-Viewer = Annotated[Caller, Depends(allow(*VIEWER_ROLES))]
+OperatorOrAuditorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR, Role.AUDITOR))]
+OperatorCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.OPERATOR)]
+ConvenerCommandRequest = Annotated[CommandRequest, command_request_for_roles(*SITTING_CONVENER_ROLES)]
+SecretaryCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.SECRETARY)]
+ParticipantCommandRequest = Annotated[CommandRequest, command_request_for_roles(*SITTING_PARTICIPANT_ROLES)]
+ChancelleryCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.CHANCELLERY)]
+OfficeHeadCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.HEAD)]
+SittingParticipantCaller = Annotated[Caller, Depends(allow_roles(*SITTING_PARTICIPANT_ROLES))]
+SittingViewerCaller = Annotated[Caller, Depends(allow_roles(*SITTING_VIEWER_ROLES))]
 
 
 def require_provider_official(caller: Caller, provider: str, *roles: Role) -> None:

@@ -4,14 +4,14 @@ from uuid import UUID
 
 from fastapi import APIRouter
 
-from services.commission.access import PREFIX, ByOperator
+from services.commission.access import COMMISSION_API_PREFIX, OperatorCommandRequest
 from services.commission.body.commands import Appoint
-from services.commission.handlers import appoint
+from services.commission.handlers import appoint_to_deciding_body
 from shared.web.command_execution import Accepted
 
-router = APIRouter(prefix=PREFIX, tags=["bodies"])
+router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["bodies"])
 
 
-@router.post("/bodies/{body}/appointments", summary="Appoint a person to a seat from a given day")
-async def give_seat(body: UUID, by: ByOperator, command: Appoint) -> Accepted:
-    return await by.execute(appoint, body, command)
+@router.post("/bodies/{body}/appointments", name="give_seat", summary="Appoint a person to a seat from a given day")
+async def appoint_person_to_deciding_body(body: UUID, by: OperatorCommandRequest, command: Appoint) -> Accepted:
+    return await by.execute(appoint_to_deciding_body, body, command)

@@ -3,19 +3,19 @@
 from collections import defaultdict
 from typing import Any
 
-from services.commission.body.access import load_body
+from services.commission.body.access import load_deciding_body
 from services.commission.contract.available_commands import offer_contract_commands
-from services.commission.contract.domain import Contract, contract_stream_id
+from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.determination.available_commands import offer_determination_commands
 from services.commission.entitlement.domain import Entitlement
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
-from services.commission.people.available_commands import offer_list_commands
+from services.commission.people.available_commands import offer_recipient_list_commands
 from services.commission.projections import get_scheduled_sitting, query_docket_entries
-from services.commission.result.available_commands import offer_result_commands
-from services.commission.result.domain import Result, result_stream_id
+from services.commission.result.available_commands import offer_result_document_commands
+from services.commission.result.domain import ResultDocuments, result_stream_id
 from services.commission.sitting.agenda_available_commands import offer_agenda_commands, offer_convene_command
 from services.commission.sitting.available_commands import (
-    offer_item_corrections,
+    offer_agenda_item_corrections,
     offer_member_commands,
     offer_secretary_commands,
 )
@@ -34,18 +34,18 @@ async def offer_application_commands(work: UnitOfWork, case: Case, caller: Calle
     if scheduled := get_scheduled_sitting(case):
         sitting = await work.load(Sitting, Sitting.create_id(scheduled))
         offers += await offer_sitting_commands(work, sitting, caller, language, sitting.items[case.application])
-    if contract := await work.find(Contract, contract_stream_id(case.application)):
+    if contract := await work.find(GrantContract, contract_stream_id(case.application)):
         offers += offer_contract_commands(contract, caller)
-    offers += offer_result_commands(case, await work.find(Result, result_stream_id(case.application)))
-    offers += await offer_list_commands(work, case)
-    offers += await _offer_grant_commands(work, case, language)
+    offers += offer_result_document_commands(case, await work.find(ResultDocuments, result_stream_id(case.application)))
+    offers += await offer_recipient_list_commands(work, case)
+    offers += await _offer_decision_and_benefit_commands(work, case, language)
     offers += list_time_limit_commands(case, language)
     return offers
 
 
-async def _offer_grant_commands(work: UnitOfWork, case: Case, language: Language) -> list[Offer]:
+async def _offer_decision_and_benefit_commands(work: UnitOfWork, case: Case, language: Language) -> list[Offer]:
     """Return the commands for an official's determination and for the entitlement that it granted."""
-    today, gives = case.calendar.local_date(work.now), case.procedure.gives
+    today, gives = case.calendar.to_local_date(work.now), case.procedure.gives
     offers = await offer_determination_commands(work, case, language)
     entitlement = await work.find(Entitlement, Entitlement.create_id(case.application)) if gives else None
     if entitlement and not entitlement.annulled:
@@ -62,7 +62,10 @@ async def offer_sitting_commands(
     """
     if sitting.end_reason or (sitting.protocol and sitting.protocol.is_final):
         return []
-    body, items = await load_body(work, sitting.body), [selected_item] if selected_item else sitting.current_items
+    body, items = (
+        await load_deciding_body(work, sitting.body),
+        [selected_item] if selected_item else sitting.current_agenda_items,
+    )
     offers = await offer_agenda_commands(work, sitting, body, caller, items, language)
     offers += offer_member_commands(sitting, items, caller.account)
     if body.is_secretary(caller.account, sitting.to_local_date(work.now)):
@@ -71,7 +74,7 @@ async def offer_sitting_commands(
         titles = defaultdict(lambda: "–", {a: e.summary["about"] for a, e in docket.items()})
         benefit_choices = {a: _list_benefit_choices(e.summary["gives"], language) for a, e in docket.items()}
         offers += offer_secretary_commands(sitting, items, names, titles, benefit_choices)
-        offers += offer_item_corrections(sitting, selected_item, names) if selected_item else ()
+        offers += offer_agenda_item_corrections(sitting, selected_item, names) if selected_item else ()
     return offers
 
 

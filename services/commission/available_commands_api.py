@@ -6,26 +6,26 @@ from zoneinfo import ZoneInfo
 
 from fastapi import APIRouter, Depends, Request
 
-from services.commission.access import PREFIX, OperatorOrAuditor
+from services.commission.access import COMMISSION_API_PREFIX, OperatorOrAuditorCaller
 from services.commission.available_commands import offer_application_commands, offer_sitting_commands
-from services.commission.body.access import load_all_bodies, load_body
-from services.commission.body.titles import collect_required_bodies
-from services.commission.body_available_commands import offer_form_body, offer_seat_commands
+from services.commission.body.access import load_all_deciding_bodies, load_deciding_body
+from services.commission.body.titles import collect_required_deciding_bodies
+from services.commission.body_available_commands import offer_create_deciding_body_commands, offer_membership_commands
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.domain import Sitting
 from shared.case.loading import load_case, load_edition_contents
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.web.access import allow
+from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import CommandShown
-from shared.web.command_request import begin_read_work
+from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage, negotiate_language
 from shared.web.read_your_writes import ReadYourWrites
 
-AnyCaller = Annotated[Caller, Depends(allow(*Role))]
+AnyCaller = Annotated[Caller, Depends(allow_roles(*Role))]
 
-router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
+router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 
 
 @router.get(
@@ -36,7 +36,7 @@ router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadY
 async def list_application_commands(
     request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage
 ) -> list[CommandShown]:
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     return await filter_available_commands(
         request, await offer_application_commands(work, case, caller, language), case
@@ -49,10 +49,14 @@ async def list_application_commands(
     summary="Commands available to me for forming bodies",
     dependencies=[Depends(negotiate_language)],
 )
-async def list_body_collection_commands(request: Request, caller: OperatorOrAuditor) -> list[CommandShown]:
-    work = await begin_read_work(request, caller)
-    required_bodies = collect_required_bodies(await load_edition_contents(work.store, work.now))
-    return await filter_available_commands(request, offer_form_body(required_bodies, await load_all_bodies(work)))
+async def list_commands_to_form_deciding_bodies(
+    request: Request, caller: OperatorOrAuditorCaller
+) -> list[CommandShown]:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    required_bodies = collect_required_deciding_bodies(await load_edition_contents(work.store, work.now))
+    return await filter_available_commands(
+        request, offer_create_deciding_body_commands(required_bodies, await load_all_deciding_bodies(work))
+    )
 
 
 @router.get(
@@ -61,10 +65,12 @@ async def list_body_collection_commands(request: Request, caller: OperatorOrAudi
     summary="Commands available to me for this body",
     dependencies=[Depends(negotiate_language)],
 )
-async def list_body_commands(request: Request, body: UUID, caller: OperatorOrAuditor) -> list[CommandShown]:
-    work = await begin_read_work(request, caller)
+async def list_deciding_body_commands(
+    request: Request, body: UUID, caller: OperatorOrAuditorCaller
+) -> list[CommandShown]:
+    work = await begin_unit_of_work_for_reading(request, caller)
     return await filter_available_commands(
-        request, offer_seat_commands(await load_body(work, body), work.now.date(), caller.account)
+        request, offer_membership_commands(await load_deciding_body(work, body), work.now.date(), caller.account)
     )
 
 
@@ -76,10 +82,11 @@ async def list_sitting_commands(
 
     For another item, request its application's commands.
     """
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     loaded_sitting = await work.load(Sitting, Sitting.create_id(sitting))
     commands = await offer_sitting_commands(work, loaded_sitting, caller, language)
     cases = await load_cases(
-        work, [item.application for item in loaded_sitting.current_items or loaded_sitting.active_items[:1]]
+        work,
+        [item.application for item in loaded_sitting.current_agenda_items or loaded_sitting.active_agenda_items[:1]],
     )
     return await filter_available_commands(request, commands, *cases, zone=ZoneInfo(loaded_sitting.terms.zone))

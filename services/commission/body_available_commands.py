@@ -6,8 +6,8 @@ from uuid import UUID
 
 from services.commission import api
 from services.commission.body import api as bodies
-from services.commission.body.domain import Body, Seat
-from services.commission.body.titles import BodyTitles
+from services.commission.body.domain import DecidingBody, Seat
+from services.commission.body.titles import DecidingBodyTitles
 from shared.identity.roles import Role
 from shared.texts.texts import load_display_names
 from shared.web.available_commands.offer import Offer
@@ -19,10 +19,12 @@ ROLE_BY_SEAT = {
     Seat.MEMBER: Role.MEMBER,
 }
 """The role in which the holder of each seat acts."""
-PEOPLE_URL = "/api/intake/v1/people?role={role}&provider={provider}"
+PEOPLE_BY_ROLE_URL_TEMPLATE = "/api/intake/v1/people?role={role}&provider={provider}"
 
 
-def offer_form_body(required: Mapping[tuple[str, str], BodyTitles], formed: Iterable[Body]) -> Iterator[Offer]:
+def offer_create_deciding_body_commands(
+    required: Mapping[tuple[str, str], DecidingBodyTitles], formed: Iterable[DecidingBody]
+) -> Iterator[Offer]:
     """Yield a "form-body" command for each required body that does not exist yet."""
     existing = {(body.kind, body.provider) for body in formed}
     for (kind, provider), titles in required.items():
@@ -30,21 +32,26 @@ def offer_form_body(required: Mapping[tuple[str, str], BodyTitles], formed: Iter
             preset_fields = {"kind": kind, "provider": provider}
             summary = {"kind": titles.title, "provider": titles.provider_title}
             yield Offer(
-                "form-body", bodies.form_body, {}, preset_fields, item=f"{provider}.{kind}", summary_values=summary
+                "form-body",
+                bodies.create_deciding_body,
+                {},
+                preset_fields,
+                item=f"{provider}.{kind}",
+                summary_values=summary,
             )
 
 
-def offer_seat_commands(body: Body, today: date, sample_account: UUID) -> Iterator[Offer]:
+def offer_membership_commands(body: DecidingBody, today: date, sample_account: UUID) -> Iterator[Offer]:
     """Yield the commands that appoint to and relieve of a body's seats. `sample_account` is used for the dry run."""
     path_params, current_tenures = {"body": body.body}, [tenure for tenure in body.tenures if tenure.until is None]
     for seat, role in ROLE_BY_SEAT.items():
         if seat is Seat.MEMBER or not any(tenure.seat == seat for tenure in current_tenures):
             yield Offer(
                 "appoint",
-                api.give_seat,
+                api.appoint_person_to_deciding_body,
                 path_params,
                 preset_fields={"seat": seat, "name": None},
-                choices={"account": PEOPLE_URL.format(role=role, provider=body.provider)},
+                choices={"account": PEOPLE_BY_ROLE_URL_TEMPLATE.format(role=role, provider=body.provider)},
                 schema={"since": {"type": "string", "format": "date", "default": today.isoformat()}},
                 example={"account": str(sample_account)},
                 item=seat,
@@ -55,7 +62,7 @@ def offer_seat_commands(body: Body, today: date, sample_account: UUID) -> Iterat
         earliest = max(today, tenure.since).isoformat()
         yield Offer(
             "relieve",
-            bodies.end_seat,
+            bodies.remove_from_deciding_body,
             path_params,
             preset_fields={"account": str(tenure.account), "seat": tenure.seat},
             schema={"until": {"type": "string", "format": "date", "default": earliest}},

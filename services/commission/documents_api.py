@@ -7,51 +7,54 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
-from services.commission.body.access import load_body
-from services.commission.contract.api import SIGNING_OFFICIAL_ROLES, build_contract_paper
-from services.commission.contract.domain import Contract, contract_stream_id
+from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.body.access import load_deciding_body
+from services.commission.contract.api import SIGNING_OFFICIAL_ROLES, build_printable_contract
+from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.contract.handlers import SIGN_CONTRACT_STEP
 from services.commission.determination.api import (
-    build_determination_paper,
+    build_printable_decision,
     is_visible_to_applicant,
     require_involved_official,
 )
 from services.commission.determination.corrections import list_determinations
-from services.commission.result.access import load_result, require_result_access
-from services.commission.result.api import build_result_paper
+from services.commission.result.access import load_result_documents, require_result_access
+from services.commission.result.api import build_printable_result_document
 from services.commission.sitting.access import load_sitting_for_reader
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.protocol_api import build_sitting_paper
+from services.commission.sitting.protocol_api import build_printable_protocol_or_annex
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined, ProtocolDrawn
 from shared.contracts.people import ListPaid
-from shared.documents.issuing import require_latest_version
+from shared.documents.issuing import require_latest_document_version
 from shared.documents.rendering import PdfDocument
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused
-from shared.web.access import allow
-from shared.web.command_request import begin_read_work
+from shared.web.access import allow_roles
+from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.documents import PaperListed, build_document_link
 from shared.web.documents_by_code import DocumentFinder, NeverCompleted, NotCompleteYet, load_case_anonymously
 from shared.web.language import RequestLanguage
 
-KindAndUrl = tuple[str, str]
+DocumentKindAndUrl = tuple[str, str]
 
-router = APIRouter(prefix=PREFIX, tags=["papers"])
+router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["papers"])
 
 
 @router.get(
     "/applications/{application}/papers", name="printable", summary="Documents of this application that I may print"
 )
 async def list_printable_documents(
-    request: Request, application: UUID, caller: Annotated[Caller, Depends(allow(*Role))], language: RequestLanguage
+    request: Request,
+    application: UUID,
+    caller: Annotated[Caller, Depends(allow_roles(*Role))],
+    language: RequestLanguage,
 ) -> list[PaperListed]:
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     is_applicant = can_act_for_applicant(case, caller.account, work.now)
     kinds_and_urls = [
@@ -63,13 +66,13 @@ async def list_printable_documents(
     return [build_document_link(kind, url, language) for kind, url in kinds_and_urls]
 
 
-async def _list_protocol_documents(work: UnitOfWork, case: Case, caller: Caller) -> list[KindAndUrl]:
+async def _list_protocol_documents(work: UnitOfWork, case: Case, caller: Caller) -> list[DocumentKindAndUrl]:
     """Return the protocol and this application's annex, if they exist and the caller may read the sitting."""
     if drafted := case.get_latest_event(ProtocolDrawn):
         with suppress(Refused):
             sitting, _ = await load_sitting_for_reader(work, drafted.sitting, caller)
             if sitting.protocol:
-                sitting_url = f"{PREFIX}/sittings/{drafted.sitting}"
+                sitting_url = f"{COMMISSION_API_PREFIX}/sittings/{drafted.sitting}"
                 return [
                     ("protocol", f"{sitting_url}/protocol/paper"),
                     ("protocol-annex", f"{sitting_url}/items/{case.application}/paper"),
@@ -79,22 +82,22 @@ async def _list_protocol_documents(work: UnitOfWork, case: Case, caller: Caller)
 
 async def _list_contract_documents(
     work: UnitOfWork, case: Case, caller: Caller, is_applicant: bool
-) -> list[KindAndUrl]:
+) -> list[DocumentKindAndUrl]:
     """Return the contract, if it exists and the caller may read it. The applicant sees it once signing has opened."""
     contract_visible = (
         case.progress.get_open_step(SIGN_CONTRACT_STEP)
-        or case.progress.get_completion(SIGN_CONTRACT_STEP)
+        or case.progress.get_step_completion(SIGN_CONTRACT_STEP)
         or case.progress.ended
     )
-    if (not is_applicant or contract_visible) and await work.find(Contract, contract_stream_id(case.application)):
+    if (not is_applicant or contract_visible) and await work.find(GrantContract, contract_stream_id(case.application)):
         with suppress(Refused):
             if not is_applicant:
                 require_provider_official(caller, case.registered.provider, *SIGNING_OFFICIAL_ROLES)
-            return [("contract", f"{PREFIX}/contracts/{case.application}/paper")]
+            return [("contract", f"{COMMISSION_API_PREFIX}/contracts/{case.application}/paper")]
     return []
 
 
-def _iter_determination_documents(case: Case, caller: Caller, is_applicant: bool) -> Iterator[KindAndUrl]:
+def _iter_determination_documents(case: Case, caller: Caller, is_applicant: bool) -> Iterator[DocumentKindAndUrl]:
     """Yield the decision or refusal, if the caller may read it. The provider's officials also get the pay list."""
     determination = case.get_latest_event(ApplicationDetermined)
     if determination is None or (is_applicant and not is_visible_to_applicant(case)):
@@ -103,75 +106,79 @@ def _iter_determination_documents(case: Case, caller: Caller, is_applicant: bool
         if not is_applicant:
             require_involved_official(case, caller)
         kind = "refusal" if determination.ground else "decision"
-        yield kind, f"{PREFIX}/determinations/{case.application}/paper"
+        yield kind, f"{COMMISSION_API_PREFIX}/determinations/{case.application}/paper"
         if case.get_latest_event(ListPaid) and not is_applicant:
-            require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
-            yield "pay-list", f"{PREFIX}/lists/{case.application}/pay-list.xlsx"
+            require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
+            yield "pay-list", f"{COMMISSION_API_PREFIX}/lists/{case.application}/pay-list.xlsx"
 
 
-async def _list_result_documents(work: UnitOfWork, case: Case, caller: Caller, is_applicant: bool) -> list[KindAndUrl]:
+async def _list_result_documents(
+    work: UnitOfWork, case: Case, caller: Caller, is_applicant: bool
+) -> list[DocumentKindAndUrl]:
     """Return the result documents that the caller may read. The applicant sees them once they are issued."""
     with suppress(Refused):
         if not is_applicant:
             await require_result_access(work, caller, case)
-        result = await load_result(work, case.application)
+        result = await load_result_documents(work, case.application)
         kinds = result.digests if result.channel or not is_applicant else ()
-        return [(kind, f"{PREFIX}/results/{case.application}/papers/{kind}") for kind in kinds]
+        return [(kind, f"{COMMISSION_API_PREFIX}/results/{case.application}/papers/{kind}") for kind in kinds]
     return []
 
 
-async def _contract_by_code(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
+async def _find_contract_by_verification_code(
+    request: Request, work: UnitOfWork, _: int | None, application: str
+) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
-    contract = await work.load(Contract, contract_stream_id(case.application))
+    contract = await work.load(GrantContract, contract_stream_id(case.application))
     if contract.end_state:
         raise NeverCompleted
     if not contract.in_force:
         raise NotCompleteYet
-    return await build_contract_paper(request, work, contract)
+    return await build_printable_contract(request, work, contract)
 
 
-async def _protocol_by_code(
+async def _find_protocol_by_verification_code(
     request: Request, work: UnitOfWork, version_number: int | None, sitting: str, application: str | None = None
 ) -> PdfDocument:
     loaded_sitting = await work.load(Sitting, Sitting.create_id(UUID(sitting)))
-    require_latest_version(
+    require_latest_document_version(
         version_number, [loaded_sitting.to_local_date(at) for at in loaded_sitting.protocol_drafted_at]
     )
     if not (loaded_sitting.protocol and loaded_sitting.protocol.is_final):
         raise NotCompleteYet
     application_id = (await load_case_anonymously(request, work, application)).application if application else None
-    return await build_sitting_paper(
-        request, work, loaded_sitting, await load_body(work, loaded_sitting.body), application_id
+    return await build_printable_protocol_or_annex(
+        request, work, loaded_sitting, await load_deciding_body(work, loaded_sitting.body), application_id
     )
 
 
-async def _result_by_code(
+async def _find_result_by_verification_code(
     request: Request, work: UnitOfWork, version_number: int | None, application: str, paper: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
-    result = await load_result(work, case.application)
-    require_latest_version(version_number, [case.calendar.local_date(at) for at in result.prepared_at])
+    result = await load_result_documents(work, case.application)
+    require_latest_document_version(version_number, [case.calendar.to_local_date(at) for at in result.prepared_at])
     if not result.channel:
         raise NotCompleteYet
-    return await build_result_paper(request, work, case, result, paper)
+    return await build_printable_result_document(request, work, case, result, paper)
 
 
-async def _determination_by_code(
+async def _find_decision_by_verification_code(
     request: Request, work: UnitOfWork, version_number: int | None, application: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
-    require_latest_version(
+    require_latest_document_version(
         version_number,
-        [case.calendar.local_date(determination.happened_at) for determination in list_determinations(case)],
+        [case.calendar.to_local_date(determination.happened_at) for determination in list_determinations(case)],
     )
     if not is_visible_to_applicant(case):
         raise NotCompleteYet
-    return await build_determination_paper(request, work, case)
+    return await build_printable_decision(request, work, case)
 
 
-FINDERS_BY_KIND: dict[str, DocumentFinder] = {
-    "determination": _determination_by_code,
-    "contract": _contract_by_code,
-    "protocol": _protocol_by_code,
-    "result": _result_by_code,
+DOCUMENT_FINDERS_BY_KIND: dict[str, DocumentFinder] = {
+    "determination": _find_decision_by_verification_code,
+    "contract": _find_contract_by_verification_code,
+    "protocol": _find_protocol_by_verification_code,
+    "result": _find_result_by_verification_code,
 }

@@ -2,38 +2,40 @@
 
 from uuid import UUID
 
-from services.commission.body.access import load_body
+from services.commission.body.access import load_deciding_body
 from services.commission.body.commands import Appoint
-from services.commission.body.domain import Body
+from services.commission.body.domain import DecidingBody
 from services.commission.body.refusals import UnknownPerson
 from services.commission.sitting.domain import Sitting
-from shared.case.officials import UNKNOWN_NAME, load_official_name
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_official_name
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 
-async def appoint(work: UnitOfWork, acting: ActorContext, body_id: UUID, command: Appoint) -> str:
+async def appoint_to_deciding_body(work: UnitOfWork, acting: ActorContext, body_id: UUID, command: Appoint) -> str:
     """Appoint a person to a seat and invite them to the body's upcoming sittings. Raises UnknownPerson."""
-    body = await load_body(work, body_id)
+    body = await load_deciding_body(work, body_id)
     acting.require_current_version(body)
     await work.load_person_keys([command.account])
     if not work.keys.has_key(command.account):  # every account has an encryption key
         raise UnknownPerson
     display_name = command.name or await load_official_name(work, command.account)
     name = (
-        Personal(person=command.account, text=display_name) if display_name and display_name != UNKNOWN_NAME else None
+        Personal(person=command.account, text=display_name)
+        if display_name and display_name != UNKNOWN_NAME_PLACEHOLDER
+        else None
     )
-    body.appoint(command.account, command.seat, command.since, name)
-    for sitting in body.list_sittings_from(command.since):
+    body.appoint_to_seat(command.account, command.seat, command.since, name)
+    for sitting in body.list_sittings_on_or_after(command.since):
         await _invite_to_sitting(work, body, sitting, command.account)
     work.save(body)
     return str(body.body)
 
 
-async def _invite_to_sitting(work: UnitOfWork, body: Body, sitting_id: UUID, account: UUID) -> None:
+async def _invite_to_sitting(work: UnitOfWork, body: DecidingBody, sitting_id: UUID, account: UUID) -> None:
     sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
-    if account in body.get_composition(sitting.terms.to_local_date(sitting.starts_at)).members:
-        await work.prepare_to_record(str(sitting_id))
+    if account in body.get_membership_on_day(sitting.terms.to_local_date(sitting.starts_at)).members:
+        await work.prepare_to_record_events(str(sitting_id))
         sitting.invite_new_member(account)
         work.save(sitting)

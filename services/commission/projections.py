@@ -10,8 +10,8 @@ from uuid import UUID
 
 from pydantic_core import from_json
 
-from services.commission.body.rules import SittingTerms, get_sitting_terms
-from shared.calendar.calendar import all_calendar_releases
+from services.commission.body.rules import SittingRules, get_sitting_rules
+from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.assignment import get_assigned_executor
 from shared.case.benefit_texts import describe_benefit_option, get_benefit_unit
 from shared.case.case import Case
@@ -24,10 +24,10 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.procedure.kinds import APPLICANT, PARTY_ROLES, STEP_KINDS
+from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY, STEP_KINDS
 
-SERVICE = "commission"
-CONVENE_STEP = "convene"
+COMMISSION_SERVICE_NAME = "commission"
+CONVENE_SITTING_STEP_KIND = "convene"
 SIGN_CONTRACT_STEP = "sign-contract"
 CREATE_TABLE_SQL = """create table {table}(
   subject text primary key, person uuid not null, applicant uuid not null, provider text not null,
@@ -39,12 +39,12 @@ create index on {table}(provider, due) where open <> '{{}}';
 create index on {table}(applicant) where parties <> '{{}}';
 create index on {table}(person)"""
 MAX_DOCKET_ROWS = 200
-BY_APPLICATION_SQL = "select * from views.docket where subject = any($1::text[])"
-AWAITING_SITTING_SQL = (
+DOCKET_ROWS_BY_APPLICATION_SQL = "select * from views.docket where subject = any($1::text[])"
+CASES_AWAITING_SITTING_SQL = (
     "select * from views.docket where provider = $1 and terms = $2 and open @> array['convene']"
     " order by due nulls last, subject limit $3"
 )
-ON_AGENDA_SQL = (
+CASES_ON_AGENDA_SQL = (
     "select * from views.docket where provider = any($1::text[]) and sitting is not null"
     " and open && array['sit', 'decide', 'draw-protocol', 'sign-protocol', 'approve-protocol']"
     " order by due nulls last, subject"
@@ -71,10 +71,10 @@ class DocketEntry:
 
 
 def project_docket_row(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
-    case = build_case(SERVICE, subject, rows, context.keys, context.editions)
-    if not case.get_steps_of_kind(CONVENE_STEP):
+    case = build_case(COMMISSION_SERVICE_NAME, subject, rows, context.keys, context.editions)
+    if not case.get_steps_of_kind(CONVENE_SITTING_STEP_KIND):
         return []
-    own_steps = [o for o in case.progress.open_steps if STEP_KINDS[o.step.kind].service == SERVICE]
+    own_steps = [o for o in case.progress.open_steps if STEP_KINDS[o.step.kind].service == COMMISSION_SERVICE_NAME]
     steps = {o.step.kind: _describe_open_step(case, o) for o in own_steps}
     return [
         {
@@ -82,20 +82,20 @@ def project_docket_row(subject: str, rows: list[EventRow], context: ProjectionCo
             "person": case.person,
             "applicant": case.registered.applicant.account,
             "provider": case.registered.provider,
-            "terms": make_agenda_key(case.procedure.sitting_body.kind, get_sitting_terms(case)),
+            "terms": make_agenda_key(case.procedure.deciding_body.kind, get_sitting_rules(case)),
             "holder": get_assigned_executor(case)
-            if case.get_current_step(CONVENE_STEP).role == Role.EXECUTOR
+            if case.get_current_step(CONVENE_SITTING_STEP_KIND).role == Role.EXECUTOR
             else None,
             "sitting": get_scheduled_sitting(case),
             "open": list(steps),
             "parties": [party for o in own_steps if o.step.kind == SIGN_CONTRACT_STEP for party in o.missing_parts],
             "due": min((deadline.at for o in own_steps if (deadline := case.calculate_deadline(o))), default=None),
-            "shown": _build_summary(case) | {"steps": steps},
+            "shown": _build_case_summary(case) | {"steps": steps},
         }
     ]
 
 
-def _build_summary(case: Case) -> dict[str, Any]:
+def _build_case_summary(case: Case) -> dict[str, Any]:
     """Return the case's display data for the deciding body, with registration corrections applied."""
     project, corrected, gives = case.registered.project, case.corrected_fields, case.procedure.gives
     return {
@@ -104,15 +104,15 @@ def _build_summary(case: Case) -> dict[str, Any]:
         "amount": None if gives else case.amount,
         "gives": {
             w.code: {
-                "title": w.title.by_language,
+                "title": w.title.text_by_language,
                 "unit": get_benefit_unit(w),
                 "choice": describe_benefit_option(w),
                 "place": place,
             }
             for place, w in enumerate(gives.what if gives else ())
         },
-        "procedure": {"code": case.registered.procedure, "title": case.procedure.title.by_language},
-        "body": case.procedure.sitting_body.title.by_language,
+        "procedure": {"code": case.registered.procedure, "title": case.procedure.title.text_by_language},
+        "body": case.procedure.deciding_body.title.text_by_language,
     }
 
 
@@ -121,7 +121,7 @@ def _describe_open_step(case: Case, open_step: OpenStep) -> dict[str, Any]:
     return {
         "step": open_step.step.code,
         "action": open_step.action.code,
-        "title": open_step.action.title.by_language,
+        "title": open_step.action.title.text_by_language,
         "paragraph": open_step.action.paragraph,
         "since": case.format_local_time(open_step.since) if open_step.since and deadline else None,
         "due": case.format_local_time(deadline.at) if deadline else None,
@@ -133,10 +133,14 @@ def get_scheduled_sitting(case: Case) -> UUID | None:
     scheduled = case.get_latest_event(ApplicationScheduled)
     if scheduled is None:
         return None
-    return scheduled.sitting if case.progress.get_completion(case.get_current_step(CONVENE_STEP).code) else None
+    return (
+        scheduled.sitting
+        if case.progress.get_step_completion(case.get_current_step(CONVENE_SITTING_STEP_KIND).code)
+        else None
+    )
 
 
-def make_agenda_key(body: str, terms: SittingTerms) -> str:
+def make_agenda_key(body: str, terms: SittingRules) -> str:
     """Return a text that is equal for all cases that can share one agenda: the kind of body and its sitting terms."""
     return canonical({"body": body, **terms.model_dump(mode="json")})
 
@@ -149,24 +153,27 @@ DOCKET_PROJECTION = Projection(
     project_docket_row,
     person_column="person",
     fold_version=5,
-    inputs_version=all_calendar_releases,
+    inputs_version=get_all_calendar_data_versions,
 )
 
 
 async def query_docket_entries(store: EventStore, applications: Iterable[UUID]) -> dict[UUID, DocketEntry]:
     """Return the docket entries of these applications by id, leaving out those not yet projected."""
-    rows = await store.pool.fetch(BY_APPLICATION_SQL, [str(a) for a in applications])
-    return {e.application: e for e in map(_parse_entry, rows)}
+    rows = await store.pool.fetch(DOCKET_ROWS_BY_APPLICATION_SQL, [str(a) for a in applications])
+    return {e.application: e for e in map(_parse_docket_entry, rows)}
 
 
-async def query_awaiting_sitting(store: EventStore, provider: str, terms: str) -> list[DocketEntry]:
+async def query_cases_awaiting_sitting(store: EventStore, provider: str, terms: str) -> list[DocketEntry]:
     """Return the provider's cases that wait for a sitting and can share one agenda, most urgent first."""
-    return [_parse_entry(row) for row in await store.pool.fetch(AWAITING_SITTING_SQL, provider, terms, MAX_DOCKET_ROWS)]
+    return [
+        _parse_docket_entry(row)
+        for row in await store.pool.fetch(CASES_AWAITING_SITTING_SQL, provider, terms, MAX_DOCKET_ROWS)
+    ]
 
 
-async def query_on_agenda(store: EventStore, providers: Iterable[str]) -> list[DocketEntry]:
+async def query_cases_on_agenda(store: EventStore, providers: Iterable[str]) -> list[DocketEntry]:
     """Return these providers' cases that are on an agenda and whose protocol is not yet approved."""
-    return [_parse_entry(row) for row in await store.pool.fetch(ON_AGENDA_SQL, list(providers))]
+    return [_parse_docket_entry(row) for row in await store.pool.fetch(CASES_ON_AGENDA_SQL, list(providers))]
 
 
 async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tuple[str, DocketEntry]]:
@@ -174,12 +181,15 @@ async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tu
     first.
     """
     held = {
-        (p, g.provider) for g in caller.grants for p, role in PARTY_ROLES.items() if g.role == role and p != APPLICANT
+        (p, g.provider)
+        for g in caller.grants
+        for p, role in SIGNER_ROLE_BY_CONTRACT_PARTY.items()
+        if g.role == role and p != APPLICANT_PARTY_CODE
     }
     parties, providers = [party for party, _ in held], [provider for _, provider in held]
     rows = await store.pool.fetch(UNSIGNED_CONTRACTS_SQL, parties, providers, caller.account, MAX_DOCKET_ROWS)
-    return [(row["party"], _parse_entry(row)) for row in rows]
+    return [(row["party"], _parse_docket_entry(row)) for row in rows]
 
 
-def _parse_entry(row: EventRow) -> DocketEntry:
+def _parse_docket_entry(row: EventRow) -> DocketEntry:
     return DocketEntry(UUID(row["subject"]), row["holder"], row["sitting"], from_json(row["shown"]))

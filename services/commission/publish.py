@@ -3,24 +3,24 @@
 from collections.abc import Iterable
 from typing import Any
 
-from services.commission.contract.domain import Contract
-from services.commission.contract.publish import publish as publish_contract_event
-from services.commission.determination.domain import Determination
-from services.commission.determination.publish import publish as publish_determination_event
+from services.commission.contract.domain import GrantContract
+from services.commission.contract.publish import publish_contract_event
+from services.commission.determination.domain import OfficialDecision
+from services.commission.determination.publish import publish_official_decision_event as publish_determination_event
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.publish import publish as publish_entitlement_event
-from services.commission.people.domain import GrantedPart, ListPayment
-from services.commission.people.publish import publish as publish_people_event
-from services.commission.result.domain import Result
-from services.commission.result.publish import publish as publish_result_event
+from services.commission.entitlement.publish import publish_entitlement_event
+from services.commission.people.domain import GrantedRecipientBatch, RecipientListPayment
+from services.commission.people.publish import publish_recipient_list_event as publish_people_event
+from services.commission.result.domain import ResultDocuments
+from services.commission.result.publish import publish_result_document_event as publish_result_event
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.publish import publish as publish_sitting_event
+from services.commission.sitting.publish import publish_sitting_event
 from shared.contracts.common import PublicFact
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def publish_commission_event(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     """Return the integration events for a domain event that is being saved.
 
     The cases concerned must already be loaded.
@@ -28,15 +28,15 @@ def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tu
     match aggregate:
         case Sitting():
             return publish_sitting_event(event, aggregate, work)
-        case Determination():
+        case OfficialDecision():
             return publish_determination_event(event, aggregate, work)
         case Entitlement():
             return publish_entitlement_event(event, aggregate, work)
-        case GrantedPart() | ListPayment():
+        case GrantedRecipientBatch() | RecipientListPayment():
             return publish_people_event(event, aggregate, work)
-        case Contract():
+        case GrantContract():
             return publish_contract_event(event, aggregate, work)
-        case Result():
+        case ResultDocuments():
             return publish_result_event(event, aggregate, work)
         case _:
             return ()

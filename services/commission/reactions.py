@@ -1,14 +1,14 @@
 """The commission's reactions to incoming integration events."""
 
 from services.commission.people.granting import (
-    when_a_list_is_approved_then_grant_its_first_part,
-    when_a_part_is_granted_then_grant_the_next,
+    when_recipient_batch_is_granted_then_grant_next,
+    when_recipient_list_is_approved_then_grant_first_batch,
 )
 from services.commission.sitting.access import load_sitting
 from shared.case.case import Case
-from shared.case.erasure import when_somebody_is_erased_then_forget_their_documents
+from shared.case.erasure import when_a_person_is_erased_then_remove_their_documents
 from shared.case.loading import load_case
-from shared.case.withdrawal import answer_withdrawal_requests, get_trigger_event_names
+from shared.case.withdrawal import answer_withdrawal_requests, get_withdrawal_trigger_event_names
 from shared.contracts.commission import ApplicationDetermined, ApplicationScheduled
 from shared.contracts.intake import ApplicantErased
 from shared.contracts.people import PeopleGranted
@@ -22,10 +22,10 @@ class VoteClosedConcurrently(Exception):
 
 
 async def when_a_case_event_arrives_then_answer_withdrawal(work: UnitOfWork, row: EventRow) -> None:
-    await answer_withdrawal_requests(work, await load_case(work, row.subject or ""), _take_off_agenda)
+    await answer_withdrawal_requests(work, await load_case(work, row.subject or ""), _take_case_off_agenda)
 
 
-async def _take_off_agenda(work: UnitOfWork, case: Case) -> None:
+async def _take_case_off_agenda(work: UnitOfWork, case: Case) -> None:
     scheduled = case.get_latest_event(ApplicationScheduled)
     if scheduled is None:
         return
@@ -34,13 +34,13 @@ async def _take_off_agenda(work: UnitOfWork, case: Case) -> None:
     if item and item.vote_count and not item.removal_reason:
         raise VoteClosedConcurrently
     if item and not item.removal_reason:
-        sitting.take_off(case.application, "withdrawn", work.now)
+        sitting.remove_agenda_item(case.application, "withdrawn", work.now)
         work.save(sitting)
 
 
-REACTIONS: dict[str, Reaction] = {
-    **dict.fromkeys(get_trigger_event_names("commission"), when_a_case_event_arrives_then_answer_withdrawal),
-    ApplicationDetermined.name(): when_a_list_is_approved_then_grant_its_first_part,
-    PeopleGranted.name(): when_a_part_is_granted_then_grant_the_next,
-    ApplicantErased.name(): when_somebody_is_erased_then_forget_their_documents,
+REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
+    **dict.fromkeys(get_withdrawal_trigger_event_names("commission"), when_a_case_event_arrives_then_answer_withdrawal),
+    ApplicationDetermined.name(): when_recipient_list_is_approved_then_grant_first_batch,
+    PeopleGranted.name(): when_recipient_batch_is_granted_then_grant_next,
+    ApplicantErased.name(): when_a_person_is_erased_then_remove_their_documents,
 }

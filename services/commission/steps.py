@@ -9,7 +9,7 @@ from shared.case.events import CaseEvent
 from shared.contracts.common import StepDone
 
 
-def complete_or_restate_step(
+def build_new_or_repeated_step_completion(
     case: Case,
     kind: str,
     *,
@@ -28,16 +28,16 @@ def complete_or_restate_step(
     previous = _find_completion_event(case, step, part)
     open_step = case.progress.get_open_step(step)
     if previous is None or previous.step is None or (open_step and (part is None or part in open_step.missing_parts)):
-        return case.build_step_done(step, outcome=outcome, at=at, part=part, parts=parts, pins=pins)
-    case.require_not_before(previous.at, at, case.get_step_action(step))
+        return case.build_step_completion_data(step, outcome=outcome, at=at, part=part, parts=parts, pins=pins)
+    case.require_time_not_before(previous.at, at, case.get_step_action(step))
     return previous.step.model_copy(
         update={"outcome": outcome, "happened_at": at, "rests_on": _get_dependency_ids(case, step), "pins": tuple(pins)}
     )
 
 
-def undo_step(case: Case, kind: str, at: datetime) -> StepDone:
+def build_step_undo_data(case: Case, kind: str, at: datetime) -> StepDone:
     """Build the step data that undoes the step of this kind."""
-    return case.build_step_undone(case.get_current_step(kind).code, at)
+    return case.build_step_undo_data(case.get_current_step(kind).code, at)
 
 
 def _find_completion_event(case: Case, step: str, part: str | None) -> CaseEvent | None:
@@ -47,5 +47,5 @@ def _find_completion_event(case: Case, step: str, part: str | None) -> CaseEvent
 
 
 def _get_dependency_ids(case: Case, step: str) -> tuple[UUID, ...]:
-    completions = [case.progress.get_completion(a.step) for a in case.procedure.steps[step][1].after]
+    completions = [case.progress.get_step_completion(a.step) for a in case.procedure.steps[step][1].after]
     return tuple(e.id for done in completions if done for e in done.events)

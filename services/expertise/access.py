@@ -9,15 +9,15 @@ from shared.case.assignment import get_assigned_experts
 from shared.case.case import Case
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, NotYourProvider
-from shared.web.access import allow
-from shared.web.command_request import CommandRequest, command_from
+from shared.web.access import allow_roles
+from shared.web.command_request import CommandRequest, command_request_for_roles
 
-PREFIX = "/api/expertise/v1"
+API_PREFIX = "/api/expertise/v1"
 SUPERVISOR_ROLES = (Role.INSTITUTE_HEAD, Role.EXECUTOR, Role.HEAD)
 
-ByInstituteHead = Annotated[CommandRequest, command_from(Role.INSTITUTE_HEAD)]
-ByExpert = Annotated[CommandRequest, command_from(Role.INSTITUTE_EXPERT)]
-Reader = Annotated[Caller, Depends(allow(*SUPERVISOR_ROLES, Role.INSTITUTE_EXPERT, Role.AUDITOR))]
+InstituteHeadCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.INSTITUTE_HEAD)]
+ExpertCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.INSTITUTE_EXPERT)]
+CallerWithReadAccess = Annotated[Caller, Depends(allow_roles(*SUPERVISOR_ROLES, Role.INSTITUTE_EXPERT, Role.AUDITOR))]
 
 
 def require_expertise_access(caller: Caller, case: Case) -> None:

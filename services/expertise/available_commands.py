@@ -11,7 +11,7 @@ from shared.texts.languages import Language
 from shared.web.available_commands.offer import Offer
 
 
-def offer_examination_commands(
+def list_examination_commands(
     case: Case, examination: Examination, caller: Caller, language: Language
 ) -> Iterator[Offer]:
     path_params, sample_account = {"application": case.application}, str(caller.account)
@@ -28,21 +28,23 @@ def offer_examination_commands(
         choices = {"by": people_url}
         yield Offer(
             "replace-expert",
-            api.replace,
+            api.replace_expert,
             {**path_params, "expert": expert},
             choices=choices,
             example={"by": sample_account},
         )
-    findings, highest = _build_points_form(case, language)
+    findings, highest = _build_criteria_scoring_form(case, language)
     step = None if caller.account in examination.opinions else "examine"  # an opinion already given can be changed
-    yield Offer("opine", api.give_opinion, path_params, schema=findings, example=highest, step_kind=step)
-    yield Offer("conclude", api.conclude, path_params, schema=findings, example=highest, step_kind="examine")
+    yield Offer("opine", api.give_expert_opinion, path_params, schema=findings, example=highest, step_kind=step)
+    yield Offer(
+        "conclude", api.file_expert_conclusion, path_params, schema=findings, example=highest, step_kind="examine"
+    )
     if examination.conclusions:
-        yield Offer("correct-conclusion", api.correct, path_params, schema=findings, example=highest)
-    yield Offer("declare-conflict", api.declare_conflict, path_params)
+        yield Offer("correct-conclusion", api.correct_expert_conclusion, path_params, schema=findings, example=highest)
+    yield Offer("declare-conflict", api.declare_conflict_of_interest, path_params)
 
 
-def _build_points_form(case: Case, language: Language) -> tuple[dict[str, Any], dict[str, Any]]:
+def _build_criteria_scoring_form(case: Case, language: Language) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return the schema of the points that an expert gives for the procedure's criteria, and example values."""
     criteria = case.procedure.expertise.criteria if case.procedure.expertise else ()
     points = {

@@ -6,24 +6,24 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.expertise.access import PREFIX
-from services.expertise.available_commands import offer_examination_commands
+from services.expertise.access import API_PREFIX
+from services.expertise.available_commands import list_examination_commands
 from services.expertise.handlers import load_examination
 from services.expertise.refusals import NotUnderExpertise
-from services.expertise.report.available_commands import offer_report_commands
+from services.expertise.report.available_commands import list_report_commands
 from shared.case.loading import load_case
 from shared.case.refusals import NoSuchStep
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.web.access import allow
+from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import CommandShown
 from shared.web.available_commands.time_limits import list_time_limit_commands
-from shared.web.command_execution import get_node
+from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
+router = APIRouter(prefix=API_PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 
 
 @router.get(
@@ -32,13 +32,16 @@ router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadY
     summary="Commands available to me in this application's expertise",
 )
 async def list_application_commands(
-    request: Request, application: UUID, caller: Annotated[Caller, Depends(allow(*Role))], language: RequestLanguage
+    request: Request,
+    application: UUID,
+    caller: Annotated[Caller, Depends(allow_roles(*Role))],
+    language: RequestLanguage,
 ) -> list[CommandShown]:
-    work = await get_node(request).begin_work()
+    work = await get_service_node(request).begin_unit_of_work()
     case = await load_case(work, application)
-    offers = [*offer_report_commands(case, caller, language)]
+    offers = [*list_report_commands(case, caller, language)]
     with suppress(NoSuchStep, NotUnderExpertise):
-        offers += offer_examination_commands(case, await load_examination(work, case), caller, language)
+        offers += list_examination_commands(case, await load_examination(work, case), caller, language)
     if offers or case.has_custody:
         offers += list_time_limit_commands(case, language)
     return await filter_available_commands(request, offers, case)

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from pydantic import Field
 
-from shared.web.commands import BackdatableCommand, Signature, Text
+from shared.web.commands import BackdatableCommand, NonEmptyInputText, Signature
 
 
 class NameExperts(BackdatableCommand):
@@ -13,12 +13,12 @@ class NameExperts(BackdatableCommand):
 
 
 class DeclareConflict(BackdatableCommand):
-    reason: Text
+    reason: NonEmptyInputText
 
 
 class ReplaceExpert(BackdatableCommand):
     by: UUID = Field(description="The new expert")
-    reason: Text
+    reason: NonEmptyInputText
 
 
 class GiveFindings(BackdatableCommand):
@@ -29,7 +29,7 @@ class GiveFindings(BackdatableCommand):
 
     points: dict[str, int] = Field(default_factory=dict, max_length=100, examples=[{"novelty": 4, "feasibility": 3}])
     recommended: bool
-    words: Text
+    words: NonEmptyInputText
 
 
 class FileConclusion(GiveFindings):
@@ -37,4 +37,4 @@ class FileConclusion(GiveFindings):
 
 
 class CorrectConclusion(FileConclusion):
-    reason: Text = Field(description="Why there is a later version; names no person")
+    reason: NonEmptyInputText = Field(description="Why there is a later version; names no person")

@@ -5,23 +5,23 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from services.expertise.access import PREFIX
+from services.expertise.access import API_PREFIX
 from services.expertise.report.documents import build_report_document, get_report_kind
 from services.expertise.report.domain import Report
 from shared.calendar.reason import format_day
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
-from shared.case.read_access import READER_ROLES, require_read_access
+from shared.case.read_access import APPLICATION_READER_ROLES, require_read_access
 from shared.case.reports import ReportHistory, collect_reports
 from shared.case.representation import can_act_for_applicant
-from shared.documents.issuing import document_location, require_latest_version
+from shared.documents.issuing import build_document_location, require_latest_document_version
 from shared.documents.rendering import PdfDocument
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
-from shared.web.access import allow
-from shared.web.command_request import begin_read_work, log_data_access
+from shared.web.access import allow_roles
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.documents import (
     PDF_ROUTE_OPTIONS,
     PaperListed,
@@ -32,41 +32,43 @@ from shared.web.documents import (
 from shared.web.documents_by_code import DocumentFinder, load_case_anonymously
 from shared.web.language import RequestLanguage
 
-Reader = Annotated[Caller, Depends(allow(*READER_ROLES))]
+CallerWithReadAccess = Annotated[Caller, Depends(allow_roles(*APPLICATION_READER_ROLES))]
 
-router = APIRouter(prefix=PREFIX + "/applications/{application}", tags=["papers"])
+router = APIRouter(prefix=API_PREFIX + "/applications/{application}", tags=["papers"])
 
 
 @router.get("/papers", name="printable", summary="Documents of this application that I may print")
 async def list_printable_documents(
-    request: Request, application: UUID, caller: Reader, language: RequestLanguage
+    request: Request, application: UUID, caller: CallerWithReadAccess, language: RequestLanguage
 ) -> list[PaperListed]:
-    _, case = await _load_for_reader(request, application, caller)
-    base_url = f"{PREFIX}/applications/{application}/reports"
+    _, case = await _load_case_with_read_access(request, application, caller)
+    base_url = f"{API_PREFIX}/applications/{application}/reports"
     latest_reports = {step: history.latest for step, history in collect_reports(case).items()}
     return [
         build_document_link(
             get_report_kind(version.income),
             f"{base_url}/{step}/paper",
             language,
-            format_day(case.calendar.local_date(version.happened_at), language),
+            format_day(case.calendar.to_local_date(version.happened_at), language),
         )
         for step, version in latest_reports.items()
     ]
 
 
 @router.get("/reports/{step}/paper", name="paper", summary="A report as a PDF", **PDF_ROUTE_OPTIONS)
-async def download_report(request: Request, application: UUID, step: str, caller: Reader) -> Response:
-    work, case = await _load_for_reader(request, application, caller)
+async def download_report(request: Request, application: UUID, step: str, caller: CallerWithReadAccess) -> Response:
+    work, case = await _load_case_with_read_access(request, application, caller)
     if not can_act_for_applicant(case, caller.account, work.now):
         await log_data_access(request, caller, [application])
-    location = document_location("report", application, step, version=len(_get_report_history(case, step).versions))
-    return await issue_and_serve_pdf(request, await _build_report_paper(request, work, case, step), location)
+    location = build_document_location(
+        "report", application, step, version=len(_get_report_history(case, step).versions)
+    )
+    return await issue_and_serve_pdf(request, await _build_printable_report(request, work, case, step), location)
 
 
-async def _load_for_reader(request: Request, application: UUID, caller: Caller) -> tuple[UnitOfWork, Case]:
+async def _load_case_with_read_access(request: Request, application: UUID, caller: Caller) -> tuple[UnitOfWork, Case]:
     """Load the case for a caller with read access. Raises UnknownApplication or NotYourProvider."""
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     await require_read_access(work.store, case, caller, work.now)
     return work, case
@@ -79,7 +81,7 @@ def _get_report_history(case: Case, step: str) -> ReportHistory:
     return history
 
 
-async def _build_report_paper(request: Request, work: UnitOfWork, case: Case, step: str) -> PdfDocument:
+async def _build_printable_report(request: Request, work: UnitOfWork, case: Case, step: str) -> PdfDocument:
     """Build the printable report of a step, or raise NotFound. The caller must have checked read access."""
     version = _get_report_history(case, step).latest
     filed = await work.load(Report, Report.create_id(case.application, step))
@@ -91,15 +93,15 @@ async def _build_report_paper(request: Request, work: UnitOfWork, case: Case, st
     )
 
 
-async def _find_report_by_code(
+async def _find_report_by_verification_code(
     request: Request, work: UnitOfWork, version_number: int | None, application: str, step: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
-    require_latest_version(
+    require_latest_document_version(
         version_number,
-        [case.calendar.local_date(version.happened_at) for version in _get_report_history(case, step).versions],
+        [case.calendar.to_local_date(version.happened_at) for version in _get_report_history(case, step).versions],
     )
-    return await _build_report_paper(request, work, case, step)
+    return await _build_printable_report(request, work, case, step)
 
 
-FINDERS_BY_KIND: dict[str, DocumentFinder] = {"report": _find_report_by_code}
+DOCUMENT_FINDERS_BY_KIND: dict[str, DocumentFinder] = {"report": _find_report_by_verification_code}

@@ -27,7 +27,7 @@ from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-EXAMINE_STEP = "examine"
+EXAMINATION_STEP_KIND = "examine"
 """The kind of procedure step that an examination carries out."""
 
 
@@ -44,7 +44,7 @@ class Examination(Aggregate):
         scales: tuple[Scale, ...]
         at: datetime
 
-    class ExpertsNamed(Aggregate.Event):
+    class ExpertsAssigned(Aggregate.Event):
         experts: tuple[UUID, ...]
         lead: UUID
         at: datetime
@@ -66,13 +66,13 @@ class Examination(Aggregate):
         findings: Findings
         at: datetime
 
-    class Concluded(Aggregate.Event):
+    class ConclusionSubmitted(Aggregate.Event):
         by: UUID
         findings: Findings
         digest: str
         at: datetime
 
-    class Corrected(Aggregate.Event):
+    class ConclusionCorrected(Aggregate.Event):
         by: UUID
         findings: Findings
         digest: str
@@ -98,7 +98,7 @@ class Examination(Aggregate):
 
     # -- rules
 
-    def name_experts(self, experts: tuple[UUID, ...], lead: UUID, at: datetime) -> None:
+    def assign_experts(self, experts: tuple[UUID, ...], lead: UUID, at: datetime) -> None:
         """Assign the experts and their lead. The institute's head does this; repeating it changes nothing."""
         if lead not in experts:
             raise LeadNotAmongThem
@@ -106,25 +106,25 @@ class Examination(Aggregate):
             return
         if self.experts:
             raise ExpertsNamedAlready
-        self._experts_named(experts, lead, at)
+        self._apply_experts_assigned(experts, lead, at)
 
-    def declare_conflict(self, expert: UUID, reason: Personal, at: datetime) -> None:
+    def declare_conflict_of_interest(self, expert: UUID, reason: Personal, at: datetime) -> None:
         """Record an expert's conflict of interest. The expert's opinion is dropped, and the expert must be replaced."""
         if expert in self.conflicts:
             return
         self._require_expert(expert)
-        self._require_not_filed()
-        self._conflict_declared(expert, reason, at)
+        self._require_conclusion_not_filed()
+        self._apply_conflict_declared(expert, reason, at)
 
     def replace_expert(self, expert: UUID, replacement: UUID, reason: Personal, at: datetime) -> None:
         """Replace an expert with another one, who also takes over the lead if the replaced expert had it."""
         if expert not in self.experts and replacement in self.experts:
             return
         self._require_expert(expert)
-        self._require_not_filed()
+        self._require_conclusion_not_filed()
         if replacement in self.experts or replacement in self.conflicts:
             raise WouldReplaceThemselves
-        self._expert_replaced(expert, replacement, reason, at)
+        self._apply_expert_replaced(expert, replacement, reason, at)
 
     def give_opinion(self, expert: UUID, findings: Findings, at: datetime) -> None:
         """Record an expert's opinion. The expert can replace it until the conclusion is filed."""
@@ -133,35 +133,35 @@ class Examination(Aggregate):
             raise InConflict
         validate_points(findings.points, self.scales)
         if self.opinions.get(expert) != findings:
-            self._require_not_filed()
-            self._opinion_given(expert, findings, at)
+            self._require_conclusion_not_filed()
+            self._apply_opinion_given(expert, findings, at)
 
-    def conclude(self, by: UUID, findings: Findings, at: datetime) -> None:
+    def file_conclusion(self, by: UUID, findings: Findings, at: datetime) -> None:
         """File the conclusion once every expert has given an opinion.
 
         It is then frozen; filing the same again changes nothing.
         """
-        self._require_lead(by)
+        self._require_lead_expert(by)
         validate_points(findings.points, self.scales)
         if self.conclusions and self.conclusions[0].findings == findings:
             return
-        self._require_not_filed()
+        self._require_conclusion_not_filed()
         if conflicted := [e for e in self.experts if e in self.conflicts]:
             raise ConflictsOpen(experts=conflicted)
         if missing := [e for e in self.experts if e not in self.opinions]:
             raise OpinionsMissing(experts=missing)
-        self._concluded(by, findings, digest_of(self.build_text(findings)), at)
+        self._apply_conclusion_submitted(by, findings, digest_of(self.build_conclusion_json(findings)), at)
 
-    def correct(self, by: UUID, findings: Findings, reason: str, at: datetime) -> None:
+    def correct_conclusion(self, by: UUID, findings: Findings, reason: str, at: datetime) -> None:
         """File a corrected version of the conclusion. Unchanged findings create no new version."""
-        self._require_lead(by)
+        self._require_lead_expert(by)
         validate_points(findings.points, self.scales)
         if not self.conclusions:
             raise NothingFiled
         newest = self.conclusions[-1]
         if newest.findings != findings:
-            conclusion_text = self.build_text(findings, newest.digest, reason)
-            self._corrected(by, findings, digest_of(conclusion_text), newest.digest, reason, at)
+            conclusion_text = self.build_conclusion_json(findings, newest.digest, reason)
+            self._apply_conclusion_corrected(by, findings, digest_of(conclusion_text), newest.digest, reason, at)
 
     # -- reading
 
@@ -173,7 +173,7 @@ class Examination(Aggregate):
         """
         return self.last_activity_at if after_all_activity or self.conclusions else self.experts_set_at
 
-    def build_text(self, findings: Findings, corrects: str | None = None, reason: str | None = None) -> str:
+    def build_conclusion_json(self, findings: Findings, corrects: str | None = None, reason: str | None = None) -> str:
         """Return the exact text of a conclusion with these findings.
 
         `corrects` is the digest of the previous version.
@@ -188,66 +188,68 @@ class Examination(Aggregate):
         if expert not in self.experts:
             raise NotItsExpert
 
-    def _require_lead(self, by: UUID) -> None:
+    def _require_lead_expert(self, by: UUID) -> None:
         self._require_expert(by)
         if by != self.lead:
             raise NotItsLead
 
-    def _require_not_filed(self) -> None:
+    def _require_conclusion_not_filed(self) -> None:
         if self.conclusions:
             raise ConclusionFiled
 
     # -- state
 
-    @event(ExpertsNamed)
-    def _experts_named(self, experts: tuple[UUID, ...], lead: UUID, at: datetime) -> None:
+    @event(ExpertsAssigned)
+    def _apply_experts_assigned(self, experts: tuple[UUID, ...], lead: UUID, at: datetime) -> None:
         self.experts, self.lead = experts, lead
-        self._note_experts_changed(at)
+        self._record_expert_change_time(at)
 
     @event(ConflictDeclared)
-    def _conflict_declared(self, expert: UUID, reason: Personal, at: datetime) -> None:
+    def _apply_conflict_declared(self, expert: UUID, reason: Personal, at: datetime) -> None:
         self.conflicts[expert] = reason
         self.opinions.pop(expert, None)
-        self._note_activity(at)
+        self._record_last_activity_time(at)
 
     @event(ExpertReplaced)
-    def _expert_replaced(self, expert: UUID, by: UUID, reason: Personal | str, at: datetime) -> None:
+    def _apply_expert_replaced(self, expert: UUID, by: UUID, reason: Personal | str, at: datetime) -> None:
         self.experts = tuple(by if e == expert else e for e in self.experts)
         self.lead = by if self.lead == expert else self.lead
         self.opinions.pop(expert, None)
-        self._note_experts_changed(at)
+        self._record_expert_change_time(at)
 
     @event(OpinionGiven)
-    def _opinion_given(self, expert: UUID, findings: Findings, at: datetime) -> None:
+    def _apply_opinion_given(self, expert: UUID, findings: Findings, at: datetime) -> None:
         self.opinions[expert] = findings
-        self._note_activity(at)
+        self._record_last_activity_time(at)
 
-    @event(Concluded)
-    def _concluded(self, by: UUID, findings: Findings, digest: str, at: datetime) -> None:
+    @event(ConclusionSubmitted)
+    def _apply_conclusion_submitted(self, by: UUID, findings: Findings, digest: str, at: datetime) -> None:
         self.conclusions.append(Conclusion(number=1, digest=digest, findings=findings))
-        self._note_activity(at)
+        self._record_last_activity_time(at)
 
-    @event(Corrected)
-    def _corrected(self, by: UUID, findings: Findings, digest: str, corrects: str, reason: str, at: datetime) -> None:
+    @event(ConclusionCorrected)
+    def _apply_conclusion_corrected(
+        self, by: UUID, findings: Findings, digest: str, corrects: str, reason: str, at: datetime
+    ) -> None:
         number = len(self.conclusions) + 1
         conclusion = Conclusion(number=number, digest=digest, findings=findings, corrects=corrects, reason=reason)
         self.conclusions.append(conclusion)
-        self._note_activity(at)
+        self._record_last_activity_time(at)
 
-    def _note_experts_changed(self, at: datetime) -> None:
+    def _record_expert_change_time(self, at: datetime) -> None:
         self.experts_set_at = max(self.experts_set_at, at)
-        self._note_activity(at)
+        self._record_last_activity_time(at)
 
-    def _note_activity(self, at: datetime) -> None:
+    def _record_last_activity_time(self, at: datetime) -> None:
         self.last_activity_at = max(self.last_activity_at, at)
 
 
-STORED: dict[str, type[DomainEvent]] = {
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "examination.opened": Examination.Opened,
-    "examination.experts-named": Examination.ExpertsNamed,
+    "examination.experts-named": Examination.ExpertsAssigned,
     "examination.conflict-declared": Examination.ConflictDeclared,
     "examination.expert-replaced": Examination.ExpertReplaced,
     "examination.opinion-given": Examination.OpinionGiven,
-    "examination.concluded": Examination.Concluded,
-    "examination.corrected": Examination.Corrected,
+    "examination.concluded": Examination.ConclusionSubmitted,
+    "examination.corrected": Examination.ConclusionCorrected,
 }

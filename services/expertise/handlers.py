@@ -13,8 +13,8 @@ from services.expertise.commands import (
     ReplaceExpert,
 )
 from services.expertise.conclusion import Findings
-from services.expertise.domain import EXAMINE_STEP, Examination
-from services.expertise.projections import filter_body_members
+from services.expertise.domain import EXAMINATION_STEP_KIND, Examination
+from services.expertise.projections import filter_deciding_body_members
 from services.expertise.refusals import DecidesTheCase, NoSuchExpert, NotUnderExpertise, PartyToTheCase
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -26,24 +26,32 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext, BackdatableCommand
 
 
-async def name_experts(work: UnitOfWork, acting: ActorContext, application: UUID, command: NameExperts) -> str:
-    at, case, examination = await _begin_command(work, acting, application, Role.INSTITUTE_HEAD, command)
+async def assign_experts(work: UnitOfWork, acting: ActorContext, application: UUID, command: NameExperts) -> str:
+    at, case, examination = await _check_command_and_load_examination(
+        work, acting, application, Role.INSTITUTE_HEAD, command
+    )
     await _require_eligible_experts(work, case, command.experts)
-    examination.name_experts(tuple(dict.fromkeys(command.experts)), command.lead, at)
+    examination.assign_experts(tuple(dict.fromkeys(command.experts)), command.lead, at)
     return _save_examination(work, examination)
 
 
-async def declare_conflict(work: UnitOfWork, acting: ActorContext, application: UUID, command: DeclareConflict) -> str:
-    at, _, examination = await _begin_command(work, acting, application, Role.INSTITUTE_EXPERT, command)
+async def declare_conflict_of_interest(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: DeclareConflict
+) -> str:
+    at, _, examination = await _check_command_and_load_examination(
+        work, acting, application, Role.INSTITUTE_EXPERT, command
+    )
     await work.load_person_keys([acting.account])
-    examination.declare_conflict(acting.account, Personal(person=acting.account, text=command.reason), at)
+    examination.declare_conflict_of_interest(acting.account, Personal(person=acting.account, text=command.reason), at)
     return _save_examination(work, examination)
 
 
 async def replace_expert(
     work: UnitOfWork, acting: ActorContext, application: UUID, expert: UUID, command: ReplaceExpert
 ) -> str:
-    at, case, examination = await _begin_command(work, acting, application, Role.INSTITUTE_HEAD, command)
+    at, case, examination = await _check_command_and_load_examination(
+        work, acting, application, Role.INSTITUTE_HEAD, command
+    )
     await _require_eligible_experts(work, case, [command.by])
     await work.load_person_keys([expert])
     examination.replace_expert(expert, command.by, Personal(person=expert, text=command.reason), at)
@@ -51,7 +59,9 @@ async def replace_expert(
 
 
 async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID, command: GiveFindings) -> str:
-    at, case, examination = await _begin_command(work, acting, application, Role.INSTITUTE_EXPERT, command)
+    at, case, examination = await _check_command_and_load_examination(
+        work, acting, application, Role.INSTITUTE_EXPERT, command
+    )
     examination.give_opinion(acting.account, _build_findings(case, command), at)
     return _save_examination(work, examination)
 
@@ -60,11 +70,11 @@ async def file_conclusion(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: FileConclusion, issuer: DocumentIssuer
 ) -> str:
     """File the experts' conclusion. This completes the examination, and the case goes to the deciding body."""
-    at, case, examination = await _begin_command(
+    at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command, after_all_activity=True
     )
-    examination.conclude(acting.account, _build_findings(case, command), at)
-    return await _sign_and_save(work, issuer, case, examination, command.signature)
+    examination.file_conclusion(acting.account, _build_findings(case, command), at)
+    return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)
 
 
 async def correct_conclusion(
@@ -74,22 +84,24 @@ async def correct_conclusion(
 
     An earlier decision keeps referring to the version that it saw.
     """
-    at, case, examination = await _begin_command(work, acting, application, Role.INSTITUTE_EXPERT, command)
+    at, case, examination = await _check_command_and_load_examination(
+        work, acting, application, Role.INSTITUTE_EXPERT, command
+    )
     findings = _build_findings(case, command)
-    examination.correct(acting.account, findings, command.reason, at)
-    return await _sign_and_save(work, issuer, case, examination, command.signature)
+    examination.correct_conclusion(acting.account, findings, command.reason, at)
+    return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)
 
 
 async def load_examination(work: UnitOfWork, case: Case) -> Examination:
     """Load the examination of the case's current examine step. Raises NoSuchStep or NotUnderExpertise."""
-    step = case.get_current_step(EXAMINE_STEP).code
+    step = case.get_current_step(EXAMINATION_STEP_KIND).code
     examination = await work.find(Examination, Examination.create_id(case.application, step))
     if examination is None:
         raise NotUnderExpertise
     return examination
 
 
-async def _begin_command(
+async def _check_command_and_load_examination(
     work: UnitOfWork,
     acting: ActorContext,
     application: UUID,
@@ -104,14 +116,14 @@ async def _begin_command(
     before the materials arrived or before the activity that the command builds on. Whether the step is open is checked
     only when it is completed.
     """
-    at, case = command.resolve_time(work), await load_case(work, application)
+    at, case = command.resolve_action_time(work), await load_case(work, application)
     acting.caller.require_provider_role(role, provider=case.registered.provider)
-    acting.act_as(work, role, provider=case.registered.provider)
+    acting.set_actor_role(work, role, provider=case.registered.provider)
     examination = await load_examination(work, case)
     acting.require_current_version(examination)
-    case.require_not_ended()
-    case.check_legal_time(at, work.now, examination.step)
-    case.require_not_before(
+    case.require_case_not_ended()
+    case.check_stated_step_time(at, work.now, examination.step)
+    case.require_time_not_before(
         examination.get_earliest_legal_time(after_all_activity=after_all_activity),
         at,
         case.get_step_action(examination.step),
@@ -129,16 +141,16 @@ async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequ
 
     Raises NoSuchExpert, PartyToTheCase or DecidesTheCase.
     """
-    if get_party_accounts(case) & set(accounts):
+    if get_applicant_and_representative_accounts(case) & set(accounts):
         raise PartyToTheCase
-    if deciding := await filter_body_members(work.store.pool, case.registered, accounts):
+    if deciding := await filter_deciding_body_members(work.store.pool, case.registered, accounts):
         raise DecidesTheCase(experts=deciding)
     await work.load_person_keys(accounts)
     if not all(map(work.keys.has_key, accounts)):
         raise NoSuchExpert
 
 
-def get_party_accounts(case: Case) -> set[UUID]:
+def get_applicant_and_representative_accounts(case: Case) -> set[UUID]:
     """Return the known accounts of the applicant and of the applicant's representatives."""
     representatives = {
         representative.account
@@ -148,14 +160,17 @@ def get_party_accounts(case: Case) -> set[UUID]:
     return {case.registered.applicant.account, *representatives}
 
 
-async def _sign_and_save(
+async def _sign_conclusion_and_save(
     work: UnitOfWork, issuer: DocumentIssuer, case: Case, examination: Examination, signature: str | None
 ) -> str:
     """Save the examination, together with the signature of its new conclusion if there is one."""
     if examination.pending_events:
         conclusion = examination.conclusions[-1]
-        await issuer.sign(
-            work, case, signature, examination.build_text(conclusion.findings, conclusion.corrects, conclusion.reason)
+        await issuer.verify_and_record_signature(
+            work,
+            case,
+            signature,
+            examination.build_conclusion_json(conclusion.findings, conclusion.corrects, conclusion.reason),
         )
     return _save_examination(work, examination)
 

@@ -12,42 +12,42 @@ from uuid import UUID
 
 from pydantic import AwareDatetime
 
-from services.expertise.domain import EXAMINE_STEP
+from services.expertise.domain import EXAMINATION_STEP_KIND
 from services.expertise.schemas import Line
-from shared.calendar.calendar import all_calendar_releases
+from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
 from shared.case.loading import build_case
 from shared.case.progress import OpenStep, StepCompletion
-from shared.case.projections import is_case_event, load_editions_only
+from shared.case.projections import is_case_event, load_context_without_decryption_keys
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.contracts.expertise import ExpertsNamed
 from shared.contracts.intake import AnyRegistered
 from shared.kernel.postgres.pool import DbPool
-from shared.kernel.projections.projection import Projection, ReadModelRows, prepare_nothing
+from shared.kernel.projections.projection import Projection, ReadModelRows, load_no_projection_context
 from shared.kernel.store.event_store import EventRow
 from shared.pagination import Page, decode_cursor, encode_cursor
 from shared.procedure.editions import PublishedEdition
 
-CREATE_EXPERTISES_SQL = """create table {table}(
+CREATE_EXAMINATIONS_TABLE_SQL = """create table {table}(
   subject text primary key, provider text not null, number text not null, procedure text not null,
   state text not null, since timestamptz not null, due timestamptz, experts uuid[] not null, lead uuid
 );
 create index on {table}(provider, since desc, subject desc);
 create index on {table} using gin (experts)"""
-LIST_EXPERTISES_SQL = (
+LIST_EXAMINATIONS_SQL = (
     "select * from views.expertises where ($1::text[] is null or provider = any($1) or experts @> array[$2::uuid])"
     " and ($3::text is null or state = $3)"
     " and ($4::timestamptz is null or (since, subject) < ($4, $5)) order by since desc, subject desc limit $6"
 )
-CREATE_BODIES_SQL = """create table {table}(
+CREATE_DECIDING_BODIES_TABLE_SQL = """create table {table}(
   subject text primary key, provider text not null, procedure text not null, body uuid not null, at timestamptz not null
 );
 create index on {table}(provider, procedure, at desc)"""
-CREATE_SEATS_SQL = """create table {table}(
+CREATE_INVITED_MEMBERS_TABLE_SQL = """create table {table}(
   subject text primary key, body uuid not null, starts_at timestamptz not null, members uuid[] not null
 );
 create index on {table}(body, starts_at desc)"""
-BODY_MEMBERS_SQL = (
+DECIDING_BODY_MEMBERS_SQL = (
     "select members from views.seats where body ="
     " (select body from views.bodies where provider = $1 and procedure = $2 order by at desc limit 1)"
     " order by starts_at desc limit 1"
@@ -57,24 +57,26 @@ BODY_MEMBERS_SQL = (
 # -- the list of examinations
 
 
-async def query_expertises(
+async def query_expert_examinations(
     pool: DbPool, providers: list[str] | None, expert: UUID, state: str | None, cursor: str | None, limit: int
 ) -> Page[Line]:
     """Return a page of examinations, newest first: those of these providers (None for all) and those assigned to
     `expert`.
     """
     after = decode_cursor(cursor, tuple[AwareDatetime, str]) if cursor else (None, None)
-    rows = await pool.fetch(LIST_EXPERTISES_SQL, providers, expert, state, *after, limit + 1)
+    rows = await pool.fetch(LIST_EXAMINATIONS_SQL, providers, expert, state, *after, limit + 1)
     items = [Line(id=r["subject"], **{n: r[n] for n in Line.model_fields if n != "id"}) for r in rows[:limit]]
     last = items[-1] if len(rows) > limit else None
     return Page(items=items, next=encode_cursor(last.since, str(last.id)) if last else None)
 
 
-def project_expertise(subject: str, rows: list[EventRow], editions: dict[str, PublishedEdition]) -> ReadModelRows:
+def build_examination_read_model_row(
+    subject: str, rows: list[EventRow], editions: dict[str, PublishedEdition]
+) -> ReadModelRows:
     case = build_case("expertise", subject, rows, None, editions)
-    codes = [s.code for s in case.get_steps_of_kind(EXAMINE_STEP)]
+    codes = [s.code for s in case.get_steps_of_kind(EXAMINATION_STEP_KIND)]
     open_step = next((o for o in case.progress.open_steps if o.step.code in codes), None)
-    done = [c for code in codes if (c := case.progress.get_completion(code))]
+    done = [c for code in codes if (c := case.progress.get_step_completion(code))]
     experts_named = case.get_latest_event(ExpertsNamed)
     if not (open_step or done or experts_named):
         return []
@@ -85,7 +87,7 @@ def project_expertise(subject: str, rows: list[EventRow], editions: dict[str, Pu
             "provider": case.registered.provider,
             "number": case.registered.number,
             "procedure": case.registered.procedure,
-            "state": get_expertise_state(case, experts_named, concluded=bool(done) and open_step is None),
+            "state": get_examination_state(case, experts_named, concluded=bool(done) and open_step is None),
             "since": _get_time_limit_start(case, open_step, done),
             "due": due.at if due else None,
             "experts": list(experts_named.experts) if experts_named else [],
@@ -94,7 +96,7 @@ def project_expertise(subject: str, rows: list[EventRow], editions: dict[str, Pu
     ]
 
 
-def get_expertise_state(case: Case, experts_named: ExpertsNamed | None, *, concluded: bool) -> str:
+def get_examination_state(case: Case, experts_named: ExpertsNamed | None, *, concluded: bool) -> str:
     if concluded:
         return "concluded"
     if case.progress.ended:
@@ -115,17 +117,17 @@ def _get_time_limit_start(case: Case, open_step: OpenStep | None, done: list[Ste
 # -- the members of the deciding body
 
 
-async def filter_body_members(pool: DbPool, registered: AnyRegistered, accounts: Sequence[UUID]) -> list[UUID]:
+async def filter_deciding_body_members(pool: DbPool, registered: AnyRegistered, accounts: Sequence[UUID]) -> list[UUID]:
     """Return those of the accounts that are members of the body that decides on such applications."""
-    members = await pool.fetchval(BODY_MEMBERS_SQL, registered.provider, registered.procedure) or []
+    members = await pool.fetchval(DECIDING_BODY_MEMBERS_SQL, registered.provider, registered.procedure) or []
     return [account for account in accounts if account in members]
 
 
-def is_scheduling_event(row: EventRow) -> bool:
+def is_agenda_scheduling_event(row: EventRow) -> bool:
     return row.type in (AnyRegistered.name(), ApplicationScheduled.name())
 
 
-def project_deciding_body(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
+def build_deciding_body_read_model_row(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
     """Return the row that links an application to its deciding body, or no row until it has been on an agenda."""
     registered = next((r for r in rows if r.type == AnyRegistered.name()), None)
     scheduled = [r for r in rows if r.type == ApplicationScheduled.name()]
@@ -142,21 +144,32 @@ def is_sitting_scheduled(row: EventRow) -> bool:
     return row.type == SittingScheduled.name()
 
 
-def project_sitting_members(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
+def build_invited_members_read_model_row(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
     """Return the row of a sitting's invited members. Other events of the sitting, such as sent letters, are ignored."""
     newest = SittingScheduled.model_validate_json(max(filter(is_sitting_scheduled, rows), key=lambda r: r.version).data)
     return [{"subject": subject, **newest.model_dump(include={"body", "starts_at", "members"})}]
 
 
-EXPERTISES_PROJECTION = Projection(
+EXAMINATIONS_PROJECTION = Projection(
     "expertises",
-    CREATE_EXPERTISES_SQL,
+    CREATE_EXAMINATIONS_TABLE_SQL,
     is_case_event,
-    load_editions_only,
-    project_expertise,
-    inputs_version=all_calendar_releases,
+    load_context_without_decryption_keys,
+    build_examination_read_model_row,
+    inputs_version=get_all_calendar_data_versions,
 )
-BODIES_PROJECTION = Projection("bodies", CREATE_BODIES_SQL, is_scheduling_event, prepare_nothing, project_deciding_body)
-SEATS_PROJECTION = Projection(
-    "seats", CREATE_SEATS_SQL, is_sitting_scheduled, prepare_nothing, project_sitting_members, fold_version=2
+DECIDING_BODIES_PROJECTION = Projection(
+    "bodies",
+    CREATE_DECIDING_BODIES_TABLE_SQL,
+    is_agenda_scheduling_event,
+    load_no_projection_context,
+    build_deciding_body_read_model_row,
+)
+INVITED_MEMBERS_PROJECTION = Projection(
+    "seats",
+    CREATE_INVITED_MEMBERS_TABLE_SQL,
+    is_sitting_scheduled,
+    load_no_projection_context,
+    build_invited_members_read_model_row,
+    fold_version=2,
 )

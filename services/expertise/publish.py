@@ -30,26 +30,30 @@ def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tu
 
 def _translate_event(event: DomainEvent, examination: Examination, case: Case) -> PublicFact | None:
     match event:
-        case Examination.ExpertsNamed(at=at):
-            return _build_experts_named(examination, "named", at)
+        case Examination.ExpertsAssigned(at=at):
+            return _build_experts_assigned_event(examination, "named", at)
         case Examination.ExpertReplaced(at=at):
-            return _build_experts_named(examination, "replaced", at)
-        case Examination.Concluded():
-            return _build_concluded(event, examination, case)
-        case Examination.Corrected():
-            return _build_corrected(event, examination)
+            return _build_experts_assigned_event(examination, "replaced", at)
+        case Examination.ConclusionSubmitted():
+            return _build_conclusion_filed_event(event, examination, case)
+        case Examination.ConclusionCorrected():
+            return _build_conclusion_corrected_event(event, examination)
     return None
 
 
-def _build_experts_named(examination: Examination, why: Literal["named", "replaced"], at: datetime) -> ExpertsNamed:
+def _build_experts_assigned_event(
+    examination: Examination, why: Literal["named", "replaced"], at: datetime
+) -> ExpertsNamed:
     assert examination.lead
     return ExpertsNamed(happened_at=at, experts=examination.experts, lead=examination.lead, why=why)
 
 
-def _build_concluded(event: Examination.Concluded, examination: Examination, case: Case) -> ExpertiseConcluded:
+def _build_conclusion_filed_event(
+    event: Examination.ConclusionSubmitted, examination: Examination, case: Case
+) -> ExpertiseConcluded:
     return ExpertiseConcluded(
         happened_at=event.at,
-        step=case.build_step_done(examination.step, at=event.at, pins=examination.materials),
+        step=case.build_step_completion_data(examination.step, at=event.at, pins=examination.materials),
         digest=event.digest,
         recommended=event.findings.recommended,
         points=event.findings.points,
@@ -57,7 +61,9 @@ def _build_concluded(event: Examination.Concluded, examination: Examination, cas
     )
 
 
-def _build_corrected(event: Examination.Corrected, examination: Examination) -> ExpertiseCorrected:
+def _build_conclusion_corrected_event(
+    event: Examination.ConclusionCorrected, examination: Examination
+) -> ExpertiseCorrected:
     return ExpertiseCorrected(
         happened_at=event.at,
         number=len(examination.conclusions),

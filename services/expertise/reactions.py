@@ -1,9 +1,9 @@
 """The expertise service's reactions to incoming integration events."""
 
 from services.expertise.conclusion import Scale
-from services.expertise.domain import EXAMINE_STEP, Examination
+from services.expertise.domain import EXAMINATION_STEP_KIND, Examination
 from shared.case.case import Case
-from shared.case.corrections import get_current_package
+from shared.case.corrections import get_current_application_documents
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests
 from shared.contracts.common import CaseFact
@@ -25,11 +25,17 @@ async def when_a_case_event_arrives_then_open_examinations_and_answer_withdrawal
 
 async def _open_examinations(work: UnitOfWork, case: Case) -> None:
     """Create an examination for each open examine step that has none. Several can be open at once."""
-    for open_step in [o for o in case.progress.open_steps if o.step.kind == EXAMINE_STEP]:
+    for open_step in [o for o in case.progress.open_steps if o.step.kind == EXAMINATION_STEP_KIND]:
         if await work.find(Examination, Examination.create_id(case.application, open_step.step.code)) is None:
             at = max((e.at for e in open_step.dependencies), default=work.now)
             work.save(
-                Examination(case.application, open_step.step.code, get_material_digests(case), get_scales(case), at)
+                Examination(
+                    case.application,
+                    open_step.step.code,
+                    get_material_digests(case),
+                    get_criterion_point_ranges(case),
+                    at,
+                )
             )
 
 
@@ -40,15 +46,15 @@ def get_material_digests(case: Case) -> tuple[str, ...]:
     sent = case.get_latest_event(MaterialsSent)
     if sent:
         return sent.digests
-    return tuple(d.digest for d in get_current_package(case) if d.digest)
+    return tuple(d.digest for d in get_current_application_documents(case) if d.digest)
 
 
-def get_scales(case: Case) -> tuple[Scale, ...]:
+def get_criterion_point_ranges(case: Case) -> tuple[Scale, ...]:
     expertise = case.procedure.expertise
     return tuple(Scale(criterion=c.code, most=c.most) for c in (expertise.criteria if expertise else ()))
 
 
-REACTIONS: dict[str, Reaction] = {
+REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     topic.fact.name(): when_a_case_event_arrives_then_open_examinations_and_answer_withdrawal
     for topic in TOPICS
     if issubclass(topic.fact, CaseFact)

@@ -94,7 +94,7 @@ class ExpertiseShown(BaseModel):
     version: int
 
 
-def build_expertise_response(
+def build_examination_response(
     examination: Examination, case: Case, caller: Caller, evidence_by_digest: Mapping[str, Evidence | None]
 ) -> ExpertiseShown:
     """Build the response for one examination. `evidence_by_digest` holds the signature proof of each conclusion."""
@@ -146,7 +146,7 @@ def _list_criteria(examination: Examination, case: Case) -> list[CriterionShown]
 def _build_conclusion_response(
     examination: Examination, conclusion: Conclusion, eds: Evidence | None
 ) -> ConclusionShown:
-    text = examination.build_text(conclusion.findings, conclusion.corrects, conclusion.reason)
+    text = examination.build_conclusion_json(conclusion.findings, conclusion.corrects, conclusion.reason)
     return ConclusionShown(
         number=conclusion.number,
         digest=conclusion.digest,

@@ -6,20 +6,20 @@ from fastapi import Depends
 
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
-from shared.web.access import allow
-from shared.web.command_request import CommandRequest, command_from, plain_command_from
+from shared.web.access import allow_roles
+from shared.web.command_request import CommandRequest, command_request_for_roles, command_request_without_dry_run
 
-PREFIX = "/api/intake/v1"
+INTAKE_API_PREFIX = "/api/intake/v1"
 
-AnyCaller = Annotated[Caller, Depends(allow(*Role))]
-HeadCaller = Annotated[Caller, Depends(allow(Role.HEAD))]
-OfficialCaller = Annotated[Caller, Depends(allow(*OFFICIAL_ROLES))]
+AnyCaller = Annotated[Caller, Depends(allow_roles(*Role))]
+OfficeHeadCaller = Annotated[Caller, Depends(allow_roles(Role.HEAD))]
+OfficialCaller = Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES))]
 """A caller who holds any official role. The procedure's step decides which role a command requires."""
-OperatorCaller = Annotated[Caller, Depends(allow(Role.OPERATOR))]
-OperatorOrAuditorCaller = Annotated[Caller, Depends(allow(Role.OPERATOR, Role.AUDITOR))]
-ByAnyCaller = Annotated[CommandRequest, plain_command_from(*Role)]
-ByChancellery = Annotated[CommandRequest, command_from(Role.CHANCELLERY)]
-ByHead = Annotated[CommandRequest, plain_command_from(Role.HEAD)]
-ByOfficial = Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)]
-ByOperator = Annotated[CommandRequest, command_from(Role.OPERATOR)]
-ByOperatorNoDryRun = Annotated[CommandRequest, plain_command_from(Role.OPERATOR)]
+OperatorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR))]
+OperatorOrAuditorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR, Role.AUDITOR))]
+AnyCallerCommandRequest = Annotated[CommandRequest, command_request_without_dry_run(*Role)]
+ChancelleryCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.CHANCELLERY)]
+OfficeHeadCommandRequest = Annotated[CommandRequest, command_request_without_dry_run(Role.HEAD)]
+OfficialCommandRequest = Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)]
+OperatorCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.OPERATOR)]
+OperatorRequestWithoutDryRun = Annotated[CommandRequest, command_request_without_dry_run(Role.OPERATOR)]

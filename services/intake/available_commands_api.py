@@ -4,23 +4,23 @@ from zoneinfo import ZoneInfo
 
 from fastapi import APIRouter, Depends, Request
 
-from services.intake.access import PREFIX, AnyCaller
+from services.intake.access import INTAKE_API_PREFIX, AnyCaller
 from services.intake.act.available_commands import list_available_commands as list_act_commands
 from services.intake.application.available_commands import build_register_command
-from services.intake.draft.available_commands import list_start_commands
+from services.intake.draft.available_commands import list_start_application_commands
 from services.intake.edition.editions import load_edition_in_force, load_editions
 from services.intake.edition.refusals import NotInForce
-from shared.case.figures import load_entered_figures
+from shared.case.figures import load_entered_reference_amounts
 from shared.case.loading import load_edition_contents
 from shared.identity.roles import Role
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.offer import Offer
 from shared.web.available_commands.schemas import CommandShown
-from shared.web.command_execution import get_node
+from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
+router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
 
 
 @router.get(
@@ -31,19 +31,19 @@ router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadY
 async def list_procedure_commands(
     request: Request, act: str, procedure: str, caller: AnyCaller, language: RequestLanguage
 ) -> list[CommandShown]:
-    work, code = await get_node(request).begin_work(), f"{act}/{procedure}"
+    work, code = await get_service_node(request).begin_unit_of_work(), f"{act}/{procedure}"
     available, editions = list[Offer](), await load_editions(work.store, code)
     if is_operator := caller.has_role(Role.OPERATOR) and editions:
         sibling_editions = [
             other for other in await load_edition_contents(work.store) if other.act.code == act and other.code != code
         ]
         available += list_act_commands(
-            editions[-1].edition, sibling_editions, await load_entered_figures(work, act), work.now, language
+            editions[-1].edition, sibling_editions, await load_entered_reference_amounts(work, act), work.now, language
         )
     try:
         edition = (await load_edition_in_force(work.store, code, work.now)).edition
         now = work.now.astimezone(ZoneInfo(edition.act.zone)).isoformat(timespec="minutes")
-        available += [build_register_command(edition, caller, now, language), *list_start_commands(edition)]
+        available += [build_register_command(edition, caller, now, language), *list_start_application_commands(edition)]
     except NotInForce:
         if not is_operator:
             raise

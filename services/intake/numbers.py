@@ -14,28 +14,28 @@ rejects.
 APPLICATION_BY_NUMBER_SQL = (
     "select subject from events where type = 'ApplicationRegistered' and data::jsonb ->> 'number' = $1"
 )
-NEXT_NUMBER_SQL = (
+NEXT_APPLICATION_NUMBER_SQL = (
     "insert into numbers(provider, year, last) values($1, $2, 1)"
     " on conflict (provider, year) do update set last = numbers.last + 1 returning last"
 )
 
 
-async def providers_with_numbers(pool: DbPool) -> set[str]:
+async def list_providers_that_issued_numbers(pool: DbPool) -> set[str]:
     """Return the codes of the providers that have issued at least one application number."""
     return {row["provider"] for row in await pool.fetch("select distinct provider from numbers")}
 
 
-async def next_number(pool: DbPool, provider: Provider, day: date) -> str:
+async def issue_next_application_number(pool: DbPool, provider: Provider, day: date) -> str:
     """Issue the next application number, such as `KRG/2019/000042`. A number that is not used leaves a gap."""
-    last = await pool.fetchval(NEXT_NUMBER_SQL, provider.code, day.year)
+    last = await pool.fetchval(NEXT_APPLICATION_NUMBER_SQL, provider.code, day.year)
     return f"{provider.number_prefix}/{day.year}/{last:06d}"
 
 
-def normalize_number(typed: str) -> str:
+def normalize_application_number(typed: str) -> str:
     """Convert a typed application number to its form on the receipt: upper case, Latin letters and no spaces."""
     return "".join(typed.split()).upper().translate(_CYRILLIC_TO_LATIN)
 
 
 async def find_application_by_number(work: UnitOfWork, number: str) -> UUID | None:
-    subject = await work.store.pool.fetchval(APPLICATION_BY_NUMBER_SQL, normalize_number(number))
+    subject = await work.store.pool.fetchval(APPLICATION_BY_NUMBER_SQL, normalize_application_number(number))
     return UUID(subject) if subject else None

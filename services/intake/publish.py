@@ -7,12 +7,12 @@ private.
 from collections.abc import Iterable
 from typing import Any
 
-from services.intake.absence.domain import Absences
+from services.intake.absence.domain import ExecutorAbsences
 from services.intake.account.domain import Account
 from services.intake.application.domain import Application
 from services.intake.application.publish import translate_application_event
-from services.intake.people.domain import ListPart, PeopleList
-from services.intake.people.publish import translate_list_event
+from services.intake.people.domain import BenefitRecipientList, RecipientListBatch
+from services.intake.people.publish import translate_recipient_list_event
 from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
 from shared.contracts.intake import Absence, AbsencesRecorded, ContactGiven
@@ -20,7 +20,9 @@ from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def translate_to_integration_events(
+    event: DomainEvent, aggregate: Any, work: UnitOfWork
+) -> Iterable[tuple[str, PublicFact]]:
     """Yield the integration events for a domain event that is being saved, each with its subject.
 
     The application's case, or the account's events, must already be loaded in the unit of work.
@@ -29,15 +31,15 @@ def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tu
         subject = str(aggregate.application)
         for stored_event in translate_application_event(event, aggregate, get_loaded_case(work, subject)):
             yield subject, stored_event
-    if isinstance(aggregate, Account) and isinstance(event, Account.ContactSet):
+    if isinstance(aggregate, Account) and isinstance(event, Account.ContactDetailsSet):
         contact_event = ContactGiven(happened_at=work.now, email=event.email, language=event.language)
         yield str(aggregate.account), contact_event
-    if isinstance(aggregate, PeopleList | ListPart):
-        yield from translate_list_event(event, aggregate)
-    if isinstance(aggregate, Absences):
-        yield str(aggregate.executor), _build_absences_recorded(aggregate, work)
+    if isinstance(aggregate, BenefitRecipientList | RecipientListBatch):
+        yield from translate_recipient_list_event(event, aggregate)
+    if isinstance(aggregate, ExecutorAbsences):
+        yield str(aggregate.executor), _build_absences_recorded_event(aggregate, work)
 
 
-def _build_absences_recorded(absences: Absences, work: UnitOfWork) -> AbsencesRecorded:
+def _build_absences_recorded_event(absences: ExecutorAbsences, work: UnitOfWork) -> AbsencesRecorded:
     periods = tuple(Absence(**a._asdict()) for a in absences.periods)
     return AbsencesRecorded(happened_at=work.now, provider=absences.provider, absences=periods)

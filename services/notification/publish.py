@@ -3,18 +3,18 @@
 from collections.abc import Iterable
 from typing import Any
 
-from services.notification.mail.domain import Delivery
-from services.notification.mail.publish import publish as publish_delivery
-from services.notification.notice.publish import publish as publish_notice
+from services.notification.mail.domain import EmailDelivery
+from services.notification.mail.publish import map_delivery_to_integration_events as publish_delivery
+from services.notification.notice.publish import map_notice_to_integration_events as publish_notice
 from shared.contracts.common import PublicFact
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def map_to_integration_events(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     """Return the integration events for a domain event that is being saved. Its case must already be loaded."""
     return (
         publish_delivery(event, aggregate, work)
-        if isinstance(aggregate, Delivery)
+        if isinstance(aggregate, EmailDelivery)
         else publish_notice(event, aggregate, work)
     )

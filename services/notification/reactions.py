@@ -1,8 +1,8 @@
 """The notification service's automatic reactions to events about an application."""
 
-from services.notification.deadline.domain import find_wrong_escalations
+from services.notification.deadline.domain import find_escalations_to_withdraw
 from services.notification.notice.handlers import send_automatic_notices
-from shared.case.erasure import when_somebody_is_erased_then_forget_their_documents
+from shared.case.erasure import when_a_person_is_erased_then_remove_their_documents
 from shared.case.loading import load_case
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import ApplicantErased
@@ -19,15 +19,15 @@ async def when_case_changes_then_notify_and_withdraw_wrong_escalations(work: Uni
     """
     case = await load_case(work, row.subject or "")
     await send_automatic_notices(work, case)
-    for event in list(find_wrong_escalations(case, work.now)):
+    for event in list(find_escalations_to_withdraw(case, work.now)):
         work.record(case.subject, event)
 
 
-REACTIONS: dict[str, Reaction] = {
+REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     **{
         topic.fact.name(): when_case_changes_then_notify_and_withdraw_wrong_escalations
         for topic in TOPICS
         if issubclass(topic.fact, CaseFact)
     },
-    ApplicantErased.name(): when_somebody_is_erased_then_forget_their_documents,
+    ApplicantErased.name(): when_a_person_is_erased_then_remove_their_documents,
 }

@@ -5,18 +5,18 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API, ApiError
-from services.portal.visit import Visit
+from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.visit import PortalVisit
 
-MY_ACCOUNT_PATH = f"{INTAKE_API}/accounts/me"
+MY_ACCOUNT_PATH = f"{INTAKE_API_PATH}/accounts/me"
 FormValues = Mapping[str, str]
 
 
-async def account_page(visit: Visit) -> Response:
+async def account_page(visit: PortalVisit) -> Response:
     if visit.request.method != "POST":
         return await _render_account(visit)
     form = await visit.read_form()
-    change = ACCOUNT_CHANGES.get(form.get("change", ""))
+    change = ACCOUNT_FORM_HANDLERS.get(form.get("change", ""))
     if change is None:
         return await _render_account(visit)
     apply_change, button = change
@@ -28,35 +28,37 @@ async def account_page(visit: Visit) -> Response:
         if problem.status == 401:
             raise
         return await _render_account(visit, problem, form)
-    return visit.redirect_with_message(visit.word(button), "/account")
+    return visit.redirect_with_message(visit.translate(button), "/account")
 
 
-async def _render_account(visit: Visit, problem: ApiError | None = None, form: FormValues | None = None) -> Response:
+async def _render_account(
+    visit: PortalVisit, problem: ApiError | None = None, form: FormValues | None = None
+) -> Response:
     """Render the account page. `form` holds rejected input, to fill the form in again."""
     me = await visit.api.get(MY_ACCOUNT_PATH)
-    sessions = await visit.api.get(f"{INTAKE_API}/sessions")
+    sessions = await visit.api.get(f"{INTAKE_API_PATH}/sessions")
     details = visit.describe_error(problem) if problem else None
     return visit.render_page(
         "account.html", problem.status if problem else 200, me=me, sessions=sessions, problem=details, given=form or {}
     )
 
 
-async def _change_contact(visit: Visit, form: FormValues) -> None:
+async def _change_contact_details(visit: PortalVisit, form: FormValues) -> None:
     body: dict[str, Any] = {"language": form.get("language"), "email": form.get("email", "").strip() or None}
     await visit.api.send_command("POST", f"{MY_ACCOUNT_PATH}/contact", form.get("key", ""), json=body)
 
 
-async def _change_password(visit: Visit, form: FormValues) -> None:
+async def _change_password(visit: PortalVisit, form: FormValues) -> None:
     body = {"old": form.get("old", ""), "new": form.get("new", "")}
     await visit.api.send_command("POST", f"{MY_ACCOUNT_PATH}/password", form.get("key", ""), json=body)
 
 
-async def _end_session(visit: Visit, form: FormValues) -> None:
-    await visit.api.send("POST", f"{INTAKE_API}/sessions/{form.get('session', 'others')}/end")
+async def _end_session(visit: PortalVisit, form: FormValues) -> None:
+    await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/{form.get('session', 'others')}/end")
 
 
-ACCOUNT_CHANGES: dict[str, tuple[Callable[[Visit, FormValues], Awaitable[None]], str]] = {
-    "contact": (_change_contact, "save"),
+ACCOUNT_FORM_HANDLERS: dict[str, tuple[Callable[[PortalVisit, FormValues], Awaitable[None]], str]] = {
+    "contact": (_change_contact_details, "save"),
     "password": (_change_password, "change-password"),
     "end": (_end_session, "end-session"),
 }

@@ -8,12 +8,12 @@ from typing import Any, TypeVar
 
 import httpx
 
-T = TypeVar("T")
-INTAKE_API = "/api/intake/v1"
+ResultT = TypeVar("ResultT")
+INTAKE_API_PATH = "/api/intake/v1"
 """The base path of the intake API, which also serves accounts and sessions."""
-CASE_SERVICES = ("intake", "expertise", "commission", "notification")
+CASE_HANDLING_SERVICES = ("intake", "expertise", "commission", "notification")
 """The services that handle cases. Each lists an application's available commands under the same path."""
-ALL_SERVICES = (*CASE_SERVICES, "scoring")
+ALL_SERVICES = (*CASE_HANDLING_SERVICES, "scoring")
 
 
 class ApiError(Exception):
@@ -32,11 +32,11 @@ class ApiError(Exception):
         return cls(response.status_code, response.json() if is_problem_json else {})
 
     @property
-    def key_reused(self) -> bool:
+    def is_idempotency_key_reused(self) -> bool:
         """True if this form was already submitted with different data. Submitting again needs a new idempotency key."""
         return self.details.get("code") == "key-reused"
 
-    def for_field(self, field: str, label: str) -> "ApiError":
+    def attached_to_form_field(self, field: str, label: str) -> "ApiError":
         """Return this error attached to a form field, with `label` naming the item that it concerns."""
         how = " ".join(filter(None, map(self.details.get, ("detail", "fix"))))
         error = {
@@ -47,7 +47,7 @@ class ApiError(Exception):
         }
         return ApiError(self.status, {**self.details, "errors": [error]})
 
-    def nested_in(self, group: str) -> "ApiError":
+    def with_field_paths_under_group(self, group: str) -> "ApiError":
         """Return this error with its field pointers moved into a group of the form."""
         errors = [{**e, "pointer": f"{group}{e['pointer']}"} for e in self.details["errors"]]
         return ApiError(self.status, {**self.details, "errors": errors})
@@ -63,7 +63,7 @@ def read_token_claims(token: str | None) -> dict[str, Any]:
     return claims if isinstance(claims, dict) else {}
 
 
-async def none_if_hidden(api_call: Awaitable[T]) -> T | None:
+async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> ResultT | None:
     """Await an API call. Return None if the visitor may not see the resource (403 or 404)."""
     try:
         return await api_call
@@ -92,7 +92,7 @@ class ApiClient:
         return self.base_url.replace("http", "ws", 1) + path
 
     async def get(self, path: str, **params: Any) -> Any:
-        return (await self.send("GET", path, params={k: v for k, v in params.items() if v} or None)).json()
+        return (await self.send_request("GET", path, params={k: v for k, v in params.items() if v} or None)).json()
 
     async def get_all_pages(self, path: str, **params: Any) -> list[dict[str, Any]]:
         """Fetch all pages of a list and return their items."""
@@ -110,10 +110,10 @@ class ApiClient:
         written.
         """
         headers = {"Idempotency-Key": key, **({"Reglament-Trial": dry_run} if dry_run else {})}
-        response = await self.send(method, path, headers, **body)
+        response = await self.send_request(method, path, headers, **body)
         return response.json() if response.content else None
 
-    async def send(
+    async def send_request(
         self, method: str, path: str, headers: Mapping[str, str] | None = None, **request_args: Any
     ) -> httpx.Response:
         all_headers = {"Accept-Language": self.language, "User-Agent": self.browser, **(headers or {})}

@@ -6,11 +6,11 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.api_client import CASE_SERVICES, INTAKE_API, ApiError, none_if_hidden
-from services.portal.visit import Visit
+from services.portal.api_client import CASE_HANDLING_SERVICES, INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
+from services.portal.visit import PortalVisit
 
 
-async def case_page(visit: Visit) -> Response:
+async def case_page(visit: PortalVisit) -> Response:
     """Show an application with its current step, the visitor's available commands and all steps of the procedure."""
     application, after = visit.request.path_params["application"], visit.request.query_params.get("after")
     state, commands, opinions, papers = await asyncio.gather(
@@ -32,13 +32,17 @@ async def case_page(visit: Visit) -> Response:
     )
 
 
-async def _fetch_signed_contract(visit: Visit, state: dict[str, Any]) -> Any:
+async def _fetch_signed_contract(visit: PortalVisit, state: dict[str, Any]) -> Any:
     """Return the signed contract if the case ended with one, or else None."""
     result = state.get("result") or {}
-    return await none_if_hidden(visit.api.get(result["href"])) if result.get("event") == "ContractSigned" else None
+    return (
+        await none_if_forbidden_or_not_found(visit.api.get(result["href"]))
+        if result.get("event") == "ContractSigned"
+        else None
+    )
 
 
-async def fetch_case_state(visit: Visit, application: str, after: str | None = None) -> dict[str, Any]:
+async def fetch_case_state(visit: PortalVisit, application: str, after: str | None = None) -> dict[str, Any]:
     """Fetch an application's state from the cabinet API (applicants) or the notification API (the provider's
     officials).
 
@@ -46,28 +50,38 @@ async def fetch_case_state(visit: Visit, application: str, after: str | None = N
     """
     apis = [p for p, is_allowed in (("cabinet", visit.is_applicant), ("notification", visit.is_official)) if is_allowed]
     for api in apis:
-        state = await none_if_hidden(visit.api.get(f"/api/{api}/v1/applications/{application}", after=after))
+        state = await none_if_forbidden_or_not_found(
+            visit.api.get(f"/api/{api}/v1/applications/{application}", after=after)
+        )
         if state:
             return dict(state)
-    return dict(await visit.api.get(f"{INTAKE_API}/applications/{application}", after=after))
+    return dict(await visit.api.get(f"{INTAKE_API_PATH}/applications/{application}", after=after))
 
 
-async def fetch_case_commands(visit: Visit, application: str, after: str | None = None) -> list[dict[str, Any]]:
-    async def fetch_from(service: str) -> Any:
+async def fetch_case_commands(visit: PortalVisit, application: str, after: str | None = None) -> list[dict[str, Any]]:
+    async def fetch_commands_from_service(service: str) -> Any:
         path = f"/api/{service}/v1/applications/{application}/commands"
         return await _none_if_unavailable(visit.api.get(path, after=after))
 
-    return [command for commands in await asyncio.gather(*map(fetch_from, CASE_SERVICES)) for command in commands or ()]
+    return [
+        command
+        for commands in await asyncio.gather(*map(fetch_commands_from_service, CASE_HANDLING_SERVICES))
+        for command in commands or ()
+    ]
 
 
-async def fetch_case_documents(visit: Visit, application: str) -> list[dict[str, Any]]:
+async def fetch_case_documents(visit: PortalVisit, application: str) -> list[dict[str, Any]]:
     """Collect the documents that this visitor may print, from all services."""
 
-    async def fetch_from(api: str) -> Any:
+    async def fetch_documents_from_service(api: str) -> Any:
         return await _none_if_unavailable(visit.api.get(f"/api/{api}/v1/applications/{application}/papers"))
 
     apis = ("intake", "expertise", "commission", "notification" if visit.is_official else "cabinet")
-    return [paper for documents in await asyncio.gather(*map(fetch_from, apis)) for paper in documents or ()]
+    return [
+        paper
+        for documents in await asyncio.gather(*map(fetch_documents_from_service, apis))
+        for paper in documents or ()
+    ]
 
 
 async def _none_if_unavailable(api_call: Awaitable[Any]) -> Any:
@@ -82,15 +96,17 @@ async def _none_if_unavailable(api_call: Awaitable[Any]) -> Any:
         return None
 
 
-async def fetch_expert_opinions(visit: Visit, application: str) -> list[dict[str, Any]]:
+async def fetch_expert_opinions(visit: PortalVisit, application: str) -> list[dict[str, Any]]:
     """Return the other experts' opinions that this expert may read. The lead expert may read all of them."""
     if "institute-expert" not in visit.roles:
         return []
-    expertise = await none_if_hidden(visit.api.get(f"/api/expertise/v1/expertises/{application}")) or {"opinions": []}
-    return [opinion for opinion in expertise["opinions"] if opinion["expert"] != visit.account]
+    expertise = await none_if_forbidden_or_not_found(visit.api.get(f"/api/expertise/v1/expertises/{application}")) or {
+        "opinions": []
+    }
+    return [opinion for opinion in expertise["opinions"] if opinion["expert"] != visit.account_id]
 
 
-async def download_case_document(visit: Visit) -> Response:
+async def download_case_document(visit: PortalVisit) -> Response:
     """Return one of the documents listed on the application's page, selected by its index."""
     params = visit.request.path_params
     documents = await fetch_case_documents(visit, str(params["application"]))
@@ -99,20 +115,20 @@ async def download_case_document(visit: Visit) -> Response:
     return await visit.proxy_file(documents[params["paper"]]["href"])
 
 
-async def download_attachment(visit: Visit) -> Response:
+async def download_attachment(visit: PortalVisit) -> Response:
     """Return an uploaded scan unchanged, for display inside a page."""
     params = visit.request.path_params
-    path = f"{INTAKE_API}/applications/{params['application']}/documents/{params['digest']}"
+    path = f"{INTAKE_API_PATH}/applications/{params['application']}/documents/{params['digest']}"
     return await visit.proxy_file(path)
 
 
-async def beneficiaries_page(visit: Visit) -> Response:
+async def beneficiaries_page(visit: PortalVisit) -> Response:
     """Show one page of a beneficiary list: everyone, one settlement, the removed people, or the duplicates in the
     table.
     """
     application, query = visit.request.path_params["application"], visit.request.query_params
     subset, unit = next((name for name in ("struck", "repeated") if name in query), ""), query.get("unit")
-    path = f"{INTAKE_API}/applications/{application}/people/{subset}".rstrip("/")
+    path = f"{INTAKE_API_PATH}/applications/{application}/people/{subset}".rstrip("/")
     beneficiaries, state = await asyncio.gather(
         visit.api.get(path, unit=unit, page=query.get("page")), fetch_case_state(visit, application)
     )
@@ -121,13 +137,15 @@ async def beneficiaries_page(visit: Visit) -> Response:
     )
 
 
-async def download_beneficiary_letters(visit: Visit) -> Response:
+async def download_beneficiary_letters(visit: PortalVisit) -> Response:
     """Return the letters to the people on one page of a beneficiary list."""
     return await visit.proxy_file(
-        f"{INTAKE_API}/applications/{visit.request.path_params['application']}/people/letters?{visit.query_with()}"
+        f"{INTAKE_API_PATH}/applications/{visit.request.path_params['application']}/people/letters?{visit.build_query_string_with()}"
     )
 
 
-async def receipt_page(visit: Visit) -> Response:
-    receipt_data = await visit.api.get(f"{INTAKE_API}/applications/{visit.request.path_params['application']}/receipt")
+async def receipt_page(visit: PortalVisit) -> Response:
+    receipt_data = await visit.api.get(
+        f"{INTAKE_API_PATH}/applications/{visit.request.path_params['application']}/receipt"
+    )
     return visit.render_page("receipt.html", receipt=receipt_data)

@@ -2,28 +2,30 @@
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API
+from services.portal.api_client import INTAKE_API_PATH
 from services.portal.formatting import PageFormatter
-from services.portal.visit import Visit
+from services.portal.visit import PortalVisit
 
 
-async def catalogue_page(visit: Visit) -> Response:
+async def catalogue_page(visit: PortalVisit) -> Response:
     """List the public services. Expired ones are collapsed, because every installation includes all built-in acts."""
-    procedures = await visit.api.get(f"{INTAKE_API}/procedures")
+    procedures = await visit.api.get(f"{INTAKE_API_PATH}/procedures")
     formatter = PageFormatter(visit.language, visit.api.now, {})
     expired = (
-        [] if visit.is_demonstration else [p for p in procedures if not (p["in_force"] or formatter.is_upcoming(p))]
+        []
+        if visit.is_demonstration
+        else [p for p in procedures if not (p["in_force"] or formatter.is_not_yet_in_force(p))]
     )
     return visit.render_page("services.html", found=[p for p in procedures if p not in expired], over=expired)
 
 
-async def service_page(visit: Visit) -> Response:
-    path = f"{INTAKE_API}/procedures/{visit.request.path_params['act']}/{visit.request.path_params['procedure']}"
+async def public_service_page(visit: PortalVisit) -> Response:
+    path = f"{INTAKE_API_PATH}/procedures/{visit.request.path_params['act']}/{visit.request.path_params['procedure']}"
     details = await visit.api.get(path)
     has_commands = visit.roles and (details["in_force"] or "operator" in visit.roles)
     commands = await visit.api.get(f"{path}/commands") if has_commands else []
     commands = [c for c in commands if not c["item"]]  # Commands for reference figures are shown on the act's page.
-    begin = next((visit.signer.sign(visit.account, c) for c in commands if c["name"] == "begin-application"), None)
+    begin = next((visit.signer.sign(visit.account_id, c) for c in commands if c["name"] == "begin-application"), None)
     return visit.render_page(
         "service.html", found=details, procedure=details["procedure"], commands=commands, begin=begin
     )

@@ -8,31 +8,31 @@ from collections.abc import Mapping
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API, ApiError
+from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.login import log_in
-from services.portal.visit import GET_AND_POST, PageRoute, Visit
+from services.portal.visit import GET_AND_POST, PageRoute, PortalVisit
 
-ACCOUNTS_PATH = f"{INTAKE_API}/accounts"
-INSTALLATION_PATH = f"{INTAKE_API}/installation"
+ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
+INSTALLATION_PATH = f"{INTAKE_API_PATH}/installation"
 
 
-async def open_cabinet_page(visit: Visit) -> Response:
+async def activate_applicant_account_page(visit: PortalVisit) -> Response:
     fields = {"number": "number", "application": "application-number", "code": "code"}
-    return await _handle_code_form(visit, f"{ACCOUNTS_PATH}/claims", "open-cabinet", fields)
+    return await _handle_one_time_code_form(visit, f"{ACCOUNTS_PATH}/claims", "open-cabinet", fields)
 
 
-async def choose_password_page(visit: Visit) -> Response:
+async def choose_password_page(visit: PortalVisit) -> Response:
     fields = {"number": "number", "code": "one-time-code"}
-    return await _handle_code_form(visit, f"{ACCOUNTS_PATH}/passwords", "choose-password", fields)
+    return await _handle_one_time_code_form(visit, f"{ACCOUNTS_PATH}/passwords", "choose-password", fields)
 
 
-async def first_operator_page(visit: Visit) -> Response:
+async def create_first_operator_page(visit: PortalVisit) -> Response:
     """Create the first operator account. A new installation starts with this page."""
     fields = {"code": "installation-code", "number": "number", "name": "name"}
-    return await _handle_code_form(visit, f"{INSTALLATION_PATH}/operator", "first-operator", fields)
+    return await _handle_one_time_code_form(visit, f"{INSTALLATION_PATH}/operator", "first-operator", fields)
 
 
-async def is_new_installation(visit: Visit) -> bool:
+async def is_new_installation(visit: PortalVisit) -> bool:
     """Return True if the installation has no staff yet. Once it has, the answer is cached."""
     app_state = visit.request.app.state
     if not getattr(app_state, "staffed", False):
@@ -40,17 +40,17 @@ async def is_new_installation(visit: Visit) -> bool:
     return not app_state.staffed
 
 
-async def _handle_code_form(visit: Visit, path: str, title: str, fields: Mapping[str, str]) -> Response:
+async def _handle_one_time_code_form(visit: PortalVisit, path: str, title: str, fields: Mapping[str, str]) -> Response:
     """Show or submit a form with `fields` and a new password. On success, log the visitor in."""
     if visit.request.method != "POST":
         return visit.render_page("with_code.html", title=title, lines=fields, given={})
-    values = await _read_code_form(visit)
+    values = await _read_one_time_code_form(visit)
     body = {name: values.get(name, "") for name in (*fields, "password")}
     try:
         await visit.api.send_command("POST", path, values.get("key", ""), json=body)
     except ApiError as problem:
         details = visit.describe_error(problem)
-        if problem.key_reused:
+        if problem.is_idempotency_key_reused:
             del values["key"]
         return visit.render_page(
             "with_code.html", problem.status, title=title, lines=fields, given=values, problem=details
@@ -58,17 +58,17 @@ async def _handle_code_form(visit: Visit, path: str, title: str, fields: Mapping
     return await log_in(visit)
 
 
-async def issue_password_code(visit: Visit) -> Response:
+async def issue_password_code(visit: PortalVisit) -> Response:
     """Issue a one-time password code as the operator. The code appears only in the response body, never in a URL."""
     if visit.request.method != "POST":
         return visit.redirect("/")
-    values = await _read_code_form(visit)
+    values = await _read_one_time_code_form(visit)
     body = {"number": values.get("number", "")}
     code = await visit.api.send_command("POST", f"{ACCOUNTS_PATH}/codes", values.get("key", ""), json=body)
     return visit.render_page("operator/code.html", code=code, says=[], back="/system")
 
 
-async def _read_code_form(visit: Visit) -> dict[str, str]:
+async def _read_one_time_code_form(visit: PortalVisit) -> dict[str, str]:
     """Read the submitted form and strip whitespace.
 
     Remove all spaces from the number, but keep the password unchanged.
@@ -79,8 +79,8 @@ async def _read_code_form(visit: Visit) -> dict[str, str]:
 
 
 ROUTES: tuple[PageRoute, ...] = (
-    ("/cabinet", open_cabinet_page, GET_AND_POST),
-    ("/operator", first_operator_page, GET_AND_POST),
+    ("/cabinet", activate_applicant_account_page, GET_AND_POST),
+    ("/operator", create_first_operator_page, GET_AND_POST),
     ("/password", choose_password_page, GET_AND_POST),
     ("/password/code", issue_password_code, GET_AND_POST),
 )

@@ -10,21 +10,27 @@ from starlette.datastructures import QueryParams
 from starlette.responses import JSONResponse, Response
 
 from services.portal import eds, session
-from services.portal.api_client import INTAKE_API, ApiError, none_if_hidden
+from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
 from services.portal.case import fetch_case_commands, fetch_case_state, fetch_expert_opinions
-from services.portal.forms import Field, attach_errors, build_fields, build_request_body, restore_input
+from services.portal.forms import (
+    FormField,
+    attach_errors_to_fields,
+    build_form_fields,
+    build_request_body,
+    restore_submitted_values,
+)
 from services.portal.money.pages import ENTITLEMENTS_PATH, PAYMENTS_PATH
 from services.portal.table_errors import group_table_errors
-from services.portal.visit import Visit
+from services.portal.visit import PortalVisit
 
-DRY_RUN_MODES = {"check": "1", "text": "text"}
+DRY_RUN_MODE_BY_QUERY_PARAMETER = {"check": "1", "text": "text"}
 """Maps the query parameters that the page's script sends to dry-run modes: validate the fields, or get the text to
 sign.
 """
-API_PATH_BY_SECTION = {
-    "services": f"{INTAKE_API}/procedures",
-    "drafts": f"{INTAKE_API}/drafts",
-    "people": f"{INTAKE_API}/accounts",
+API_PATH_BY_PORTAL_SECTION = {
+    "services": f"{INTAKE_API_PATH}/procedures",
+    "drafts": f"{INTAKE_API_PATH}/drafts",
+    "people": f"{INTAKE_API_PATH}/accounts",
     "bodies": "/api/commission/v1/bodies",
     "payments": PAYMENTS_PATH,
     "entitlements": ENTITLEMENTS_PATH,
@@ -32,7 +38,7 @@ API_PATH_BY_SECTION = {
     "evaluations": "/api/scoring/v1/evaluations",
 }
 """The API path behind each section of the portal. Applications are not listed, because several services handle them."""
-REDIRECT_BY_COMMAND = dict.fromkeys(("register", "give-code"), "/cases/{id}/receipt") | {
+REDIRECT_PATH_BY_COMMAND = dict.fromkeys(("register", "give-code"), "/cases/{id}/receipt") | {
     "take-over-act": "/acts/{id}",
     "announce-call": "/acts/{act}",
     "set-figure": "/acts/{id}",
@@ -49,17 +55,19 @@ TABLE_UPLOAD_TIMEOUT_SECONDS = 3600.0
 """How long the API may take to validate and import an uploaded table."""
 
 
-async def command_page(visit: Visit) -> Response:
+async def command_form_page(visit: PortalVisit) -> Response:
     """Show a command's form on GET, and submit the command on POST. Repeated submissions run it only once."""
     back = visit.request.url.path.rsplit("/", 1)[0]
     if visit.request.method == "POST":
         async with visit.request.form() as form:
             return await _submit_command(visit, back, {name: form.getlist(name) for name in form})
     offer = await _find_available_command(visit)
-    return visit.redirect(back) if offer is None or offer["blocked"] else await show_form(visit, offer, {}, back)
+    return (
+        visit.redirect(back) if offer is None or offer["blocked"] else await render_command_form(visit, offer, {}, back)
+    )
 
 
-async def download_document_to_sign(visit: Visit) -> Response:
+async def download_document_to_sign(visit: PortalVisit) -> Response:
     """Return one of the documents that a command signs, selected by its index."""
     offer, index = await _find_available_command(visit), visit.request.path_params["paper"]
     if offer is None or index >= len(offer["papers"]):
@@ -67,7 +75,7 @@ async def download_document_to_sign(visit: Visit) -> Response:
     return await visit.proxy_file(offer["papers"][index]["href"])
 
 
-async def download_table_template(visit: Visit) -> Response:
+async def download_table_template(visit: PortalVisit) -> Response:
     """Return the empty spreadsheet that the visitor fills in and uploads with a command."""
     offer = await _find_available_command(visit)
     url = offer and _find_field_url(offer, "empty")
@@ -81,36 +89,36 @@ def _find_field_url(offer: Mapping[str, Any], key: str) -> str | None:
     return next((field[key] for field in offer["form"]["properties"].values() if key in field), None)
 
 
-async def _find_available_command(visit: Visit) -> dict[str, Any] | None:
+async def _find_available_command(visit: PortalVisit) -> dict[str, Any] | None:
     """Return the command that the request's URL names, or None if it is not available to the visitor."""
     params = visit.request.path_params
     if "application" in params:
         commands = await fetch_case_commands(visit, params["application"])
     else:
         _, section, *path_parts = visit.request.url.path.rpartition(f"/{params['command']}")[0].split("/")
-        commands = await visit.api.get("/".join([API_PATH_BY_SECTION[section], *path_parts, "commands"]))
+        commands = await visit.api.get("/".join([API_PATH_BY_PORTAL_SECTION[section], *path_parts, "commands"]))
     item = visit.request.query_params.get("item")
     return next((c for c in commands if c["name"] == params["command"] and item in (None, c["item"])), None)
 
 
-async def prepare_form(visit: Visit, offer: dict[str, Any]) -> dict[str, Any]:
+async def prepare_command_form(visit: PortalVisit, offer: dict[str, Any]) -> dict[str, Any]:
     """Return the template values of a command's form: its fields, the signed command and a new idempotency key."""
     return {
-        "fields": await build_fields(offer["form"], visit.api.get),
-        "sealed": visit.signer.sign(visit.account, offer),
+        "fields": await build_form_fields(offer["form"], visit.api.get),
+        "sealed": visit.signer.sign(visit.account_id, offer),
         "key": uuid4().hex,
     }
 
 
-def prefill_from_query(fields: list[Field], query: QueryParams) -> None:
+def prefill_from_query(fields: list[FormField], query: QueryParams) -> None:
     """Prefill form fields from the URL's query parameters."""
-    for field in (inner for top in fields for inner in top.with_descendants):
+    for field in (inner for top in fields for inner in top.self_and_nested_fields):
         if field.name in query:
             field.value = query.getlist(field.name) if field.kind == "several" else query[field.name]
 
 
-async def show_form(
-    visit: Visit,
+async def render_command_form(
+    visit: PortalVisit,
     offer: dict[str, Any],
     submitted: Mapping[str, list[Any]],
     back: str,
@@ -119,13 +127,13 @@ async def show_form(
 ) -> Response:
     """Render a command's form. `submitted` holds the previous input, and `problem` says why it was rejected."""
     form, context, progress = await asyncio.gather(
-        prepare_form(visit, offer), _fetch_form_context(visit, offer), _fetch_import_progress(visit, offer)
+        prepare_command_form(visit, offer), _fetch_form_context(visit, offer), _fetch_import_progress(visit, offer)
     )
     prefill_from_query(form["fields"], visit.request.query_params)
     if submitted:
-        restore_input(form["fields"], submitted)
+        restore_submitted_values(form["fields"], submitted)
         form["key"] = submitted.get("key", [form["key"]])[0]
-    summary = attach_errors(form["fields"], problem) if problem else []
+    summary = attach_errors_to_fields(form["fields"], problem) if problem else []
     return visit.render_page(
         "command.html",
         status,
@@ -140,13 +148,13 @@ async def show_form(
     )
 
 
-async def _fetch_import_progress(visit: Visit, offer: Mapping[str, Any]) -> Any:
+async def _fetch_import_progress(visit: PortalVisit, offer: Mapping[str, Any]) -> Any:
     """Return the progress of earlier table uploads, or None if the command takes no table."""
     url = _find_field_url(offer, "progress")
     return await visit.api.get(url) if url else None
 
 
-async def _fetch_form_context(visit: Visit, offer: dict[str, Any]) -> dict[str, Any]:
+async def _fetch_form_context(visit: PortalVisit, offer: dict[str, Any]) -> dict[str, Any]:
     """Fetch the application, service or draft that the command is about, to show next to its form."""
     params = visit.request.path_params
     if application := params.get("application") or ("sitting" in params and offer["item"]):
@@ -155,45 +163,47 @@ async def _fetch_form_context(visit: Visit, offer: dict[str, Any]) -> dict[str, 
         )
         return {"state": state, "opinions": opinions, "case": f"/cases/{application}"}
     if "act" in params:
-        return {"service": await visit.api.get(f"{INTAKE_API}/procedures/{params['act']}/{params['procedure']}")}
+        return {"service": await visit.api.get(f"{INTAKE_API_PATH}/procedures/{params['act']}/{params['procedure']}")}
     if "draft" in params and offer["papers"]:
-        return {"draft": await visit.api.get(f"{INTAKE_API}/drafts/{params['draft']}")}
+        return {"draft": await visit.api.get(f"{INTAKE_API_PATH}/drafts/{params['draft']}")}
     return {}
 
 
-async def _submit_command(visit: Visit, back: str, submitted: dict[str, list[Any]]) -> Response:
+async def _submit_command(visit: PortalVisit, back: str, submitted: dict[str, list[Any]]) -> Response:
     if visit.api.token is None:
         return await session.render_login(visit, 401, to=back, kept=submitted)
-    offer, key = visit.signer.verify(visit.account, submitted.get("command", [""])[0]), submitted.get("key", [""])[0]
-    fields = await build_fields(offer["form"], _skip_options)
-    dry_run = next((value for name, value in DRY_RUN_MODES.items() if name in visit.request.query_params), None)
+    offer, key = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0]), submitted.get("key", [""])[0]
+    fields = await build_form_fields(offer["form"], _fetch_no_choices)
+    dry_run = next(
+        (value for name, value in DRY_RUN_MODE_BY_QUERY_PARAMETER.items() if name in visit.request.query_params), None
+    )
     try:
         body = await build_request_body(
             offer["form"], fields, submitted, offer["zone"], partial(_upload_scan, visit, submitted)
         )
         result = await visit.api.send_command(
-            offer["method"], offer["href"], key, dry_run, **_request_arguments(offer, body)
+            offer["method"], offer["href"], key, dry_run, **_build_request_arguments(offer, body)
         )
     except ApiError as problem:
-        if dry_run == DRY_RUN_MODES["check"]:
-            attach_errors(fields, visit.describe_error(problem))
-            return JSONResponse({f.name: f.wrong for top in fields for f in top.with_descendants if f.wrong})
+        if dry_run == DRY_RUN_MODE_BY_QUERY_PARAMETER["check"]:
+            attach_errors_to_fields(fields, visit.describe_error(problem))
+            return JSONResponse({f.name: f.wrong for top in fields for f in top.self_and_nested_fields if f.wrong})
         if dry_run and "text" in problem.details:
             return await eds.signing_request_for_command(visit, problem.details)
-        return await _handle_refusal(visit, offer, submitted, back, problem)
+        return await _handle_rejected_command(visit, offer, submitted, back, problem)
     if dry_run:
         return JSONResponse({})
     if "code" in result:  # Show a one-time code in the response body, never in a URL.
         return visit.render_page("operator/code.html", code=result, says=offer["says"], back=back)
     next_path, _, query = (
-        REDIRECT_BY_COMMAND.get(offer["name"], back).format_map(visit.request.path_params | result).partition("?")
+        REDIRECT_PATH_BY_COMMAND.get(offer["name"], back).format_map(visit.request.path_params | result).partition("?")
     )
     return visit.redirect_with_message(
-        _success_message(visit, offer, result), next_path, after=result.get("after", ""), **QueryParams(query)
+        _build_success_message(visit, offer, result), next_path, after=result.get("after", ""), **QueryParams(query)
     )
 
 
-def _success_message(visit: Visit, offer: Mapping[str, Any], result: Mapping[str, Any]) -> str:
+def _build_success_message(visit: PortalVisit, offer: Mapping[str, Any], result: Mapping[str, Any]) -> str:
     """Return the confirmation text of a command.
 
     For an uploaded table, it says how many organisations were imported.
@@ -201,36 +211,36 @@ def _success_message(visit: Visit, offer: Mapping[str, Any], result: Mapping[str
     if "organisations" not in result:
         return str(offer["title"])
     return (
-        visit.word("taken-before")
+        visit.translate("taken-before")
         if result["again"]
-        else visit.word("taken").format(result["organisations"], result["new"])
+        else visit.translate("taken").format(result["organisations"], result["new"])
     )
 
 
-async def _handle_refusal(
-    visit: Visit, offer: dict[str, Any], submitted: dict[str, list[Any]], back: str, problem: ApiError
+async def _handle_rejected_command(
+    visit: PortalVisit, offer: dict[str, Any], submitted: dict[str, list[Any]], back: str, problem: ApiError
 ) -> Response:
     """Show the form again with the visitor's input and the error."""
     if problem.status == 401:
         return await session.render_login(visit, 401, to=back, kept=submitted)
     # Another device changed the draft first.
     if "draft" in visit.request.path_params and problem.status in (404, 409):
-        fresh = await none_if_hidden(_find_available_command(visit))
+        fresh = await none_if_forbidden_or_not_found(_find_available_command(visit))
         if fresh is None:
             return visit.redirect(back)
         offer = fresh
-    if problem.key_reused:
+    if problem.is_idempotency_key_reused:
         submitted = {name: values for name, values in submitted.items() if name != "key"}
-    status = eds.STATUS_OVERRIDES.get(problem.details.get("code", ""), problem.status)
-    return await show_form(visit, offer, submitted, back, visit.describe_error(problem), status)
+    status = eds.HTTP_STATUS_OVERRIDE_BY_ERROR_CODE.get(problem.details.get("code", ""), problem.status)
+    return await render_command_form(visit, offer, submitted, back, visit.describe_error(problem), status)
 
 
-async def _skip_options(_: str) -> list[Any]:
+async def _fetch_no_choices(_: str) -> list[Any]:
     """Return no options. Parsing submitted values does not need the lists of choices."""
     return []
 
 
-def _request_arguments(offer: dict[str, Any], body: dict[str, Any]) -> dict[str, Any]:
+def _build_request_arguments(offer: dict[str, Any], body: dict[str, Any]) -> dict[str, Any]:
     if offer["media_type"] == "application/json":
         return {"json": body}
     files = {k: (v.filename, v.file, v.content_type) for k, v in body.items() if hasattr(v, "file")}
@@ -241,7 +251,7 @@ def _request_arguments(offer: dict[str, Any], body: dict[str, Any]) -> dict[str,
     }
 
 
-async def _upload_scan(visit: Visit, submitted: dict[str, list[Any]], scan: Any, url: str) -> str:
+async def _upload_scan(visit: PortalVisit, submitted: dict[str, list[Any]], scan: Any, url: str) -> str:
     """Upload a scan for the applicant and return its digest. Without an application, the form's number identifies the
     applicant.
 

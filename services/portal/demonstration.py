@@ -11,13 +11,13 @@ from starlette.responses import Response
 
 from services.portal import session
 from services.portal.api_client import ApiError
-from services.portal.visit import Visit
+from services.portal.visit import PortalVisit
 
 DEMONSTRATION_API = "/api/demonstration/v1"
-PLAYBACK_ACTIONS = ("step", "resume", "stop")
+CASE_PLAYBACK_CONTROLS = ("step", "resume", "stop")
 
 
-async def detect_demonstration(visit: Visit) -> None:
+async def detect_demo_installation(visit: PortalVisit) -> None:
     """Find out whether this installation is a demonstration. The first definite answer is cached."""
     app_state = visit.request.app.state
     if hasattr(app_state, "demonstration"):
@@ -30,37 +30,37 @@ async def detect_demonstration(visit: Visit) -> None:
             app_state.demonstration = False
 
 
-async def demonstration_page(visit: Visit) -> Response:
+async def demonstration_page(visit: PortalVisit) -> Response:
     if not visit.is_demonstration:
-        return visit.render_page("problem.html", 404, problem=visit.portal_problem("not-found"))
+        return visit.render_page("problem.html", 404, problem=visit.build_portal_error("not-found"))
     if visit.request.method != "POST":
         return await _render_demonstration(visit)
     form = await visit.read_form()
     try:
         if "person" in form:
-            response = await visit.api.send("POST", f"{DEMONSTRATION_API}/people/{form['person']}/sessions")
+            response = await visit.api.send_request("POST", f"{DEMONSTRATION_API}/people/{form['person']}/sessions")
             await session.start_session(visit, response.json())
             return visit.redirect("/")
-        return visit.redirect(f"/demonstration#{await _run_action(visit, form)}")
+        return visit.redirect(f"/demonstration#{await _run_demo_page_action(visit, form)}")
     except ApiError as problem:
         return await _render_demonstration(visit, problem)
 
 
-async def _run_action(visit: Visit, form: Mapping[str, str]) -> str:
+async def _run_demo_page_action(visit: PortalVisit, form: Mapping[str, str]) -> str:
     """Move the clock or control a playback, and return the id of the page section that shows the result."""
     if "by" in form:
-        await visit.api.send("POST", f"{DEMONSTRATION_API}/clock/moves", json={"by": form["by"]})
+        await visit.api.send_request("POST", f"{DEMONSTRATION_API}/clock/moves", json={"by": form["by"]})
         return "clock"
-    if form.get("do") in PLAYBACK_ACTIONS:
-        await visit.api.send("POST", f"{DEMONSTRATION_API}/plays/{form.get('play')}/{form['do']}")
+    if form.get("do") in CASE_PLAYBACK_CONTROLS:
+        await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays/{form.get('play')}/{form['do']}")
     else:
         procedure, _, case = form.get("case", "").rpartition(":")
         body = {"procedure": procedure, "case": case, "by_itself": True}
-        await visit.api.send("POST", f"{DEMONSTRATION_API}/plays", json=body)
+        await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays", json=body)
     return "play"
 
 
-async def _render_demonstration(visit: Visit, problem: ApiError | None = None) -> Response:
+async def _render_demonstration(visit: PortalVisit, problem: ApiError | None = None) -> Response:
     paths = ("people", "clock", "clock/next", "cases", "plays")
     people, clock, coming, cases, plays = await asyncio.gather(
         *(visit.api.get(f"{DEMONSTRATION_API}/{path}") for path in paths)

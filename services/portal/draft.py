@@ -5,11 +5,11 @@ import asyncio
 from starlette.responses import Response
 
 from services.portal.account import MY_ACCOUNT_PATH
-from services.portal.api_client import INTAKE_API, ApiError
-from services.portal.visit import PageRoute, Visit
+from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.visit import PageRoute, PortalVisit
 
 
-async def draft_page(visit: Visit) -> Response:
+async def draft_page(visit: PortalVisit) -> Response:
     """Show a draft. If it was already filed, redirect to the application, which has the same id."""
     path = _draft_api_path(visit)
     try:
@@ -23,7 +23,7 @@ async def draft_page(visit: Visit) -> Response:
     return visit.render_page("draft.html", found=draft_data, me=me, commands={c["name"]: c for c in commands})
 
 
-async def download_draft_attachment(visit: Visit) -> Response:
+async def download_draft_attachment(visit: PortalVisit) -> Response:
     return await visit.proxy_file(f"{_draft_api_path(visit)}/documents/{visit.request.path_params['digest']}")
 
 
@@ -33,5 +33,5 @@ ROUTES: tuple[PageRoute, ...] = (
 )
 
 
-def _draft_api_path(visit: Visit) -> str:
-    return f"{INTAKE_API}/drafts/{visit.request.path_params['draft']}"
+def _draft_api_path(visit: PortalVisit) -> str:
+    return f"{INTAKE_API_PATH}/drafts/{visit.request.path_params['draft']}"

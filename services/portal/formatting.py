@@ -13,10 +13,10 @@ from starlette.requests import Request
 
 from shared.calendar.reason import BABEL_LOCALES
 from shared.texts.languages import Language
-from shared.texts.paragraphs import paragraph_text
-from shared.texts.texts import display_name
+from shared.texts.paragraphs import format_paragraph_reference
+from shared.texts.texts import get_display_name_for_code
 
-DEFAULT_ZONE = ZoneInfo("Asia/Almaty")
+DEFAULT_TIME_ZONE = ZoneInfo("Asia/Almaty")
 """The time zone for timestamps that do not come with an act's offset."""
 DATE_WITH_YEAR_FORMATS = {"kk": "y 'ж.' d MMMM", "ru": "d MMMM y 'г.'", "en": "d MMMM y"}
 
@@ -38,10 +38,10 @@ class PageFormatter:
     now: str | None
     words: dict[str, str]
 
-    def word(self, name: str, *values: object) -> str:
+    def translate(self, name: str, *values: object) -> str:
         return self.words[name].format(*values)
 
-    def format_day(self, text: str) -> str:
+    def format_relative_date(self, text: str) -> str:
         """Return "today", "tomorrow", "yesterday" or the date. The year is shown only if it is not the current one."""
         at, today = datetime.fromisoformat(text), self._today(text)
         near = {-1: "yesterday", 0: "today", 1: "tomorrow"}.get((at.date() - today).days) if today else None
@@ -54,7 +54,7 @@ class PageFormatter:
         """Format a date, always with its year."""
         return format_date(datetime.fromisoformat(text), "long", locale=BABEL_LOCALES[self.language])
 
-    def is_upcoming(self, procedure: Mapping[str, Any]) -> bool:
+    def is_not_yet_in_force(self, procedure: Mapping[str, Any]) -> bool:
         """Return True if the procedure has not come into force yet."""
         return not procedure["in_force"] and self.now is not None and procedure["interval"]["since"] >= self.now[:10]
 
@@ -62,30 +62,30 @@ class PageFormatter:
         """Format a date as its month and year."""
         return format_date(date.fromisoformat(text), "LLLL y", locale=BABEL_LOCALES[self.language])
 
-    def format_moment(self, text: str) -> str:
-        return f"{self.format_day(text)}, {text[11:16]}"
+    def format_day_and_time(self, text: str) -> str:
+        return f"{self.format_relative_date(text)}, {text[11:16]}"
 
-    def format_moment_capitalised(self, text: str) -> str:
+    def format_day_and_time_capitalised(self, text: str) -> str:
         """Format a date and time for the start of a line."""
-        return self.upper_first(self.format_moment(text))
+        return self.capitalise_first_letter(self.format_day_and_time(text))
 
-    def upper_first(self, text: str) -> str:
+    def capitalise_first_letter(self, text: str) -> str:
         """Make the first letter upper case, for the start of a line."""
         return text[0].upper() + text[1:]
 
-    def format_paragraph(self, reference: str | None) -> str:
-        return paragraph_text(reference, self.language) if reference else ""
+    def format_legal_paragraph(self, reference: str | None) -> str:
+        return format_paragraph_reference(reference, self.language) if reference else ""
 
-    def lower_first(self, text: str) -> str:
+    def lowercase_first_letter(self, text: str) -> str:
         """Make the first letter lower case, for use inside a sentence."""
         return text[0].lower() + text[1:]
 
-    def day_and_month(self, text: str) -> tuple[str, str]:
+    def get_day_and_short_month(self, text: str) -> tuple[str, str]:
         """Return the day and the abbreviated month, for a calendar icon."""
         at = datetime.fromisoformat(text)
         return str(at.day), format_date(at, "MMM", locale=BABEL_LOCALES[self.language]).rstrip(".")
 
-    def urgency(self, text: str | None) -> str:
+    def get_deadline_urgency(self, text: str | None) -> str:
         """Return "late" for a past deadline, "soon" for one later today, and "" otherwise."""
         if not text or not self.now:
             return ""
@@ -113,18 +113,18 @@ class PageFormatter:
         return str(names[self.language]) if isinstance(names, dict) else str(names)
 
     def role_name(self, code: str) -> str:
-        return self.code_name("roles", code)
+        return self.get_display_name_for_code("roles", code)
 
-    def code_name(self, kind: str, code: str) -> str:
-        return display_name(kind, code, self.language)
+    def get_display_name_for_code(self, kind: str, code: str) -> str:
+        return get_display_name_for_code(kind, code, self.language)
 
     def format_full_datetime(self, text: str) -> str:
         """Format an instant with its full date and time, in the default time zone."""
-        at = datetime.fromisoformat(text).astimezone(DEFAULT_ZONE)
+        at = datetime.fromisoformat(text).astimezone(DEFAULT_TIME_ZONE)
         return f"{format_date(at, 'long', locale=BABEL_LOCALES[self.language])}, {at:%H:%M}"
 
-    def format_local_moment(self, text: str) -> str:
-        return self.format_moment(datetime.fromisoformat(text).astimezone(DEFAULT_ZONE).isoformat())
+    def format_day_and_time_in_default_zone(self, text: str) -> str:
+        return self.format_day_and_time(datetime.fromisoformat(text).astimezone(DEFAULT_TIME_ZONE).isoformat())
 
     def new_idempotency_key(self) -> str:
         return uuid4().hex

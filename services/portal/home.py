@@ -7,7 +7,7 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API, none_if_hidden
+from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
 from services.portal.catalogue import catalogue_page
 from services.portal.codes import is_new_installation
 from services.portal.demonstration import demonstration_page
@@ -15,19 +15,19 @@ from services.portal.evaluation.evaluations import evaluations_page
 from services.portal.formatting import PageFormatter
 from services.portal.money.pages import PAYMENTS_PATH
 from services.portal.operator.audit import audit_page
-from services.portal.operator.system import system_page
-from services.portal.visit import Visit
+from services.portal.operator.system import system_status_page
+from services.portal.visit import PortalVisit
 
 ROWS_PER_PAGE = 30
-NO_DEADLINE = "9999-01-01T00:00:00Z"
-URGENCY_BY_TAB = {"all": "", "overdue": "late", "today": "soon", "colleagues": None}
+NO_DEADLINE_SORT_KEY = "9999-01-01T00:00:00Z"
+TASK_URGENCY_BY_QUEUE_TAB = {"all": "", "overdue": "late", "today": "soon", "colleagues": None}
 """The tabs of the work queue, each with the urgency of the tasks that it shows."""
-Row = dict[str, Any]
-START_PAGES = {"system": system_page, "audit": audit_page, "evaluations": evaluations_page}
+WorkQueueRow = dict[str, Any]
+START_PAGES = {"system": system_status_page, "audit": audit_page, "evaluations": evaluations_page}
 """The start pages of roles that have no work queue."""
 
 
-async def home_page(visit: Visit) -> Response:
+async def home_page(visit: PortalVisit) -> Response:
     if not visit.roles and not visit.is_demonstration and await is_new_installation(visit):
         return visit.redirect("/operator")
     if not visit.roles:
@@ -39,34 +39,38 @@ async def home_page(visit: Visit) -> Response:
     applications, received, drafts = await asyncio.gather(
         _fetch_own_applications(visit),
         visit.api.get("/api/cabinet/v1/received"),
-        visit.api.get(f"{INTAKE_API}/drafts"),
+        visit.api.get(f"{INTAKE_API_PATH}/drafts"),
     )
     return visit.render_page(
         "mine.html", received=received, drafts=drafts, rows=applications["items"], next=applications["next"]
     )
 
 
-async def _render_work_queue(visit: Visit) -> Response:
+async def _render_work_queue(visit: PortalVisit) -> Response:
     query = visit.request.query_params
     part, cursor = query.get("part", ""), query.get("from")
-    part = part if part in URGENCY_BY_TAB else "all"
+    part = part if part in TASK_URGENCY_BY_QUEUE_TAB else "all"
     queue, waiting, sittings, payers, applications = await asyncio.gather(
-        none_if_hidden(visit.api.get("/api/notification/v1/work", part=part, cursor=cursor, limit=ROWS_PER_PAGE)),
-        none_if_hidden(visit.api.get("/api/commission/v1/waiting")),
+        none_if_forbidden_or_not_found(
+            visit.api.get("/api/notification/v1/work", part=part, cursor=cursor, limit=ROWS_PER_PAGE)
+        ),
+        none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/waiting")),
         # Sittings are listed latest first, so the first page includes the upcoming ones.
-        none_if_hidden(visit.api.get("/api/commission/v1/sittings")),
-        none_if_hidden(visit.api.get(PAYMENTS_PATH)),
+        none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/sittings")),
+        none_if_forbidden_or_not_found(visit.api.get(PAYMENTS_PATH)),
         _fetch_own_applications(visit),
     )
-    queue = queue or {"items": [], "next": None, "counts": dict.fromkeys(URGENCY_BY_TAB, 0)}
-    at_sittings = group_sitting_tasks(visit, (waiting or {"items": []})["items"])
+    queue = queue or {"items": [], "next": None, "counts": dict.fromkeys(TASK_URGENCY_BY_QUEUE_TAB, 0)}
+    at_sittings = group_sitting_tasks_by_tab(visit, (waiting or {"items": []})["items"])
     rows = queue["items"] + ([] if cursor else at_sittings[part])
     coming = [s for s in (sittings or {"items": []})["items"] if s["state"] in ("scheduled", "begun", "recorded")]
     return visit.render_page(
         "work.html",
         part=part,
-        counts={name: queue["counts"][name] + len(at_sittings[name]) for name in URGENCY_BY_TAB},
-        rows=sorted(rows, key=lambda row: datetime.fromisoformat(PageFormatter.earliest_deadline(row) or NO_DEADLINE)),
+        counts={name: queue["counts"][name] + len(at_sittings[name]) for name in TASK_URGENCY_BY_QUEUE_TAB},
+        rows=sorted(
+            rows, key=lambda row: datetime.fromisoformat(PageFormatter.earliest_deadline(row) or NO_DEADLINE_SORT_KEY)
+        ),
         next=queue["next"],
         sittings=coming,
         payers=payers or [],
@@ -74,7 +78,7 @@ async def _render_work_queue(visit: Visit) -> Response:
     )
 
 
-async def _fetch_own_applications(visit: Visit) -> dict[str, Any]:
+async def _fetch_own_applications(visit: PortalVisit) -> dict[str, Any]:
     """Fetch one page of the visitor's own applications."""
     if not visit.is_applicant:
         return {"items": [], "next": None}
@@ -82,14 +86,16 @@ async def _fetch_own_applications(visit: Visit) -> dict[str, Any]:
     return dict(await visit.api.get("/api/cabinet/v1/applications", cursor=cursor, limit=ROWS_PER_PAGE))
 
 
-def group_sitting_tasks(visit: Visit, waiting: Iterable[Row]) -> dict[str, list[Row]]:
+def group_sitting_tasks_by_tab(visit: PortalVisit, waiting: Iterable[WorkQueueRow]) -> dict[str, list[WorkQueueRow]]:
     """Group the visitor's tasks at sittings by work queue tab.
 
     Contract tasks are left out, because the queue has them.
     """
     formatter = PageFormatter(visit.language, visit.api.now, {})
-    with_urgency = [(formatter.urgency(PageFormatter.earliest_deadline(row)), row) for row in waiting if row["sitting"]]
+    with_urgency = [
+        (formatter.get_deadline_urgency(PageFormatter.earliest_deadline(row)), row) for row in waiting if row["sitting"]
+    ]
     return {
         name: [row for urgency, row in with_urgency if wanted in ("", urgency)]
-        for name, wanted in URGENCY_BY_TAB.items()
+        for name, wanted in TASK_URGENCY_BY_QUEUE_TAB.items()
     }

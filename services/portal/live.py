@@ -8,41 +8,41 @@ from hashlib import sha256
 import websockets
 from starlette.responses import Response, StreamingResponse
 
-from services.portal.visit import PAGE_HEADERS, PageRoute, Visit
+from services.portal.visit import PAGE_RESPONSE_HEADERS, PageRoute, PortalVisit
 
-ChangeMarker = Callable[[str], object]
+FrameFingerprintFunction = Callable[[str], object]
 """A function that returns a value that changes with a WebSocket frame's content, or None for a heartbeat."""
 
 
-async def stream_case_changes(visit: Visit) -> Response:
+async def stream_case_changes(visit: PortalVisit) -> Response:
     application = str(visit.request.path_params["application"])
     return _event_stream_response(visit, "/api/cabinet/v1/live", _frame_version, application=application)
 
 
-async def stream_sitting_changes(visit: Visit) -> Response:
+async def stream_sitting_changes(visit: PortalVisit) -> Response:
     return _event_stream_response(
         visit, f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/live", _frame_version
     )
 
 
-async def stream_work_changes(visit: Visit) -> Response:
+async def stream_work_queue_changes(visit: PortalVisit) -> Response:
     return _event_stream_response(visit, "/api/notification/v1/work/live", _frame_digest)
 
 
 def _event_stream_response(
-    visit: Visit, socket_path: str, extract_marker: ChangeMarker, **hello_fields: str
+    visit: PortalVisit, socket_path: str, extract_marker: FrameFingerprintFunction, **hello_fields: str
 ) -> Response:
     """Relay an API WebSocket as server-sent events.
 
     When the stream ends, the browser reconnects with its current cookies.
     """
     hello = {"token": visit.api.token, **hello_fields}
-    changes = _relay_changes(visit.api.websocket_url(socket_path), hello, extract_marker)
-    return StreamingResponse(changes, media_type="text/event-stream", headers=PAGE_HEADERS)
+    changes = _relay_changes_as_server_sent_events(visit.api.websocket_url(socket_path), hello, extract_marker)
+    return StreamingResponse(changes, media_type="text/event-stream", headers=PAGE_RESPONSE_HEADERS)
 
 
-async def _relay_changes(
-    address: str, hello: dict[str, str | None], extract_marker: ChangeMarker
+async def _relay_changes_as_server_sent_events(
+    address: str, hello: dict[str, str | None], extract_marker: FrameFingerprintFunction
 ) -> AsyncIterator[str]:
     """Yield an event for each change, and a comment for each heartbeat so that proxies keep the connection open."""
     with suppress(websockets.WebSocketException, OSError):
@@ -62,7 +62,7 @@ def _frame_digest(frame: str) -> object:
 
 
 ROUTES: tuple[PageRoute, ...] = (
-    ("/live", stream_work_changes, ()),
+    ("/live", stream_work_queue_changes, ()),
     ("/cases/{application:uuid}/live", stream_case_changes, ()),
     ("/sittings/{sitting:uuid}/live", stream_sitting_changes, ()),
 )

@@ -8,16 +8,16 @@ import httpx
 from starlette.responses import Response
 
 from services.portal import eds, session
-from services.portal.api_client import INTAKE_API, ApiError
-from services.portal.command import show_form
+from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.command import render_command_form
 from services.portal.form_signing import ForgedForm
-from services.portal.visit import Visit
+from services.portal.visit import PortalVisit
 
 LOCAL_PATH_PATTERN = re.compile(r"/(?![/\\])[^\s\\]*")
 """Matches a path on this site. Browsers treat a second slash or a backslash as the start of another host."""
 
 
-async def log_in(visit: Visit) -> Response:
+async def log_in(visit: PortalVisit) -> Response:
     if visit.request.method != "POST":
         return await session.render_login(visit, to=visit.request.query_params.get("to", "/"))
     form = await visit.request.form()
@@ -39,28 +39,30 @@ async def log_in(visit: Visit) -> Response:
     )
 
 
-async def _authenticate(visit: Visit, credentials: Mapping[str, str]) -> httpx.Response:
+async def _authenticate(visit: PortalVisit, credentials: Mapping[str, str]) -> httpx.Response:
     """Create a session with the certificate signature if there is one, or else with the password."""
     if not credentials["signature"]:
         body = {name: credentials[name] for name in ("number", "password")}
-        return await visit.api.send("POST", f"{INTAKE_API}/sessions", json=body)
+        return await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions", json=body)
     signed = {
         "text": credentials["text"],
         "signature": credentials["signature"],
         "number": credentials["number"] or None,
     }
-    return await visit.api.send("POST", f"{INTAKE_API}/sessions/certificate", json=signed)
+    return await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/certificate", json=signed)
 
 
-async def _restore_interrupted_form(visit: Visit, saved_input: Mapping[str, list[Any]], back: str) -> Response | None:
+async def _restore_interrupted_form(
+    visit: PortalVisit, saved_input: Mapping[str, list[Any]], back: str
+) -> Response | None:
     """Show the form that the visitor was filling in when their session expired.
 
     Return None if it was another account's.
     """
     try:
         return (
-            await show_form(
-                visit, visit.signer.verify(visit.account, saved_input.get("command", [""])[0]), saved_input, back
+            await render_command_form(
+                visit, visit.signer.verify(visit.account_id, saved_input.get("command", [""])[0]), saved_input, back
             )
             if saved_input
             else None
@@ -69,9 +71,9 @@ async def _restore_interrupted_form(visit: Visit, saved_input: Mapping[str, list
         return None
 
 
-async def log_out(visit: Visit) -> Response:
+async def log_out(visit: PortalVisit) -> Response:
     try:
-        await visit.api.send("POST", f"{INTAKE_API}/sessions/current/end")
+        await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/current/end")
     except ApiError as problem:
         if problem.status != 401:
             raise

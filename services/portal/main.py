@@ -20,9 +20,9 @@ from services.portal.case import (
     download_case_document,
     receipt_page,
 )
-from services.portal.catalogue import catalogue_page, service_page
-from services.portal.command import command_page, download_document_to_sign, download_table_template
-from services.portal.demonstration import demonstration_page, detect_demonstration
+from services.portal.catalogue import catalogue_page, public_service_page
+from services.portal.command import command_form_page, download_document_to_sign, download_table_template
+from services.portal.demonstration import demonstration_page, detect_demo_installation
 from services.portal.evaluation import pages as evaluation
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.home import home_page
@@ -30,12 +30,12 @@ from services.portal.login import log_in, log_out
 from services.portal.money import pages as money
 from services.portal.operator import pages as operator
 from services.portal.papers import document_by_code_page, download_document_by_code, verify_document_page
-from services.portal.search import register_page
+from services.portal.search import application_list_page
 from services.portal.session import renew_session
-from services.portal.sitting import download_protocol, sitting_page
-from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, Visit
+from services.portal.sitting import download_sitting_protocol, sitting_page
+from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalVisit
 
-PATHS_WITH_COMMANDS = (
+PAGE_PATHS_WITH_COMMAND_FORMS = (
     "/services/{act}/{procedure}",
     "/cases/{application:uuid}",
     "/drafts/{draft:uuid}",
@@ -65,8 +65,8 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/papers/{code}/file", download_document_by_code, ()),
     ("/papers/{code:path}", document_by_code_page, ()),
     ("/services", catalogue_page, ()),
-    ("/services/{act}/{procedure}", service_page, ()),
-    ("/cases", register_page, GET_AND_POST),
+    ("/services/{act}/{procedure}", public_service_page, ()),
+    ("/cases", application_list_page, GET_AND_POST),
     ("/cases/{application:uuid}", case_page, ()),
     ("/cases/{application:uuid}/receipt", receipt_page, ()),
     ("/cases/{application:uuid}/people", beneficiaries_page, ()),
@@ -74,14 +74,17 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/cases/{application:uuid}/papers/{paper:int}", download_case_document, ()),
     ("/cases/{application:uuid}/documents/{digest}", download_attachment, ()),
     ("/sittings/{sitting:uuid}", sitting_page, ()),
-    ("/sittings/{sitting:uuid}/paper", download_protocol, ()),
+    ("/sittings/{sitting:uuid}/paper", download_sitting_protocol, ()),
     ("/demonstration", demonstration_page, GET_AND_POST),
-    *((f"{page_path}/{{command}}", command_page, GET_AND_POST) for page_path in PATHS_WITH_COMMANDS),
+    *((f"{page_path}/{{command}}", command_form_page, GET_AND_POST) for page_path in PAGE_PATHS_WITH_COMMAND_FORMS),
     *(
         (f"{page_path}/{{command}}/papers/{{paper:int}}", download_document_to_sign, ())
-        for page_path in PATHS_WITH_COMMANDS
+        for page_path in PAGE_PATHS_WITH_COMMAND_FORMS
     ),
-    *((f"{page_path}/{{command}}/table.xlsx", download_table_template, ()) for page_path in PATHS_WITH_COMMANDS),
+    *(
+        (f"{page_path}/{{command}}/table.xlsx", download_table_template, ())
+        for page_path in PAGE_PATHS_WITH_COMMAND_FORMS
+    ),
 )
 """All routes of the portal. The first one that matches a request handles it."""
 MAX_FORM_BYTES = 100_000_000
@@ -115,19 +118,19 @@ def create_portal_app(
 
 
 def _build_route(path: str, page: PageHandler, methods: tuple[str, ...]) -> Route:
-    return Route(path, _wrap_page(page), methods=methods or ("GET",))
+    return Route(path, _wrap_page_handler_as_endpoint(page), methods=methods or ("GET",))
 
 
-def _wrap_page(page: PageHandler) -> Callable[[Request], Awaitable[Response]]:
-    async def endpoint(request: Request) -> Response:
-        visit = Visit.from_request(request)
+def _wrap_page_handler_as_endpoint(page: PageHandler) -> Callable[[Request], Awaitable[Response]]:
+    async def handle_page_request(request: Request) -> Response:
+        visit = PortalVisit.from_request(request)
         try:
             if request.method == "POST" and _is_cross_site(request):
                 raise ForgedForm
             if _content_length(request) > MAX_FORM_BYTES:
-                return visit.render_page("problem.html", 413, problem=visit.portal_problem("too-large"))
+                return visit.render_page("problem.html", 413, problem=visit.build_portal_error("too-large"))
             await renew_session(visit)
-            await detect_demonstration(visit)
+            await detect_demo_installation(visit)
             response = await page(visit)
         except ApiError as problem:
             query = request.url.query
@@ -136,24 +139,26 @@ def _wrap_page(page: PageHandler) -> Callable[[Request], Awaitable[Response]]:
             else:
                 response = visit.render_page("problem.html", problem.status, problem=visit.describe_error(problem))
         except HTTPException as refused:
-            response = visit.render_page("problem.html", refused.status_code, problem=visit.portal_problem("not-read"))
+            response = visit.render_page(
+                "problem.html", refused.status_code, problem=visit.build_portal_error("not-read")
+            )
         except ForgedForm:
-            response = visit.render_page("problem.html", 403, problem=visit.portal_problem("not-from-here"))
+            response = visit.render_page("problem.html", 403, problem=visit.build_portal_error("not-from-here"))
         finally:
             await request.close()  # Closes the uploaded files.
         visit.apply_cookies(response)
         return response
 
-    return endpoint
+    return handle_page_request
 
 
-async def _not_found_page(visit: Visit) -> Response:
-    return visit.render_page("problem.html", 404, problem=visit.portal_problem("not-found"))
+async def _not_found_page(visit: PortalVisit) -> Response:
+    return visit.render_page("problem.html", 404, problem=visit.build_portal_error("not-found"))
 
 
 async def _server_error_page(request: Request, _: Exception) -> Response:
-    visit = Visit.from_request(request)
-    return visit.render_page("problem.html", 500, problem=visit.portal_problem("no-answer"))
+    visit = PortalVisit.from_request(request)
+    return visit.render_page("problem.html", 500, problem=visit.build_portal_error("no-answer"))
 
 
 def _content_length(request: Request) -> int:

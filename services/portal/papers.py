@@ -7,14 +7,14 @@ from urllib.parse import quote
 from starlette.datastructures import UploadFile
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API, ApiError
-from services.portal.visit import Visit
+from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.visit import PortalVisit
 
-T = TypeVar("T")
-ISSUING_SERVICES = ("commission", "intake", "notification", "expertise")
+ResultT = TypeVar("ResultT")
+DOCUMENT_ISSUING_SERVICES = ("commission", "intake", "notification", "expertise")
 
 
-async def verify_document_page(visit: Visit) -> Response:
+async def verify_document_page(visit: PortalVisit) -> Response:
     if (
         code := visit.request.query_params.get("code", "").strip().rpartition("/")[2]
     ):  # The visitor may type the whole printed URL.
@@ -24,32 +24,38 @@ async def verify_document_page(visit: Visit) -> Response:
     file = (await visit.request.form()).get("file")
     content = await file.read() if isinstance(file, UploadFile) else b""
     try:
-        response = await visit.api.send("POST", f"{INTAKE_API}/papers/checks", files={"file": ("paper.pdf", content)})
+        response = await visit.api.send_request(
+            "POST", f"{INTAKE_API_PATH}/papers/checks", files={"file": ("paper.pdf", content)}
+        )
     except ApiError as problem:
-        details = visit.portal_problem("too-large-to-check") if problem.status == 413 else visit.describe_error(problem)
+        details = (
+            visit.build_portal_error("too-large-to-check") if problem.status == 413 else visit.describe_error(problem)
+        )
         return visit.render_page("check.html", problem.status, problem=details)
     return visit.render_page("check.html", found=response.json()["found"])
 
 
-async def document_by_code_page(visit: Visit) -> Response:
+async def document_by_code_page(visit: PortalVisit) -> Response:
     """Show the current content of the document with this code, to compare with a printed copy."""
     code = visit.request.path_params["code"]
     try:
-        document = await _fetch_from_issuer(code, visit.api.get)
+        document = await _fetch_from_issuing_service(code, visit.api.get)
     except ApiError as problem:
-        details = visit.portal_problem("no-such-paper") if problem.status == 404 else visit.describe_error(problem)
+        details = visit.build_portal_error("no-such-paper") if problem.status == 404 else visit.describe_error(problem)
         return visit.render_page("check.html", problem.status, problem=details, code=code)
     return visit.render_page("paper.html", paper=document, code=code)
 
 
-async def download_document_by_code(visit: Visit) -> Response:
-    return await _fetch_from_issuer(visit.request.path_params["code"], lambda at: visit.proxy_file(f"{at}/file"))
+async def download_document_by_code(visit: PortalVisit) -> Response:
+    return await _fetch_from_issuing_service(
+        visit.request.path_params["code"], lambda at: visit.proxy_file(f"{at}/file")
+    )
 
 
-async def _fetch_from_issuer(code: str, fetch: Callable[[str], Awaitable[T]]) -> T:
+async def _fetch_from_issuing_service(code: str, fetch: Callable[[str], Awaitable[ResultT]]) -> ResultT:
     """Try each issuing service in turn, because the code does not say which one issued the document. Raise ApiError."""
     last_error = ApiError(404, {})
-    for service in ISSUING_SERVICES:
+    for service in DOCUMENT_ISSUING_SERVICES:
         try:
             return await fetch(f"/api/{service}/v1/papers/codes/{quote(code, safe='')}")
         except ApiError as problem:

@@ -7,15 +7,15 @@ from urllib.parse import quote, unquote
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API, ApiError, none_if_hidden
-from services.portal.visit import Visit
+from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
+from services.portal.visit import PortalVisit
 from shared.texts.languages import Language
-from shared.texts.texts import display_name, load_display_names
+from shared.texts.texts import get_display_name_for_code, load_display_names
 
-APPLICATIONS_PATH = f"{INTAKE_API}/applications"
+APPLICATIONS_PATH = f"{INTAKE_API_PATH}/applications"
 ROWS_PER_PAGE = 20
-FILTERS = ("state", "procedure", "executor", "sort")
-NON_FINAL_STATUSES = ("in-progress", "contract-issued", "erased")
+APPLICATION_FILTER_NAMES = ("state", "procedure", "executor", "sort")
+STATUSES_HIDDEN_FROM_OUTCOME_FILTER = ("in-progress", "contract-issued", "erased")
 """Statuses that are not offered as "how the case ended", because they are shown elsewhere or do not apply to
 applications.
 """
@@ -23,25 +23,25 @@ SEARCH_COOKIE = "sought"
 """The search text may name a person, so it is kept in an HttpOnly cookie and never in a URL."""
 
 
-Choice = tuple[str, str]
+DropDownChoice = tuple[str, str]
 """An option of a drop-down list: (value, label)."""
 
 
-async def register_page(visit: Visit) -> Response:
+async def application_list_page(visit: PortalVisit) -> Response:
     query = visit.request.query_params
     if visit.request.method == "POST":
         return await _handle_search(visit)
     if "number" in query:
         return await _open_by_number(visit, query["number"].strip())
-    filters = {name: query[name] for name in (*FILTERS, "term") if query.get(name)}
+    filters = {name: query[name] for name in (*APPLICATION_FILTER_NAMES, "term") if query.get(name)}
     search_text = unquote(visit.request.cookies.get(SEARCH_COOKIE, "")) if "search" in query else ""
     results, counts, procedures, executors = await asyncio.gather(
         _fetch_applications(visit, search_text, {**filters, "cursor": query.get("from"), "limit": ROWS_PER_PAGE}),
         _fetch_tab_counts(visit, search_text, filters),
-        visit.api.get(f"{INTAKE_API}/procedures"),
+        visit.api.get(f"{INTAKE_API_PATH}/procedures"),
         _fetch_executor_choices(visit),
     )
-    own_procedures = [p for p in procedures if p["provider"] in visit.providers] or procedures
+    own_procedures = [p for p in procedures if p["provider"] in visit.provider_codes] or procedures
     return visit.render_page(
         "register.html",
         asked=filters,
@@ -54,13 +54,15 @@ async def register_page(visit: Visit) -> Response:
     )
 
 
-async def _fetch_applications(visit: Visit, search_text: str, filters: Mapping[str, Any]) -> dict[str, Any]:
+async def _fetch_applications(visit: PortalVisit, search_text: str, filters: Mapping[str, Any]) -> dict[str, Any]:
     """Fetch one page of applications. If the search text is invalid, return an empty page with the problem."""
     params = {name: value for name, value in filters.items() if value}
     if not search_text:
         return dict(await visit.api.get(APPLICATIONS_PATH, **params))
     try:
-        response = await visit.api.send("POST", f"{APPLICATIONS_PATH}/searches", json={"sought": search_text, **params})
+        response = await visit.api.send_request(
+            "POST", f"{APPLICATIONS_PATH}/searches", json={"sought": search_text, **params}
+        )
     except ApiError as problem:
         if problem.status != 422:
             raise
@@ -68,14 +70,16 @@ async def _fetch_applications(visit: Visit, search_text: str, filters: Mapping[s
     return dict(response.json())
 
 
-async def _fetch_tab_counts(visit: Visit, search_text: str, filters: Mapping[str, str]) -> Any:
+async def _fetch_tab_counts(visit: PortalVisit, search_text: str, filters: Mapping[str, str]) -> Any:
     """Fetch the counts for the register's tabs. Search results have no tabs, so return None for a search."""
     if search_text:
         return None
-    return await visit.api.get(f"{APPLICATIONS_PATH}/counts", **{name: filters.get(name) for name in FILTERS})
+    return await visit.api.get(
+        f"{APPLICATIONS_PATH}/counts", **{name: filters.get(name) for name in APPLICATION_FILTER_NAMES}
+    )
 
 
-async def _handle_search(visit: Visit) -> Response:
+async def _handle_search(visit: PortalVisit) -> Response:
     """Redirect to the application if exactly one matches, or else to the list of results."""
     search_text = (await visit.read_form()).get("sought", "").strip()[:200]
     if not search_text:
@@ -87,23 +91,23 @@ async def _handle_search(visit: Visit) -> Response:
     return visit.redirect("/cases", search="1")
 
 
-async def _open_by_number(visit: Visit, number: str) -> Response:
+async def _open_by_number(visit: PortalVisit, number: str) -> Response:
     """Redirect to the application with this number, as printed on a receipt."""
     matches = (await visit.api.get(APPLICATIONS_PATH, number=number or "-"))["items"]
     if not matches:
-        return visit.render_page("problem.html", 404, problem=visit.portal_problem("no-such-case"))
+        return visit.render_page("problem.html", 404, problem=visit.build_portal_error("no-such-case"))
     return visit.redirect(f"/cases/{matches[0]['id']}")
 
 
-async def _fetch_executor_choices(visit: Visit) -> list[Choice]:
+async def _fetch_executor_choices(visit: PortalVisit) -> list[DropDownChoice]:
     """Return the executors of the visitor's providers, sorted by name."""
-    paths = [f"{INTAKE_API}/people?role=executor&provider={quote(provider)}" for provider in visit.providers]
-    responses = await asyncio.gather(*(none_if_hidden(visit.api.get(path)) for path in paths))
+    paths = [f"{INTAKE_API_PATH}/people?role=executor&provider={quote(provider)}" for provider in visit.provider_codes]
+    responses = await asyncio.gather(*(none_if_forbidden_or_not_found(visit.api.get(path)) for path in paths))
     name_by_account = {item["const"]: item["title"] for people in responses for item in people or ()}
     return sorted(name_by_account.items(), key=lambda item: item[1])
 
 
-def _procedure_choices(procedures: list[dict[str, Any]], language: Language) -> list[Choice]:
+def _procedure_choices(procedures: list[dict[str, Any]], language: Language) -> list[DropDownChoice]:
     """Return the procedures as choices.
 
     With several providers, add the provider's name, because titles repeat across regions.
@@ -113,10 +117,10 @@ def _procedure_choices(procedures: list[dict[str, Any]], language: Language) -> 
     return [(p["code"], " · ".join(p[name][language] for name in label_keys)) for p in procedures]
 
 
-def _status_choices(language: Language) -> list[Choice]:
+def _status_choices(language: Language) -> list[DropDownChoice]:
     """Return the status choices: in progress, and each way a case can end."""
-    ends = [code for code in load_display_names("statuses") if code not in NON_FINAL_STATUSES]
+    ends = [code for code in load_display_names("statuses") if code not in STATUSES_HIDDEN_FROM_OUTCOME_FILTER]
     return [
-        ("running", display_name("statuses", "in-progress", language)),
-        *((e, display_name("statuses", e, language)) for e in ends),
+        ("running", get_display_name_for_code("statuses", "in-progress", language)),
+        *((e, get_display_name_for_code("statuses", e, language)) for e in ends),
     ]

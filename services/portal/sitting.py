@@ -5,11 +5,11 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.command import prepare_form
-from services.portal.visit import Visit
+from services.portal.command import prepare_command_form
+from services.portal.visit import PortalVisit
 
 
-async def sitting_page(visit: Visit) -> Response:
+async def sitting_page(visit: PortalVisit) -> Response:
     """Show a sitting with its current agenda item, the visitor's available commands, and who has voted."""
     path = f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
@@ -17,8 +17,8 @@ async def sitting_page(visit: Visit) -> Response:
     current_item = next((i for i in items if not i["count"]), None)
     current_commands = [c for c in commands if c["item"] in (None, current_item and current_item["application"])]
     vote = next((c for c in current_commands if c["name"] == "vote" and not c["blocked"]), None)
-    form = await prepare_form(visit, vote) if vote else {}
-    conclusions = await _fetch_conclusions(visit, path, current_item["application"]) if current_item else []
+    form = await prepare_command_form(visit, vote) if vote else {}
+    conclusions = await _fetch_expert_conclusions(visit, path, current_item["application"]) if current_item else []
     others = [c for c in current_commands if c is not vote]
     values = {
         "sitting": details,
@@ -31,12 +31,12 @@ async def sitting_page(visit: Visit) -> Response:
     return visit.render_page("sitting.html", **values, **form)
 
 
-async def download_protocol(visit: Visit) -> Response:
+async def download_sitting_protocol(visit: PortalVisit) -> Response:
     """Return the sitting's protocol as PDF."""
     return await visit.proxy_file(f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/protocol/paper")
 
 
-async def _fetch_conclusions(visit: Visit, path: str, application: str) -> Any:
+async def _fetch_expert_conclusions(visit: PortalVisit, path: str, application: str) -> Any:
     """Fetch the experts' conclusions on an agenda item.
 
     Every read goes into the access log, so background refreshes of the page skip them.

@@ -35,10 +35,10 @@ def group_table_errors(problem: Mapping[str, Any]) -> list[TableError]:
             sheet, cell = [cell] if cell else [], ""
         key = (sheet[0] if sheet else "", error.get("title"), error["what"], error["how"])
         groups.setdefault(key, TableError(*key, [])).cells.extend([cell] if cell else [])
-    return [group._replace(cells=_collapse_ranges(group.cells)) for group in groups.values()]
+    return [group._replace(cells=_collapse_cells_into_ranges(group.cells)) for group in groups.values()]
 
 
-def _collapse_ranges(cells: list[str]) -> list[str]:
+def _collapse_cells_into_ranges(cells: list[str]) -> list[str]:
     """Collapse three or more consecutive cells of a column into a range such as H2:H901. Often a whole column is
     wrong.
     """

@@ -30,11 +30,11 @@ TRANSLATIONS: dict[str, dict[str, str]] = {
 APPLICANT_ROLES = ("applicant", "representative")
 """The roles of people who apply for services. All other roles are officials."""
 EVALUATION_ROLES = ("evaluator", "evaluated-body", "reporter")
-ROLES_WITHOUT_QUEUE = (*APPLICANT_ROLES, *EVALUATION_ROLES, "operator", "auditor")
+ROLES_WITHOUT_WORK_QUEUE = (*APPLICANT_ROLES, *EVALUATION_ROLES, "operator", "auditor")
 """The roles that have no work queue."""
 CASE_HANDLER_ROLES = ("chancellery", "executor", "head", "secretary")
 """The roles that handle a provider's cases and can search all of them."""
-YEAR_SECONDS = 365 * 86_400
+SECONDS_PER_YEAR = 365 * 86_400
 FIELD_LABEL_KEYS = {
     **{name: name for name in ("number", "password", "email")},
     "application": "application-number",
@@ -51,9 +51,9 @@ def _read_minified(name: str) -> str:
     return MINIFY_PATTERN.sub("", (PORTAL_DIR / name).read_text())
 
 
-STYLE = _read_minified("static/portal.css") + _read_minified("static/records.css")
-SCRIPT = _read_minified("static/portal.js")
-ICON = "data:image/svg+xml," + quote((PORTAL_DIR / "static" / "icon.svg").read_text())
+INLINE_CSS = _read_minified("static/portal.css") + _read_minified("static/records.css")
+INLINE_JAVASCRIPT = _read_minified("static/portal.js")
+FAVICON_DATA_URL = "data:image/svg+xml," + quote((PORTAL_DIR / "static" / "icon.svg").read_text())
 TEMPLATES = Environment(
     loader=FunctionLoader(lambda name: (_read_minified(f"templates/{name}"), name, None)),
     autoescape=True,
@@ -67,19 +67,19 @@ def _csp_hash(text: str) -> str:
 
 NCALAYER_URL = "wss://127.0.0.1:13579"
 """The address of NCALayer, the signing program on the visitor's own machine. A demonstration simulates it."""
-PAGE_HEADERS = {
-    "Content-Security-Policy": f"default-src 'none'; style-src {_csp_hash(STYLE)}; script-src {_csp_hash(SCRIPT)};"
+PAGE_RESPONSE_HEADERS = {
+    "Content-Security-Policy": f"default-src 'none'; style-src {_csp_hash(INLINE_CSS)}; script-src {_csp_hash(INLINE_JAVASCRIPT)};"
     f" img-src data:; connect-src 'self' {NCALAYER_URL}; frame-src 'self'; form-action 'self'; base-uri 'none';"
     " frame-ancestors 'none'",
     "Cache-Control": "private, no-store",
     "Referrer-Policy": "same-origin",
     "X-Content-Type-Options": "nosniff",
 }
-FILE_HEADERS = PAGE_HEADERS | {"Content-Security-Policy": "frame-ancestors 'self'"}
+FILE_RESPONSE_HEADERS = PAGE_RESPONSE_HEADERS | {"Content-Security-Policy": "frame-ancestors 'self'"}
 
 
 @dataclass
-class Visit:
+class PortalVisit:
     """One browser request to the portal.
 
     `api` calls the public API as this visitor. `cookies` holds the cookies to set, as (value, lifetime in seconds). A
@@ -93,7 +93,7 @@ class Visit:
     cookies: dict[str, tuple[str, int | None] | None] = field(default_factory=dict)
 
     @classmethod
-    def from_request(cls, request: Request) -> "Visit":
+    def from_request(cls, request: Request) -> "PortalVisit":
         requested_languages = (request.query_params.get("lang"), request.cookies.get("lang"))
         language = cast(
             "Language",
@@ -107,20 +107,20 @@ class Visit:
         api = ApiClient(state.http, _api_base_url(request), token or None, language, browser)
         visit = cls(request, api, state.seal, language)
         if "lang" in request.query_params:
-            visit.cookies["lang"] = language, YEAR_SECONDS
+            visit.cookies["lang"] = language, SECONDS_PER_YEAR
         return visit
 
     @property
-    def claims(self) -> dict[str, Any]:
+    def token_claims(self) -> dict[str, Any]:
         return read_token_claims(self.api.token)
 
     @property
-    def account(self) -> str:
-        return str(self.claims.get("sub"))
+    def account_id(self) -> str:
+        return str(self.token_claims.get("sub"))
 
     @property
     def roles(self) -> list[str]:
-        return list(dict.fromkeys(g["role"] for g in self.claims.get("grants", ())))
+        return list(dict.fromkeys(g["role"] for g in self.token_claims.get("grants", ())))
 
     @property
     def is_official(self) -> bool:
@@ -133,7 +133,7 @@ class Visit:
     @property
     def has_work_queue(self) -> bool:
         """True if the visitor has a role to which case steps can be assigned."""
-        return any(role not in ROLES_WITHOUT_QUEUE for role in self.roles)
+        return any(role not in ROLES_WITHOUT_WORK_QUEUE for role in self.roles)
 
     @property
     def start_page(self) -> str:
@@ -158,9 +158,9 @@ class Visit:
         return any(role in ("operator", "auditor") for role in self.roles)
 
     @property
-    def providers(self) -> list[str]:
+    def provider_codes(self) -> list[str]:
         """The providers whose cases the visitor handles."""
-        grants = [g for g in self.claims.get("grants", ()) if g["role"] in CASE_HANDLER_ROLES]
+        grants = [g for g in self.token_claims.get("grants", ()) if g["role"] in CASE_HANDLER_ROLES]
         return list(dict.fromkeys(g["provider"] for g in grants if "provider" in g))
 
     @property
@@ -169,7 +169,7 @@ class Visit:
         return any(role in CASE_HANDLER_ROLES for role in self.roles)
 
     @property
-    def name(self) -> str:
+    def user_name(self) -> str:
         cookie = self.cookies.get("name")
         return unquote(cookie[0] if cookie else self.request.cookies.get("name", ""))
 
@@ -184,7 +184,7 @@ class Visit:
         It is signed, so that a crafted link cannot display its own text.
         """
         try:
-            return str(self.signer.verify(self.account, self.request.query_params.get("done", "")))
+            return str(self.signer.verify(self.account_id, self.request.query_params.get("done", "")))
         except ForgedForm:
             return None
 
@@ -193,7 +193,7 @@ class Visit:
         address = self.request.app.state.trace_viewer
         return address.replace("{trace}", trace) if address and trace else None
 
-    def query_with(self, **changes: str | None) -> str:
+    def build_query_string_with(self, **changes: str | None) -> str:
         """Return this page's query string with some parameters changed. A value of None removes the parameter."""
         url = self.request.url.remove_query_params(["done", "after", *changes])
         return url.include_query_params(**{name: value for name, value in changes.items() if value}).query
@@ -207,54 +207,54 @@ class Visit:
         formatter = formatting.PageFormatter(self.language, self.api.now, words)
         path = self.request.url.path
         texts = {
-            "t": formatter.word,
+            "t": formatter.translate,
             "say": formatter,
             "languages": LANGUAGE_NAMES,
-            "icon": ICON,
-            "style": STYLE,
-            "script": SCRIPT,
+            "icon": FAVICON_DATA_URL,
+            "style": INLINE_CSS,
+            "script": INLINE_JAVASCRIPT,
             "ncalayer": "/api/demonstration/v1/ncalayer" if self.is_demonstration else NCALAYER_URL,
         }
         text = TEMPLATES.get_template(template).render(visit=self, path=path, **texts, **values)
-        return HTMLResponse(text, status, PAGE_HEADERS)
+        return HTMLResponse(text, status, PAGE_RESPONSE_HEADERS)
 
     def describe_error(self, problem: ApiError) -> Mapping[str, Any]:
         """Return the texts to show for an API error, with a general text if the API gave none.
 
         A reused idempotency key gets the portal's own text, because visitors do not know about keys.
         """
-        if problem.key_reused:
-            return self.portal_problem("sent-before")
-        return problem.details or self.portal_problem("not-found" if problem.status == 404 else "no-answer")
+        if problem.is_idempotency_key_reused:
+            return self.build_portal_error("sent-before")
+        return problem.details or self.build_portal_error("not-found" if problem.status == 404 else "no-answer")
 
     def field_errors(
         self, problem: Mapping[str, Any], label_keys: Mapping[str, str] = FIELD_LABEL_KEYS
     ) -> list[tuple[str, str]]:
         """Return (field name, message) for each invalid field of one of the portal's own forms."""
         errors = [(e["pointer"].strip("/"), e["what"]) for e in problem.get("errors") or ()]
-        return [(name, f"{self.word(label_keys[name])}: {what}.") for name, what in errors if name in label_keys]
+        return [(name, f"{self.translate(label_keys[name])}: {what}.") for name, what in errors if name in label_keys]
 
-    def portal_problem(self, name: str) -> dict[str, str]:
+    def build_portal_error(self, name: str) -> dict[str, str]:
         """Return the title and detail of an error that the portal itself detects."""
-        return {"title": self.word(name), "detail": self.word(f"{name}-how")}
+        return {"title": self.translate(name), "detail": self.translate(f"{name}-how")}
 
-    def word(self, name: str) -> str:
+    def translate(self, name: str) -> str:
         return TRANSLATIONS[name][self.language]
 
     async def proxy_file(self, path: str) -> Response:
         """Return a file from the API unchanged. It may be displayed in a frame of the portal's own pages."""
-        response = await self.api.send("GET", path)
+        response = await self.api.send_request("GET", path)
         content_type = response.headers["content-type"]
         is_spreadsheet = "spreadsheet" in content_type  # Browsers cannot display it, so it is saved under its name.
         download_headers = {"Content-Disposition": response.headers["content-disposition"]} if is_spreadsheet else {}
-        return Response(response.content, media_type=content_type, headers=FILE_HEADERS | download_headers)
+        return Response(response.content, media_type=content_type, headers=FILE_RESPONSE_HEADERS | download_headers)
 
     def redirect(self, path: str, **query: str) -> Response:
         return RedirectResponse(str(httpx.URL(path, params=query) if query else path), 303)
 
     def redirect_with_message(self, message: str, path: str, **query: str) -> Response:
         """Redirect to a page that first shows a confirmation message."""
-        return self.redirect(path, done=self.signer.sign(self.account, message), **query)
+        return self.redirect(path, done=self.signer.sign(self.account_id, message), **query)
 
     def apply_cookies(self, response: Response) -> None:
         schemes = self.request.url.scheme, self.request.headers.get("x-forwarded-proto")
@@ -270,7 +270,7 @@ def _api_base_url(request: Request) -> str:
     return str(request.app.state.http.base_url).rstrip("/") or f"http://{host}:{port}"
 
 
-PageHandler = Callable[[Visit], Awaitable[Response]]
+PageHandler = Callable[[PortalVisit], Awaitable[Response]]
 GET_AND_POST = ("GET", "POST")
 """The HTTP methods of a page that handles its own form."""
 PageRoute = tuple[str, PageHandler, tuple[str, ...]]

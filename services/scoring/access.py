@@ -8,31 +8,31 @@ from fastapi import Depends
 from services.scoring.refusals import NotYourOrganisation, UnknownEvaluation
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import Caller, NotYourBody
-from shared.web.access import allow
-from shared.web.command_request import CommandRequest, command_from
+from shared.web.access import allow_roles
+from shared.web.command_request import CommandRequest, command_request_for_roles
 
 API_PREFIX = "/api/scoring/v1"
-FULL_ACCESS_ROLES = (Role.EVALUATOR, Role.AUDITOR)
-REPORTING_ROLES = (Role.EVALUATOR, Role.EVALUATED_BODY, Role.REPORTER)
+ROLES_THAT_SEE_ALL_STATE_BODIES = (Role.EVALUATOR, Role.AUDITOR)
+FACT_REPORTING_ROLES = (Role.EVALUATOR, Role.EVALUATED_BODY, Role.REPORTER)
 
-ByEvaluator = Annotated[CommandRequest, command_from(Role.EVALUATOR)]
-ByEvaluatedBody = Annotated[CommandRequest, command_from(Role.EVALUATED_BODY)]
-ByReportingRole = Annotated[CommandRequest, command_from(*REPORTING_ROLES)]
-REQUIRE_READER = Depends(allow(*REPORTING_ROLES, Role.AUDITOR))
-Reader = Annotated[Caller, REQUIRE_READER]
-REQUIRE_OVERSEER = Depends(allow(*FULL_ACCESS_ROLES, Role.EVALUATED_BODY))
-Overseer = Annotated[Caller, REQUIRE_OVERSEER]
+EvaluatorCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.EVALUATOR)]
+EvaluatedBodyCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.EVALUATED_BODY)]
+FactReporterCommandRequest = Annotated[CommandRequest, command_request_for_roles(*FACT_REPORTING_ROLES)]
+REQUIRE_SCORING_READ_ROLE = Depends(allow_roles(*FACT_REPORTING_ROLES, Role.AUDITOR))
+CallerWithReadAccess = Annotated[Caller, REQUIRE_SCORING_READ_ROLE]
+REQUIRE_FULL_EVALUATION_ACCESS = Depends(allow_roles(*ROLES_THAT_SEE_ALL_STATE_BODIES, Role.EVALUATED_BODY))
+CallerWithFullEvaluationAccess = Annotated[Caller, REQUIRE_FULL_EVALUATION_ACCESS]
 """A caller who may see a whole evaluation: an evaluator, an auditor or the evaluated body."""
 
 
-def can_see_all_bodies(caller: Caller) -> bool:
+def can_see_all_state_bodies(caller: Caller) -> bool:
     """Return True if the caller is an evaluator or an auditor."""
-    return any(caller.has_role(role) for role in FULL_ACCESS_ROLES)
+    return any(caller.has_role(role) for role in ROLES_THAT_SEE_ALL_STATE_BODIES)
 
 
-def get_visible_bodies(caller: Caller) -> list[UUID] | None:
+def get_visible_state_body_ids(caller: Caller) -> list[UUID] | None:
     """Return the ids of the bodies that the caller represents or reports to, or None if the caller may see all."""
-    if can_see_all_bodies(caller):
+    if can_see_all_state_bodies(caller):
         return None
     return [g.body for g in caller.grants if g.role in (Role.EVALUATED_BODY, Role.REPORTER) and g.body]
 
@@ -42,7 +42,7 @@ def get_visible_organisations(caller: Caller, body: UUID) -> list[str] | None:
 
     A reporter's grant holds the body, and the reporting organisation's BIN as its provider.
     """
-    if has_body_access(caller, body):
+    if has_state_body_access(caller, body):
         return None
     visible = [g.provider for g in caller.grants if (g.role, g.body) == (Role.REPORTER, body) and g.provider]
     if not visible:
@@ -71,7 +71,7 @@ def _list_reporting_grants(caller: Caller, body: UUID) -> list[Grant]:
     """Return the caller's grants that allow reporting, widest first. Raises UnknownEvaluation if there is none."""
     grants = [
         g
-        for role in REPORTING_ROLES
+        for role in FACT_REPORTING_ROLES
         for g in caller.grants
         if g.role is role and (role is Role.EVALUATOR or g.body == body)
     ]
@@ -80,14 +80,14 @@ def _list_reporting_grants(caller: Caller, body: UUID) -> list[Grant]:
     return grants
 
 
-def has_body_access(caller: Caller, body: UUID) -> bool:
+def has_state_body_access(caller: Caller, body: UUID) -> bool:
     """Return True if the caller may see all of a body's evaluation: an evaluator, an auditor or the body itself."""
-    return can_see_all_bodies(caller) or caller.has_role(Role.EVALUATED_BODY, body=body)
+    return can_see_all_state_bodies(caller) or caller.has_role(Role.EVALUATED_BODY, body=body)
 
 
-def require_body_access(caller: Caller, body: UUID) -> None:
+def require_state_body_access(caller: Caller, body: UUID) -> None:
     """Raise NotYourBody unless the caller may see all of this body's evaluations."""
-    if not has_body_access(caller, body):
+    if not has_state_body_access(caller, body):
         raise NotYourBody(role=Role.EVALUATED_BODY)
 
 
@@ -96,7 +96,7 @@ def require_visible_evaluation(caller: Caller, body: UUID) -> None:
 
     An evaluation's id is derived from the body's id, so any other error would reveal that the body is being evaluated.
     """
-    if not has_body_access(caller, body):
+    if not has_state_body_access(caller, body):
         raise UnknownEvaluation
 
 

@@ -13,18 +13,23 @@ from services.scoring.evaluation.domain import Evaluation
 from services.scoring.organisation import domain as organisations
 from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.refusals import UnknownBody, UnknownEvaluation, UnknownOrganisation
-from shared.kernel.commands.aggregate import Aggregate, EventRegistry, build_envelope, replay_events
+from shared.kernel.commands.aggregate import Aggregate, EventRegistry, build_event_envelope, replay_events
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.kernel.store.vault import KeyRing, Vault
+from shared.kernel.store.vault import KeyRing, KeyVault
 
-EVENT_NAMES = EventRegistry(bodies.STORED, editions.STORED, evaluations.STORED, organisations.STORED)
-NO_PERSON_KEYS = KeyRing({})
+EVENT_NAMES = EventRegistry(
+    bodies.EVENT_CLASSES_BY_STORED_NAME,
+    editions.EVENT_CLASSES_BY_STORED_NAME,
+    evaluations.EVENT_CLASSES_BY_STORED_NAME,
+    organisations.EVENT_CLASSES_BY_STORED_NAME,
+)
+EMPTY_ENCRYPTION_KEY_RING = KeyRing({})
 """Empty key set: scoring events hold no personal data, so nothing needs decrypting."""
-A = TypeVar("A", bound=Aggregate)
+AggregateT = TypeVar("AggregateT", bound=Aggregate)
 
 
-async def load_body(work: UnitOfWork, body: UUID) -> StateBody:
+async def load_state_body(work: UnitOfWork, body: UUID) -> StateBody:
     """Load a state body. Raises UnknownBody."""
     aggregate = await work.find(StateBody, StateBody.create_id(body))
     if aggregate is None:
@@ -53,19 +58,19 @@ def accept_every_event(_: EventRow) -> bool:
     return True
 
 
-async def load_no_context(_: EventStore, __: Vault, ___: Sequence[EventRow]) -> None:
+async def load_empty_projection_context(_: EventStore, __: KeyVault, ___: Sequence[EventRow]) -> None:
     """Context loader for projections that need nothing except the aggregate's own events."""
 
 
-def replay_aggregate(cls: type[A], rows: list[EventRow]) -> A:
+def replay_aggregate(cls: type[AggregateT], rows: list[EventRow]) -> AggregateT:
     """Rebuild an aggregate from all rows of its stream, for use in a projection."""
     events = (
-        EVENT_NAMES.load(
+        EVENT_NAMES.deserialize_event(
             row.type,
             json.loads(row.meta)["class_version"],
             row.data,
-            build_envelope(cls, row.stream, row.version, row.at),
-            NO_PERSON_KEYS,
+            build_event_envelope(cls, row.stream, row.version, row.at),
+            EMPTY_ENCRYPTION_KEY_RING,
         )
         for row in rows
     )

@@ -10,13 +10,13 @@ from services.scoring.body import api as bodies
 from services.scoring.body.projections import BodyShown
 from services.scoring.evaluation import api
 from services.scoring.evaluation.domain import Evaluation, Stage
-from services.scoring.evaluation.handlers import get_local_date, get_part_titles, list_evaluable_years
+from services.scoring.evaluation.handlers import get_local_date, get_sheet_part_titles, list_evaluable_years
 from services.scoring.evaluation.objections import load_objection_rules
 from services.scoring.evaluation.stages import build_stage_progress
 from services.scoring.importing import api as imports
-from services.scoring.reporting.available_commands import build_enter_organisation_command
-from services.scoring.sheet.edition import ScaleEdition
-from shared.texts.commands import choice_titles
+from services.scoring.reporting.available_commands import build_add_organisation_command
+from services.scoring.sheet.edition import ScoringRulesEdition
+from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.web import table_uploads
 from shared.web.available_commands.offer import Offer
@@ -26,7 +26,7 @@ EvaluationKey = tuple[int, UUID, str]
 """Period, body and part of an evaluation."""
 
 
-def list_opening_commands(
+def list_commands_to_open_evaluations(
     state_bodies: Sequence[BodyShown], opened: Collection[EvaluationKey], now: datetime, language: Language
 ) -> Iterator[Offer]:
     """Yield the commands to open evaluations that do not exist yet, and to register or rename state bodies."""
@@ -34,14 +34,14 @@ def list_opening_commands(
         (period, body.id, part)
         for period in list_evaluable_years(now)
         for body in state_bodies
-        for part in get_part_titles()
+        for part in get_sheet_part_titles()
     )
     if unopened := [item for item in all_keys if item not in opened]:
         period, body, _ = unopened[0]
         years = [{"const": year, "title": str(year)} for year in dict.fromkeys(year for year, *_ in unopened)]
         yield Offer(
             "open-evaluations",
-            api.open_year,
+            api.open_evaluations_for_year,
             {},
             schema={
                 "period": {"type": "integer", "default": period, "oneOf": years},
@@ -49,17 +49,19 @@ def list_opening_commands(
                     {str(body.id): getattr(body.name, language) for body in state_bodies}
                 ),
                 "parts": _build_multi_select_schema(
-                    {code: getattr(title, language) for code, title in get_part_titles().items()}
+                    {code: getattr(title, language) for code, title in get_sheet_part_titles().items()}
                 ),
             },
-            example={"period": period, "bodies": [str(body)], "parts": list(get_part_titles())},
+            example={"period": period, "bodies": [str(body)], "parts": list(get_sheet_part_titles())},
         )
-    yield Offer("register-body", bodies.register, {}, preset_fields={"must_be_new": True})
+    yield Offer("register-body", bodies.register_or_update_state_body, {}, preset_fields={"must_be_new": True})
     for state_body in state_bodies:
-        name_fields = {code: {"type": "string", "default": name} for code, name in state_body.name.by_language.items()}
+        name_fields = {
+            code: {"type": "string", "default": name} for code, name in state_body.name.text_by_language.items()
+        }
         yield Offer(
             "rename-body",
-            bodies.register,
+            bodies.register_or_update_state_body,
             {},
             preset_fields={"bin": state_body.bin, "kind": state_body.kind, "must_be_new": False},
             schema={"name": {"type": "object", "required": list(name_fields), "properties": name_fields}},
@@ -69,41 +71,52 @@ def list_opening_commands(
 
 
 def list_evaluation_commands(
-    evaluation: Evaluation, edition: ScaleEdition, own_bins: Sequence[str] | None, now: datetime, language: Language
+    evaluation: Evaluation,
+    edition: ScoringRulesEdition,
+    own_bins: Sequence[str] | None,
+    now: datetime,
+    language: Language,
 ) -> Iterator[Offer]:
     """Yield the commands of the evaluation's current stage, then the others.
 
     `own_bins` are the organisations of a reporter, or None for all.
     """
     path_params = {"evaluation": evaluation.evaluation}
-    stage_commands = [*_list_review_commands(evaluation, edition, language)]
+    stage_commands = [*_list_sheet_review_commands(evaluation, edition, language)]
     # Skip these once the sheet is sent: none is possible, and a dry run of the computation counts everything.
     if evaluation.stage is not Stage.SENT:
-        stage_commands = [*_list_commands_before_sending(evaluation, edition, own_bins, now, language), *stage_commands]
+        stage_commands = [
+            *_list_commands_before_sheet_is_sent(evaluation, edition, own_bins, now, language),
+            *stage_commands,
+        ]
     for stage in build_stage_progress(evaluation, now, language):
         if stage.state == "now":
             step = StepShown(title=stage.title, paragraph=None, due=stage.due, because=[], by_outcome=[])
             yield from (replace(offer, step=step) for offer in stage_commands)
     yield Offer("take-up-again", api.reopen_evaluation, path_params)
-    yield Offer("give-up-file", api.abandon, path_params)
+    yield Offer("give-up-file", api.abandon_fact_import, path_params)
 
 
-def _list_commands_before_sending(
-    evaluation: Evaluation, edition: ScaleEdition, own_bins: Sequence[str] | None, now: datetime, language: Language
+def _list_commands_before_sheet_is_sent(
+    evaluation: Evaluation,
+    edition: ScoringRulesEdition,
+    own_bins: Sequence[str] | None,
+    now: datetime,
+    language: Language,
 ) -> Iterator[Offer]:
     path_params, imports_path = (
         {"evaluation": evaluation.evaluation},
         f"{API_PREFIX}/evaluations/{evaluation.evaluation}/imports",
     )
-    table = table_uploads.build_table_field_schema(f"{imports_path}/template.xlsx?lang={language}", imports_path)
+    table = table_uploads.build_spreadsheet_field_schema(f"{imports_path}/template.xlsx?lang={language}", imports_path)
     yield Offer("import-table", imports.import_file, path_params, schema={"file": table})
-    yield build_enter_organisation_command(evaluation, edition, own_bins, get_local_date(edition, now), language)
-    yield Offer("close-reporting", api.close, path_params)
-    yield Offer("compute-points", api.compute, path_params)
-    yield Offer("send-sheet", api.send, path_params)
+    yield build_add_organisation_command(evaluation, edition, own_bins, get_local_date(edition, now), language)
+    yield Offer("close-reporting", api.close_fact_reporting, path_params)
+    yield Offer("compute-points", api.compute_evaluation_scores, path_params)
+    yield Offer("send-sheet", api.send_sheet_for_objections, path_params)
 
 
-def _list_answer_commands(evaluation: Evaluation, language: Language) -> Iterator[Offer]:
+def _list_answer_objection_commands(evaluation: Evaluation, language: Language) -> Iterator[Offer]:
     """Yield a command for each objection that has no answer yet."""
     path_params = {"evaluation": evaluation.evaluation}
     for objection in evaluation.objections:
@@ -118,17 +131,19 @@ def _list_answer_commands(evaluation: Evaluation, language: Language) -> Iterato
             labels = {name: value for name, value in details.items() if value}
             yield Offer(
                 "answer-objection",
-                api.answer,
+                api.answer_objection,
                 objection_params,
                 item=str(objection.number),
                 summary_values=labels,
-                schema=_build_ruling_schema(language),
+                schema=_build_uphold_objection_field_schema(language),
             )
 
 
-def _list_review_commands(evaluation: Evaluation, edition: ScaleEdition, language: Language) -> Iterator[Offer]:
+def _list_sheet_review_commands(
+    evaluation: Evaluation, edition: ScoringRulesEdition, language: Language
+) -> Iterator[Offer]:
     """Yield the commands for answering objections, approving, agreeing and objecting."""
-    yield from _list_answer_commands(evaluation, language)
+    yield from _list_answer_objection_commands(evaluation, language)
     if evaluation.stage is not Stage.SENT:
         return
     path_params = {"evaluation": evaluation.evaluation}
@@ -136,7 +151,7 @@ def _list_review_commands(evaluation: Evaluation, edition: ScaleEdition, languag
     sheet_url = f"{API_PREFIX}/evaluations/{evaluation.evaluation}/sheet.pdf?lang={language}"
     yield Offer(
         "approve-sheet",
-        api.approve,
+        api.approve_evaluation_sheet,
         path_params,
         preset_fields={"digest": sheet_to_sign.digest},
         summary_values={
@@ -145,18 +160,20 @@ def _list_review_commands(evaluation: Evaluation, edition: ScaleEdition, languag
         },
         documents_to_sign=[("evaluation-sheet", sheet_url)],
     )
-    yield Offer("agree-to-sheet", api.agree, path_params)
-    rows = {row.number: f"{row.number}. {getattr(row.title, language)}" for row in edition.rows(evaluation.part)}
+    yield Offer("agree-to-sheet", api.agree_to_evaluation_sheet, path_params)
+    rows = {
+        row.number: f"{row.number}. {getattr(row.title, language)}" for row in edition.get_scored_rows(evaluation.part)
+    }
     grounds = {code: getattr(title, language) for code, title in load_objection_rules().grounds.items()}
-    yield Offer("object-to-sheet", api.object_to_sheet, path_params, choices={"ground": grounds, "row": rows})
+    yield Offer("object-to-sheet", api.file_objection_to_sheet, path_params, choices={"ground": grounds, "row": rows})
 
 
-def _build_ruling_schema(language: Language) -> dict[str, object]:
+def _build_uphold_objection_field_schema(language: Language) -> dict[str, object]:
     """Return the form field for upholding an objection.
 
     It is an explicit choice, because an overlooked checkbox would reject the objection for good.
     """
-    titles = choice_titles(("upheld", "not-upheld"), language)
+    titles = get_choice_titles(("upheld", "not-upheld"), language)
     return {"upheld": {"type": "boolean", "oneOf": [{"const": c == "upheld", "title": t} for c, t in titles.items()]}}
 
 

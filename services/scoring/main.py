@@ -7,33 +7,39 @@ from services.scoring import available_commands_api
 from services.scoring.access import API_PREFIX
 from services.scoring.aggregates import EVENT_NAMES
 from services.scoring.body import api as bodies
-from services.scoring.body.projections import STATE_BODIES
+from services.scoring.body.projections import STATE_BODIES_PROJECTION
 from services.scoring.evaluation import api as evaluations
 from services.scoring.evaluation import sheet_api as sheets
-from services.scoring.evaluation.projections import EVALUATIONS
+from services.scoring.evaluation.projections import EVALUATIONS_PROJECTION
 from services.scoring.importing import api as imports
-from services.scoring.organisation.projections import ORGANISATIONS
+from services.scoring.organisation.projections import ORGANISATIONS_PROJECTION
 from services.scoring.publish import publish
 from services.scoring.reporting import api as organisations
 from shared.calendar.clock import Clock
 from shared.kernel.commands.unit_of_work import ServiceDefinition
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from shared.web.operations import build_operations_router
 from shared.web.service_app import create_app
 
 SERVICE = ServiceDefinition("scoring", EVENT_NAMES, publish)
 
 
-def build(store: EventStore, vault: Vault, clock: Clock) -> Node:
+def build(store: EventStore, vault: KeyVault, clock: Clock) -> ServiceNode:
     """Build the scoring service's node, with its projections, on the given event store."""
-    return Node(SERVICE, store, vault, clock, projections=(STATE_BODIES, EVALUATIONS, ORGANISATIONS))
+    return ServiceNode(
+        SERVICE,
+        store,
+        vault,
+        clock,
+        projections=(STATE_BODIES_PROJECTION, EVALUATIONS_PROJECTION, ORGANISATIONS_PROJECTION),
+    )
 
 
-def app(node: Node, public_key: Ed25519PublicKey, secret: bytes) -> FastAPI:
+def app(node: ServiceNode, public_key: Ed25519PublicKey, secret: bytes) -> FastAPI:
     """Build the scoring service's REST API."""
-    body_limits = imports.BODY_LIMITS_BY_PATH
+    body_limits = imports.REQUEST_BODY_LIMITS_BY_PATH
     api = create_app("Scoring", "1", API_PREFIX, public_key, secret, larger_bodies=body_limits)
     api.state.node, api.state.readiness = node, node.check_readiness
     for router in (

@@ -15,12 +15,12 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 def publish(event: DomainEvent, aggregate: Any, _: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     """Yield the integration event, with its subject, for a domain event that is being saved. Most events have none."""
     if isinstance(event, Evaluation.SentForObjections):
-        yield str(aggregate.evaluation), build_sheet_sent(event, aggregate)
+        yield str(aggregate.evaluation), build_sheet_sent_event(event, aggregate)
     if isinstance(event, Evaluation.Approved):
-        yield str(aggregate.evaluation), build_evaluation_approved(event, aggregate)
+        yield str(aggregate.evaluation), build_evaluation_approved_event(event, aggregate)
 
 
-def build_sheet_sent(event: Evaluation.SentForObjections, evaluation: Evaluation) -> SheetSent:
+def build_sheet_sent_event(event: Evaluation.SentForObjections, evaluation: Evaluation) -> SheetSent:
     sheet = evaluation.signed_sheet
     grounds = load_objection_rules().grounds.items()
     return SheetSent(
@@ -32,7 +32,7 @@ def build_sheet_sent(event: Evaluation.SentForObjections, evaluation: Evaluation
     )
 
 
-def build_evaluation_approved(event: Evaluation.Approved, evaluation: Evaluation) -> EvaluationApproved:
+def build_evaluation_approved_event(event: Evaluation.Approved, evaluation: Evaluation) -> EvaluationApproved:
     sheet, figures = evaluation.signed_sheet, evaluation.signed_sheet.figures
     return EvaluationApproved(
         **_build_common_fields(sheet, evaluation),

@@ -7,15 +7,15 @@ from datetime import date, timedelta
 
 from holidays.countries.kazakhstan import Kazakhstan
 
-from shared.calendar.reason import Reason, ReasonCode
+from shared.calendar.reason import DeadlineReasonCode, Reason
 from shared.calendar.rules import CalendarRules
 
 SUPPORTED_YEARS = range(2000, 2100)
 MOVED_HOLIDAY_SUFFIX = " (қайта белгіленген демалыс)"
-TRANSFERRED_DAY_PATTERN = re.compile(r"\((\d\d)\.(\d\d)\.(\d{4}) бастап ауыстырылды\)$")
+TRANSFERRED_DAY_OFF_PATTERN = re.compile(r"\((\d\d)\.(\d\d)\.(\d{4}) бастап ауыстырылды\)$")
 
 
-class UnknownYear(ValueError):
+class UnsupportedCalendarYear(ValueError):
     """The year is outside the range that the calendar supports."""
 
 
@@ -30,20 +30,22 @@ class CalendarYear:
     extra_working_days: dict[date, Reason]
 
 
-def read_year(year: int, rules: CalendarRules) -> CalendarYear:
+def build_calendar_year(year: int, rules: CalendarRules) -> CalendarYear:
     if year not in SUPPORTED_YEARS:
-        raise UnknownYear(f"the calendar knows the years {SUPPORTED_YEARS[0]} to {SUPPORTED_YEARS[-1]}, not {year}")
+        raise UnsupportedCalendarYear(
+            f"the calendar knows the years {SUPPORTED_YEARS[0]} to {SUPPORTED_YEARS[-1]}, not {year}"
+        )
     library = _load_holidays(year)
     extra_working_days = {
         day: Reason(code="worked-instead", params={"days": f"{day}"}) for day in library.weekend_workdays
     }
     days_off = {
-        day: _weekend_reason(day)
+        day: _build_weekend_reason(day)
         for day in days_of_year(year)
         if rules.working_time.is_weekend(day) and day not in extra_working_days
     }
-    days_off |= {day: _holiday_reason(day, library.get_list(day), rules) for day in library}
-    _apply_corrections(days_off, extra_working_days, rules)
+    days_off |= {day: _build_holiday_reason(day, library.get_list(day), rules) for day in library}
+    _apply_calendar_corrections(days_off, extra_working_days, rules)
     return CalendarYear(_filter_by_year(year, days_off), _filter_by_year(year, extra_working_days))
 
 
@@ -64,26 +66,26 @@ def _filter_by_year(year: int, days: dict[date, Reason]) -> dict[date, Reason]:
     return {day: reason for day, reason in days.items() if day.year == year}
 
 
-def _weekend_reason(day: date) -> Reason:
+def _build_weekend_reason(day: date) -> Reason:
     return Reason(code="weekend", params={"days": f"{day}", "count": "1"})
 
 
-def _holiday_reason(day: date, names: list[str], rules: CalendarRules) -> Reason:
+def _build_holiday_reason(day: date, names: list[str], rules: CalendarRules) -> Reason:
     """Build the reason for a day off from its names in the library.
 
     Prefer a holiday to a day off moved to the same date.
     """
     name = min(names, key=lambda name: (name not in rules.holidays, name))
-    if match := TRANSFERRED_DAY_PATTERN.search(name):
+    if match := TRANSFERRED_DAY_OFF_PATTERN.search(name):
         worked = date(int(match[3]), int(match[2]), int(match[1]))
         return Reason(code="day-off-transferred", params={"days": f"{day}", "worked": f"{worked}"})
-    code: ReasonCode = "holiday-moved" if name.endswith(MOVED_HOLIDAY_SUFFIX) else "holiday"
+    code: DeadlineReasonCode = "holiday-moved" if name.endswith(MOVED_HOLIDAY_SUFFIX) else "holiday"
     return Reason(
         code=code, params={"days": f"{day}", "holiday": rules.holidays[name.removesuffix(MOVED_HOLIDAY_SUFFIX)]}
     )
 
 
-def _apply_corrections(
+def _apply_calendar_corrections(
     days_off: dict[date, Reason], extra_working_days: dict[date, Reason], rules: CalendarRules
 ) -> None:
     for correction in rules.corrections:

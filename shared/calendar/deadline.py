@@ -11,21 +11,21 @@ from typing import NamedTuple, Self
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, model_validator
 
-from shared.calendar.calendar import Calendar, Interval
+from shared.calendar.calendar import Calendar, WorkingTimeInterval
 from shared.calendar.explanation import (
+    build_working_hours_params,
     days_between,
     explain_days_off,
-    explain_end,
-    explain_start,
     explain_time_limit,
+    explain_time_limit_end,
+    explain_time_limit_start,
     format_utc,
-    working_hours_params,
 )
 from shared.calendar.reason import Reason
 from shared.calendar.term import Term
 
 ONE_DAY = timedelta(days=1)
-_DeadlineParts = tuple[datetime, tuple[Reason, ...], bool]
+_DeadlineWithExplanation = tuple[datetime, tuple[Reason, ...], bool]
 """The deadline, its reasons (without the reason for the start of counting), and whether it is provisional."""
 
 
@@ -38,12 +38,12 @@ class Pause(BaseModel):
     end: AwareDatetime
 
     @model_validator(mode="after")
-    def check_ends_after_start(self) -> Self:
+    def check_pause_ends_after_start(self) -> Self:
         if self.end <= self.start:
             raise ValueError(f"a pause ends after it starts; given: {self.start} to {self.end}")
         return self
 
-    def overlaps(self, begin: datetime, end: datetime) -> bool:
+    def overlaps_period(self, begin: datetime, end: datetime) -> bool:
         return self.start < end and begin < self.end
 
 
@@ -60,7 +60,7 @@ class Due(BaseModel):
     provisional: bool
 
 
-class _CountResult(NamedTuple):
+class _TimeLimitCountResult(NamedTuple):
     """The result of counting a time limit: the deadline, the days examined, and the reasons that the counting rule
     adds.
     """
@@ -77,77 +77,81 @@ def compute_deadline(moment: datetime, term: Term, calendar: Calendar, pauses: S
     """
     if moment.tzinfo is None:
         raise ValueError(f"the moment {moment.isoformat()} has no offset; state it, for example {moment.isoformat()}Z")
-    start = _next_working_time(moment.astimezone(UTC), calendar)
-    first = calendar.local_date(moment)
+    start = _find_next_working_instant(moment.astimezone(UTC), calendar)
+    first = calendar.to_local_date(moment)
     if pauses or term.minutes or term.hours:
-        at, because, provisional = _compute_end(
+        at, because, provisional = _compute_time_limit_end(
             first, start, term, calendar, sorted(pauses, key=lambda pause: pause.start)
         )
     else:
-        at, because, provisional = _compute_end_for_start_day(first, calendar.local_date(start), term, calendar)
-    return Due(at=at, because=(explain_start(moment, start, calendar), *because), provisional=provisional)
+        at, because, provisional = _compute_deadline_for_start_day(first, calendar.to_local_date(start), term, calendar)
+    return Due(at=at, because=(explain_time_limit_start(moment, start, calendar), *because), provisional=provisional)
 
 
 @lru_cache(10_000)
-def _compute_end_for_start_day(first: date, start: date, term: Term, calendar: Calendar) -> _DeadlineParts:
+def _compute_deadline_for_start_day(
+    first: date, start: date, term: Term, calendar: Calendar
+) -> _DeadlineWithExplanation:
     """Compute the end of a time limit in days or months.
 
     It is the same for all cases that start on one day, so it is cached.
     """
-    return _compute_end(first, _end_of_working_day(start, calendar), term, calendar, ())
+    return _compute_time_limit_end(first, _end_of_working_day(start, calendar), term, calendar, ())
 
 
-def _compute_end(
+def _compute_time_limit_end(
     first: date, start: datetime, term: Term, calendar: Calendar, pauses: Sequence[Pause]
-) -> _DeadlineParts:
+) -> _DeadlineWithExplanation:
     counted = _count_time_limit(start, term, calendar, pauses)
-    days = (*days_between(first, calendar.local_date(start)), *counted.days)
-    provisional = not calendar.is_confirmed(first, calendar.local_date(counted.at))
+    days = (*days_between(first, calendar.to_local_date(start)), *counted.days)
+    provisional = not calendar.is_period_officially_confirmed(first, calendar.to_local_date(counted.at))
     because = (
         explain_time_limit(term),
         *counted.rule_reasons,
         *explain_days_off(days, calendar),
-        *(_pause_reason(pause) for pause in pauses if pause.overlaps(start, counted.at)),
-        *explain_end(first, counted.at, calendar, provisional),
+        *(_explain_time_limit_pause(pause) for pause in pauses if pause.overlaps_period(start, counted.at)),
+        *explain_time_limit_end(first, counted.at, calendar, provisional),
     )
     return counted.at, because, provisional
 
 
-def deadline_on_day(day: date, calendar: Calendar) -> Due:
+def compute_deadline_for_fixed_day(day: date, calendar: Calendar) -> Due:
     """Return the deadline for an act that names a fixed day: the end of work on that day or the last working day before
     it.
     """
     last = next(d for d in (day - n * ONE_DAY for n in range(366)) if calendar.is_working_day(d))
-    at, provisional = _end_of_working_day(last, calendar), not calendar.is_confirmed(last, day)
+    at, provisional = _end_of_working_day(last, calendar), not calendar.is_period_officially_confirmed(last, day)
     because = (
         Reason(code="until-day", params={"days": f"{day}"}),
         *explain_days_off(days_between(last, day), calendar),
-        *explain_end(last, at, calendar, provisional),
+        *explain_time_limit_end(last, at, calendar, provisional),
     )
     return Due(at=at, because=because, provisional=provisional)
 
 
-def _next_working_time(moment: datetime, calendar: Calendar) -> datetime:
+def _find_next_working_instant(moment: datetime, calendar: Calendar) -> datetime:
     return next(max(moment, span.begin) for span in _working_intervals_after(moment, calendar))
 
 
-def _working_intervals_after(moment: datetime, calendar: Calendar) -> Iterator[Interval]:
+def _working_intervals_after(moment: datetime, calendar: Calendar) -> Iterator[WorkingTimeInterval]:
     """Yield the working intervals that end after `moment`."""
-    for day in _days_from(calendar.local_date(moment)):
-        yield from (span for span in calendar.working_time(day) if moment < span.end)
+    for day in _iter_days_from(calendar.to_local_date(moment)):
+        yield from (span for span in calendar.get_working_intervals(day) if moment < span.end)
 
 
-def _days_from(day: date) -> Iterator[date]:
+def _iter_days_from(day: date) -> Iterator[date]:
     while True:
         yield day
         day += ONE_DAY
 
 
-def _count_time_limit(start: datetime, term: Term, calendar: Calendar, pauses: Sequence[Pause]) -> _CountResult:
+def _count_time_limit(
+    start: datetime, term: Term, calendar: Calendar, pauses: Sequence[Pause]
+) -> _TimeLimitCountResult:
     if term.working_days:
         return _count_working_days(start, term.working_days, calendar, pauses)
     if term.days:
-        return _count_days(start, term.days, calendar, pauses)
+        return _count_calendar_days(start, term.days, calendar, pauses)
     if term.months:
         return _count_months(start, term.months, calendar, pauses)
     return _count_working_time(start, timedelta(minutes=term.minutes or 0, hours=term.hours or 0), calendar, pauses)
@@ -155,59 +159,67 @@ def _count_time_limit(start: datetime, term: Term, calendar: Calendar, pauses: S
 
 def _count_working_time(
     start: datetime, length: timedelta, calendar: Calendar, pauses: Sequence[Pause]
-) -> _CountResult:
+) -> _TimeLimitCountResult:
     """Count minutes or hours of working time outside pauses. A limit that exactly fills an interval ends at its end."""
     at, left = start, length
-    for span in _unpaused_intervals(start, calendar, pauses):
+    for span in _iter_unpaused_working_intervals(start, calendar, pauses):
         at = min(span.end, span.begin + left)
         left -= at - span.begin
         if not left:
             break
-    rule = (Reason(code="working-time-only", params=working_hours_params(calendar)),)
-    return _CountResult(at, days_between(calendar.local_date(start), calendar.local_date(at)), rule)
+    rule = (Reason(code="working-time-only", params=build_working_hours_params(calendar)),)
+    return _TimeLimitCountResult(at, days_between(calendar.to_local_date(start), calendar.to_local_date(at)), rule)
 
 
-def _unpaused_intervals(start: datetime, calendar: Calendar, pauses: Sequence[Pause]) -> Iterator[Interval]:
+def _iter_unpaused_working_intervals(
+    start: datetime, calendar: Calendar, pauses: Sequence[Pause]
+) -> Iterator[WorkingTimeInterval]:
     for span in _working_intervals_after(start, calendar):
         begin = max(start, span.begin)
         for pause in pauses:
             if begin < pause.start < span.end:
-                yield Interval(begin, pause.start)
+                yield WorkingTimeInterval(begin, pause.start)
             if pause.start < span.end:
                 begin = max(begin, pause.end)
         if begin < span.end:
-            yield Interval(begin, span.end)
+            yield WorkingTimeInterval(begin, span.end)
 
 
-def _count_working_days(start: datetime, count: int, calendar: Calendar, pauses: Sequence[Pause]) -> _CountResult:
+def _count_working_days(
+    start: datetime, count: int, calendar: Calendar, pauses: Sequence[Pause]
+) -> _TimeLimitCountResult:
     """Count working days. Skip the starting day and any day with a pause during its working hours."""
-    first = calendar.local_date(start)
-    for day in _days_from(first + ONE_DAY):
-        if calendar.is_working_day(day) and not (pauses and _is_paused(calendar.working_time(day), pauses)):
+    first = calendar.to_local_date(start)
+    for day in _iter_days_from(first + ONE_DAY):
+        if calendar.is_working_day(day) and not (
+            pauses and _overlaps_any_pause(calendar.get_working_intervals(day), pauses)
+        ):
             count -= 1
         if not count:
             break
     rule = (Reason(code="first-day-not-counted", params={"days": f"{first}"}),)
-    return _CountResult(_end_of_working_day(day, calendar), days_between(first, day), rule)
+    return _TimeLimitCountResult(_end_of_working_day(day, calendar), days_between(first, day), rule)
 
 
-def _count_days(start: datetime, days: int, calendar: Calendar, pauses: Sequence[Pause]) -> _CountResult:
+def _count_calendar_days(
+    start: datetime, days: int, calendar: Calendar, pauses: Sequence[Pause]
+) -> _TimeLimitCountResult:
     """Count calendar days from the day after the start, add the paused days, then move to the next working day."""
-    first = calendar.local_date(start)
+    first = calendar.to_local_date(start)
     last = _extend_by_paused_days(first, first + days * ONE_DAY, calendar, pauses)
-    day = next(day for day in _days_from(last) if calendar.is_working_day(day))
+    day = next(day for day in _iter_days_from(last) if calendar.is_working_day(day))
     rule = (Reason(code="first-day-not-counted", params={"days": f"{first}"}),)
-    return _CountResult(_end_of_working_day(day, calendar), days_between(last, day), rule)
+    return _TimeLimitCountResult(_end_of_working_day(day, calendar), days_between(last, day), rule)
 
 
-def _count_months(start: datetime, months: int, calendar: Calendar, pauses: Sequence[Pause]) -> _CountResult:
+def _count_months(start: datetime, months: int, calendar: Calendar, pauses: Sequence[Pause]) -> _TimeLimitCountResult:
     """Count months to the same day of the month (or its last day), add the paused days, then move to a working day."""
-    first = calendar.local_date(start)
+    first = calendar.to_local_date(start)
     same = add_months(first, months)
     last = _extend_by_paused_days(first, same, calendar, pauses)
-    day = next(day for day in _days_from(last) if calendar.is_working_day(day))
+    day = next(day for day in _iter_days_from(last) if calendar.is_working_day(day))
     short = (Reason(code="month-too-short", params={"days": f"{same}"}),) if same.day != first.day else ()
-    return _CountResult(_end_of_working_day(day, calendar), days_between(last, day), short)
+    return _TimeLimitCountResult(_end_of_working_day(day, calendar), days_between(last, day), short)
 
 
 def add_months(day: date, months: int) -> date:
@@ -222,22 +234,24 @@ def _extend_by_paused_days(first: date, last: date, calendar: Calendar, pauses: 
         return last
     left = (last - first).days
     running = (
-        day for day in _days_from(first + ONE_DAY) if not _is_paused([_whole_day_interval(day, calendar)], pauses)
+        day
+        for day in _iter_days_from(first + ONE_DAY)
+        if not _overlaps_any_pause([_whole_day_interval(day, calendar)], pauses)
     )
     return next(day for n, day in enumerate(running, 1) if n == left)
 
 
-def _whole_day_interval(day: date, calendar: Calendar) -> Interval:
-    return Interval(*(datetime.combine(on, time(), calendar.zone) for on in (day, day + ONE_DAY)))
+def _whole_day_interval(day: date, calendar: Calendar) -> WorkingTimeInterval:
+    return WorkingTimeInterval(*(datetime.combine(on, time(), calendar.zone) for on in (day, day + ONE_DAY)))
 
 
-def _is_paused(spans: Sequence[Interval], pauses: Sequence[Pause]) -> bool:
-    return any(pause.overlaps(span.begin, span.end) for pause in pauses for span in spans)
+def _overlaps_any_pause(spans: Sequence[WorkingTimeInterval], pauses: Sequence[Pause]) -> bool:
+    return any(pause.overlaps_period(span.begin, span.end) for pause in pauses for span in spans)
 
 
 def _end_of_working_day(day: date, calendar: Calendar) -> datetime:
-    return calendar.working_time(day)[-1].end
+    return calendar.get_working_intervals(day)[-1].end
 
 
-def _pause_reason(pause: Pause) -> Reason:
+def _explain_time_limit_pause(pause: Pause) -> Reason:
     return Reason(code="paused", params={"start": format_utc(pause.start), "end": format_utc(pause.end)})

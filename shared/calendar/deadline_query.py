@@ -12,34 +12,36 @@ from shared.calendar.reason import Locale
 from shared.calendar.rules import InvalidCalendar
 from shared.calendar.term import Term
 
-QUERY_KEYS = ("zone", "from", "term")
+DEADLINE_QUERY_KEYS = ("zone", "from", "term")
 ProviderCalendarLookup = Callable[[str], Calendar]
 """A function that returns a provider's calendar by the provider's code, or raises ValueError."""
-EXAMPLE_QUERY = '{"zone": "Asia/Almaty", "from": "2019-03-07T05:00Z", "term": {"working_days": 3}}'
+EXAMPLE_DEADLINE_QUERY = '{"zone": "Asia/Almaty", "from": "2019-03-07T05:00Z", "term": {"working_days": 3}}'
 
 
-class InvalidQuery(ValueError):
+class InvalidDeadlineQuery(ValueError):
     """The deadline query is invalid. The message says what is wrong, in which field, and how to fix it."""
 
 
-def answer_query(query: Mapping[str, Any], providers: ProviderCalendarLookup, locale: Locale = "en") -> dict[str, Any]:
+def answer_deadline_query(
+    query: Mapping[str, Any], providers: ProviderCalendarLookup, locale: Locale = "en"
+) -> dict[str, Any]:
     """Return the deadline in the query's time zone, with the sentences that explain it."""
     keys = set(query) if isinstance(query, Mapping) else set()
     implied_keys = {"zone"} if "provider" in keys else set()
-    if (keys | implied_keys) - {"provider"} != set(QUERY_KEYS):
-        raise InvalidQuery(
-            f"a query is an object with {', '.join(QUERY_KEYS)} and nothing else, such as {EXAMPLE_QUERY}; "
+    if (keys | implied_keys) - {"provider"} != set(DEADLINE_QUERY_KEYS):
+        raise InvalidDeadlineQuery(
+            f"a query is an object with {', '.join(DEADLINE_QUERY_KEYS)} and nothing else, such as {EXAMPLE_DEADLINE_QUERY}; "
             "a provider may stand beside the zone or in its place"
         )
     work_calendar, moment, term = (
         _select_calendar(query, providers),
-        _parse_moment(query["from"]),
-        _parse_term(query["term"]),
+        _parse_start_time(query["from"]),
+        _parse_time_limit(query["term"]),
     )
     try:
         deadline = compute_deadline(moment, term, work_calendar)
     except (ValueError, OverflowError) as error:
-        raise InvalidQuery(f"from: {error}") from None
+        raise InvalidDeadlineQuery(f"from: {error}") from None
     because = [reason.render(locale, work_calendar.zone) for reason in deadline.because]
     return {"due": deadline.at.astimezone(work_calendar.zone).isoformat(), "because": because}
 
@@ -49,27 +51,31 @@ def _select_calendar(query: Mapping[str, Any], providers: ProviderCalendarLookup
     try:
         work_calendar = providers(str(query["provider"])) if key == "provider" else get_calendar(str(query["zone"]))
     except InvalidCalendar as error:
-        raise InvalidQuery(f"the calendar can't be read: {error}") from None
+        raise InvalidDeadlineQuery(f"the calendar can't be read: {error}") from None
     except ValueError as error:
-        raise InvalidQuery(f"{key}: {error}") from None
+        raise InvalidDeadlineQuery(f"{key}: {error}") from None
     if query.get("zone", work_calendar.zone.key) != work_calendar.zone.key:
-        raise InvalidQuery(f"zone: the provider's is {work_calendar.zone.key}; leave the zone out, or state that one")
+        raise InvalidDeadlineQuery(
+            f"zone: the provider's is {work_calendar.zone.key}; leave the zone out, or state that one"
+        )
     return work_calendar
 
 
-def _parse_moment(value: Any) -> datetime:
+def _parse_start_time(value: Any) -> datetime:
     try:
         moment = datetime.fromisoformat(str(value))
     except ValueError:
-        raise InvalidQuery(f"from: {value!r} is not an ISO 8601 instant; write it as 2019-03-07T05:00Z") from None
+        raise InvalidDeadlineQuery(
+            f"from: {value!r} is not an ISO 8601 instant; write it as 2019-03-07T05:00Z"
+        ) from None
     if moment.tzinfo is None:
-        raise InvalidQuery(f"from: {value!r} has no offset; add Z for UTC or an offset such as +06:00")
+        raise InvalidDeadlineQuery(f"from: {value!r} has no offset; add Z for UTC or an offset such as +06:00")
     return moment
 
 
-def _parse_term(value: Any) -> Term:
+def _parse_time_limit(value: Any) -> Term:
     try:
         return Term.model_validate(value)
     except ValidationError as error:
         problems = "; ".join(": ".join([".".join(map(str, ("term", *e["loc"]))), e["msg"]]) for e in error.errors())
-        raise InvalidQuery(f'{problems}; write for example {{"working_days": 3}}') from None
+        raise InvalidDeadlineQuery(f'{problems}; write for example {{"working_days": 3}}') from None

@@ -17,10 +17,10 @@ from babel.dates import format_date
 from pydantic import BaseModel, ConfigDict
 
 from shared.calendar import zones  # noqa: F401  # whoever tells or counts times comes by here before asking for a zone
-from shared.texts.paragraphs import paragraph_text
+from shared.texts.paragraphs import format_paragraph_reference
 
 Locale = Literal["kk", "ru", "en"]
-ReasonCode = Literal[
+DeadlineReasonCode = Literal[
     "counted-from",
     "before-hours",
     "in-break",
@@ -67,7 +67,7 @@ class Reason(BaseModel):
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
-    code: ReasonCode
+    code: DeadlineReasonCode
     params: dict[str, str] = {}
 
     def render(self, locale: Locale, zone: ZoneInfo) -> str:
@@ -75,15 +75,19 @@ class Reason(BaseModel):
 
         Raise KeyError if a parameter is missing.
         """
-        return _render_reason(self.code, tuple(self.params.items()), locale, zone)
+        return _render_deadline_reason(self.code, tuple(self.params.items()), locale, zone)
 
 
 @lru_cache(20_000)
-def _render_reason(code: ReasonCode, params: tuple[tuple[str, str], ...], locale: Locale, zone: ZoneInfo) -> str:
+def _render_deadline_reason(
+    code: DeadlineReasonCode, params: tuple[tuple[str, str], ...], locale: Locale, zone: ZoneInfo
+) -> str:
     """Render a reason. The result is cached, because a case shows the same reason in several places and after every
     change.
     """
-    return _ReasonFormatter(locale, zone).format(load_reason_texts()["sentences"][code][locale], **dict(params))
+    return _DeadlineExplanationFormatter(locale, zone).format(
+        load_deadline_explanation_texts()["sentences"][code][locale], **dict(params)
+    )
 
 
 @lru_cache(10_000)
@@ -93,7 +97,7 @@ def format_day(value: date, locale: Locale) -> str:
 
 
 @cache
-def load_reason_texts() -> dict[str, Any]:
+def load_deadline_explanation_texts() -> dict[str, Any]:
     """Load the translations for reasons: sentences, units and holiday names."""
     loaded: dict[str, Any] = yaml.safe_load(Path(__file__).with_name("reasons.yaml").read_text("utf-8"))
     return loaded
@@ -102,19 +106,19 @@ def load_reason_texts() -> dict[str, Any]:
 @lru_cache(10_000)
 def format_quantity(value: str, unit: str, locale: Locale) -> str:
     """Format a number with its unit, using the plural form that the number requires."""
-    forms: dict[str, str] = load_reason_texts()["units"][unit][locale]
+    forms: dict[str, str] = load_deadline_explanation_texts()["units"][unit][locale]
     form = Territory.parse(BABEL_LOCALES[locale]).plural_form(int(value))
     return forms.get(form, forms["other"]).format(n=value)
 
 
-class _ReasonFormatter(Formatter):
+class _DeadlineExplanationFormatter(Formatter):
     """Fills in the placeholders of a reason. In `{moment:instant}`, the part after the colon selects the format."""
 
     def __init__(self, locale: Locale, zone: ZoneInfo) -> None:
         self.locale, self.zone = locale, zone
 
     def format_field(self, value: str, format_spec: str) -> str:
-        if format_spec in load_reason_texts()["units"]:
+        if format_spec in load_deadline_explanation_texts()["units"]:
             return format_quantity(value, format_spec, self.locale)
         formatters: dict[str, Callable[[str], str]] = {
             "": str,
@@ -123,7 +127,7 @@ class _ReasonFormatter(Formatter):
             "hours": self.format_hours,
             "holiday": self.format_holiday,
             "holidays": self.format_holidays,
-            "paragraph": lambda reference: paragraph_text(reference, self.locale),
+            "paragraph": lambda reference: format_paragraph_reference(reference, self.locale),
         }
         return formatters[format_spec](value)
 
@@ -138,10 +142,10 @@ class _ReasonFormatter(Formatter):
         return " – ".join(format_day(date.fromisoformat(end), self.locale) for end in ends)
 
     def format_hours(self, value: str) -> str:
-        return value.replace("/", "–") or str(load_reason_texts()["none"][self.locale])
+        return value.replace("/", "–") or str(load_deadline_explanation_texts()["none"][self.locale])
 
     def format_holiday(self, value: str) -> str:
-        name: str = load_reason_texts()["holidays"][value][self.locale]
+        name: str = load_deadline_explanation_texts()["holidays"][value][self.locale]
         return name
 
     def format_holidays(self, value: str) -> str:

@@ -24,7 +24,7 @@ from pydantic import (
 )
 
 from shared.texts import strict_yaml
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
 WEEKDAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
 
@@ -40,26 +40,26 @@ class InvalidCalendar(ValueError):
     """
 
 
-class CalendarModel(BaseModel):
+class CalendarBaseModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
 def _require_quoted_time(value: Any) -> Any:
     if not isinstance(value, str | time):  # YAML reads 18:00 without quotes as a number
-        raise ValueError(translate('write the hour in quotes, such as "09:00"'))
+        raise ValueError(translate_message('write the hour in quotes, such as "09:00"'))
     return value
 
 
-def _require_no_offset(value: time) -> time:
+def _require_no_utc_offset(value: time) -> time:
     if value.tzinfo is not None:
-        raise ValueError(translate("write the local time of the calendar's zone, without an offset"))
+        raise ValueError(translate_message("write the local time of the calendar's zone, without an offset"))
     return value
 
 
-TimeOfDay = Annotated[time, BeforeValidator(_require_quoted_time), AfterValidator(_require_no_offset)]
+TimeOfDay = Annotated[time, BeforeValidator(_require_quoted_time), AfterValidator(_require_no_utc_offset)]
 
 
-class WorkingTime(CalendarModel):
+class WorkingTime(CalendarBaseModel):
     """Working days and hours in the calendar's local time. Each pair of times is a half-open interval.
 
     `paragraph` cites the act that states them. `assumed` means that no legal text does.
@@ -72,12 +72,12 @@ class WorkingTime(CalendarModel):
     pause: tuple[TimeOfDay, TimeOfDay] | None = Field(None, alias="break")
 
     @model_validator(mode="after")
-    def check_break_is_within_hours(self) -> Self:
+    def check_break_is_within_working_hours(self) -> Self:
         if self.pause is None and self.hours[1] <= self.hours[0]:
-            raise ValueError(translate("the hours must begin before they end"))
+            raise ValueError(translate_message("the hours must begin before they end"))
         if self.pause and not self.hours[0] < self.pause[0] < self.pause[1] < self.hours[1]:
             raise ValueError(
-                translate("the break must be within the working hours, and each must begin before it ends")
+                translate_message("the break must be within the working hours, and each must begin before it ends")
             )
         return self
 
@@ -85,20 +85,20 @@ class WorkingTime(CalendarModel):
         return WEEKDAYS[day.weekday()] not in self.week
 
     @property
-    def intervals(self) -> tuple[tuple[time, time], ...]:
+    def working_intervals(self) -> tuple[tuple[time, time], ...]:
         if self.pause is None:
             return (self.hours,)
         return (self.hours[0], self.pause[0]), (self.pause[1], self.hours[1])
 
 
-class CountingRule(CalendarModel):
+class TimeLimitCountingRule(CalendarBaseModel):
     """A rule for counting time limits, described in words. The rule is implemented in deadline.py."""
 
     assumed: bool
     says: str
 
 
-class YearConfirmation(CalendarModel):
+class CalendarYearConfirmation(CalendarBaseModel):
     """Records that a year was checked against the official calendar: up to which day, by which source, and in which
     revision.
     """
@@ -108,7 +108,7 @@ class YearConfirmation(CalendarModel):
     revision: int = 1
 
 
-class DayCorrection(CalendarModel):
+class CalendarDayCorrection(CalendarBaseModel):
     """A day that the `holidays` library gets wrong, with the legal source of the correct value."""
 
     day: date
@@ -116,12 +116,12 @@ class DayCorrection(CalendarModel):
     source: str
 
 
-class CalendarRevision(CalendarModel):
+class CalendarRevision(CalendarBaseModel):
     """One revision of confirmed years and corrected days. If a day is corrected twice, the later correction applies."""
 
     revision: int
-    confirmed: dict[int, YearConfirmation] = Field(default_factory=dict)
-    corrections: tuple[DayCorrection, ...] = ()
+    confirmed: dict[int, CalendarYearConfirmation] = Field(default_factory=dict)
+    corrections: tuple[CalendarDayCorrection, ...] = ()
 
     @model_validator(mode="after")
     def check_confirmations_match_years(self) -> Self:
@@ -134,9 +134,9 @@ class CalendarRevision(CalendarModel):
 class CalendarRules(CalendarRevision):
     """The full definition of one calendar. `holidays` maps the library's holiday names to codes in reasons.yaml."""
 
-    confirmed: dict[int, YearConfirmation] = Field(min_length=1)
+    confirmed: dict[int, CalendarYearConfirmation] = Field(min_length=1)
     working_time: WorkingTime
-    rules: dict[str, CountingRule]
+    rules: dict[str, TimeLimitCountingRule]
     holidays: dict[str, str]
 
 
@@ -146,7 +146,7 @@ class CalendarOverlay(CalendarRevision):
     Its revision must be higher than the built-in one, and the years that it confirms get that revision.
     """
 
-    def apply_to(self, rules: CalendarRules) -> CalendarRules:
+    def apply_to_calendar_rules(self, rules: CalendarRules) -> CalendarRules:
         if self.revision <= rules.revision:
             raise ValueError(f"revision: must be above the built-in revision, {rules.revision}")
         added = {
@@ -163,23 +163,23 @@ class CalendarOverlay(CalendarRevision):
 
 
 @cache
-def load_all_rules() -> dict[str, CalendarRules]:
+def load_all_calendar_rules() -> dict[str, CalendarRules]:
     """Return every calendar by name, with the operator's overlay applied.
 
     Raise InvalidCalendar if the overlay is invalid.
     """
     built_in = TypeAdapter(dict[str, CalendarRules]).validate_python(_read_yaml(Path(__file__).with_name("kz.yaml")))
     overlay_path = os.environ.get("REGLAMENT_CALENDAR")
-    return apply_overlay_file(built_in, Path(overlay_path)) if overlay_path else built_in
+    return apply_calendar_overlay_file(built_in, Path(overlay_path)) if overlay_path else built_in
 
 
-def apply_overlay_file(built_in: dict[str, CalendarRules], path: Path) -> dict[str, CalendarRules]:
+def apply_calendar_overlay_file(built_in: dict[str, CalendarRules], path: Path) -> dict[str, CalendarRules]:
     """Return the calendars with the overlay file applied. Raise InvalidCalendar if the file is invalid."""
     try:
         overlays = TypeAdapter(dict[str, CalendarOverlay]).validate_python(_read_yaml(path))
         if unknown := sorted(overlays.keys() - built_in.keys()):
             raise ValueError(f"unknown calendar {', '.join(unknown)}; known: {', '.join(built_in)}")
-        return built_in | {name: overlay.apply_to(built_in[name]) for name, overlay in overlays.items()}
+        return built_in | {name: overlay.apply_to_calendar_rules(built_in[name]) for name, overlay in overlays.items()}
     except ValidationError as error:
         problems = "; ".join(f"{'.'.join(map(str, e['loc']))}: {e['msg']}" for e in error.errors())
         raise InvalidCalendar(f"{path}: {problems}") from None
@@ -188,13 +188,13 @@ def apply_overlay_file(built_in: dict[str, CalendarRules], path: Path) -> dict[s
 
 
 def _read_yaml(path: Path) -> object:
-    return strict_yaml.load_unique(path.read_text("utf-8"))
+    return strict_yaml.load_yaml_with_unique_keys(path.read_text("utf-8"))
 
 
-def get_rules(name: str) -> CalendarRules:
+def get_calendar_rules(name: str) -> CalendarRules:
     try:
-        return load_all_rules()[name]
+        return load_all_calendar_rules()[name]
     except KeyError:
         raise UnknownCalendar(
-            translate("unknown calendar '{name}'; known: {known}", name=name, known=load_all_rules())
+            translate_message("unknown calendar '{name}'; known: {known}", name=name, known=load_all_calendar_rules())
         ) from None

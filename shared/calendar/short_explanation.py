@@ -6,9 +6,9 @@ The full explanation, which includes the calendar's release, is not changed.
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 
-from shared.calendar.reason import Reason, ReasonCode
+from shared.calendar.reason import DeadlineReasonCode, Reason
 
-KEPT_REASON_CODES: tuple[ReasonCode, ...] = (
+SHORT_EXPLANATION_REASON_CODES: tuple[DeadlineReasonCode, ...] = (
     "before-hours",
     "in-break",
     "after-hours",
@@ -27,18 +27,29 @@ KEPT_REASON_CODES: tuple[ReasonCode, ...] = (
     "provisional",
 )
 """The reasons that the short explanation includes unchanged, in this order."""
-DAYS_OFF_REASON_CODES: tuple[ReasonCode, ...] = ("holiday", "holiday-moved", "day-off-transferred", "corrected-day-off")
+DAYS_OFF_REASON_CODES: tuple[DeadlineReasonCode, ...] = (
+    "holiday",
+    "holiday-moved",
+    "day-off-transferred",
+    "corrected-day-off",
+)
 
 
-def shorten_explanation(reasons: Sequence[Reason], paragraph: str | None) -> list[Reason]:
+def shorten_deadline_explanation(reasons: Sequence[Reason], paragraph: str | None) -> list[Reason]:
     """Reduce the full explanation of a deadline to the reasons that an applicant can check."""
     kept_reasons = sorted(
-        (r for r in reasons if r.code in KEPT_REASON_CODES), key=lambda r: KEPT_REASON_CODES.index(r.code)
+        (r for r in reasons if r.code in SHORT_EXPLANATION_REASON_CODES),
+        key=lambda r: SHORT_EXPLANATION_REASON_CODES.index(r.code),
     )
-    return [*_start_reason(reasons), *kept_reasons, *_summarise_days_off(reasons), *_paragraph_reason(paragraph)]
+    return [
+        *_explain_start_time(reasons),
+        *kept_reasons,
+        *_summarise_days_off(reasons),
+        *_cite_legal_paragraph(paragraph),
+    ]
 
 
-def _start_reason(reasons: Iterable[Reason]) -> Iterator[Reason]:
+def _explain_start_time(reasons: Iterable[Reason]) -> Iterator[Reason]:
     """Yield the starting moment, unless the time limit is counted in whole days from the next day."""
     if not any(r.code == "first-day-not-counted" for r in reasons):
         yield from (r for r in reasons if r.code == "counted-from")
@@ -61,6 +72,6 @@ def _count_days_in_range(days: str) -> int:
     return (date.fromisoformat(last or first) - date.fromisoformat(first)).days + 1
 
 
-def _paragraph_reason(paragraph: str | None) -> Iterator[Reason]:
+def _cite_legal_paragraph(paragraph: str | None) -> Iterator[Reason]:
     if paragraph:
         yield Reason(code="by-paragraph", params={"paragraph": paragraph})

@@ -4,10 +4,10 @@ from typing import Literal, Self
 
 from pydantic import BaseModel, ConfigDict, Field, model_serializer, model_validator
 
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
-Unit = Literal["minutes", "hours", "working_days", "days", "months"]
-UNITS: tuple[Unit, ...] = ("minutes", "hours", "working_days", "days", "months")
+TimeLimitUnit = Literal["minutes", "hours", "working_days", "days", "months"]
+TIME_LIMIT_UNITS: tuple[TimeLimitUnit, ...] = ("minutes", "hours", "working_days", "days", "months")
 
 
 class Term(BaseModel):
@@ -25,11 +25,13 @@ class Term(BaseModel):
     months: int | None = Field(None, ge=1, le=120)
 
     @model_validator(mode="after")
-    def check_exactly_one_unit(self) -> Self:
-        given = [unit for unit in UNITS if getattr(self, unit) is not None]
+    def check_exactly_one_time_unit(self) -> Self:
+        given = [unit for unit in TIME_LIMIT_UNITS if getattr(self, unit) is not None]
         if len(given) != 1:
             raise ValueError(
-                translate("a time limit has exactly one of {units}; given: {given}", units=UNITS, given=given)
+                translate_message(
+                    "a time limit has exactly one of {units}; given: {given}", units=TIME_LIMIT_UNITS, given=given
+                )
             )
         return self
 
@@ -38,8 +40,8 @@ class Term(BaseModel):
         return {self.unit: self.count}
 
     @property
-    def unit(self) -> Unit:
-        return next(unit for unit in UNITS if getattr(self, unit) is not None)
+    def unit(self) -> TimeLimitUnit:
+        return next(unit for unit in TIME_LIMIT_UNITS if getattr(self, unit) is not None)
 
     @property
     def count(self) -> int:

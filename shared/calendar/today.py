@@ -3,13 +3,13 @@
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-DEFAULT_ZONE = ZoneInfo("Asia/Almaty")
+DEFAULT_TIME_ZONE = ZoneInfo("Asia/Almaty")
 
 
 def date_in_default_zone(now: datetime) -> date:
-    return now.astimezone(DEFAULT_ZONE).date()
+    return now.astimezone(DEFAULT_TIME_ZONE).date()
 
 
 def end_of_day(now: datetime) -> datetime:
     """Return the first instant of the next day in the default time zone."""
-    return datetime.combine(date_in_default_zone(now) + timedelta(days=1), time(), DEFAULT_ZONE)
+    return datetime.combine(date_in_default_zone(now) + timedelta(days=1), time(), DEFAULT_TIME_ZONE)

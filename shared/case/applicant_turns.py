@@ -5,12 +5,12 @@ from datetime import datetime
 from typing import NamedTuple
 
 from shared.case.case import Case
-from shared.case.events import CaseEvent, legal_time_key
-from shared.case.total_deadline import APPLICANT_STEP_KIND
+from shared.case.events import CaseEvent, get_event_time_sort_key
+from shared.case.total_deadline import BRING_DOCUMENTS_STEP_KIND
 from shared.procedure.format import Step
 
 
-class ApplicantTurn(NamedTuple):
+class StartedApplicantStep(NamedTuple):
     """A step that the applicant has to do, the event that started it, and its deadline (None if the case has ended)."""
 
     step: Step
@@ -18,16 +18,16 @@ class ApplicantTurn(NamedTuple):
     due: datetime | None
 
 
-def iter_applicant_turns(case: Case) -> Iterator[ApplicantTurn]:
+def iter_started_applicant_steps(case: Case) -> Iterator[StartedApplicantStep]:
     """Yield each of the applicant's steps that has started, including those that are over."""
-    for step in case.get_steps_of_kind(APPLICANT_STEP_KIND):
+    for step in case.get_steps_of_kind(BRING_DOCUMENTS_STEP_KIND):
         prerequisites = [
-            (after, case.progress.get_completion_or_skip(after.step)) for after in (*step.after, *step.only)
+            (after, case.progress.get_step_completion_or_skip(after.step)) for after in (*step.after, *step.only)
         ]
         satisfied = [done for after, done in prerequisites if done and after.outcome in (None, done.outcome)]
         if satisfied and len(satisfied) == len(prerequisites):
-            yield ApplicantTurn(
+            yield StartedApplicantStep(
                 step,
-                max((e for done in satisfied for e in done.events), key=legal_time_key),
+                max((e for done in satisfied for e in done.events), key=get_event_time_sort_key),
                 case.get_step_deadline(step.code),
             )

@@ -26,7 +26,7 @@ def get_involved_offices(case: Case) -> set[str]:
     involved = {
         case.get_step_office(s)
         for s in steps
-        if case.progress.get_open_step(s.code) or case.progress.get_completion(s.code)
+        if case.progress.get_open_step(s.code) or case.progress.get_step_completion(s.code)
     }
     return involved - {case.registered.provider}
 
@@ -56,18 +56,20 @@ def get_assigned_experts(case: Case) -> tuple[UUID, ...]:
     return assigned.experts if assigned else ()
 
 
-async def may_act(work: UnitOfWork, account: UUID, case: Case, role: Role, at: datetime) -> bool:
+async def is_allowed_by_assignment(work: UnitOfWork, account: UUID, case: Case, role: Role, at: datetime) -> bool:
     """Return whether the head's assignment allows this account to do a step of this role at the given time."""
     assigned = _get_assignee_for_role(case, role)
     return assigned in (None, account) or account in await _load_deputies(work, assigned, case, at)
 
 
-async def resolve_on_behalf_of(work: UnitOfWork, account: UUID, case: Case, role: Role, at: datetime) -> UUID | None:
+async def resolve_executor_replaced_by_deputy(
+    work: UnitOfWork, account: UUID, case: Case, role: Role, at: datetime
+) -> UUID | None:
     """Return the executor for whom the account acts as deputy, or None if the account acts for itself.
 
     Raises AssignedToAnother if the account is neither the assigned executor nor the deputy.
     """
-    if not await may_act(work, account, case, role, at):
+    if not await is_allowed_by_assignment(work, account, case, role, at):
         raise AssignedToAnother
     assigned = _get_assignee_for_role(case, role)
     return None if assigned == account else assigned

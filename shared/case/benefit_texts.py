@@ -14,7 +14,7 @@ from shared.procedure.figures import round_to_tiyn
 from shared.procedure.format import Procedure
 from shared.texts.amounts import format_money
 from shared.texts.languages import LANGUAGES, Language
-from shared.texts.paragraphs import paragraph_text
+from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import load_display_names
 
 TextByLanguage = dict[str, str]
@@ -33,10 +33,10 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
     its last valid day, and `renew`, the first day on which the holder can apply again.
     """
     definition = get_benefit_definition(procedure, benefit)
-    title = {"what": definition.title.by_language}
+    title = {"what": definition.title.text_by_language}
     if benefit.renews:
         title["what"] = {
-            language: _format_text(
+            language: _format_benefit_text(
                 "renews",
                 language,
                 what=title["what"][language],
@@ -51,17 +51,20 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
     every = load_display_names("giving")[benefit.every].model_dump() if benefit.every else {}
     figures = {"count": benefit.count.replace(".", ","), "figure": format_money(benefit.figure or "0")}
     calculation: TextByLanguage = {
-        language: f"{_format_text('counted', language, **figures)}, {_cite_paragraph(definition, language)}"
+        language: f"{_format_benefit_text('counted', language, **figures)}, {_cite_paragraph_of_act(definition, language)}"
         for language in LANGUAGES
     }
     values = {"sum": format_money(benefit.sum), "payments": benefit.payments}
     form = "again" if benefit.every else "once"
     return {
         **title,
-        "sum": {language: _format_text(form, language, every=every.get(language), **values) for language in LANGUAGES},
+        "sum": {
+            language: _format_benefit_text(form, language, every=every.get(language), **values)
+            for language in LANGUAGES
+        },
         **({"reckoning": calculation} if benefit.figure else {}),
         **({"months": _describe_paid_months(benefit)} if benefit.every and benefit.payments else {}),
-        "limit": _describe_limit(definition, benefit),
+        "limit": _describe_benefit_amount_limit(definition, benefit),
     }
 
 
@@ -70,10 +73,10 @@ def calculate_max_payment(definition: What, benefit: Giving) -> str:
     return f"{round_to_tiyn(definition.max_amount * Decimal(benefit.figure or 1)):.2f}"
 
 
-def describe_proposal(title: Mapping[str, str], unit: str, count: str) -> dict[Language, str]:
+def describe_benefit_proposal(title: Mapping[str, str], unit: str, count: str) -> dict[Language, str]:
     """Return the text of a proposed benefit on which a body votes, by language. `unit` is "mci", "tenge" or "right"."""
     return {
-        language: _format_text(unit, language, what=title[language], count=_format_quantity(count, unit))
+        language: _format_benefit_text(unit, language, what=title[language], count=_format_quantity(count, unit))
         for language in LANGUAGES
     }
 
@@ -81,9 +84,9 @@ def describe_proposal(title: Mapping[str, str], unit: str, count: str) -> dict[L
 def describe_benefit_option(definition: What) -> TextByLanguage:
     """Return the label of a benefit in a list of choices: name, amount or limit (in MCI or tenge), and frequency."""
     unit = f"up-to-{get_benefit_unit(definition)}" if definition.up_to else get_benefit_unit(definition)
-    labels = describe_proposal(definition.title.by_language, unit, str(definition.max_amount))
+    labels = describe_benefit_proposal(definition.title.text_by_language, unit, str(definition.max_amount))
     return {
-        language: f"{labels[language]}, {_format_text(definition.every, language)}"
+        language: f"{labels[language]}, {_format_benefit_text(definition.every, language)}"
         if definition.every
         else labels[language]
         for language in LANGUAGES
@@ -99,12 +102,14 @@ def _format_quantity(count: str, unit: str) -> str:
     return format_money(count) if unit.endswith("tenge") else count.replace(".", ",")
 
 
-def _describe_limit(definition: What, benefit: Giving) -> TextByLanguage:
+def _describe_benefit_amount_limit(definition: What, benefit: Giving) -> TextByLanguage:
     max_payment = calculate_max_payment(definition, benefit)
     text_code = (
         "printed" if not definition.up_to else "decided" if Decimal(benefit.sum) < Decimal(max_payment) else "the-most"
     )
-    return {language: _format_text(text_code, language, most=format_money(max_payment)) for language in LANGUAGES}
+    return {
+        language: _format_benefit_text(text_code, language, most=format_money(max_payment)) for language in LANGUAGES
+    }
 
 
 def _describe_paid_months(benefit: Giving) -> TextByLanguage:
@@ -124,10 +129,10 @@ def _format_day_by_language(on: date) -> TextByLanguage:
     return {language: format_day(on, language) for language in LANGUAGES}
 
 
-def _format_text(code: str, language: Language, **values: object) -> str:
+def _format_benefit_text(code: str, language: Language, **values: object) -> str:
     text: str = getattr(load_display_names("giving")[code], language)
     return text.format(**values)
 
 
-def _cite_paragraph(definition: What, language: Language) -> str:
-    return paragraph_text(definition.paragraph, language) if definition.paragraph else ""
+def _cite_paragraph_of_act(definition: What, language: Language) -> str:
+    return format_paragraph_reference(definition.paragraph, language) if definition.paragraph else ""

@@ -13,20 +13,20 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from shared.calendar.calendar import Calendar
-from shared.calendar.deadline import Due, compute_deadline, deadline_on_day
+from shared.calendar.deadline import Due, compute_deadline, compute_deadline_for_fixed_day
 from shared.calendar.explanation import format_utc
 from shared.calendar.reason import Reason
 from shared.calendar.term import Term
 from shared.case import refusals
 from shared.case.events import CaseEvent
-from shared.case.progress import OpenStep, Progress, calculate_progress
+from shared.case.progress import CaseProgress, OpenStep, calculate_progress
 from shared.contracts.common import Because, CaseFact, PublicFact, StepDone
 from shared.contracts.intake import AnyRegistered, RegistrationCorrected
 from shared.identity.tokens import Caller
 from shared.procedure.editions import PublishedEdition
 from shared.procedure.format import Action, After, Procedure, Step
 
-CaseFactT = TypeVar("CaseFactT", bound=CaseFact)
+CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
 
 
 class Case:
@@ -65,7 +65,7 @@ class Case:
         return self.edition.provider_calendar
 
     @cached_property
-    def progress(self) -> Progress:
+    def progress(self) -> CaseProgress:
         return calculate_progress(self.procedure, self.events.values())
 
     @property
@@ -87,7 +87,7 @@ class Case:
         return self.progress.custodian == self.service
 
     @property
-    def custody_dependencies(self) -> tuple[UUID, ...]:
+    def handover_dependency_ids(self) -> tuple[UUID, ...]:
         """The id of the handover event that gave this service custody, if any.
 
         An event with which this service ends the case lists that id as its dependency.
@@ -116,7 +116,7 @@ class Case:
         steps = self.get_steps_of_kind(kind)
         if not steps:
             raise refusals.NoSuchStep
-        incomplete = [s for s in steps if not self.progress.get_completion(s.code)]
+        incomplete = [s for s in steps if not self.progress.get_step_completion(s.code)]
         return next(
             (s for s in steps if self.progress.get_open_step(s.code)), incomplete[0] if incomplete else steps[-1]
         )
@@ -126,8 +126,8 @@ class Case:
 
         It is an office that the act names, the office that registered the application, or the provider.
         """
-        if step.fixed_office:
-            return self.edition.act.office_scope(step.fixed_office, self.registered.unit)
+        if step.fixed_office_code:
+            return self.edition.act.get_office_role_scope(step.fixed_office_code, self.registered.unit)
         return (self.registered.received_by if step.office else None) or self.registered.provider
 
     def get_step_performer(self, step: Step) -> str:
@@ -140,7 +140,7 @@ class Case:
     def get_step_action(self, step: str) -> Action:
         return self.procedure.steps[step][0]
 
-    def get_latest_event(self, event_type: type[CaseFactT]) -> CaseFactT | None:
+    def get_latest_event(self, event_type: type[CaseEventBodyT]) -> CaseEventBodyT | None:
         """Return the body of the latest event of this type, or None if the case has no such event."""
         candidates = [(e.version, e.body) for e in self.events.values() if isinstance(e.body, event_type)]
         return max(candidates, key=itemgetter(0), default=(0, None))[1]
@@ -158,18 +158,18 @@ class Case:
         action, definition = self.procedure.steps[step]
         if caller is not None:
             caller.require_provider_role(definition.role, provider=self.get_step_office(definition))
-        self.require_not_ended()
+        self.require_case_not_ended()
         if open_step is None or (part and open_step.missing_parts and part not in open_step.missing_parts):
-            raise self._build_not_open_refusal(step, action)
-        self.check_legal_time(at, now, step)
+            raise self._build_step_not_open_error(step, action)
+        self.check_stated_step_time(at, now, step)
         return open_step
 
-    def require_not_ended(self) -> None:
+    def require_case_not_ended(self) -> None:
         """Raise CaseEnded if the case has ended."""
         if ended := self.progress.ended:
             raise refusals.CaseEnded(outcome=ended.status, ended_at=self.format_local_time(ended.at))
 
-    def check_legal_time(self, at: datetime, now: datetime, step: str) -> None:
+    def check_stated_step_time(self, at: datetime, now: datetime, step: str) -> None:
         """Check the legal time `at` that a command states for a step.
 
         It must not be in the future or before the steps that this step depends on. If the step is open, it must not be
@@ -179,27 +179,29 @@ class Case:
             raise refusals.InTheFuture(stated=self.format_local_time(at), now=self.format_local_time(now))
         action, definition = self.procedure.steps[step]
         open_step = self.progress.get_open_step(step)
-        lower_bounds = [done.at for a in definition.after if (done := self.progress.get_completion_or_skip(a.step))]
+        lower_bounds = [
+            done.at for a in definition.after if (done := self.progress.get_step_completion_or_skip(a.step))
+        ]
         lower_bounds += [open_step.since] if open_step and open_step.since else []
         earliest = max(lower_bounds, default=at)
         if earliest > now:
             raise refusals.NotBegunYet(begins=self.format_local_time(earliest), paragraph=action.paragraph)
-        self.require_not_before(earliest, at, action)
+        self.require_time_not_before(earliest, at, action)
 
-    def require_not_before(self, earliest: datetime, at: datetime, action: Action) -> None:
+    def require_time_not_before(self, earliest: datetime, at: datetime, action: Action) -> None:
         """Raise BeforeItsGround if `at` is before `earliest`. The events of a case never go back in legal time."""
         if at < earliest:
             raise refusals.BeforeItsGround(
                 stated=self.format_local_time(at), ground=self.format_local_time(earliest), paragraph=action.paragraph
             )
 
-    def _build_not_open_refusal(self, step: str, action: Action) -> Exception:
-        if self.progress.get_completion(step):
+    def _build_step_not_open_error(self, step: str, action: Action) -> Exception:
+        if self.progress.get_step_completion(step):
             return refusals.AlreadyDone(step=action.title, paragraph=action.paragraph)
-        if self.progress.get_completion_or_skip(step):
+        if self.progress.get_step_completion_or_skip(step):
             return refusals.NotInThisCase(step=action.title, paragraph=action.paragraph)
         pending_steps = [
-            a.step for a in self.procedure.steps[step][1].after if not self.progress.get_completion_or_skip(a.step)
+            a.step for a in self.procedure.steps[step][1].after if not self.progress.get_step_completion_or_skip(a.step)
         ]
         awaited = dict.fromkeys(self.get_step_action(code).title for code in pending_steps)
         expected = dict.fromkeys(o.action.title for o in self.progress.open_steps)
@@ -209,7 +211,7 @@ class Case:
 
     # -- step data for integration events
 
-    def build_step_done(
+    def build_step_completion_data(
         self,
         step: str,
         *,
@@ -222,7 +224,7 @@ class Case:
         """Build the step data for an event that completes this step, or one part of it, with the current deadline."""
         open_step = self.progress.get_open_step(step)
         if open_step is None:
-            raise self._build_not_open_refusal(step, self.get_step_action(step))
+            raise self._build_step_not_open_error(step, self.get_step_action(step))
         deadline = self.calculate_deadline(open_step, outcome)
         return StepDone(
             step=step,
@@ -240,14 +242,14 @@ class Case:
             pins=tuple(pins),
         )
 
-    def build_step_undone(self, step: str, at: datetime) -> StepDone:
+    def build_step_undo_data(self, step: str, at: datetime) -> StepDone:
         """Build the step data for an event that undoes this step.
 
         Raises BeforeItsGround if `at` is before the step's completion.
         """
         action, definition = self.procedure.steps[step]
-        if done := self.progress.get_completion(step):
-            self.require_not_before(done.at, at, action)
+        if done := self.progress.get_step_completion(step):
+            self.require_time_not_before(done.at, at, action)
         return StepDone(
             step=step,
             action=action.code,
@@ -267,7 +269,7 @@ class Case:
         step is being completed.
         """
         if open_step.until:
-            return deadline_on_day(self.calendar.local_date(open_step.until), self.calendar)
+            return compute_deadline_for_fixed_day(self.calendar.to_local_date(open_step.until), self.calendar)
         pending_outcomes = {open_step.step.code: outcome} if outcome else {}
         term = self.get_time_limit(open_step.action, pending_outcomes)
         if term is None or open_step.since is None:
@@ -301,7 +303,7 @@ class Case:
         if open_step := self.progress.get_open_step(step):
             deadline = self.calculate_deadline(open_step)
             return deadline.at if deadline else None
-        done = self.progress.get_completion(step)
+        done = self.progress.get_step_completion(step)
         return done.events[-1].step.due if done and done.events[-1].step else None
 
     def get_time_limit(self, action: Action, pending_outcomes: Mapping[str, str] = MappingProxyType({})) -> Term | None:
@@ -326,7 +328,7 @@ class Case:
         )
 
     def _is_outcome_reached(self, awaited: After, pending_outcomes: Mapping[str, str]) -> bool:
-        done = self.progress.get_completion(awaited.step)
+        done = self.progress.get_step_completion(awaited.step)
         outcome = pending_outcomes.get(awaited.step) or (done.outcome if done else None)
         return outcome is not None and awaited.outcome in (None, outcome)
 
@@ -343,11 +345,11 @@ def _format_in_zone(at: datetime, zone: ZoneInfo) -> str:
 
 def encode_deadline_reasons(deadline: Due) -> tuple[Because, ...]:
     """Convert the reasons for a deadline to the form in which events store them."""
-    return tuple(_encode_reason(r.code, *r.params.items()) for r in deadline.because)
+    return tuple(_encode_deadline_reason(r.code, *r.params.items()) for r in deadline.because)
 
 
 @lru_cache(10_000)
-def _encode_reason(code: str, *params: tuple[str, str]) -> Because:
+def _encode_deadline_reason(code: str, *params: tuple[str, str]) -> Because:
     """Build one stored reason for a deadline. Cached, because most reasons are the same in many cases."""
     return Because(code=code, params=dict(params))
 

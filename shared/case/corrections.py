@@ -39,7 +39,7 @@ def get_corrections_wait_end(case: Case) -> datetime | None:
     return max((event.at for event, _ in list_correction_replies(case)), default=None)
 
 
-def get_current_package(case: Case) -> tuple[Document, ...]:
+def get_current_application_documents(case: Case) -> tuple[Document, ...]:
     """Return the application's current documents.
 
     A corrected document replaces the old one; new documents come last.

@@ -11,72 +11,80 @@ from shared.case.events import CaseEvent, CaseEventSet
 from shared.contracts.common import Decision
 from shared.procedure.basics import After
 from shared.procedure.format import Procedure, Step
-from shared.procedure.kinds import NOTIFICATION, custodian_of
+from shared.procedure.kinds import NOTIFICATION_SERVICE_NAME, get_service_responsible_for_step_kind
 
 
 def get_handover_target(procedure: Procedure, events: CaseEventSet, event: CaseEvent) -> str | None:
     """Return the service to which this event hands the case over, or None if the event is not a handover."""
     done = event.step
     return (
-        None if done is None or done.undone else _find_next_custodian(procedure, events, event, done.step, done.outcome)
+        None
+        if done is None or done.undone
+        else _find_next_responsible_service(procedure, events, event, done.step, done.outcome)
     )
 
 
-def _find_next_custodian(
+def _find_next_responsible_service(
     procedure: Procedure, events: CaseEventSet, event: CaseEvent, step: str, outcome: str | None
 ) -> str | None:
     """Return the service that gets the case after this step, looking past steps that the case skips.
 
     An `outcome` of None means that this step was skipped too.
     """
-    for awaited_outcome, service, other_prerequisites, next_step in procedure.next_custodians.get(step, ()):
+    for awaited_outcome, service, other_prerequisites, next_step in procedure.next_responsible_services.get(step, ()):
         if awaited_outcome not in (None, outcome) or not all(
-            _is_done_or_skipped(procedure, events, a, event) for a in other_prerequisites
+            _is_prerequisite_done_or_skipped(procedure, events, a, event) for a in other_prerequisites
         ):
             continue
-        if _is_skipped(events, next_step, event):
-            if custodian := _find_next_custodian(procedure, events, event, next_step.code, None):
+        if _is_step_skipped(events, next_step, event):
+            if custodian := _find_next_responsible_service(procedure, events, event, next_step.code, None):
                 return custodian
         elif service != event.source:
             return service
     return None
 
 
-def _is_done_or_skipped(procedure: Procedure, events: CaseEventSet, after: After, event: CaseEvent) -> bool:
+def _is_prerequisite_done_or_skipped(
+    procedure: Procedure, events: CaseEventSet, after: After, event: CaseEvent
+) -> bool:
     """Return whether the event's service had completed or skipped the prerequisite `after` when it wrote the event."""
-    if _was_completed(events, after, event, event.source):
+    if _was_prerequisite_completed(events, after, event, event.source):
         return True
-    return after.outcome is None and _is_skipped(events, procedure.steps[after.step][1], event)
+    return after.outcome is None and _is_step_skipped(events, procedure.steps[after.step][1], event)
 
 
-def _is_skipped(events: CaseEventSet, step: Step, event: CaseEvent) -> bool:
-    return any(not _was_completed(events, a, event) for a in step.only)
+def _is_step_skipped(events: CaseEventSet, step: Step, event: CaseEvent) -> bool:
+    return any(not _was_prerequisite_completed(events, a, event) for a in step.only)
 
 
-def _was_completed(events: CaseEventSet, after: After, event: CaseEvent, source: str | None = None) -> bool:
+def _was_prerequisite_completed(
+    events: CaseEventSet, after: After, event: CaseEvent, source: str | None = None
+) -> bool:
     """Return whether the prerequisite `after` was complete, as far as the service that wrote the event knew.
 
     If `source` is given, only completions by that service count.
     """
-    step_events = (e for e in events.get_for_step(after.step) if source in (None, e.source))
+    step_events = (e for e in events.get_events_for_step(after.step) if source in (None, e.source))
     completions = [e.step for e in step_events if e.source != event.source or e.version <= event.version]
     newest = completions[-1] if completions else None
     return newest is not None and not newest.undone and after.outcome in (None, newest.outcome)
 
 
-def find_handovers(procedure: Procedure, events: CaseEventSet) -> dict[CaseEvent, str]:
+def find_case_handover_events(procedure: Procedure, events: CaseEventSet) -> dict[CaseEvent, str]:
     """Return the events that hand the case over, each mapped to the service that receives it."""
     return {e: service for e in events.ordered if (service := get_handover_target(procedure, events, e))}
 
 
-def find_late_events(events: CaseEventSet, handovers: Mapping[CaseEvent, str]) -> frozenset[CaseEvent]:
+def find_events_written_after_handover(
+    events: CaseEventSet, handovers: Mapping[CaseEvent, str]
+) -> frozenset[CaseEvent]:
     """Return the events that a service wrote after it had handed the case over.
 
     Events of the notification service are never late, because that service needs no custody.
     """
     late_events: set[CaseEvent] = set()
     for handover in handovers:
-        after = [e for e in events.ordered if _needs_custody(e) and _is_written_after(e, handover)]
+        after = [e for e in events.ordered if _needs_custody_of_case(e) and _is_written_after_handover(e, handover)]
         replies = (
             [g for g in events.ordered if g.source != handover.source and events.depends_on(g, handover)]
             if after
@@ -86,7 +94,7 @@ def find_late_events(events: CaseEventSet, handovers: Mapping[CaseEvent, str]) -
     return frozenset(late_events)
 
 
-def find_custodian(
+def find_service_responsible_for_case(
     procedure: Procedure,
     events: CaseEventSet,
     handovers: Mapping[CaseEvent, str],
@@ -96,7 +104,7 @@ def find_custodian(
     service).
     """
     first = procedure.actions[0].steps[0]
-    holder = custodian_of(first.kind) or "intake"
+    holder = get_service_responsible_for_step_kind(first.kind) or "intake"
     handover: CaseEvent | None = None
     while True:
         own_handovers = [h for h in handovers if h in effective_events and h.source == holder]
@@ -107,10 +115,10 @@ def find_custodian(
         holder = handovers[handover]
 
 
-def _needs_custody(event: CaseEvent) -> bool:
+def _needs_custody_of_case(event: CaseEvent) -> bool:
     is_decisive = event.step is not None or event.body.ends is not None or isinstance(event.body, Decision)
-    return event.source != NOTIFICATION and is_decisive
+    return event.source != NOTIFICATION_SERVICE_NAME and is_decisive
 
 
-def _is_written_after(event: CaseEvent, handover: CaseEvent) -> bool:
+def _is_written_after_handover(event: CaseEvent, handover: CaseEvent) -> bool:
     return event.source == handover.source and event.version > handover.version

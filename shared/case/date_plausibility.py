@@ -11,10 +11,10 @@ from shared.case.refusals import FarFromNow
 
 def require_plausible_date(stated: datetime, now: datetime, field: str) -> None:
     """Raise FarFromNow for this command field if the stated date is too far in the past or the future."""
-    if abs(stated - now) > _load_max_distance():
-        raise FarFromNow(stated=stated, now=now.astimezone(stated.tzinfo)).for_field(field)
+    if abs(stated - now) > _load_max_distance_from_today():
+        raise FarFromNow(stated=stated, now=now.astimezone(stated.tzinfo)).attach_to_field(field)
 
 
 @cache
-def _load_max_distance() -> timedelta:
+def _load_max_distance_from_today() -> timedelta:
     return timedelta(days=yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text())["farthest_days"]["value"])

@@ -16,7 +16,7 @@ from shared.identity.tokens import Caller
 from shared.procedure.display_names import format_time_limit
 from shared.procedure.time_limit_changes import Extension, Suspension
 
-RuleT = TypeVar("RuleT", Suspension, Extension)
+DeadlineChangeRuleT = TypeVar("DeadlineChangeRuleT", Suspension, Extension)
 
 
 def suspend_case(case: Case, caller: Caller, until: datetime, reason: str, at: datetime) -> CaseSuspended:
@@ -24,21 +24,21 @@ def suspend_case(case: Case, caller: Caller, until: datetime, reason: str, at: d
 
     Open steps can still be done meanwhile.
     """
-    rule = _require_rule(case.procedure.suspension, "suspension")
-    _require_may_change(case, caller, rule, at)
+    rule = _require_deadline_change_rule(case.procedure.suspension, "suspension")
+    _require_may_change_deadlines(case, caller, rule, at)
     if suspension := _find_active_suspension(case, at):
         raise refusals.StandsAlready(until=case.format_local_time(suspension[1].until), paragraph=rule.paragraph)
     if until <= at:
         raise refusals.EndsBeforeItBegins(begins=case.format_local_time(at), until=case.format_local_time(until))
     return CaseSuspended(
-        happened_at=at, rests_on=case.custody_dependencies, until=until, reason=_as_personal_data(case, reason)
+        happened_at=at, rests_on=case.handover_dependency_ids, until=until, reason=_as_personal_data(case, reason)
     )
 
 
 def resume_case(case: Case, caller: Caller, reason: str, at: datetime) -> CaseResumed:
     """Return the event that resumes a suspended case before the planned end of the suspension."""
-    rule = _require_rule(case.procedure.suspension, "suspension")
-    _require_may_change(case, caller, rule, at)
+    rule = _require_deadline_change_rule(case.procedure.suspension, "suspension")
+    _require_may_change_deadlines(case, caller, rule, at)
     suspension = _find_active_suspension(case, at)
     if suspension is None:
         raise refusals.NotSuspended(paragraph=rule.paragraph)
@@ -48,7 +48,7 @@ def resume_case(case: Case, caller: Caller, reason: str, at: datetime) -> CaseRe
         )
     return CaseResumed(
         happened_at=at,
-        rests_on=case.custody_dependencies,
+        rests_on=case.handover_dependency_ids,
         stopped_by=suspension[0].id,
         reason=_as_personal_data(case, reason),
     )
@@ -59,8 +59,8 @@ def extend_time_limit(case: Case, caller: Caller, action: str, term: Term, reaso
 
     The new time limit runs from the same start as the old one.
     """
-    rule = _require_rule(case.procedure.extension, "extension")
-    _require_may_change(case, caller, rule, at)
+    rule = _require_deadline_change_rule(case.procedure.extension, "extension")
+    _require_may_change_deadlines(case, caller, rule, at)
     open_step = next((o for o in case.progress.open_steps if o.action.code == action), None)
     deadline = case.calculate_deadline(open_step) if open_step else None
     if open_step is None or deadline is None:
@@ -76,7 +76,7 @@ def extend_time_limit(case: Case, caller: Caller, action: str, term: Term, reaso
         raise refusals.NotLonger(most=format_time_limit(max_limit), paragraph=rule.paragraph)
     return TermExtended(
         happened_at=at,
-        rests_on=case.custody_dependencies,
+        rests_on=case.handover_dependency_ids,
         action=action,
         term={term.unit: term.count},
         was_due=deadline.at,
@@ -84,15 +84,15 @@ def extend_time_limit(case: Case, caller: Caller, action: str, term: Term, reaso
     )
 
 
-def _require_rule(rule: RuleT | None, rule_name: str) -> RuleT:
+def _require_deadline_change_rule(rule: DeadlineChangeRuleT | None, rule_name: str) -> DeadlineChangeRuleT:
     if rule is None:
         raise refusals.NotProvidedFor(what=rule_name)
     return rule
 
 
-def _require_may_change(case: Case, caller: Caller, rule: Suspension | Extension, at: datetime) -> None:
+def _require_may_change_deadlines(case: Case, caller: Caller, rule: Suspension | Extension, at: datetime) -> None:
     caller.require_provider_role(rule.role, provider=case.registered.provider)
-    case.require_not_ended()
+    case.require_case_not_ended()
     if not case.has_custody:
         raise refusals.NotInCustody(custodian=case.progress.custodian)
     receipt = case.registered.moments["receipt"]

@@ -7,5 +7,5 @@ from shared.kernel.store import documents
 from shared.kernel.store.event_store import EventRow
 
 
-async def when_somebody_is_erased_then_forget_their_documents(work: UnitOfWork, row: EventRow) -> None:
+async def when_a_person_is_erased_then_remove_their_documents(work: UnitOfWork, row: EventRow) -> None:
     await documents.delete_documents(work.store.pool, UUID(row.subject))

@@ -24,7 +24,7 @@ class CaseEvent:
         self.at = (self.step or body).happened_at.astimezone(UTC)
 
 
-def legal_time_key(event: CaseEvent) -> tuple[datetime, tuple[str, int]]:
+def get_event_time_sort_key(event: CaseEvent) -> tuple[datetime, tuple[str, int]]:
     """Return a sort key that orders events by legal time, then by their position in the event store."""
     return event.at, event.position
 
@@ -44,7 +44,7 @@ class CaseEventSet:
             if event.step:
                 self._events_by_step.setdefault(event.step.step, []).append(event)
 
-    def get_for_step(self, step: str) -> list[CaseEvent]:
+    def get_events_for_step(self, step: str) -> list[CaseEvent]:
         return self._events_by_step.get(step, [])
 
     def get_direct_dependencies(self, event: CaseEvent) -> list[CaseEvent]:

@@ -7,17 +7,17 @@ from datetime import date
 
 from shared.contracts.intake import FigureSet
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.figures import EnteredFigures, Figure
+from shared.procedure.figures import OperatorEnteredReferenceAmounts, ReferenceAmount
 
 
-def figures_subject(act: str) -> str:
+def make_reference_amounts_subject(act: str) -> str:
     return f"figures:{act}"
 
 
-async def load_entered_figures(work: UnitOfWork, act: str) -> EnteredFigures:
+async def load_entered_reference_amounts(work: UnitOfWork, act: str) -> OperatorEnteredReferenceAmounts:
     """Return the figures entered for the act, by figure code and by the date from which each value applies."""
-    figures: dict[str, dict[date, Figure]] = {}
-    for row in sorted(await work.load_events(figures_subject(act)), key=lambda row: row.version):
+    figures: dict[str, dict[date, ReferenceAmount]] = {}
+    for row in sorted(await work.load_events(make_reference_amounts_subject(act)), key=lambda row: row.version):
         entry = work.parse_event(FigureSet, row)
-        figures.setdefault(entry.figure, {})[entry.since] = Figure.model_validate(entry, from_attributes=True)
+        figures.setdefault(entry.figure, {})[entry.since] = ReferenceAmount.model_validate(entry, from_attributes=True)
     return figures

@@ -21,7 +21,7 @@ from shared.procedure.act import Edition
 from shared.procedure.editions import PublishedEdition, parse_edition
 
 PUBLISHED_EDITIONS_SQL = "select data from events where type = 'EditionPublished' order by at, subject"
-_edition_texts: dict[str, str] = {}  # cache by digest; the text behind a digest never changes
+_regulation_edition_text_cache: dict[str, str] = {}  # cache by digest; the text behind a digest never changes
 
 
 def parse_case_event(row: EventRow, keys: KeyRing | None) -> CaseEvent | None:
@@ -37,14 +37,14 @@ def build_case(
     service: str, subject: str, rows: Iterable[EventRow], keys: KeyRing | None, editions: Mapping[str, PublishedEdition]
 ) -> Case:
     """Build a case from stored rows. Raises DependencyMissing if its registration or its edition has not arrived yet."""
-    return _build_from_events(service, subject, _parse_case_events(rows, keys), editions)
+    return _build_case_from_events(service, subject, _parse_case_events(rows, keys), editions)
 
 
 def _parse_case_events(rows: Iterable[EventRow], keys: KeyRing | None) -> list[CaseEvent]:
     return [event for row in rows if (event := parse_case_event(row, keys))]
 
 
-def _build_from_events(
+def _build_case_from_events(
     service: str, subject: str, events: list[CaseEvent], editions: Mapping[str, PublishedEdition]
 ) -> Case:
     registered = next((e.body for e in events if isinstance(e.body, AnyRegistered)), None)
@@ -62,11 +62,11 @@ async def load_editions_for_rows(store: EventStore, rows: Iterable[EventRow]) ->
 
 async def load_editions(store: EventStore, digests: Set[str]) -> dict[str, PublishedEdition]:
     """Return the editions with these digests, leaving out those not yet received."""
-    if missing := digests - _edition_texts.keys():
-        for row in await store.read_subjects(missing):
+    if missing := digests - _regulation_edition_text_cache.keys():
+        for row in await store.read_integration_events_about(missing):
             published = parse_edition(EditionPublished.model_validate_json(row.data).edition)
-            _edition_texts[published.digest] = published.text
-    return {d: parse_edition(_edition_texts[d]) for d in digests if d in _edition_texts}
+            _regulation_edition_text_cache[published.digest] = published.text
+    return {d: parse_edition(_regulation_edition_text_cache[d]) for d in digests if d in _regulation_edition_text_cache}
 
 
 async def load_published_editions(store: EventStore) -> list[PublishedEdition]:
@@ -94,7 +94,7 @@ async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
             raise refusals.UnknownApplication
         events = _parse_case_events(rows, work.keys)
         digests = {event.body.edition for event in events if isinstance(event.body, AnyRegistered)}
-        work.loaded_subjects[subject] = _build_from_events(
+        work.loaded_subjects[subject] = _build_case_from_events(
             work.service.name, subject, events, await load_editions(work.store, digests)
         )
     case: Case = work.loaded_subjects[subject]

@@ -8,7 +8,7 @@ from pydantic import BaseModel, Field
 from shared.contracts.intake import OfficialNamed
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-UNKNOWN_NAME = "–"
+UNKNOWN_NAME_PLACEHOLDER = "–"
 
 
 class Official(BaseModel):
@@ -24,7 +24,9 @@ async def load_officials(work: UnitOfWork, accounts: Collection[UUID]) -> dict[U
     No read model of cases stores names, so an erased official's name disappears everywhere.
     """
     await work.prefetch(map(str, accounts))
-    return {a: Official(account=a, name=await load_official_name(work, a) or UNKNOWN_NAME) for a in accounts}
+    return {
+        a: Official(account=a, name=await load_official_name(work, a) or UNKNOWN_NAME_PLACEHOLDER) for a in accounts
+    }
 
 
 async def load_official_name(work: UnitOfWork, account: UUID | None) -> str | None:
@@ -33,7 +35,7 @@ async def load_official_name(work: UnitOfWork, account: UUID | None) -> str | No
         return None
     rows = [row for row in await work.load_events(str(account)) if row.type == OfficialNamed.name()]
     return (
-        work.parse_event(OfficialNamed, max(rows, key=lambda row: row.version)).called.text or UNKNOWN_NAME
+        work.parse_event(OfficialNamed, max(rows, key=lambda row: row.version)).called.text or UNKNOWN_NAME_PLACEHOLDER
         if rows
-        else UNKNOWN_NAME
+        else UNKNOWN_NAME_PLACEHOLDER
     )

@@ -9,11 +9,11 @@ from typing import Any
 from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.calendar.reason import Reason
-from shared.calendar.short_explanation import shorten_explanation
+from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.case import Case
 from shared.case.progress import OpenStep
 from shared.texts.languages import Language
-from shared.texts.texts import display_name, load_display_names
+from shared.texts.texts import get_display_name_for_code, load_display_names
 
 
 class ByOutcome(BaseModel):
@@ -32,9 +32,12 @@ def build_outcome_deadlines(case: Case, open_step: OpenStep, language: Language)
     return [
         ByOutcome(
             outcome=outcome,
-            title=display_name("outcomes", outcome, language),
+            title=get_display_name_for_code("outcomes", outcome, language),
             due=deadline.at.astimezone(zone),
-            why=[r.render(language, zone) for r in shorten_explanation(deadline.because, open_step.action.paragraph)],
+            why=[
+                r.render(language, zone)
+                for r in shorten_deadline_explanation(deadline.because, open_step.action.paragraph)
+            ],
         )
         for outcome, deadline in case.calculate_outcome_deadlines(open_step).items()
     ]
@@ -63,7 +66,7 @@ def serialize_outcome_deadlines(
             "outcome": outcome,
             "title": format_title(outcome),
             "due": case.format_local_time(deadline.at),
-            "why": format_reasons(shorten_explanation(deadline.because, open_step.action.paragraph)),
+            "why": format_reasons(shorten_deadline_explanation(deadline.because, open_step.action.paragraph)),
         }
         for outcome, deadline in case.calculate_outcome_deadlines(open_step).items()
     ]

@@ -71,13 +71,13 @@ def calculate_debt(gives: Giving, status: Standing, paid_months: Iterable[date])
     return {"overpaid": f"{overpaid:.2f}", "returned": f"{overpaid - Decimal(status.owed):.2f}", "owed": status.owed}
 
 
-def get_latest_share_changes(rows: Iterable[EventRow]) -> dict[UUID, ShareChanged]:
+def get_latest_changes_by_list_recipient(rows: Iterable[EventRow]) -> dict[UUID, ShareChanged]:
     """Return the latest `ShareChanged` event of each person on a list whose share was changed individually."""
     changes = sorted((row for row in rows if row.type == ShareChanged.name()), key=lambda row: row.version)
     return {change.person: change for change in (ShareChanged.model_validate_json(row.data) for row in changes)}
 
 
-def get_stop_ground_titles(case: Case, language: str) -> dict[str, str]:
+def get_benefit_stop_reason_titles(case: Case, language: str) -> dict[str, str]:
     """Return the titles of the grounds for stopping the procedure's benefit, by ground code."""
     gives = case.procedure.gives
     return {stop.code: getattr(stop.title, language) for stop in gives.stops} if gives else {}

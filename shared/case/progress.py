@@ -12,13 +12,17 @@ from datetime import datetime
 from uuid import UUID
 
 from shared.calendar.deadline import Pause
-from shared.case.custody import find_custodian, find_handovers, find_late_events
-from shared.case.events import CaseEvent, CaseEventSet, legal_time_key
+from shared.case.custody import (
+    find_case_handover_events,
+    find_events_written_after_handover,
+    find_service_responsible_for_case,
+)
+from shared.case.events import CaseEvent, CaseEventSet, get_event_time_sort_key
 from shared.contracts.common import ExtendsTerm, StartsClock, StopsClock
 from shared.procedure.format import Action, After, Moment, Procedure, Step
 
-SKIPPED_OUTCOME = "passed-over"
-READY_MOMENT = Moment(moment="ready")
+SKIPPED_STEP_OUTCOME = "passed-over"
+TIME_LIMIT_START_WHEN_STEP_READY = Moment(moment="ready")
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +77,7 @@ class CaseEnd:
 
 
 @dataclass(frozen=True, slots=True)
-class Progress:
+class CaseProgress:
     """The state of a case: completed and open steps, end, custody and changes to time limits.
 
     `skipped`: steps that do not apply to this case. `reopened`: steps that were complete once and are not now.
@@ -95,37 +99,39 @@ class Progress:
     pauses: tuple[Pause, ...]
     extensions: dict[str, ExtendsTerm]
 
-    def get_completion(self, step: str) -> StepCompletion | None:
+    def get_step_completion(self, step: str) -> StepCompletion | None:
         return next((c for c in self.done if c.step.code == step), None)
 
-    def get_completion_or_skip(self, step: str) -> StepCompletion | None:
+    def get_step_completion_or_skip(self, step: str) -> StepCompletion | None:
         """Return the step's completion if the step was completed or skipped, else None."""
-        return self.get_completion(step) or next((c for c in self.skipped if c.step.code == step), None)
+        return self.get_step_completion(step) or next((c for c in self.skipped if c.step.code == step), None)
 
     def get_open_step(self, step: str) -> OpenStep | None:
         return next((o for o in self.open_steps if o.step.code == step), None)
 
 
-def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Progress:
+def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> CaseProgress:
     """Calculate a case's progress from its events under the procedure. Order and duplicates make no difference."""
     event_set = CaseEventSet(events)
-    handovers = find_handovers(procedure, event_set)
-    late_events = find_late_events(event_set, handovers)
+    handovers = find_case_handover_events(procedure, event_set)
+    late_events = find_events_written_after_handover(event_set, handovers)
     effective_events = _find_effective_events(event_set, late_events)
     evaluator = _StepEvaluator(procedure, event_set, effective_events)
-    completions = [c for code in procedure.steps if (c := evaluator.get_completion(code))]
-    ended = evaluator.find_explicit_end(late_events) or evaluator.find_derived_end()
+    completions = [c for code in procedure.steps if (c := evaluator.get_step_completion(code))]
+    ended = evaluator.find_explicit_case_end(late_events) or evaluator.find_case_end_from_completed_steps()
     timely_events = [e for e in event_set.ordered if e not in late_events]
-    custodian, handover = find_custodian(procedure, event_set, handovers, effective_events)
+    custodian, handover = find_service_responsible_for_case(procedure, event_set, handovers, effective_events)
     open_steps = () if ended else tuple(o for code in procedure.steps if (o := evaluator.get_open_step(code)))
-    return Progress(
+    return CaseProgress(
         done=tuple(sorted((c for c in completions if not c.skipped), key=lambda c: c.at)),
         skipped=tuple(c for c in completions if c.skipped),
         open_steps=open_steps,
         reopened=tuple(
             c
             for c in procedure.steps
-            if event_set.get_for_step(c) and not evaluator.get_completion(c) and evaluator.list_completion_times(c)
+            if event_set.get_events_for_step(c)
+            and not evaluator.get_step_completion(c)
+            and evaluator.list_completion_times(c)
         ),
         ended=ended,
         custodian=custodian,
@@ -133,8 +139,8 @@ def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Pro
         effective_events=effective_events,
         late_events=late_events,
         missing_dependencies=event_set.missing_dependencies,
-        pauses=_find_pauses(timely_events),
-        extensions=_find_extensions(timely_events),
+        pauses=_find_time_limit_pauses(timely_events),
+        extensions=_find_time_limit_extensions(timely_events),
     )
 
 
@@ -145,23 +151,26 @@ def _find_effective_events(events: CaseEventSet, late_events: frozenset[CaseEven
             latest[event.step.step, event.step.part] = event
     candidate_ids = {e.id for e in latest.values()}.difference(events.missing_dependencies)
     verdicts: dict[UUID, bool] = {}
-    return frozenset(e for e in events.ordered if _is_effective(e, events, candidate_ids, verdicts))
+    return frozenset(e for e in events.ordered if _is_event_still_in_effect(e, events, candidate_ids, verdicts))
 
 
-def _is_effective(event: CaseEvent, events: CaseEventSet, candidate_ids: set[UUID], verdicts: dict[UUID, bool]) -> bool:
+def _is_event_still_in_effect(
+    event: CaseEvent, events: CaseEventSet, candidate_ids: set[UUID], verdicts: dict[UUID, bool]
+) -> bool:
     if event.id not in verdicts:
         verdicts[event.id] = False  # events that depend on each other in a cycle are not effective
         verdicts[event.id] = event.step is None or (
             event.id in candidate_ids
             and all(
-                _is_effective(dependency, events, candidate_ids, verdicts) and not _is_undo(dependency)
+                _is_event_still_in_effect(dependency, events, candidate_ids, verdicts)
+                and not _is_step_undo_event(dependency)
                 for dependency in events.get_direct_dependencies(event)
             )
         )
     return verdicts[event.id]
 
 
-def _is_undo(event: CaseEvent) -> bool:
+def _is_step_undo_event(event: CaseEvent) -> bool:
     return event.step is not None and event.step.undone
 
 
@@ -174,25 +183,29 @@ class _StepEvaluator:
 
     def get_effective_events(self, code: str) -> list[CaseEvent]:
         """Return the effective events of this step, without those that undo it."""
-        return [e for e in self.events.get_for_step(code) if e in self.effective_events and not _is_undo(e)]
+        return [
+            e
+            for e in self.events.get_events_for_step(code)
+            if e in self.effective_events and not _is_step_undo_event(e)
+        ]
 
-    def get_parts(self, step: Step) -> tuple[str, ...] | None:
+    def get_step_parts(self, step: Step) -> tuple[str, ...] | None:
         """Return the step's parts: empty if it has none, None while the event that lists them has not arrived."""
         if step.parts_from is None:
             return step.parts
         opening = self.get_effective_events(step.parts_from)
         return opening[-1].step.parts.get(step.code) if opening and opening[-1].step else None
 
-    def get_completion(self, code: str) -> StepCompletion | None:
+    def get_step_completion(self, code: str) -> StepCompletion | None:
         if code not in self._completions:
-            self._completions[code] = self._compute_completion(code)
+            self._completions[code] = self._compute_step_completion(code)
         return self._completions[code]
 
-    def _compute_completion(self, code: str) -> StepCompletion | None:
+    def _compute_step_completion(self, code: str) -> StepCompletion | None:
         action, step = self.procedure.steps[code]
-        if not self.is_applicable(step):
-            return self._compute_skip(action, step)
-        events, parts = self.get_effective_events(code), self.get_parts(step)
+        if not self.is_step_applicable(step):
+            return self._compute_skipped_step_completion(action, step)
+        events, parts = self.get_effective_events(code), self.get_step_parts(step)
         if parts is None:
             return None
         if parts or step.parts_from:
@@ -200,43 +213,43 @@ class _StepEvaluator:
             if len(events) < len(parts) or not self.are_prerequisites_met(step):
                 return None
             events = events or [e for a in step.after for e in self.get_effective_events(a.step)]
-        return StepCompletion(step, action, tuple(events), _combine_outcomes(events)) if events else None
+        return StepCompletion(step, action, tuple(events), _combine_step_outcomes(events)) if events else None
 
-    def _compute_skip(self, action: Action, step: Step) -> StepCompletion | None:
+    def _compute_skipped_step_completion(self, action: Action, step: Step) -> StepCompletion | None:
         """Return the step as skipped once all its prerequisites are complete.
 
         Later steps then depend on their events.
         """
-        if not self.are_prerequisites_met(step) or not all(self.get_completion(a.step) for a in step.only):
+        if not self.are_prerequisites_met(step) or not all(self.get_step_completion(a.step) for a in step.only):
             return None
-        events = [e for a in step.after if (c := self.get_completion(a.step)) for e in c.events]
-        return StepCompletion(step, action, tuple(events), SKIPPED_OUTCOME, skipped=True)
+        events = [e for a in step.after if (c := self.get_step_completion(a.step)) for e in c.events]
+        return StepCompletion(step, action, tuple(events), SKIPPED_STEP_OUTCOME, skipped=True)
 
-    def is_applicable(self, step: Step) -> bool:
+    def is_step_applicable(self, step: Step) -> bool:
         """Return whether the step's `only` conditions are met, so that it applies to this case."""
-        return all(self.is_met(a) for a in step.only)
+        return all(self.is_prerequisite_met(a) for a in step.only)
 
-    def is_met(self, after: After) -> bool:
-        done = self.get_completion(after.step)
+    def is_prerequisite_met(self, after: After) -> bool:
+        done = self.get_step_completion(after.step)
         return done is not None and after.outcome in (None, done.outcome)
 
     def are_prerequisites_met(self, step: Step) -> bool:
-        return all(self.is_met(a) for a in step.after)
+        return all(self.is_prerequisite_met(a) for a in step.after)
 
     def get_open_step(self, code: str) -> OpenStep | None:
         action, step = self.procedure.steps[code]
-        if self.get_completion(code) or not self.are_prerequisites_met(step) or not self.is_applicable(step):
+        if self.get_step_completion(code) or not self.are_prerequisites_met(step) or not self.is_step_applicable(step):
             return None
         answered = {e.step.part for e in self.get_effective_events(code) if e.step}
-        missing = tuple(p for p in self.get_parts(step) or () if p not in answered)
-        dependencies = tuple(e for a in step.after if (c := self.get_completion(a.step)) for e in c.events)
-        other_starts = (o.runs_from for o in action.other_terms if o.runs_from and self.is_met(o.outcome))
-        runs_from = next(other_starts, READY_MOMENT if action.until else action.runs_from)
-        since = self.resolve_moment(runs_from, code) if runs_from else None
-        until = self.resolve_moment(action.until, code) if action.until else None
+        missing = tuple(p for p in self.get_step_parts(step) or () if p not in answered)
+        dependencies = tuple(e for a in step.after if (c := self.get_step_completion(a.step)) for e in c.events)
+        other_starts = (o.runs_from for o in action.other_terms if o.runs_from and self.is_prerequisite_met(o.outcome))
+        runs_from = next(other_starts, TIME_LIMIT_START_WHEN_STEP_READY if action.until else action.runs_from)
+        since = self.resolve_time_limit_start(runs_from, code) if runs_from else None
+        until = self.resolve_time_limit_start(action.until, code) if action.until else None
         return OpenStep(step, action, missing, since, dependencies, until)
 
-    def resolve_moment(self, moment: Moment, code: str) -> datetime | None:
+    def resolve_time_limit_start(self, moment: Moment, code: str) -> datetime | None:
         """Return the instant from which a step's time limit runs, or None while no event supplies it."""
         if moment.moment == "ready":
             return max(self.iter_prerequisite_times(code), default=None)
@@ -244,7 +257,7 @@ class _StepEvaluator:
             stated = [e.body.moments[moment.moment] for e in self.events.ordered if moment.moment in e.body.moments]
             return stated[-1] if stated else None
         if moment.latest:
-            done = self.get_completion(moment.latest)
+            done = self.get_step_completion(moment.latest)
             return done.at if done else None
         rounds = self.list_completion_times(moment.first or "")
         return rounds[0] if rounds else None
@@ -255,7 +268,7 @@ class _StepEvaluator:
         for after in step.after:
             if self.procedure.steps[after.step][0] is action:
                 yield from self.iter_prerequisite_times(after.step)
-            elif done := self.get_completion(after.step):
+            elif done := self.get_step_completion(after.step):
                 yield done.at
 
     def list_completion_times(self, code: str) -> list[datetime]:
@@ -263,7 +276,11 @@ class _StepEvaluator:
         effective.
         """
         step = self.procedure.steps[code][1]
-        events = [e for e in self.events.get_for_step(code) if not _is_undo(e) and self.events.has_all_dependencies(e)]
+        events = [
+            e
+            for e in self.events.get_events_for_step(code)
+            if not _is_step_undo_event(e) and self.events.has_all_dependencies(e)
+        ]
         if not (step.parts or step.parts_from):
             return [e.at for e in events]
         completed, answered = [], dict[UUID, dict[str | None, datetime]]()
@@ -279,28 +296,28 @@ class _StepEvaluator:
                 completed.append(max(answers.values()))
         return completed
 
-    def find_explicit_end(self, late_events: frozenset[CaseEvent]) -> CaseEnd | None:
+    def find_explicit_case_end(self, late_events: frozenset[CaseEvent]) -> CaseEnd | None:
         """Return the end of the case that the custodian recorded explicitly: withdrawn, declined or closed."""
         ends = [e for e in self.events.ordered if e.body.ends and e not in late_events]
-        first = min(ends, key=legal_time_key, default=None)
+        first = min(ends, key=get_event_time_sort_key, default=None)
         return CaseEnd(first.body.ends, first) if first and first.body.ends else None
 
-    def find_derived_end(self) -> CaseEnd | None:
+    def find_case_end_from_completed_steps(self) -> CaseEnd | None:
         """Return the end of the case that follows from its completed steps, if any."""
         for end in self.procedure.ends:
-            done = [self.get_completion(a.step) for a in end.after if self.is_met(a)]
+            done = [self.get_step_completion(a.step) for a in end.after if self.is_prerequisite_met(a)]
             events = [e for c in done if c for e in c.events]
             if len(done) == len(end.after):
-                return CaseEnd(end.outcome, max(events, key=legal_time_key))
+                return CaseEnd(end.outcome, max(events, key=get_event_time_sort_key))
         return None
 
 
-def _combine_outcomes(events: list[CaseEvent]) -> str:
+def _combine_step_outcomes(events: list[CaseEvent]) -> str:
     outcomes = {e.step.outcome for e in events if e.step}
     return outcomes.pop() if len(outcomes) == 1 else "done"
 
 
-def _find_pauses(events: Iterable[CaseEvent]) -> tuple[Pause, ...]:
+def _find_time_limit_pauses(events: Iterable[CaseEvent]) -> tuple[Pause, ...]:
     """Return the periods in which no time limit ran.
 
     A pause lasts until its stated end, or until an earlier event restarts the clock. For the reasons, see
@@ -319,7 +336,7 @@ def _find_pauses(events: Iterable[CaseEvent]) -> tuple[Pause, ...]:
     return tuple(sorted(periods, key=lambda pause: (pause.start, pause.end)))
 
 
-def _find_extensions(events: Iterable[CaseEvent]) -> dict[str, ExtendsTerm]:
+def _find_time_limit_extensions(events: Iterable[CaseEvent]) -> dict[str, ExtendsTerm]:
     """Return the latest time limit extension of each action, by action code."""
-    extension_events = sorted((e for e in events if isinstance(e.body, ExtendsTerm)), key=legal_time_key)
+    extension_events = sorted((e for e in events if isinstance(e.body, ExtendsTerm)), key=get_event_time_sort_key)
     return {e.body.action: e.body for e in extension_events if isinstance(e.body, ExtendsTerm)}

@@ -8,7 +8,7 @@ from shared.case.loading import build_case, load_editions_for_rows
 from shared.contracts.common import CaseFact
 from shared.contracts.topics import BY_TYPE
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.kernel.store.vault import KeyRing, Vault
+from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.procedure.editions import PublishedEdition
 
 
@@ -34,12 +34,14 @@ def is_case_event(row: EventRow) -> bool:
     return issubclass(BY_TYPE[row.source, row.type].fact, CaseFact)
 
 
-async def load_projection_context(store: EventStore, vault: Vault, rows: Sequence[EventRow]) -> ProjectionContext:
+async def load_projection_context(store: EventStore, vault: KeyVault, rows: Sequence[EventRow]) -> ProjectionContext:
     return ProjectionContext(
         await vault.load_keys_for_texts(r.data for r in rows), await load_editions_for_rows(store, rows)
     )
 
 
-async def load_editions_only(store: EventStore, _: Vault, rows: Sequence[EventRow]) -> Mapping[str, PublishedEdition]:
+async def load_context_without_decryption_keys(
+    store: EventStore, _: KeyVault, rows: Sequence[EventRow]
+) -> Mapping[str, PublishedEdition]:
     """Load the editions but no decryption keys, for a projection whose rows hold no personal data."""
     return await load_editions_for_rows(store, rows)

@@ -21,7 +21,7 @@ class UnknownKindOfBody(Refused):
     param_names = ("known",)
 
 
-async def load_body_kinds(store: EventStore, provider: str) -> set[str]:
+async def load_deciding_body_kinds(store: EventStore, provider: str) -> set[str]:
     """Return the kinds of bodies that decide in the provider's procedures. An office has none.
 
     Raises UnknownProvider, or NotOpenYet if no procedure has been published yet.
@@ -29,7 +29,7 @@ async def load_body_kinds(store: EventStore, provider: str) -> set[str]:
     editions = await load_edition_contents(store)
     procedures, offices = (
         [e.procedure for e in editions],
-        {office for e in editions for office in e.act.office_scopes()},
+        {office for e in editions for office in e.act.list_office_role_scopes()},
     )
     if not procedures:
         raise NotOpenYet

@@ -17,9 +17,15 @@ from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller, NotYourProvider
 from shared.kernel.store.event_store import EventStore
 
-BODY_ROLES = (Role.MEMBER, Role.CHAIR)
-INSTITUTE_ROLES = (Role.INSTITUTE_HEAD, Role.INSTITUTE_EXPERT)
-READER_ROLES = (Role.APPLICANT, *OFFICIAL_ROLES, *BODY_ROLES, *INSTITUTE_ROLES, Role.AUDITOR)
+DECIDING_BODY_ROLES = (Role.MEMBER, Role.CHAIR)
+EXPERT_INSTITUTE_ROLES = (Role.INSTITUTE_HEAD, Role.INSTITUTE_EXPERT)
+APPLICATION_READER_ROLES = (
+    Role.APPLICANT,
+    *OFFICIAL_ROLES,
+    *DECIDING_BODY_ROLES,
+    *EXPERT_INSTITUTE_ROLES,
+    Role.AUDITOR,
+)
 
 
 async def require_read_access(store: EventStore, case: Case, caller: Caller, now: datetime) -> None:
@@ -34,9 +40,11 @@ async def require_read_access(store: EventStore, case: Case, caller: Caller, now
         or is_involved_official(case, caller)
     ):
         return
-    if any(caller.has_role(role) for role in BODY_ROLES) and caller.account in await _load_invited_members(store, case):
+    if any(caller.has_role(role) for role in DECIDING_BODY_ROLES) and caller.account in await _load_invited_members(
+        store, case
+    ):
         return
-    if _is_examiner(case, caller):
+    if _is_from_examining_institute(case, caller):
         return
     if role := next((role for role in OFFICIAL_ROLES if caller.has_role(role)), None):
         raise NotYourProvider(role=role)
@@ -49,7 +57,7 @@ def is_involved_official(case: Case, caller: Caller) -> bool:
     return any(caller.has_role(role, provider=p) for role in OFFICIAL_ROLES for p in providers)
 
 
-def _is_examiner(case: Case, caller: Caller) -> bool:
+def _is_from_examining_institute(case: Case, caller: Caller) -> bool:
     """Return whether the caller is an assigned expert, or the institute's head once the materials have been sent."""
     provider = case.registered.provider
     if caller.has_role(Role.INSTITUTE_HEAD, provider=provider) and case.get_latest_event(MaterialsSent):
@@ -60,5 +68,5 @@ def _is_examiner(case: Case, caller: Caller) -> bool:
 async def _load_invited_members(store: EventStore, case: Case) -> set[UUID]:
     """Return the members invited to the sittings that have or had the application on their agenda."""
     sittings = {str(e.body.sitting) for e in case.events.values() if isinstance(e.body, ApplicationScheduled)}
-    rows = [r for r in await store.read_subjects(sittings) if r.type == SittingScheduled.name()]
+    rows = [r for r in await store.read_integration_events_about(sittings) if r.type == SittingScheduled.name()]
     return {member for r in rows for member in SittingScheduled.model_validate_json(r.data).members}

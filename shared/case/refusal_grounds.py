@@ -7,22 +7,22 @@ from shared.procedure.format import Ground
 from shared.texts.languages import Language
 
 
-def get_applicable_grounds(case: Case) -> list[Ground]:
-    return [ground for ground in case.procedure.refusal_grounds if _is_applicable(case, ground)]
+def get_applicable_refusal_grounds(case: Case) -> list[Ground]:
+    return [ground for ground in case.procedure.refusal_grounds if _is_refusal_ground_applicable(case, ground)]
 
 
-def get_ground_titles(case: Case, language: Language) -> dict[str, str]:
-    return {ground.code: getattr(ground.title, language) for ground in get_applicable_grounds(case)}
+def get_refusal_ground_titles(case: Case, language: Language) -> dict[str, str]:
+    return {ground.code: getattr(ground.title, language) for ground in get_applicable_refusal_grounds(case)}
 
 
-def require_applicable_ground(case: Case, code: str) -> None:
+def require_applicable_refusal_ground(case: Case, code: str) -> None:
     """Raise UnknownGround unless the case can be refused on this ground now."""
-    if code not in [ground.code for ground in get_applicable_grounds(case)]:
+    if code not in [ground.code for ground in get_applicable_refusal_grounds(case)]:
         raise UnknownGround
 
 
-def _is_applicable(case: Case, ground: Ground) -> bool:
+def _is_refusal_ground_applicable(case: Case, ground: Ground) -> bool:
     if ground.shown_by is None:
         return True
-    done = collect_reports(case).get(ground.shown_by.step) or case.progress.get_completion(ground.shown_by.step)
+    done = collect_reports(case).get(ground.shown_by.step) or case.progress.get_step_completion(ground.shown_by.step)
     return done is not None and ground.shown_by.outcome in (None, done.outcome)

@@ -6,18 +6,18 @@ from typing import Any, Literal
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from shared.calendar.deadline import deadline_on_day
+from shared.calendar.deadline import compute_deadline_for_fixed_day
 from shared.case.case import Case
-from shared.case.corrections import get_current_package
-from shared.case.progress import Progress
+from shared.case.corrections import get_current_application_documents
+from shared.case.progress import CaseProgress
 from shared.contracts.intake import MaterialsSent
 from shared.contracts.schema_names import published_as
 from shared.procedure.act import Edition
-from shared.procedure.display_names import format_action_time_limits, get_display_names, participant_title
+from shared.procedure.display_names import format_action_time_limits, get_display_names, get_participant_title
 from shared.procedure.format import Action, After, Procedure, Step
 from shared.texts.languages import Language
 
-ActionState = Literal["done", "now", "ahead"]
+TimelineActionState = Literal["done", "now", "ahead"]
 
 
 @published_as("shared__case__way__Stop")
@@ -28,7 +28,7 @@ class Stop(BaseModel):
     title: str = Field(examples=["Checking the documents"])
     who: str = Field(examples=["executor"])
     paragraph: str | None = Field(examples=["§5.2"])
-    state: ActionState
+    state: TimelineActionState
     at: AwareDatetime | None
     due: AwareDatetime | None
     term: str | None = Field(examples=["2 working days"])
@@ -46,22 +46,22 @@ class Paper(BaseModel):
     compared: bool = Field(description="Whether the copy was compared with the original, which was returned")
 
 
-NameResolver = Callable[[str, str], Any]
+DisplayNameResolver = Callable[[str, str], Any]
 """A function that takes the kind and code of an item and returns the value to use as its name."""
-TITLE_LOOKUPS: Mapping[str, Callable[[Edition, str], Any]] = {
-    "action": lambda edition, code: _get_action(edition, code).title.by_language,
+TITLE_LOOKUP_BY_KIND: Mapping[str, Callable[[Edition, str], Any]] = {
+    "action": lambda edition, code: _get_action(edition, code).title.text_by_language,
     "term": lambda edition, code: (
-        terms.by_language if (terms := format_action_time_limits(_get_action(edition, code))) else None
+        terms.text_by_language if (terms := format_action_time_limits(_get_action(edition, code))) else None
     ),
-    "who": lambda edition, code: participant_title(edition, code).by_language,
+    "who": lambda edition, code: get_participant_title(edition, code).text_by_language,
     "document": lambda edition, code: (
-        word.title.by_language if (word := get_display_names(edition).documents.get(code)) else code
+        word.title.text_by_language if (word := get_display_names(edition).documents.get(code)) else code
     ),
 }
 """For each kind of item, a function that returns the item's title in the three languages."""
 
 
-def build_action_timeline(case: Case, resolve_name: NameResolver | None = None) -> list[dict[str, Any]]:
+def build_action_timeline(case: Case, resolve_name: DisplayNameResolver | None = None) -> list[dict[str, Any]]:
     """Return the case's timeline as `Stop` dicts, in the order of the act.
 
     Names are given in the three languages, unless `resolve_name` supplies other values. Actions that earlier outcomes
@@ -75,21 +75,21 @@ def build_action_timeline(case: Case, resolve_name: NameResolver | None = None) 
     ]
 
 
-def list_package_documents(case: Case, resolve_name: NameResolver | None = None) -> list[dict[str, Any]]:
+def list_package_documents(case: Case, resolve_name: DisplayNameResolver | None = None) -> list[dict[str, Any]]:
     """Return the package's documents as `Paper` dicts, with names resolved as in the timeline.
 
     A document filed on paper gets a scan once the materials have been sent. Documents added later come last.
     """
     sent, resolve_name = case.get_latest_event(MaterialsSent), resolve_name or _make_title_resolver(case)
-    with_scans = zip_longest(documents := get_current_package(case), sent.digests if sent else ())
+    with_scans = zip_longest(documents := get_current_application_documents(case), sent.digests if sent else ())
     return [
         {**paper.model_dump(), "digest": paper.digest or scan, "title": resolve_name("document", paper.code)}
         for paper, scan in islice(with_scans, len(documents))
     ]
 
 
-def _make_title_resolver(case: Case) -> NameResolver:
-    return lambda kind, code: TITLE_LOOKUPS[kind](case.edition, code)
+def _make_title_resolver(case: Case) -> DisplayNameResolver:
+    return lambda kind, code: TITLE_LOOKUP_BY_KIND[kind](case.edition, code)
 
 
 def _get_action(edition: Edition, code: str) -> Action:
@@ -101,38 +101,40 @@ def localize_names(entry: dict[str, Any], language: Language) -> dict[str, Any]:
     return {name: value[language] if isinstance(value, dict) else value for name, value in entry.items()}
 
 
-def is_unreachable(procedure: Procedure, step: Step, progress: Progress) -> bool:
+def is_step_unreachable(procedure: Procedure, step: Step, progress: CaseProgress) -> bool:
     """Return whether the outcomes of earlier steps mean that this step can never open."""
-    return any(_can_never_be_met(procedure, after, progress) for after in (*step.after, *step.only))
+    return any(_is_prerequisite_impossible(procedure, after, progress) for after in (*step.after, *step.only))
 
 
-def _can_never_be_met(procedure: Procedure, after: After, progress: Progress) -> bool:
+def _is_prerequisite_impossible(procedure: Procedure, after: After, progress: CaseProgress) -> bool:
     step = procedure.steps[after.step][1]
-    if done := progress.get_completion_or_skip(after.step):
+    if done := progress.get_step_completion_or_skip(after.step):
         return after.outcome not in (None, done.outcome)
     if step.only and after.outcome is None:  # if that step is skipped, the case still continues
-        return any(_can_never_be_met(procedure, before, progress) for before in step.after)
-    return is_unreachable(procedure, step, progress)
+        return any(_is_prerequisite_impossible(procedure, before, progress) for before in step.after)
+    return is_step_unreachable(procedure, step, progress)
 
 
-def _get_action_state(case: Case, action: Action) -> ActionState | None:
+def _get_action_state(case: Case, action: Action) -> TimelineActionState | None:
     """Return the action's state on the timeline, judged only by the steps that people do, not by automatic ones."""
     progress, steps = case.progress, [s for s in action.steps if not s.automatic]
-    incomplete = [s for s in steps if not progress.get_completion(s.code)]
+    incomplete = [s for s in steps if not progress.get_step_completion(s.code)]
     if any(progress.get_open_step(s.code) for s in incomplete):
         return "now"
-    reachable = [s for s in incomplete if not is_unreachable(case.procedure, s, progress)]
+    reachable = [s for s in incomplete if not is_step_unreachable(case.procedure, s, progress)]
     if reachable:
         return None if progress.ended else "ahead"
     return "done" if len(incomplete) < len(steps) else None
 
 
-def _build_timeline_entry(case: Case, action: Action, state: ActionState, resolve_name: NameResolver) -> dict[str, Any]:
-    done = [c.at for s in action.steps if not s.automatic and (c := case.progress.get_completion(s.code))]
+def _build_timeline_entry(
+    case: Case, action: Action, state: TimelineActionState, resolve_name: DisplayNameResolver
+) -> dict[str, Any]:
+    done = [c.at for s in action.steps if not s.automatic and (c := case.progress.get_step_completion(s.code))]
     open_step = next((o for o in case.progress.open_steps if o.action is action), None)
     due = case.calculate_deadline(open_step) if open_step and state == "now" else None
     if action.until and (day := case.registered.moments.get("day")):
-        due = deadline_on_day(case.calendar.local_date(day), case.calendar)
+        due = compute_deadline_for_fixed_day(case.calendar.to_local_date(day), case.calendar)
     return {
         "action": action.code,
         "title": resolve_name("action", action.code),

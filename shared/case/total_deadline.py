@@ -12,7 +12,7 @@ from shared.case.case import Case, encode_deadline_reasons
 from shared.contracts.common import Because
 from shared.procedure.format import Moment
 
-APPLICANT_STEP_KIND = "bring"
+BRING_DOCUMENTS_STEP_KIND = "bring"
 """The kind of step in which the applicant has to bring documents."""
 
 
@@ -35,7 +35,7 @@ def get_current_total_deadline(case: Case) -> tuple[datetime | None, tuple[Becau
         (b.params["version"] for b in registration.total_because if b.code == "calendar"), case.calendar.version
     )
     calendar_changed = calendar_version != case.calendar.version
-    pauses = _collect_pauses(case)
+    pauses = _collect_total_time_limit_pauses(case)
     if not (calendar_changed or pauses) or not (
         deadline := calculate_total_deadline(case, registration.moments["receipt"], pauses)
     ):
@@ -48,18 +48,21 @@ def get_current_total_deadline(case: Case) -> tuple[datetime | None, tuple[Becau
     return deadline.at, (*encode_deadline_reasons(deadline), recomputed_reason)
 
 
-def _collect_pauses(case: Case) -> tuple[Pause, ...]:
+def _collect_total_time_limit_pauses(case: Case) -> tuple[Pause, ...]:
     return tuple(
-        sorted([*case.progress.pauses, *_iter_applicant_pauses(case)], key=lambda pause: (pause.start, pause.end))
+        sorted(
+            [*case.progress.pauses, *_iter_periods_waiting_for_applicant(case)],
+            key=lambda pause: (pause.start, pause.end),
+        )
     )
 
 
-def _iter_applicant_pauses(case: Case) -> Iterator[Pause]:
+def _iter_periods_waiting_for_applicant(case: Case) -> Iterator[Pause]:
     """Yield each period in which the case waited for the applicant, ending at the applicant's deadline at the
     latest.
     """
-    for step in case.get_steps_of_kind(APPLICANT_STEP_KIND):
-        if done := case.progress.get_completion(step.code):
+    for step in case.get_steps_of_kind(BRING_DOCUMENTS_STEP_KIND):
+        if done := case.progress.get_step_completion(step.code):
             step_done = done.events[-1].step
             since, until = (
                 (step_done.since, step_done.due and min(step_done.due, step_done.happened_at))

@@ -8,23 +8,23 @@ from collections.abc import Awaitable, Callable
 from datetime import datetime
 
 from shared.case.case import Case
-from shared.case.events import CaseEvent, legal_time_key
+from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.contracts.case import ApplicationWithdrawn, WithdrawalDeclined
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import WithdrawalRequested
 from shared.contracts.topics import TOPICS
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.kinds import NOTIFICATION
+from shared.procedure.kinds import NOTIFICATION_SERVICE_NAME
 
 WithdrawalHook = Callable[[UnitOfWork, Case], Awaitable[None]]
 
 
-def get_trigger_event_names(service: str) -> set[str]:
+def get_withdrawal_trigger_event_names(service: str) -> set[str]:
     """Return the names of the events that may give this service custody of a case or bring a withdrawal request.
 
     Only the procedure knows which event is a handover, so all case events of the other custodians are included.
     """
-    foreign_types = [t.fact for t in TOPICS if t.owner not in (service, NOTIFICATION)]
+    foreign_types = [t.fact for t in TOPICS if t.owner not in (service, NOTIFICATION_SERVICE_NAME)]
     return {event.name() for event in foreign_types if issubclass(event, CaseFact)}
 
 
@@ -56,10 +56,10 @@ def find_withdrawal_cutoff(case: Case) -> CaseEvent | None:
     cutoffs = [
         event
         for after in case.procedure.withdrawal.until
-        if (done := case.progress.get_completion(after.step)) and after.outcome in (None, done.outcome)
+        if (done := case.progress.get_step_completion(after.step)) and after.outcome in (None, done.outcome)
         for event in done.events
     ]
-    return min(cutoffs, key=legal_time_key, default=None)
+    return min(cutoffs, key=get_event_time_sort_key, default=None)
 
 
 def decide_withdrawal(case: Case, request: CaseEvent, now: datetime) -> ApplicationWithdrawn | WithdrawalDeclined:
@@ -72,7 +72,7 @@ def decide_withdrawal(case: Case, request: CaseEvent, now: datetime) -> Applicat
         return ApplicationWithdrawn(
             happened_at=max(now, request.at),
             ends="withdrawn",
-            rests_on=case.custody_dependencies,
+            rests_on=case.handover_dependency_ids,
             request=request.id,
             asked_at=request.at,
         )
@@ -82,11 +82,11 @@ def decide_withdrawal(case: Case, request: CaseEvent, now: datetime) -> Applicat
         asked_at=request.at,
         shut_at=cutoff.at,
         shut_by=cutoff.step.step if cutoff.step else "",
-        contract_can_be_declined=request.at <= cutoff.at and _leads_to_contract(case, cutoff),
+        contract_can_be_declined=request.at <= cutoff.at and _case_can_lead_to_contract(case, cutoff),
     )
 
 
-def _leads_to_contract(case: Case, cutoff: CaseEvent) -> bool:
+def _case_can_lead_to_contract(case: Case, cutoff: CaseEvent) -> bool:
     """Return whether a contract, which the applicant could decline, exists or can still follow the cutoff event."""
     refused = cutoff.step is not None and cutoff.step.outcome == "refused"
     return not refused and not case.progress.ended and bool(case.get_steps_of_kind("sign-contract"))

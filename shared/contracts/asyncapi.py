@@ -50,8 +50,10 @@ def asyncapi() -> dict[str, Any]:
             "Sort them by publisher and sequence number to get the full history. Personal fields are encrypted.",
         },
         "defaultContentType": "application/json",
-        "channels": {topic: _build_channel(topic, messages[topic]["name"], owner) for topic, owner in owners.items()},
-        "operations": {f"publish.{topic}": _build_operation(topic, owner) for topic, owner in owners.items()},
+        "channels": {
+            topic: _build_asyncapi_channel(topic, messages[topic]["name"], owner) for topic, owner in owners.items()
+        },
+        "operations": {f"publish.{topic}": _build_asyncapi_operation(topic, owner) for topic, owner in owners.items()},
         "components": {
             "messages": messages,
             "schemas": {"Headers": {"type": "object", "required": required, "properties": HEADERS}},
@@ -59,12 +61,12 @@ def asyncapi() -> dict[str, Any]:
     }
 
 
-def _build_channel(topic: str, message: str, owner: str) -> dict[str, Any]:
+def _build_asyncapi_channel(topic: str, message: str, owner: str) -> dict[str, Any]:
     messages = {message: {"$ref": f"#/components/messages/{topic}"}}
     return {"address": topic, "messages": messages, "tags": [{"name": owner}]}
 
 
-def _build_operation(topic: str, owner: str) -> dict[str, Any]:
+def _build_asyncapi_operation(topic: str, owner: str) -> dict[str, Any]:
     return {"action": "send", "channel": {"$ref": f"#/channels/{topic}"}, "summary": f"Published by {owner}."}
 
 

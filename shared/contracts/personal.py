@@ -46,7 +46,9 @@ class Personal(BaseModel):
 
     @model_validator(mode="wrap")
     @classmethod
-    def _decrypt(cls, value: Any, handler: ModelWrapValidatorHandler["Personal"], info: ValidationInfo) -> "Personal":
+    def _decrypt_personal_value(
+        cls, value: Any, handler: ModelWrapValidatorHandler["Personal"], info: ValidationInfo
+    ) -> "Personal":
         if not isinstance(value, dict) or "sealed" not in value:
             if info.mode == "json":
                 raise ValueError("a serialised personal value must be encrypted")
@@ -55,7 +57,7 @@ class Personal(BaseModel):
         return handler({"person": person, "text": keys.open(person, value["sealed"]) if keys else None})
 
     @model_serializer
-    def _encrypt(self, info: SerializationInfo) -> dict[str, str]:
+    def _encrypt_personal_value(self, info: SerializationInfo) -> dict[str, str]:
         if info.context is None:
             raise NoKeys("personal data cannot be serialised without its owner's encryption key")
         if self.text is None:

@@ -9,23 +9,23 @@ import re
 from collections.abc import Callable
 from typing import Any, TypeVar
 
-_Model = TypeVar("_Model", bound=type)
+_ModelClassT = TypeVar("_ModelClassT", bound=type)
 
 PINNED_NAMES: dict[str, str] = {}
 """Maps the name that Pydantic derives from a model's current module to its published name."""
 
 
-def published_as(name: str) -> Callable[[_Model], _Model]:
+def published_as(name: str) -> Callable[[_ModelClassT], _ModelClassT]:
     """Use `name` for the decorated model wherever OpenAPI would otherwise name it by its module path.
 
     The name is released. Never edit it, even if the module path that it resembles no longer exists.
     """
 
-    def pin(model: _Model) -> _Model:
+    def pin_model_name(model: _ModelClassT) -> _ModelClassT:
         PINNED_NAMES[f"{model.__module__}.{model.__qualname__}".replace(".", "__")] = name
         return model
 
-    return pin
+    return pin_model_name
 
 
 def apply_pinned_names(document: dict[str, Any]) -> dict[str, Any]:

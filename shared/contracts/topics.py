@@ -123,14 +123,14 @@ class Topic:
         return f"reglament.{self.owner}.{self.fact.name()}.v{self.fact.version}"
 
 
-def _build_topic(event: type[PublicFact], owner: str) -> Topic:
+def _build_kafka_topic(event: type[PublicFact], owner: str) -> Topic:
     base = event.name() if event.version == 1 else f"{event.name()}.v{event.version}"
     return Topic(f"{base}.{owner}" if event in BY_CUSTODIAN else base, event, owner)
 
 
 TOPICS: tuple[Topic, ...] = tuple(
-    [_build_topic(event, owner) for owner, events in OWNED.items() for event in events]
-    + [_build_topic(event, owner) for event, owners in BY_CUSTODIAN.items() for owner in owners]
+    [_build_kafka_topic(event, owner) for owner, events in OWNED.items() for event in events]
+    + [_build_kafka_topic(event, owner) for event, owners in BY_CUSTODIAN.items() for owner in owners]
 )
 BY_NAME = {topic.name: topic for topic in TOPICS}
 BY_TYPE = {(topic.owner, topic.fact.name()): topic for topic in reversed(TOPICS)}

@@ -11,10 +11,10 @@ from uuid import UUID, uuid5
 from eventsourcing.domain import event
 
 from shared.eds import proofs
-from shared.identity.digests import derive_one_time_code, keyed_digest, normalize_code
+from shared.identity.digests import derive_one_time_code, keyed_digest, normalize_one_time_code
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-LOCATION_NAMESPACE = UUID("596e61dd-48ff-4bd7-82bb-c077d95893a9")
+ISSUED_DOCUMENT_UUID_NAMESPACE = UUID("596e61dd-48ff-4bd7-82bb-c077d95893a9")
 
 
 class IssuedDocument(Aggregate):
@@ -39,19 +39,22 @@ class IssuedDocument(Aggregate):
         self.digest, self.place, self.file, self.owner = digest, place, file, owner
 
 
-STORED: dict[str, type[DomainEvent]] = {"paper.issued": IssuedDocument.Issued, **proofs.STORED}
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "paper.issued": IssuedDocument.Issued,
+    **proofs.EVENT_CLASSES_BY_STORED_NAME,
+}
 """The event types that every service that issues documents must register."""
 
 
-def derive_document_code(secret: bytes, location: str) -> str:
+def derive_document_lookup_code(secret: bytes, location: str) -> str:
     """Derive the lookup code of the document at this location, such as `7K3Q-DM0X-RT9AB`.
 
     Its characters are grouped differently from an account activation code, which may be printed on the same document.
     """
-    letters = normalize_code(derive_one_time_code(secret, uuid5(LOCATION_NAMESPACE, location)))
+    letters = normalize_one_time_code(derive_one_time_code(secret, uuid5(ISSUED_DOCUMENT_UUID_NAMESPACE, location)))
     return f"{letters[:4]}-{letters[4:8]}-{letters[8:]}"
 
 
-def hash_document_code(secret: bytes, code: str) -> str:
+def hash_document_lookup_code(secret: bytes, code: str) -> str:
     """Return the keyed digest under which a lookup code is stored. The code is normalised first."""
-    return keyed_digest(secret, "paper", normalize_code(code))
+    return keyed_digest(secret, "paper", normalize_one_time_code(code))

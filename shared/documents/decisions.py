@@ -8,26 +8,29 @@ from shared.case.case import Case
 from shared.contracts.commission import Giving
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
-    applicant_values,
-    bilingual,
-    build_signature_line,
+    build_applicant_template_values,
+    build_signature_line_values,
     format_case_date,
     format_document_date,
+    to_bilingual_text,
 )
-from shared.procedure.display_names import form_field_title, get_display_names, participant_title
+from shared.procedure.display_names import get_display_names, get_form_field_title, get_participant_title
 from shared.texts.amounts import format_money
 
 
-def build_refusal(
+def build_refusal_document(
     case: Case, kind: str, ground: str, reasons: str | None, official: str | None, at: datetime, specimen: bool
 ) -> PdfDocument:
     """Build a reasoned refusal. `kind` is the kind of the refusing step, and `official` refuses at the time `at`."""
     grounds = {ground.code: ground.title for ground in case.procedure.refusal_grounds}
-    values = {**_common_values(case, kind, reasons, official, at), "ground": bilingual(grounds[ground])}
+    values = {
+        **_build_common_template_values(case, kind, reasons, official, at),
+        "ground": to_bilingual_text(grounds[ground]),
+    }
     return PdfDocument("refusal", case.edition, _local_date(case, at), values, specimen)
 
 
-def build_decision(
+def build_grant_decision_document(
     case: Case,
     reasons: str | None,
     gives: Giving | None,
@@ -38,23 +41,23 @@ def build_decision(
 ) -> PdfDocument:
     """Build a decision to grant. `in_kind` describes the goods that are provided instead of the money."""
     values = {
-        **_common_values(case, "determine", reasons, official, at),
+        **_build_common_template_values(case, "determine", reasons, official, at),
         "project": case.corrected_fields.get("project.title") or case.registered.project.title,
         "answers": [
             {
-                "title": bilingual(form_field_title(case.edition, name)),
+                "title": to_bilingual_text(get_form_field_title(case.edition, name)),
                 "text": case.corrected_fields.get(f"project.{name}") or text,
             }
             for name, text in sorted(case.registered.project.other.items())
         ],
         "gives": describe_benefit(case.procedure, gives) if gives else None,
         "in_kind": in_kind,
-        "list": _list_values(case, gives) if gives and gives.people else None,
+        "list": _build_recipient_list_values(case, gives) if gives and gives.people else None,
     }
     return PdfDocument("decision", case.edition, _local_date(case, at), values, specimen)
 
 
-def _list_values(case: Case, gives: Giving) -> dict[str, Any]:
+def _build_recipient_list_values(case: Case, gives: Giving) -> dict[str, Any]:
     """Return the template values for an approved beneficiary list: the day, the number of people and the total."""
     return {
         "for_day": format_case_date(case, case.registered.moments["day"]),
@@ -63,19 +66,21 @@ def _list_values(case: Case, gives: Giving) -> dict[str, Any]:
     }
 
 
-def _common_values(case: Case, kind: str, reasons: str | None, official: str | None, at: datetime) -> dict[str, Any]:
+def _build_common_template_values(
+    case: Case, kind: str, reasons: str | None, official: str | None, at: datetime
+) -> dict[str, Any]:
     step = case.get_current_step(kind)
-    role = bilingual(participant_title(case.edition, case.get_step_performer(step)))
+    role = to_bilingual_text(get_participant_title(case.edition, case.get_step_performer(step)))
     return {
         "number": case.registered.number,
         "application": case.registered.number,
         "day": format_case_date(case, at),
-        "applicant": applicant_values(case),
+        "applicant": build_applicant_template_values(case),
         "received": format_document_date(case, case.registered.moments["receipt"]),
-        "service": bilingual(get_display_names(case.edition).service),
+        "service": to_bilingual_text(get_display_names(case.edition).service),
         "reasons": reasons,
         "signers": [{"name": official, "role": role}],
-        "signed": [build_signature_line(case, official, role, at)],
+        "signed": [build_signature_line_values(case, official, role, at)],
         **({"provider": role} if case.get_step_performer(step) != step.role else {}),
     }
 

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from pypdf import PdfReader
 from pypdf.errors import PyPdfError
 
-from shared.eds.certificates import PARSE_ERRORS
+from shared.eds.certificates import ASN1_PARSE_ERRORS
 from shared.eds.evidence import Evidence
 from shared.eds.refusals import SignatureBroken
 from shared.eds.verification import VerifiedSignature
@@ -37,16 +37,16 @@ def verify_embedded_signatures(file: bytes) -> EmbeddedSignatures:
         attachments = {name: contents[0] for name, contents in PdfReader(BytesIO(file)).attachments.items()}
         text = attachments.get("text.json", b"").decode()
         indexes = sorted(int(name.removesuffix(".p7s")) for name in attachments if name.endswith(".p7s"))
-        proofs = [_read_evidence(attachments, index) for index in indexes]
-    except (PyPdfError, *PARSE_ERRORS) as error:
+        proofs = [_read_signature_evidence(attachments, index) for index in indexes]
+    except (PyPdfError, *ASN1_PARSE_ERRORS) as error:
         raise SignatureBroken from error
     pages = file.partition(PDF_END_MARKER)[0] + PDF_END_MARKER
     return EmbeddedSignatures(
-        [proof.verify_as_of_signing(text) for proof in proofs], hashlib.sha256(pages).hexdigest() in text
+        [proof.verify_at_signing_time(text) for proof in proofs], hashlib.sha256(pages).hexdigest() in text
     )
 
 
-def _read_evidence(attachments: dict[str, bytes], index: int) -> Evidence:
+def _read_signature_evidence(attachments: dict[str, bytes], index: int) -> Evidence:
     signature, issuer, answer = (
         b64encode(attachments[f"{index}.{extension}"]).decode() for extension in ("p7s", "cer", "ocsp")
     )

@@ -15,7 +15,7 @@ from typst import Fonts
 SERIF_FONT = "PT Serif"
 SANS_FONT = "Noto Sans"
 REPLACEMENT_CHARACTER = "\N{REPLACEMENT CHARACTER}"
-INVISIBLE_CATEGORIES = ("Cc", "Cf")
+INVISIBLE_UNICODE_CATEGORIES = ("Cc", "Cf")
 """The Unicode categories of invisible characters, such as NUL and the byte order mark, which PDF/A forbids."""
 
 
@@ -26,15 +26,15 @@ def load_fonts() -> Fonts:
     return Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=folders)
 
 
-def replace_unprintable(data: Any) -> Any:
+def replace_unprintable_characters(data: Any) -> Any:
     """Return a copy of nested template values in which every string has only characters that the fonts can render."""
     match data:
         case str():
-            return "".join(map(_printable_character, unicodedata.normalize("NFC", data)))
+            return "".join(map(_to_printable_character, unicodedata.normalize("NFC", data)))
         case dict():
-            return {name: replace_unprintable(value) for name, value in data.items()}
+            return {name: replace_unprintable_characters(value) for name, value in data.items()}
         case list() | tuple():
-            return [replace_unprintable(value) for value in data]
+            return [replace_unprintable_characters(value) for value in data]
         case _:
             return data
 
@@ -45,12 +45,12 @@ def _supported_code_points() -> frozenset[int]:
         return frozenset(font.getBestCmap())
 
 
-def _printable_character(character: str) -> str:
+def _to_printable_character(character: str) -> str:
     if character == "\n":
         return character
     if character.isspace():
         return " "
-    if (category := unicodedata.category(character)) in INVISIBLE_CATEGORIES:
+    if (category := unicodedata.category(character)) in INVISIBLE_UNICODE_CATEGORIES:
         return ""
     if ord(character) in _supported_code_points():
         return character

@@ -12,19 +12,19 @@ from shared.case.case import Case
 from shared.contracts.canonical import canonical
 from shared.contracts.canonical import digest_of as digest_of_text
 from shared.contracts.personal import Personal
-from shared.documents.codes import IssuedDocument, derive_document_code, hash_document_code
-from shared.documents.pdf_merge import append_sheet
+from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
+from shared.documents.pdf_merge import append_pdf_pages
 from shared.documents.published import load_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf
-from shared.documents.requisites import find_requisites
-from shared.documents.values import merge_signature_proofs
+from shared.documents.requisites import find_party_official_details
+from shared.documents.values import add_certificates_to_signature_lines
 from shared.eds.command_signer import CommandSigner
-from shared.eds.proofs import load_proofs
+from shared.eds.proofs import load_signature_proofs
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.vault import derive_provider_key_id
-from shared.procedure.kinds import APPLICANT, PARTY_ROLES
+from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.refusal import Refused, Unavailable
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 
 
 class Replaced(Refused):
@@ -34,12 +34,12 @@ class Replaced(Refused):
     param_names = ("day",)
 
 
-def document_location(*parts: object, version: int = 1) -> str:
+def build_document_location(*parts: object, version: int = 1) -> str:
     """Build the location that a document's lookup code points to. Each new version has its own location and code."""
     return "/".join(map(str, parts)) + (f"#{version}" if version > 1 else "")
 
 
-def require_latest_version(version: int | None, issue_dates: Sequence[date]) -> None:
+def require_latest_document_version(version: int | None, issue_dates: Sequence[date]) -> None:
     """Raise Replaced if a later version of the document exists. `issue_dates` holds the date of each version."""
     if version and version < len(issue_dates):
         raise Replaced(day=issue_dates[version])
@@ -62,34 +62,34 @@ class DocumentIssuer:
     pen: CommandSigner
     specimens: bool = False
 
-    async def render(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
+    async def render_document(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
         """Render the PDF exactly as `store` would store it now."""
         published, code = (
             await load_document_settings(work, document.edition.act.code),
-            derive_document_code(self.pen.secret, location),
+            derive_document_lookup_code(self.pen.secret, location),
         )
         return await asyncio.to_thread(render_pdf, replace(document, code=code, templates=published.templates))
 
-    async def store(
+    async def store_document(
         self, work: UnitOfWork, owner: UUID, document: PdfDocument | bytes, location: str
     ) -> StoredDocument:
         """Store a document encrypted with the key of `owner`, and register its lookup code.
 
         Pass `document` as bytes if it is already rendered. A dry run renders and stores nothing.
         """
-        code = derive_document_code(self.pen.secret, location)
+        code = derive_document_lookup_code(self.pen.secret, location)
         if self.pen.use == "trial":
             return StoredDocument("0" * 64, Personal(person=owner, text=code))
         await work.load_person_keys([owner])
         if not work.keys.has_key(owner):  # Intake creates a provider's key at startup.
             raise Unavailable
-        content = document if isinstance(document, bytes) else await self.render(work, document, location)
+        content = document if isinstance(document, bytes) else await self.render_document(work, document, location)
         file_digest = hashlib.sha256(content).hexdigest()
         work.add_document(owner, content)
-        work.save(IssuedDocument(hash_document_code(self.pen.secret, code), location, file_digest, owner))
+        work.save(IssuedDocument(hash_document_lookup_code(self.pen.secret, code), location, file_digest, owner))
         return StoredDocument(file_digest, Personal(person=owner, text=code))
 
-    async def store_and_sign(
+    async def store_and_sign_document(
         self, work: UnitOfWork, case: Case, document: PdfDocument, location: str, signature: str | None
     ) -> StoredDocument:
         """Store and sign a document for the applicant that one official issues in a single command.
@@ -97,45 +97,47 @@ class DocumentIssuer:
         With a certificate signature, the PDF omits the signing time. It is then the same file when the text to sign is
         requested and when the signature arrives.
         """
-        if self.pen.uses_certificate(signature):
+        if self.pen.requires_certificate_signature(signature):
             document = replace(document, values={**document.values, "signed": ()})
-        stored = await self.store(work, case.person, document, location)
-        await self.sign(work, case, signature, _text_to_sign(location, stored.digest))
+        stored = await self.store_document(work, case.person, document, location)
+        await self.verify_and_record_signature(work, case, signature, _build_text_to_sign(location, stored.digest))
         return stored
 
-    async def sign(self, work: UnitOfWork, case: Case, signature: str | None, *texts: str) -> None:
+    async def verify_and_record_signature(
+        self, work: UnitOfWork, case: Case, signature: str | None, *texts: str
+    ) -> None:
         """Verify and record the current actor's certificate signature over `texts`. Raise an error if it is not
         acceptable.
 
         An official's signature is stored under the provider's key, so it survives the official's erasure. The head and
         the financial agency must sign for the organisation named in the requisites.
         """
-        if not self.pen.uses_certificate(signature):
+        if not self.pen.requires_certificate_signature(signature):
             return
         provider, organisation = case.registered.provider, None
-        party = next((party for party, role in PARTY_ROLES.items() if role == work.actor.role), None)
-        if party and party != APPLICANT and work.actor.provider == provider:
+        party = next((party for party, role in SIGNER_ROLE_BY_CONTRACT_PARTY.items() if role == work.actor.role), None)
+        if party and party != APPLICANT_PARTY_CODE and work.actor.provider == provider:
             published = await load_document_settings(work, case.edition.act.code)
-            organisation = find_requisites(case.edition, party, published.requisites).bin
-        owner = case.person if party == APPLICANT else derive_provider_key_id(provider)
-        await self.pen.sign(work, signature, owner, *texts, organisation=organisation)
+            organisation = find_party_official_details(case.edition, party, published.requisites).bin
+        owner = case.person if party == APPLICANT_PARTY_CODE else derive_provider_key_id(provider)
+        await self.pen.verify_and_store_signature(work, signature, owner, *texts, organisation=organisation)
 
 
-def _text_to_sign(location: str, file_digest: str) -> str:
+def _build_text_to_sign(location: str, file_digest: str) -> str:
     """Return the text to sign for a document that has no signed text of its own: its location and file digest."""
     return canonical({"paper": location, "file": file_digest})
 
 
 async def add_signature_proofs(work: UnitOfWork, document: PdfDocument, issued: IssuedDocument | None) -> PdfDocument:
     """Return the document with its stored certificate signatures added to the template values."""
-    text = document.signed_text or (_text_to_sign(issued.place, issued.file) if issued and issued.file else None)
-    if text and (proofs := await load_proofs(work, digest_of_text(text))):
-        signed = merge_signature_proofs(document.edition, document.values.get("signed", ()), proofs)
+    text = document.signed_text or (_build_text_to_sign(issued.place, issued.file) if issued and issued.file else None)
+    if text and (proofs := await load_signature_proofs(work, digest_of_text(text))):
+        signed = add_certificates_to_signature_lines(document.edition, document.values.get("signed", ()), proofs)
         return replace(document, values={**document.values, "signed": signed}, signed_text=text)
     return document
 
 
-def without_signatures(document: PdfDocument) -> PdfDocument:
+def copy_without_signatures(document: PdfDocument) -> PdfDocument:
     """Return the document as it looks before signing, if people sign a separate text with the same content."""
     return replace(document, values={**document.values, "signed": ()}) if document.signed_text else document
 
@@ -149,10 +151,10 @@ def append_signature_sheet(file: bytes, document: PdfDocument) -> bytes:
         return file
     values = {
         "number": document.number,
-        "about": {language: display_name("papers", document.kind, language) for language in ("kk", "ru")},
+        "about": {language: get_display_name_for_code("papers", document.kind, language) for language in ("kk", "ru")},
         "text": list(document.signed_text.encode()),
         "digest": digest_of_text(document.signed_text),
         "names_file": hashlib.sha256(file).hexdigest() in document.signed_text,
         "signed": document.values["signed"],
     }
-    return append_sheet(file, render_pdf(replace(document, kind="signatures", values=values)))
+    return append_pdf_pages(file, render_pdf(replace(document, kind="signatures", values=values)))

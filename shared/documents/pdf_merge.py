@@ -10,7 +10,7 @@ from typing import Any
 from pypdf import PdfReader, PdfWriter
 from pypdf.generic import NameObject, NumberObject
 
-from shared.documents.revisions import build_revision
+from shared.documents.revisions import build_pdf_incremental_update
 
 TABLE_HEADER_ID_PATTERN = re.compile(rb"\(U(\d+x\d+y\d+)\)")
 """Matches the ids that link table cells to their headers.
@@ -19,22 +19,22 @@ Both PDFs number them from the start, so the sheet's are renamed.
 """
 
 
-def append_sheet(document: bytes, sheet: bytes) -> bytes:
+def append_pdf_pages(document: bytes, sheet: bytes) -> bytes:
     """Return a PDF that starts with the exact bytes of `document`, followed by the pages and attachments of `sheet`."""
     writer = PdfWriter(_NamedBytesIO(document), incremental=True)
     root: Any = writer.root_object
     added: Any = PdfReader(BytesIO(TABLE_HEADER_ID_PATTERN.sub(rb"(V\1)", sheet))).root_object.clone(writer)
-    _join_pages(root, added, int(root["/StructTreeRoot"]["/ParentTreeNextKey"]))
-    _join_structure(root, added)
+    _merge_pdf_page_trees(root, added, int(root["/StructTreeRoot"]["/ParentTreeNextKey"]))
+    _merge_pdf_structure_trees(root, added)
     for key in ("/Names", "/AF"):
         if key in added:
             root[NameObject(key)] = added.raw_get(key)
-    return document + build_revision(
-        document, {ref.idnum: _serialise_object(ref.get_object()) for ref in writer.list_objects_in_increment()}
+    return document + build_pdf_incremental_update(
+        document, {ref.idnum: _serialise_pdf_object(ref.get_object()) for ref in writer.list_objects_in_increment()}
     )
 
 
-def _join_pages(root: Any, added: Any, first: int) -> None:
+def _merge_pdf_page_trees(root: Any, added: Any, first: int) -> None:
     """Append the sheet's pages. `first` is the first free key in the merged structure's parent tree."""
     pages = root["/Pages"]
     for page in added["/Pages"]["/Kids"]:
@@ -45,7 +45,7 @@ def _join_pages(root: Any, added: Any, first: int) -> None:
     pages[NameObject("/Count")] = NumberObject(len(pages["/Kids"]))
 
 
-def _join_structure(root: Any, added: Any) -> None:
+def _merge_pdf_structure_trees(root: Any, added: Any) -> None:
     tree, new = root["/StructTreeRoot"], added["/StructTreeRoot"]
     first = int(tree["/ParentTreeNextKey"])
     for part in new["/K"]:
@@ -61,7 +61,7 @@ def _join_structure(root: Any, added: Any) -> None:
         tree[NameObject("/IDTree")] = new.raw_get("/IDTree")
 
 
-def _serialise_object(part: Any) -> bytes:
+def _serialise_pdf_object(part: Any) -> bytes:
     buffer = BytesIO()
     part.write_to_stream(buffer)
     return buffer.getvalue()

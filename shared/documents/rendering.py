@@ -17,16 +17,16 @@ from typing import Any
 import segno
 from typst import Compiler, TypstError
 
-from shared.address import get_public_address
-from shared.documents.fonts import load_fonts, replace_unprintable
-from shared.documents.templates import BUILT_IN_TEMPLATES_DIR, Template, find_template
+from shared.address import get_public_base_url
+from shared.documents.fonts import load_fonts, replace_unprintable_characters
+from shared.documents.templates import BUILT_IN_TEMPLATES_DIR, DocumentTemplate, find_document_template
 from shared.procedure.act import Edition
-from shared.procedure.editions import FileFault, InvalidRegulation
-from shared.texts.sentences import translate
+from shared.procedure.editions import InvalidRegulation, RegulationFileFault
+from shared.texts.sentences import translate_message
 
-PACKAGE_IMPORT_PATTERN = re.compile(r"""["']@""")
+TYPST_PACKAGE_IMPORT_PATTERN = re.compile(r"""["']@""")
 """Matches a Typst package import. Typst would download the package, and has no option to forbid that."""
-ERROR_POSITION_PATTERN = re.compile(r"┌─ \S+\.typ:(\d+):(\d+)")
+TYPST_ERROR_POSITION_PATTERN = re.compile(r"┌─ \S+\.typ:(\d+):(\d+)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,30 +54,32 @@ class PdfDocument:
         return number
 
 
-def render_pdf(document: PdfDocument, template: Template | None = None) -> bytes:
+def render_pdf(document: PdfDocument, template: DocumentTemplate | None = None) -> bytes:
     """Render a document as PDF. This takes tens of milliseconds of CPU, so do not call it on the event loop.
 
     Without `template`, use the template that is valid on the document's date. Raise InvalidRegulation, with file and
     line, if the template does not compile.
     """
-    path, text = template or find_template(document.edition, document.kind, document.issued_on, document.templates)
-    if PACKAGE_IMPORT_PATTERN.search(text):
-        message = translate("a template may import only house.typ: remove the package")
-        raise InvalidRegulation([FileFault(path, None, "", message)])
+    path, text = template or find_document_template(
+        document.edition, document.kind, document.issued_on, document.templates
+    )
+    if TYPST_PACKAGE_IMPORT_PATTERN.search(text):
+        message = translate_message("a template may import only house.typ: remove the package")
+        raise InvalidRegulation([RegulationFileFault(path, None, "", message)])
     try:
-        pdf = _create_compiler(text, _template_inputs_json(document)).compile(
+        pdf = _create_typst_compiler(text, _template_inputs_json(document)).compile(
             format="pdf", pdf_standards=["a-3a", "ua-1"], timestamp=datetime.combine(document.issued_on, time(), UTC)
         )
     except TypstError as error:
-        raise InvalidRegulation([_to_file_fault(path, error)]) from None
+        raise InvalidRegulation([_convert_typst_error(path, error)]) from None
     assert isinstance(pdf, bytes)
     return pdf
 
 
-def _to_file_fault(path: Path, error: TypstError) -> FileFault:
+def _convert_typst_error(path: Path, error: TypstError) -> RegulationFileFault:
     """Convert a Typst error to a FileFault. Typst's messages are in English only."""
-    position = ERROR_POSITION_PATTERN.search(error.diagnostic)
-    return FileFault(
+    position = TYPST_ERROR_POSITION_PATTERN.search(error.diagnostic)
+    return RegulationFileFault(
         path,
         int(position[1]) if position else None,
         f"column {int(position[2]) + 1}" if position else "",
@@ -85,7 +87,7 @@ def _to_file_fault(path: Path, error: TypstError) -> FileFault:
     )
 
 
-def _create_compiler(template: str, inputs_json: str) -> Compiler:
+def _create_typst_compiler(template: str, inputs_json: str) -> Compiler:
     """Create a Typst compiler that can read only the built-in templates folder and has no network access."""
     return Compiler(
         template.encode(),
@@ -99,20 +101,20 @@ def _create_compiler(template: str, inputs_json: str) -> Compiler:
 def _template_inputs_json(document: PdfDocument) -> str:
     provider, issued_on = document.edition.procedure.provider.title, document.issued_on
     common = {
-        "provider": provider.by_language,
+        "provider": provider.text_by_language,
         "drawn": {"year": issued_on.year, "month": issued_on.month, "day": issued_on.day},
         "specimen": document.specimen,
         "signed": (),
-        **_lookup_values(document.code),
+        **_build_online_lookup_values(document.code),
     }
-    return json.dumps({**common, **replace_unprintable(document.values)}, ensure_ascii=False)
+    return json.dumps({**common, **replace_unprintable_characters(document.values)}, ensure_ascii=False)
 
 
-def _lookup_values(code: str | None) -> dict[str, str | None]:
+def _build_online_lookup_values(code: str | None) -> dict[str, str | None]:
     """Return the template values for looking the document up online: the address, the code, the link and its QR
     code.
     """
-    base_url = get_public_address()
+    base_url = get_public_base_url()
     link = base_url and (f"{base_url}/papers/{code}" if code else f"{base_url}/papers")
     return {"address": base_url, "code": code, "link": link, "qr": _render_qr_svg(link) if link and code else None}
 

@@ -16,13 +16,13 @@ from pydantic import Field, StringConstraints
 from shared.documents.templates import find_act_folder
 from shared.procedure.act import Edition
 from shared.procedure.basics import Code, Names, RegulationModel
-from shared.procedure.editions import read_file
+from shared.procedure.editions import read_regulation_file
 
-ACT_REQUISITES_FILE = "papers/requisites.yaml"
+ACT_PARTY_DETAILS_FILE = "papers/requisites.yaml"
 TextLine = Annotated[str, StringConstraints(min_length=1, max_length=200)]
 
 
-class Requisites(RegulationModel):
+class PartyOfficialDetails(RegulationModel):
     """The official details of one party.
 
     `signatory` is the signer's name. `account` is the bank and the account number.
@@ -35,16 +35,18 @@ class Requisites(RegulationModel):
     signatory: TextLine | None = None
 
 
-RequisitesByParty = Mapping[Code, Requisites]
+OfficialDetailsByContractParty = Mapping[Code, PartyOfficialDetails]
 
 
-class RequisitesFile(RegulationModel):
+class PartyDetailsFile(RegulationModel):
     """The content of a requisites file, keyed by provider and then by party."""
 
-    providers: dict[Code, dict[Code, Requisites]] = Field(default_factory=dict)
+    providers: dict[Code, dict[Code, PartyOfficialDetails]] = Field(default_factory=dict)
 
 
-def find_requisites(edition: Edition, party: str, published: Mapping[str, RequisitesByParty]) -> Requisites:
+def find_party_official_details(
+    edition: Edition, party: str, published: Mapping[str, OfficialDetailsByContractParty]
+) -> PartyOfficialDetails:
     """Return the requisites of one party for this procedure's provider.
 
     Look first in those published with the act, then in the act's folder, then in the operator's file. Raise
@@ -54,33 +56,33 @@ def find_requisites(edition: Edition, party: str, published: Mapping[str, Requis
     return next(
         (
             by_party[party]
-            for by_party in _requisite_sources(edition.act.code, provider, published)
+            for by_party in _iter_party_details_sources(edition.act.code, provider, published)
             if party in by_party
         ),
-        Requisites(),
+        PartyOfficialDetails(),
     )
 
 
-def _requisite_sources(
-    act: str, provider: str, published: Mapping[str, RequisitesByParty]
-) -> Iterator[RequisitesByParty]:
+def _iter_party_details_sources(
+    act: str, provider: str, published: Mapping[str, OfficialDetailsByContractParty]
+) -> Iterator[OfficialDetailsByContractParty]:
     yield published.get(provider, {})
     if folder := find_act_folder(act):
-        yield read_act_requisites(folder).providers.get(provider, {})
-    yield read_operator_requisites().providers.get(provider, {})
+        yield read_party_details_from_act_folder(folder).providers.get(provider, {})
+    yield read_party_details_from_operator_file().providers.get(provider, {})
 
 
-def read_act_requisites(folder: Path) -> RequisitesFile:
+def read_party_details_from_act_folder(folder: Path) -> PartyDetailsFile:
     """Read the requisites in an act's folder, if it has any. Raise InvalidRegulation if the file is invalid."""
-    path = folder / ACT_REQUISITES_FILE
-    return read_file(path, RequisitesFile) if path.is_file() else RequisitesFile()
+    path = folder / ACT_PARTY_DETAILS_FILE
+    return read_regulation_file(path, PartyDetailsFile) if path.is_file() else PartyDetailsFile()
 
 
-def read_operator_requisites() -> RequisitesFile:
+def read_party_details_from_operator_file() -> PartyDetailsFile:
     """Read the requisites file named by REGLAMENT_REQUISITES. Raise InvalidRegulation if it is invalid."""
-    return _read_requisites_file(os.environ.get("REGLAMENT_REQUISITES", ""))
+    return _read_party_details_file(os.environ.get("REGLAMENT_REQUISITES", ""))
 
 
 @cache
-def _read_requisites_file(path: str) -> RequisitesFile:
-    return read_file(Path(path), RequisitesFile) if path else RequisitesFile()
+def _read_party_details_file(path: str) -> PartyDetailsFile:
+    return read_regulation_file(Path(path), PartyDetailsFile) if path else PartyDetailsFile()

@@ -3,28 +3,28 @@
 import re
 from collections.abc import Mapping
 
-TRAILER_PATTERN = re.compile(
+PDF_TRAILER_PATTERN = re.compile(
     rb"trailer\s*<<\s*/Size (\d+)(.*?)(/Prev \d+)?>>\s*startxref\s+(\d+)\s+%%EOF\s*$", re.DOTALL
 )
-TRAILER_SEARCH_BYTES = 2_000
+PDF_TRAILER_SEARCH_BYTES = 2_000
 """How many bytes at the end of a PDF are searched for the trailer of its last revision."""
 
 
-class UnrecognisedTrailer(Exception):
+class UnrecognisedPdfTrailer(Exception):
     """The PDF does not end with the kind of trailer that this system writes."""
 
 
-def next_object_number(pdf: bytes) -> int:
+def get_next_pdf_object_number(pdf: bytes) -> int:
     """Return the first unused object number of the PDF. Raise UnrecognisedTrailer for a foreign file."""
-    return int(_find_trailer(pdf)[1])
+    return int(_find_pdf_trailer(pdf)[1])
 
 
-def build_revision(pdf: bytes, objects: Mapping[int, bytes]) -> bytes:
+def build_pdf_incremental_update(pdf: bytes, objects: Mapping[int, bytes]) -> bytes:
     """Return the bytes of an incremental update that adds or replaces these objects, given by number.
 
     Raise UnrecognisedTrailer for a foreign file.
     """
-    trailer = _find_trailer(pdf)
+    trailer = _find_pdf_trailer(pdf)
     body, table = b"\n", b"xref\n0 1\n0000000000 65535 f\r\n"
     for number, content in sorted(objects.items()):
         table += b"%d 1\n%010d 00000 n\r\n" % (number, len(pdf) + len(body))
@@ -34,8 +34,8 @@ def build_revision(pdf: bytes, objects: Mapping[int, bytes]) -> bytes:
     return body + table + end % (size, trailer[2], int(trailer[4]), len(pdf) + len(body))
 
 
-def _find_trailer(pdf: bytes) -> re.Match[bytes]:
-    match = TRAILER_PATTERN.search(pdf, max(len(pdf) - TRAILER_SEARCH_BYTES, 0))
+def _find_pdf_trailer(pdf: bytes) -> re.Match[bytes]:
+    match = PDF_TRAILER_PATTERN.search(pdf, max(len(pdf) - PDF_TRAILER_SEARCH_BYTES, 0))
     if match is None:
-        raise UnrecognisedTrailer
+        raise UnrecognisedPdfTrailer
     return match

@@ -11,27 +11,37 @@ import yaml
 from shared.case.benefit_texts import describe_benefit
 from shared.contracts.commission import Giving
 from shared.documents.rendering import PdfDocument, render_pdf
-from shared.documents.requisites import ACT_REQUISITES_FILE, read_act_requisites, read_operator_requisites
+from shared.documents.requisites import (
+    ACT_PARTY_DETAILS_FILE,
+    read_party_details_from_act_folder,
+    read_party_details_from_operator_file,
+)
 from shared.documents.templates import DOCUMENT_KINDS, list_act_templates
-from shared.documents.values import bilingual
+from shared.documents.values import to_bilingual_text
 from shared.procedure.act import Edition
-from shared.procedure.benefits import MCI, What
-from shared.procedure.checks import Fault
-from shared.procedure.display_names import form_field_title, get_display_names, participant_title
-from shared.procedure.editions import FileFault, InvalidRegulation, find_all_act_folders, locate_fault, read_act_code
-from shared.procedure.figures import get_figure
-from shared.texts.sentences import translate
+from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE, What
+from shared.procedure.checks import RegulationFault
+from shared.procedure.display_names import get_display_names, get_form_field_title, get_participant_title
+from shared.procedure.editions import (
+    InvalidRegulation,
+    RegulationFileFault,
+    add_line_number_to_fault,
+    find_all_act_folders,
+    read_act_code,
+)
+from shared.procedure.figures import get_reference_amount
+from shared.texts.sentences import translate_message
 
 SAMPLE_DATE = date(2019, 12, 19)
 SAMPLE_NUMBER_PREFIX = "KRG"
 """The prefix of the numbers in the sample data. It is replaced with the provider's own prefix."""
-STEP_KIND_BY_REPORT = {"report": "report", "income": "compute-income"}
+STEP_KIND_BY_REPORT_DOCUMENT = {"report": "report", "income": "compute-income"}
 """Maps each kind of report document to the kind of step that produces it."""
 
 
-def build_sample(edition: Edition, kind: str) -> PdfDocument:
+def build_sample_document(edition: Edition, kind: str) -> PdfDocument:
     """Build a sample document of this kind, adapted to the edition's procedure."""
-    values, overrides = _load_sample_values()[kind], _procedure_values(edition, kind)
+    values, overrides = _load_sample_values()[kind], _build_procedure_template_values(edition, kind)
     prefix = edition.procedure.provider.number_prefix
     numbers = {
         name: values[name].replace(SAMPLE_NUMBER_PREFIX, prefix)
@@ -47,38 +57,42 @@ def build_sample(edition: Edition, kind: str) -> PdfDocument:
     )
 
 
-def _procedure_values(edition: Edition, kind: str) -> dict[str, Any]:
+def _build_procedure_template_values(edition: Edition, kind: str) -> dict[str, Any]:
     """Return the procedure's own values that replace sample values, so that a template is tested with realistic
     data.
     """
     procedure, words = edition.procedure, get_display_names(edition)
-    documents = [bilingual(word.title) for word in words.documents.values()]
+    documents = [to_bilingual_text(word.title) for word in words.documents.values()]
     received = [{"title": title, "sheets": 2, "compared": bool(procedure.originals)} for title in documents]
     values: dict[str, Any] = {
-        "service": bilingual(words.service),
-        "procedure": bilingual(words.short),
+        "service": to_bilingual_text(words.service),
+        "procedure": to_bilingual_text(words.short),
         "documents": received if kind == "receipt" else documents,
     }
     if procedure.refusal_grounds:
-        values["ground"] = bilingual(procedure.refusal_grounds[0].title)
+        values["ground"] = to_bilingual_text(procedure.refusal_grounds[0].title)
     if kind == "decision":
         field_names = sorted(procedure.form.project.get("properties", {}).keys() - {"title", "amount"})
-        values["answers"] = [{"title": bilingual(form_field_title(edition, name)), "text": "…"} for name in field_names]
-        values["gives"] = procedure.gives and describe_benefit(procedure, _sample_grant(procedure.gives.what[0]))
+        values["answers"] = [
+            {"title": to_bilingual_text(get_form_field_title(edition, name)), "text": "…"} for name in field_names
+        ]
+        values["gives"] = procedure.gives and describe_benefit(
+            procedure, _build_sample_benefit_grant(procedure.gives.what[0])
+        )
     if kind == "notice" and not (procedure.gives and any(not benefit.valid for benefit in procedure.gives.what)):
         values["given"] = []
     if procedure.body is None or procedure.gives:
         values["project"] = words.short.kk
     for action, step in reversed(procedure.steps.values()):
-        if step.kind == STEP_KIND_BY_REPORT.get(kind):
-            author = participant_title(edition, step.fixed_office or "provider")
-            values |= {"about": bilingual(action.title), "provider": bilingual(author)}
+        if step.kind == STEP_KIND_BY_REPORT_DOCUMENT.get(kind):
+            author = get_participant_title(edition, step.fixed_office_code or "provider")
+            values |= {"about": to_bilingual_text(action.title), "provider": to_bilingual_text(author)}
     return values
 
 
-def _sample_grant(benefit: What) -> Giving:
+def _build_sample_benefit_grant(benefit: What) -> Giving:
     """Build a sample grant of the benefit's maximum amount. A right gets arbitrary dates."""
-    mci_value = get_figure(MCI, SAMPLE_DATE).tenge if benefit.mci else None
+    mci_value = get_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, SAMPLE_DATE).tenge if benefit.mci else None
     payment, payments = benefit.max_amount * (mci_value or 1), benefit.times or 1
     return Giving(
         what=benefit.code,
@@ -100,44 +114,48 @@ def check_templates_render(editions: Iterable[Edition]) -> None:
     Raise InvalidRegulation if a template or a requisites file is invalid.
     """
     all_editions = list(editions)
-    read_operator_requisites()
+    read_party_details_from_operator_file()
     faults = [
         fault
         for act in find_all_act_folders()
-        for fault in check_act_documents(act, [e for e in all_editions if e.act.code == read_act_code(act)])
+        for fault in check_act_document_settings(act, [e for e in all_editions if e.act.code == read_act_code(act)])
     ]
     if faults:
         raise InvalidRegulation(faults)
 
 
-def check_act_documents(act: Path, editions: Iterable[Edition]) -> Iterator[FileFault]:
+def check_act_document_settings(act: Path, editions: Iterable[Edition]) -> Iterator[RegulationFileFault]:
     """Yield the errors in the requisites and templates of an act's folder.
 
     Each template is rendered with sample data.
     """
     all_editions = list(editions)
-    yield from _check_requisites(act, {edition.procedure.provider.code for edition in all_editions})
+    yield from _check_party_details_file(act, {edition.procedure.provider.code for edition in all_editions})
     for edition in all_editions:
         for kind, template in list_act_templates(act, edition.procedure.code):
             if kind not in DOCUMENT_KINDS:
                 message = "there is no document {kind}; available: {known}"
-                yield FileFault(template.path, None, "", translate(message, kind=kind, known=DOCUMENT_KINDS))
+                yield RegulationFileFault(
+                    template.path, None, "", translate_message(message, kind=kind, known=DOCUMENT_KINDS)
+                )
                 continue
             try:
-                render_pdf(build_sample(edition, kind), template)
+                render_pdf(build_sample_document(edition, kind), template)
             except InvalidRegulation as error:
                 yield from error.errors
 
 
-def _check_requisites(act: Path, providers: set[str]) -> Iterator[FileFault]:
+def _check_party_details_file(act: Path, providers: set[str]) -> Iterator[RegulationFileFault]:
     try:
-        unknown = read_act_requisites(act).providers.keys() - providers
+        unknown = read_party_details_from_act_folder(act).providers.keys() - providers
     except InvalidRegulation as error:
         yield from error.errors
         return
     for code in sorted(unknown) if providers else ():
-        message = translate("no procedure of the act has this provider; there are: {known}", known=sorted(providers))
-        yield locate_fault(act / ACT_REQUISITES_FILE, Fault(("providers", code), message))
+        message = translate_message(
+            "no procedure of the act has this provider; there are: {known}", known=sorted(providers)
+        )
+        yield add_line_number_to_fault(act / ACT_PARTY_DETAILS_FILE, RegulationFault(("providers", code), message))
 
 
 @cache

@@ -11,23 +11,28 @@ import re
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 
-from shared.documents.revisions import TRAILER_SEARCH_BYTES, UnrecognisedTrailer, build_revision, next_object_number
+from shared.documents.revisions import (
+    PDF_TRAILER_SEARCH_BYTES,
+    UnrecognisedPdfTrailer,
+    build_pdf_incremental_update,
+    get_next_pdf_object_number,
+)
 from shared.identity.digests import keyed_digest
 
-SEAL_PATTERN = re.compile(
+PDF_SEAL_PATTERN = re.compile(
     rb"\n\d+ 0 obj\n<</Type/ReglamentSeal/Key<([0-9a-f]{64})>/Signature<([0-9a-f]{128})>>>\nendobj\n"
 )
 
 
-class SealMissing(Exception):
+class PdfSealMissing(Exception):
     """The PDF has no seal: no installation issued it, or another program rewrote it."""
 
 
-class SealBroken(Exception):
+class PdfSealBroken(Exception):
     """The PDF was changed after it was issued."""
 
 
-def public_key(secret: bytes) -> str:
+def derive_pdf_seal_public_key(secret: bytes) -> str:
     """Return the installation's public key in hexadecimal.
 
     Anyone can use it to recognise this installation's documents.
@@ -35,25 +40,27 @@ def public_key(secret: bytes) -> str:
     return _derive_private_key(secret).public_key().public_bytes_raw().hex()
 
 
-def add_seal(pdf: bytes, secret: bytes) -> bytes:
+def add_pdf_seal(pdf: bytes, secret: bytes) -> bytes:
     """Append the installation's seal to a rendered PDF. The same PDF always gets the same seal."""
-    return pdf + _build_seal_revision(pdf, public_key(secret), _derive_private_key(secret).sign(pdf).hex())
+    return pdf + _build_pdf_update_with_seal(
+        pdf, derive_pdf_seal_public_key(secret), _derive_private_key(secret).sign(pdf).hex()
+    )
 
 
-def verify_seal(file: bytes) -> str:
+def verify_pdf_seal(file: bytes) -> str:
     """Verify the seal and return the public key of the installation that issued the PDF. Raise SealMissing or
     SealBroken.
     """
-    match = next(iter(SEAL_PATTERN.finditer(file, max(len(file) - TRAILER_SEARCH_BYTES, 0))), None)
+    match = next(iter(PDF_SEAL_PATTERN.finditer(file, max(len(file) - PDF_TRAILER_SEARCH_BYTES, 0))), None)
     if match is None:
-        raise SealMissing if b"/ReglamentSeal" not in file else SealBroken
+        raise PdfSealMissing if b"/ReglamentSeal" not in file else PdfSealBroken
     pdf, key, signature = file[: match.start()], match[1].decode(), match[2].decode()
     try:
         Ed25519PublicKey.from_public_bytes(bytes.fromhex(key)).verify(bytes.fromhex(signature), pdf)
     except InvalidSignature:
-        raise SealBroken from None
-    if file != pdf + _build_seal_revision(pdf, key, signature):
-        raise SealBroken
+        raise PdfSealBroken from None
+    if file != pdf + _build_pdf_update_with_seal(pdf, key, signature):
+        raise PdfSealBroken
     return key
 
 
@@ -61,10 +68,10 @@ def _derive_private_key(secret: bytes) -> Ed25519PrivateKey:
     return Ed25519PrivateKey.from_private_bytes(bytes.fromhex(keyed_digest(secret, "seal", "papers")))
 
 
-def _build_seal_revision(pdf: bytes, key: str, signature: str) -> bytes:
+def _build_pdf_update_with_seal(pdf: bytes, key: str, signature: str) -> bytes:
     """Build the PDF revision that holds the seal, as an object to which nothing refers."""
     seal_object = f"<</Type/ReglamentSeal/Key<{key}>/Signature<{signature}>>>"
     try:
-        return build_revision(pdf, {next_object_number(pdf): seal_object.encode()})
-    except UnrecognisedTrailer:
-        raise SealBroken from None
+        return build_pdf_incremental_update(pdf, {get_next_pdf_object_number(pdf): seal_object.encode()})
+    except UnrecognisedPdfTrailer:
+        raise PdfSealBroken from None

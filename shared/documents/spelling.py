@@ -10,22 +10,24 @@ import yaml
 DocumentLanguage = Literal["kk", "ru"]
 """The languages in which documents are written."""
 
-WORDS: dict[str, dict[str, Any]] = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))
-KAZAKH_WORDS = WORDS["kk"]
-RUSSIAN_WORDS = WORDS["ru"]
+SPELLING_WORDS_BY_LANGUAGE: dict[str, dict[str, Any]] = yaml.safe_load(
+    Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8")
+)
+KAZAKH_SPELLING_WORDS = SPELLING_WORDS_BY_LANGUAGE["kk"]
+RUSSIAN_SPELLING_WORDS = SPELLING_WORDS_BY_LANGUAGE["ru"]
 MAX_SPELLED_NUMBER = 10**12 - 1
 
 
 def spell_date(at: date, language: DocumentLanguage) -> str:
     """Format a date in the official style, such as «2019 жылғы 25 желтоқсан» or «25 декабря 2019 года»."""
-    month = WORDS[language]["months"][at.month - 1]
+    month = SPELLING_WORDS_BY_LANGUAGE[language]["months"][at.month - 1]
     return f"{at.year} жылғы {at.day} {month}" if language == "kk" else f"{at.day} {month} {at.year} года"
 
 
 def spell_document_date(at: date, language: DocumentLanguage) -> str:
     """Format a date as it follows a document's number ("dated ..."), such as «от 25 декабря 2019 года»."""
     if language == "kk":
-        return f"{at.year} жылғы {at.day} {KAZAKH_WORDS['of_months'][at.month - 1]}"
+        return f"{at.year} жылғы {at.day} {KAZAKH_SPELLING_WORDS['of_months'][at.month - 1]}"
     return f"от {spell_date(at, language)}"
 
 
@@ -49,32 +51,34 @@ def spell_number(number: int, language: DocumentLanguage) -> str:
     if number == 0:
         return "нөл" if language == "kk" else "ноль"
     groups = [(power, number // 1000**power % 1000) for power in (3, 2, 1, 0)]
-    spell_group = _spell_group_in_kazakh if language == "kk" else _spell_group_in_russian
+    spell_group = _spell_three_digits_in_kazakh if language == "kk" else _spell_three_digits_in_russian
     return " ".join(spell_group(group, power) for power, group in groups if group)
 
 
-def _spell_group_in_kazakh(group: int, power: int) -> str:
-    hundreds = (KAZAKH_WORDS["ones"][group // 100], "жүз") if group >= 100 else ()
+def _spell_three_digits_in_kazakh(group: int, power: int) -> str:
+    hundreds = (KAZAKH_SPELLING_WORDS["ones"][group // 100], "жүз") if group >= 100 else ()
     return _join_words(
         *hundreds,
-        KAZAKH_WORDS["tens"][group // 10 % 10],
-        KAZAKH_WORDS["ones"][group % 10],
-        KAZAKH_WORDS["thousands"][power],
+        KAZAKH_SPELLING_WORDS["tens"][group // 10 % 10],
+        KAZAKH_SPELLING_WORDS["ones"][group % 10],
+        KAZAKH_SPELLING_WORDS["thousands"][power],
     )
 
 
-def _spell_group_in_russian(group: int, power: int) -> str:
+def _spell_three_digits_in_russian(group: int, power: int) -> str:
     rest = group % 100
     tens, ones = (
-        ("", RUSSIAN_WORDS["ones"][rest])
+        ("", RUSSIAN_SPELLING_WORDS["ones"][rest])
         if rest < 20
-        else (RUSSIAN_WORDS["tens"][rest // 10], RUSSIAN_WORDS["ones"][rest % 10])
+        else (RUSSIAN_SPELLING_WORDS["tens"][rest // 10], RUSSIAN_SPELLING_WORDS["ones"][rest % 10])
     )
     if power == 1:
-        ones = RUSSIAN_WORDS["feminine"].get(ones, ones)
+        ones = RUSSIAN_SPELLING_WORDS["feminine"].get(ones, ones)
     last = 0 if 11 <= rest <= 14 else rest % 10
     form = 0 if last == 1 else 1 if last in (2, 3, 4) else 2
-    return _join_words(RUSSIAN_WORDS["hundreds"][group // 100], tens, ones, RUSSIAN_WORDS["thousands"][power][form])
+    return _join_words(
+        RUSSIAN_SPELLING_WORDS["hundreds"][group // 100], tens, ones, RUSSIAN_SPELLING_WORDS["thousands"][power][form]
+    )
 
 
 def _join_words(*words: str) -> str:

@@ -13,8 +13,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from shared.procedure.act import Edition
-from shared.procedure.editions import FileFault, InvalidRegulation, find_all_act_folders, read_act_code
-from shared.texts.sentences import translate
+from shared.procedure.editions import InvalidRegulation, RegulationFileFault, find_all_act_folders, read_act_code
+from shared.texts.sentences import translate_message
 
 BUILT_IN_TEMPLATES_DIR = Path(__file__).parent / "forms"
 DOCUMENT_KINDS = tuple(sorted(path.stem for path in BUILT_IN_TEMPLATES_DIR.glob("*.typ") if path.stem != "house"))
@@ -22,12 +22,12 @@ ACT_TEMPLATES_DIR = Path("papers")
 TEMPLATE_NAME_PATTERN = re.compile(r"(?P<kind>[a-z-]+)(\.(?P<since>\d{4}-\d\d-\d\d))?")
 
 
-class Template(NamedTuple):
+class DocumentTemplate(NamedTuple):
     path: Path
     text: str
 
 
-def find_template(edition: Edition, kind: str, day: date, published: Mapping[str, str]) -> Template:
+def find_document_template(edition: Edition, kind: str, day: date, published: Mapping[str, str]) -> DocumentTemplate:
     """Return the template that is valid on this day.
 
     Templates published with the act come first, then the act's folder, then the built-in ones. A procedure's own
@@ -41,17 +41,17 @@ def find_template(edition: Edition, kind: str, day: date, published: Mapping[str
         if template_path := _newest_valid_template(
             (path for path in map(Path, published) if path.parent == subfolder), kind, day
         ):
-            return Template(template_path, published[str(template_path)])
+            return DocumentTemplate(template_path, published[str(template_path)])
     act_dirs = [act_folder / place for place in subfolders] if act_folder else []
     template_path = next(
         path
         for folder in (*act_dirs, BUILT_IN_TEMPLATES_DIR)
         if (path := _newest_valid_template(folder.glob("*.typ"), kind, day))
     )
-    return Template(template_path, template_path.read_text(encoding="utf-8"))
+    return DocumentTemplate(template_path, template_path.read_text(encoding="utf-8"))
 
 
-def list_act_templates(act: Path, procedure: str) -> list[tuple[str, Template]]:
+def list_act_templates(act: Path, procedure: str) -> list[tuple[str, DocumentTemplate]]:
     """Return the templates in an act's folder that apply to this procedure on any date, each with its kind of
     document.
     """
@@ -62,13 +62,13 @@ def list_act_templates(act: Path, procedure: str) -> list[tuple[str, Template]]:
     return [(kind, _read_template(path)) for path, kind in kinds]
 
 
-def _read_template(path: Path) -> Template:
+def _read_template(path: Path) -> DocumentTemplate:
     """Read a template file. Raise InvalidRegulation if it is not UTF-8."""
     try:
-        return Template(path, path.read_text(encoding="utf-8"))
+        return DocumentTemplate(path, path.read_text(encoding="utf-8"))
     except UnicodeDecodeError:
         raise InvalidRegulation(
-            [FileFault(path, None, "", translate("the text isn't in UTF-8; save it again as UTF-8"))]
+            [RegulationFileFault(path, None, "", translate_message("the text isn't in UTF-8; save it again as UTF-8"))]
         ) from None
 
 

@@ -6,13 +6,13 @@ from typing import Any, Literal
 from uuid import UUID
 
 from shared.case.case import Case
-from shared.case.officials import UNKNOWN_NAME
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.documents.spelling import spell_amount, spell_date, spell_document_date
 from shared.eds.evidence import Evidence
 from shared.eds.proofs import SignatureProof
 from shared.procedure.act import Edition
 from shared.procedure.basics import Names
-from shared.procedure.display_names import participant_title
+from shared.procedure.display_names import get_participant_title
 
 BilingualText = dict[str, str]
 SigningMethod = Literal["account", "dissent", "scan", "refused"]
@@ -23,7 +23,7 @@ ID_NUMBER_LABELS = {"legal-entity": {"kk": "БСН", "ru": "БИН"}, "entrepren
 ID_NUMBER_LABELS["citizen"] = ID_NUMBER_LABELS["entrepreneur"]
 
 
-def bilingual(names: Names) -> BilingualText:
+def to_bilingual_text(names: Names) -> BilingualText:
     return {"kk": names.kk, "ru": names.ru}
 
 
@@ -53,7 +53,7 @@ def format_amount_in_words(amount: str) -> BilingualText:
     return {"kk": spell_amount(amount, "kk"), "ru": spell_amount(amount, "ru")}
 
 
-def build_signature_line(
+def build_signature_line_values(
     case: Case,
     name: str | None,
     role: BilingualText | str,
@@ -66,11 +66,16 @@ def build_signature_line(
 
     `role` is the signer's role, or the code of their seat in a body. Pass `account` if several people sign.
     """
-    values = {"name": name or UNKNOWN_NAME, "role": role, "at": format_case_datetime(case, at), "dissent": dissent}
+    values = {
+        "name": name or UNKNOWN_NAME_PLACEHOLDER,
+        "role": role,
+        "at": format_case_datetime(case, at),
+        "dissent": dissent,
+    }
     return {**values, "way": method, "by": account and str(account)}
 
 
-def merge_signature_proofs(
+def add_certificates_to_signature_lines(
     edition: Edition, signed: Sequence[dict[str, Any]], proofs: Sequence[SignatureProof]
 ) -> list[dict[str, Any]]:
     """Return the signature lines, with certificate details added to those signed by certificate.
@@ -80,7 +85,7 @@ def merge_signature_proofs(
     lines = [dict(line) for line in signed]
     for proof in proofs:
         evidence = proof.evidence
-        proof_values = _certificate_values(evidence) if evidence else None
+        proof_values = _build_certificate_template_values(evidence) if evidence else None
         line = next(
             (
                 candidate
@@ -91,11 +96,11 @@ def merge_signature_proofs(
         )
         if line is None:
             role, at = (
-                bilingual(participant_title(edition, proof.role)),
+                to_bilingual_text(get_participant_title(edition, proof.role)),
                 _format_local_datetime(proof.at.astimezone(edition.provider_calendar.zone)),
             )
             line = {
-                "name": proof_values["holder"].title() if proof_values else UNKNOWN_NAME,
+                "name": proof_values["holder"].title() if proof_values else UNKNOWN_NAME_PLACEHOLDER,
                 "role": role,
                 "at": at,
                 "by": str(proof.by),
@@ -106,23 +111,23 @@ def merge_signature_proofs(
     return lines
 
 
-def _certificate_values(evidence: Evidence) -> dict[str, Any]:
+def _build_certificate_template_values(evidence: Evidence) -> dict[str, Any]:
     """Return the details that identify the certificate, and the files with which anyone can verify the signature."""
     certificate, issuer = evidence.certificates
     return {
         "holder": certificate.holder.name,
-        "certificate": f"{certificate.serial:X}",
+        "certificate": f"{certificate.serial_number:X}",
         "issuer": issuer.holder.name,
         "files": {extension: list(content) for extension, content in evidence.as_files()},
     }
 
 
-def applicant_values(case: Case) -> dict[str, Any]:
+def build_applicant_template_values(case: Case) -> dict[str, Any]:
     """Return the template values for the applicant, including corrections made after registration."""
     applicant, corrected = case.registered.applicant, case.corrected_fields
-    kind, number = ID_NUMBER_LABELS[applicant.kind], applicant.number.text or UNKNOWN_NAME
+    kind, number = ID_NUMBER_LABELS[applicant.kind], applicant.number.text or UNKNOWN_NAME_PLACEHOLDER
     return {
-        "name": corrected.get("applicant.name", applicant.name.text) or UNKNOWN_NAME,
+        "name": corrected.get("applicant.name", applicant.name.text) or UNKNOWN_NAME_PLACEHOLDER,
         "number": {language: f"{kind[language]} {number}" for language in kind},
-        "contact": corrected.get("applicant.email", applicant.email.text) or UNKNOWN_NAME,
+        "contact": corrected.get("applicant.email", applicant.email.text) or UNKNOWN_NAME_PLACEHOLDER,
     }

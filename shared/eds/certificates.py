@@ -24,12 +24,12 @@ GOST_KEY_OID = "1.2.398.3.10.1.1.2.2"
 """The OID of 512-bit GOST 34.10-2015 keys. It is also matched as the prefix of longer OIDs."""
 ORGANISATION_SIGNER_OIDS = ("1.2.398.3.3.4.1.2.1", "1.2.398.3.3.4.1.2.2")
 """The key usages of an organisation's chief executive and of a person authorised to sign for it."""
-HASHES: dict[str, type[hashes.HashAlgorithm]] = {
+HASH_ALGORITHM_BY_NAME: dict[str, type[hashes.HashAlgorithm]] = {
     "sha256": hashes.SHA256,
     "sha384": hashes.SHA384,
     "sha512": hashes.SHA512,
 }
-PARSE_ERRORS = (ValueError, TypeError, KeyError, IndexError, AttributeError, OverflowError, UnsupportedAlgorithm)
+ASN1_PARSE_ERRORS = (ValueError, TypeError, KeyError, IndexError, AttributeError, OverflowError, UnsupportedAlgorithm)
 """The exceptions that parsing malformed ASN.1 data can raise."""
 
 
@@ -53,12 +53,12 @@ class Certificate:
     der: bytes
 
     @classmethod
-    def parse_all(cls, content: bytes) -> list["Certificate"]:
+    def parse_certificate_file(cls, content: bytes) -> list["Certificate"]:
         """Return all certificates in a file's content. Raise ValueError if it is not a certificate file."""
         try:
             certificates = [cls(der) for der in decode_to_der(content)]
             _ = [(certificate.holder, certificate.validity_period) for certificate in certificates]
-        except PARSE_ERRORS:
+        except ASN1_PARSE_ERRORS:
             raise ValueError("this is not a certificate") from None
         return certificates
 
@@ -67,12 +67,12 @@ class Certificate:
         return Certificate, (self.der,)
 
     @cached_property
-    def asn1(self) -> Any:
+    def parsed_certificate(self) -> Any:
         return x509.Certificate.load(self.der, strict=True)
 
     @property
     def validity_period(self) -> tuple[datetime, datetime]:
-        return self.asn1.not_valid_before, self.asn1.not_valid_after
+        return self.parsed_certificate.not_valid_before, self.parsed_certificate.not_valid_after
 
     def is_valid_at(self, at: datetime) -> bool:
         since, until = self.validity_period
@@ -81,37 +81,39 @@ class Certificate:
     @property
     def public_key_bytes(self) -> bytes:
         """The raw public key, in the encoding of its algorithm."""
-        return bytes(self._key_info[1].contents[1:])
+        return bytes(self._public_key_info[1].contents[1:])
 
     @property
-    def serial(self) -> int:
-        return int(self.asn1.serial_number)
+    def serial_number(self) -> int:
+        return int(self.parsed_certificate.serial_number)
 
     @property
     def allows_signing(self) -> bool:
         """Whether the key may make non-repudiable signatures, as opposed to being for login only."""
-        usage = self.asn1.key_usage_value
+        usage = self.parsed_certificate.key_usage_value
         return usage is not None and "non_repudiation" in usage.native
 
     def has_extension(self, extension: str) -> bool:
-        return any(entry["extn_id"].dotted == extension for entry in self.asn1["tbs_certificate"]["extensions"])
+        return any(
+            entry["extn_id"].dotted == extension for entry in self.parsed_certificate["tbs_certificate"]["extensions"]
+        )
 
     @property
     def is_ocsp_responder(self) -> bool:
         """Whether the certificate may sign OCSP responses about the revocation of other certificates."""
-        return "ocsp_signing" in self._purposes
+        return "ocsp_signing" in self._extended_key_usages
 
     @cached_property
     def holder(self) -> CertificateHolder:
-        subject = self.asn1.subject.native
+        subject = self.parsed_certificate.subject.native
         units = subject.get("organizational_unit_name", [])
         numbers = [subject.get("serial_number", ""), *([units] if isinstance(units, str) else units)]
         return CertificateHolder(
             name=subject.get("common_name") or subject.get("organization_name") or "",
-            iin=_find_number("IIN", numbers),
-            bin=_find_number("BIN", numbers),
+            iin=_find_iin_or_bin("IIN", numbers),
+            bin=_find_iin_or_bin("BIN", numbers),
             organisation=subject.get("organization_name"),
-            signs_for_organisation=any(purpose in ORGANISATION_SIGNER_OIDS for purpose in self._purposes),
+            signs_for_organisation=any(purpose in ORGANISATION_SIGNER_OIDS for purpose in self._extended_key_usages),
         )
 
     def verify_signature(self, content: bytes, signature: bytes, hash_name: str) -> bool:
@@ -120,38 +122,38 @@ class Certificate:
         `hash_name` is used for RSA; a GOST key implies its hash.
         """
         if self.is_gost:
-            return gost.verify(core.OctetString.load(self.public_key_bytes).native, content, signature)
-        key = load_der_public_key(self._key_info.dump())
+            return gost.verify_gost_signature(core.OctetString.load(self.public_key_bytes).native, content, signature)
+        key = load_der_public_key(self._public_key_info.dump())
         if not isinstance(key, rsa.RSAPublicKey):
             return False
         try:
-            key.verify(signature, content, padding.PKCS1v15(), HASHES[hash_name]())
+            key.verify(signature, content, padding.PKCS1v15(), HASH_ALGORITHM_BY_NAME[hash_name]())
         except InvalidSignature:
             return False
         return True
 
     def is_issuer_of(self, other: "Certificate") -> bool:
         """Return whether this certificate is named as the other's issuer and has signed it."""
-        body, algorithm = other.asn1["tbs_certificate"], other.asn1["signature_algorithm"]
-        names_match = self.asn1.subject == other.asn1.issuer
+        body, algorithm = other.parsed_certificate["tbs_certificate"], other.parsed_certificate["signature_algorithm"]
+        names_match = self.parsed_certificate.subject == other.parsed_certificate.issuer
         return names_match and self.verify_signature(
-            body.dump(), other.asn1["signature_value"].native, hash_name_of(algorithm)
+            body.dump(), other.parsed_certificate["signature_value"].native, get_hash_algorithm_name(algorithm)
         )
 
     @property
     def is_gost(self) -> bool:
-        return bool(core.Sequence.load(self._key_info[0].dump())[0].dotted.startswith(GOST_KEY_OID))
+        return bool(core.Sequence.load(self._public_key_info[0].dump())[0].dotted.startswith(GOST_KEY_OID))
 
     @cached_property
-    def _key_info(self) -> Any:
+    def _public_key_info(self) -> Any:
         """The key and its algorithm as a plain ASN.1 sequence, because asn1crypto parses only key types that it
         knows.
         """
-        return core.Sequence.load(self.asn1["tbs_certificate"]["subject_public_key_info"].dump())
+        return core.Sequence.load(self.parsed_certificate["tbs_certificate"]["subject_public_key_info"].dump())
 
     @property
-    def _purposes(self) -> list[str]:
-        usage = self.asn1.extended_key_usage_value
+    def _extended_key_usages(self) -> list[str]:
+        usage = self.parsed_certificate.extended_key_usage_value
         return list(usage.native) if usage is not None else []
 
 
@@ -168,7 +170,7 @@ def decode_to_der(content: bytes) -> list[bytes]:
     return [b64decode(b"".join(text.split()), validate=True)]
 
 
-def hash_name_of(algorithm: Any, default: str = "") -> str:
+def get_hash_algorithm_name(algorithm: Any, default: str = "") -> str:
     """Return the name of the hash in a signature algorithm, or `default` if it names none."""
     try:
         return str(algorithm.hash_algo)
@@ -176,5 +178,5 @@ def hash_name_of(algorithm: Any, default: str = "") -> str:
         return default
 
 
-def _find_number(kind: str, values: list[str]) -> str | None:
+def _find_iin_or_bin(kind: str, values: list[str]) -> str | None:
     return next((match[1] for text in values if (match := re.fullmatch(rf"{kind}(\d{{12}})", text, re.ASCII))), None)

@@ -8,11 +8,11 @@ from uuid import UUID
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
 from shared.eds.certificates import CertificateHolder
-from shared.eds.evidence import build_cover_text
+from shared.eds.evidence import build_combined_text_to_sign
 from shared.eds.notary import SignatureVerifier
-from shared.eds.proofs import SignatureProof, store_proof
+from shared.eds.proofs import SignatureProof, store_signature_proof
 from shared.eds.refusals import CertificateNotForSigning, OtherBin, OtherIin, SignatureNeeded
-from shared.identity.digests import compute_holder_digest
+from shared.identity.digests import compute_iin_or_bin_digest
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Unavailable
 
@@ -32,12 +32,12 @@ class CommandSigner:
     holder: str | None = None
     use: SigningMode = "earnest"
 
-    def uses_certificate(self, signature: str | None) -> bool:
+    def requires_certificate_signature(self, signature: str | None) -> bool:
         """Return whether a command with this signature, or without one, must be signed with a certificate."""
         required = self.use == "text" or self.notary.trust.signatures == "eds"
         return self.use != "trial" and (required or signature is not None)
 
-    async def sign(
+    async def verify_and_store_signature(
         self,
         work: UnitOfWork,
         signature: str | None,
@@ -54,20 +54,20 @@ class CommandSigner:
 
         Raise SignatureNeeded or a refusal about the signature.
         """
-        if not self.uses_certificate(signature):
+        if not self.requires_certificate_signature(signature):
             return
-        cover, at = build_cover_text(texts, dissent), received_at or work.now
+        cover, at = build_combined_text_to_sign(texts, dissent), received_at or work.now
         if self.use == "text" or signature is None:
-            raise SignatureNeeded().with_text(cover or texts[0], organisation)
-        signed = await self.notary.verify(cover or texts[0], signature, at)
+            raise SignatureNeeded().attach_text_to_sign(cover or texts[0], organisation)
+        signed = await self.notary.verify_signature(cover or texts[0], signature, at)
         self._require_expected_signer(signed.holder, organisation)
-        evidence = (await self.notary.collect_evidence(signed, work.now)).model_copy(update={"text": cover})
+        evidence = (await self.notary.collect_signature_evidence(signed, work.now)).model_copy(update={"text": cover})
         await work.load_person_keys([owner])
         if not work.keys.has_key(owner):  # intake creates a provider's key at startup
             raise Unavailable
         personal_evidence = Personal(person=owner, text=evidence.model_dump_json(exclude_none=True))
         for text in texts:
-            await store_proof(
+            await store_signature_proof(
                 work,
                 digest_of(text),
                 SignatureProof(by=work.actor.account, role=work.actor.role, at=at, kept=personal_evidence),
@@ -86,9 +86,9 @@ def require_certificate_matches_account(holder: CertificateHolder, secret: bytes
 
     `account_digest` is the keyed digest of the account's IIN or BIN. Raise OtherIin or CertificateNotForSigning.
     """
-    if holder.iin and compute_holder_digest(secret, holder.iin) == account_digest:
+    if holder.iin and compute_iin_or_bin_digest(secret, holder.iin) == account_digest:
         return
-    if not holder.bin or compute_holder_digest(secret, holder.bin) != account_digest:
+    if not holder.bin or compute_iin_or_bin_digest(secret, holder.bin) != account_digest:
         raise OtherIin
     if not holder.signs_for_organisation:
         raise CertificateNotForSigning

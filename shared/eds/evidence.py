@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from pydantic import BaseModel, ConfigDict
 
 from shared.contracts.canonical import canonical, digest_of
-from shared.eds.certificates import PARSE_ERRORS, Certificate
+from shared.eds.certificates import ASN1_PARSE_ERRORS, Certificate
 from shared.eds.refusals import SignatureBroken
 from shared.eds.verification import (
     MAX_OCSP_RESPONSE_AGE,
@@ -22,7 +22,7 @@ MAX_OCSP_WAIT = timedelta(days=1)
 """How long a received signature may wait for the certification authority's response. The value is an assumption."""
 
 
-def build_cover_text(texts: Sequence[str], dissent: str | None) -> str | None:
+def build_combined_text_to_sign(texts: Sequence[str], dissent: str | None) -> str | None:
     """Return one text to sign that lists the digests of several texts and of a dissenting opinion.
 
     Return None for a single text without a dissent, which is signed directly.
@@ -58,7 +58,7 @@ class Evidence(BaseModel):
         """The signer's certificate and the issuer's certificate."""
         return extract_signer_certificate(b64decode(self.signature)), Certificate(b64decode(self.issuer))
 
-    def verify_as_of_signing(self, text: str) -> tuple[VerifiedSignature, datetime]:
+    def verify_at_signing_time(self, text: str) -> tuple[VerifiedSignature, datetime]:
         """Verify the signature of this text as of the day it was made. Return it with the time of the OCSP response.
 
         Raise the refusals of `verify_cms_signature` and `require_not_revoked`.
@@ -68,7 +68,7 @@ class Evidence(BaseModel):
             raise SignatureBroken
         try:
             at, (since, until) = ocsp_produced_at(answer), extract_signer_certificate(signature).validity_period
-        except PARSE_ERRORS as error:
+        except ASN1_PARSE_ERRORS as error:
             raise SignatureBroken from error
         signed_at = min(max(at, since), until) if since - MAX_OCSP_RESPONSE_AGE <= at <= until + MAX_OCSP_WAIT else at
         signed = verify_cms_signature((self.text or text).encode(), signature, [Certificate(issuer)], signed_at)

@@ -6,14 +6,14 @@ Points use Jacobian coordinates (x/z², y/z³), which avoids most divisions.
 
 from typing import NamedTuple
 
-from shared.eds.streebog import streebog
+from shared.eds.streebog import compute_streebog_digest
 
-FIELD_PRIME = 2**512 - 569
-GROUP_ORDER = int("F" * 62 + "FF27E69532F48D89116FF22B8D4E0560609B4B38ABFAD2B85DCACDB1411F10B275", 16)
-NUMBER_BYTES = 64
+CURVE_FIELD_PRIME = 2**512 - 569
+CURVE_GROUP_ORDER = int("F" * 62 + "FF27E69532F48D89116FF22B8D4E0560609B4B38ABFAD2B85DCACDB1411F10B275", 16)
+CURVE_INTEGER_SIZE_BYTES = 64
 
 
-class Point(NamedTuple):
+class EllipticCurvePoint(NamedTuple):
     """A curve point in Jacobian coordinates. `z` is 0 for the point at infinity."""
 
     x: int
@@ -21,14 +21,14 @@ class Point(NamedTuple):
     z: int = 1
 
     @property
-    def affine(self) -> "Point":
+    def affine_point(self) -> "EllipticCurvePoint":
         """The same point in affine coordinates, that is, with `z` equal to 1."""
-        inverse = pow(self.z, -1, FIELD_PRIME)
-        return Point(self.x * inverse**2 % FIELD_PRIME, self.y * inverse**3 % FIELD_PRIME)
+        inverse = pow(self.z, -1, CURVE_FIELD_PRIME)
+        return EllipticCurvePoint(self.x * inverse**2 % CURVE_FIELD_PRIME, self.y * inverse**3 % CURVE_FIELD_PRIME)
 
 
-POINT_AT_INFINITY = Point(0, 1, 0)
-BASE_POINT = Point(
+POINT_AT_INFINITY = EllipticCurvePoint(0, 1, 0)
+CURVE_BASE_POINT = EllipticCurvePoint(
     3,
     int(
         "7503CFE87A836AE3A61B8816E25450E6CE5E1C93ACF1ABC1778064FDCBEFA921"
@@ -36,33 +36,43 @@ BASE_POINT = Point(
         16,
     ),
 )
-CURVE_B = (BASE_POINT.y**2 - BASE_POINT.x**3 + 3 * BASE_POINT.x) % FIELD_PRIME
+CURVE_COEFFICIENT_B = (CURVE_BASE_POINT.y**2 - CURVE_BASE_POINT.x**3 + 3 * CURVE_BASE_POINT.x) % CURVE_FIELD_PRIME
 """The coefficient b of the curve equation. The coefficient a is -3."""
 
 
-def verify(key: bytes, content: bytes, signature: bytes) -> bool:
+def verify_gost_signature(key: bytes, content: bytes, signature: bytes) -> bool:
     """Return whether the signature of this content is valid for the public key, given as two coordinates."""
-    if not len(key) == len(signature) == 2 * NUMBER_BYTES:
+    if not len(key) == len(signature) == 2 * CURVE_INTEGER_SIZE_BYTES:
         return False
-    (x, y), (r, s) = decode_number_pair(key), decode_number_pair(signature)
-    on_curve = x < FIELD_PRIME and y < FIELD_PRIME and (y * y - x**3 + 3 * x - CURVE_B) % FIELD_PRIME == 0
-    if not (on_curve and 0 < r < GROUP_ORDER and 0 < s < GROUP_ORDER):
+    (x, y), (r, s) = decode_little_endian_integer_pair(key), decode_little_endian_integer_pair(signature)
+    on_curve = (
+        x < CURVE_FIELD_PRIME
+        and y < CURVE_FIELD_PRIME
+        and (y * y - x**3 + 3 * x - CURVE_COEFFICIENT_B) % CURVE_FIELD_PRIME == 0
+    )
+    if not (on_curve and 0 < r < CURVE_GROUP_ORDER and 0 < s < CURVE_GROUP_ORDER):
         return False
-    inverse = pow(digest_to_scalar(content), -1, GROUP_ORDER)
-    result = multiply_and_add(s * inverse % GROUP_ORDER, BASE_POINT, -r * inverse % GROUP_ORDER, Point(x, y))
-    return result.z != 0 and result.affine.x % GROUP_ORDER == r
+    inverse = pow(digest_to_scalar(content), -1, CURVE_GROUP_ORDER)
+    result = multiply_and_add_curve_points(
+        s * inverse % CURVE_GROUP_ORDER, CURVE_BASE_POINT, -r * inverse % CURVE_GROUP_ORDER, EllipticCurvePoint(x, y)
+    )
+    return result.z != 0 and result.affine_point.x % CURVE_GROUP_ORDER == r
 
 
-def decode_number_pair(pair: bytes) -> tuple[int, int]:
-    return int.from_bytes(pair[:NUMBER_BYTES], "little"), int.from_bytes(pair[NUMBER_BYTES:], "little")
+def decode_little_endian_integer_pair(pair: bytes) -> tuple[int, int]:
+    return int.from_bytes(pair[:CURVE_INTEGER_SIZE_BYTES], "little"), int.from_bytes(
+        pair[CURVE_INTEGER_SIZE_BYTES:], "little"
+    )
 
 
 def digest_to_scalar(content: bytes) -> int:
     """Return the content's Streebog digest as the non-zero integer that is signed."""
-    return int.from_bytes(streebog(content), "little") % GROUP_ORDER or 1
+    return int.from_bytes(compute_streebog_digest(content), "little") % CURVE_GROUP_ORDER or 1
 
 
-def multiply_and_add(scalar: int, point: Point, other_scalar: int = 0, other_point: Point = POINT_AT_INFINITY) -> Point:
+def multiply_and_add_curve_points(
+    scalar: int, point: EllipticCurvePoint, other_scalar: int = 0, other_point: EllipticCurvePoint = POINT_AT_INFINITY
+) -> EllipticCurvePoint:
     """Return `scalar * point + other_scalar * other_point`, computed in one pass from the highest bit."""
     addends, result = (POINT_AT_INFINITY, point, other_point, _add_points(point, other_point)), POINT_AT_INFINITY
     for bit in reversed(range(max(scalar.bit_length(), other_scalar.bit_length()))):
@@ -70,25 +80,29 @@ def multiply_and_add(scalar: int, point: Point, other_scalar: int = 0, other_poi
     return result
 
 
-def _double_point(point: Point) -> Point:
+def _double_point(point: EllipticCurvePoint) -> EllipticCurvePoint:
     x, y, z = point
     if not y * z:
         return POINT_AT_INFINITY
-    square = y * y % FIELD_PRIME
+    square = y * y % CURVE_FIELD_PRIME
     scaled_x, slope = 4 * x * square, 3 * (x - z * z) * (x + z * z)
-    new_x = (slope * slope - 2 * scaled_x) % FIELD_PRIME
-    return Point(new_x, (slope * (scaled_x - new_x) - 8 * square * square) % FIELD_PRIME, 2 * y * z % FIELD_PRIME)
+    new_x = (slope * slope - 2 * scaled_x) % CURVE_FIELD_PRIME
+    return EllipticCurvePoint(
+        new_x, (slope * (scaled_x - new_x) - 8 * square * square) % CURVE_FIELD_PRIME, 2 * y * z % CURVE_FIELD_PRIME
+    )
 
 
-def _add_points(point: Point, other: Point) -> Point:
+def _add_points(point: EllipticCurvePoint, other: EllipticCurvePoint) -> EllipticCurvePoint:
     if not (point.z and other.z):
         return point if point.z else other
-    square, other_square = point.z**2 % FIELD_PRIME, other.z**2 % FIELD_PRIME
-    x, y = point.x * other_square % FIELD_PRIME, point.y * other.z * other_square % FIELD_PRIME
-    run, rise = (other.x * square - x) % FIELD_PRIME, (other.y * point.z * square - y) % FIELD_PRIME
+    square, other_square = point.z**2 % CURVE_FIELD_PRIME, other.z**2 % CURVE_FIELD_PRIME
+    x, y = point.x * other_square % CURVE_FIELD_PRIME, point.y * other.z * other_square % CURVE_FIELD_PRIME
+    run, rise = (other.x * square - x) % CURVE_FIELD_PRIME, (other.y * point.z * square - y) % CURVE_FIELD_PRIME
     if not run:
         return POINT_AT_INFINITY if rise else _double_point(point)
-    run_square = run * run % FIELD_PRIME
-    cube, scaled_x = run * run_square % FIELD_PRIME, x * run_square
-    new_x = (rise * rise - cube - 2 * scaled_x) % FIELD_PRIME
-    return Point(new_x, (rise * (scaled_x - new_x) - y * cube) % FIELD_PRIME, point.z * other.z * run % FIELD_PRIME)
+    run_square = run * run % CURVE_FIELD_PRIME
+    cube, scaled_x = run * run_square % CURVE_FIELD_PRIME, x * run_square
+    new_x = (rise * rise - cube - 2 * scaled_x) % CURVE_FIELD_PRIME
+    return EllipticCurvePoint(
+        new_x, (rise * (scaled_x - new_x) - y * cube) % CURVE_FIELD_PRIME, point.z * other.z * run % CURVE_FIELD_PRIME
+    )

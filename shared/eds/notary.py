@@ -18,18 +18,18 @@ from shared.eds.evidence import Evidence
 from shared.eds.refusals import RevocationUnknown, SignatureBroken, SignatureNotTaken
 from shared.eds.trust import TrustConfig
 from shared.eds.verification import VerifiedSignature, decode_signature, require_not_revoked, verify_cms_signature
-from shared.kernel.projections.fold import start_fold_workers
+from shared.kernel.projections.fold import start_projection_worker_pool
 from shared.refusal import Refused
 
-T = TypeVar("T")
+ResultT = TypeVar("ResultT")
 MAX_VERIFY_CPU_SECONDS = 5
 """The CPU time limit for one check. No genuine signature takes this long."""
 
 
 @cache
-def _shared_pool() -> ProcessPoolExecutor:
+def _get_shared_worker_pool() -> ProcessPoolExecutor:
     """Return the worker pool shared by this process. It is started for the first signature."""
-    return start_fold_workers(1)
+    return start_projection_worker_pool(1)
 
 
 @dataclass(frozen=True)
@@ -38,7 +38,7 @@ class SignatureVerifier:
 
     trust: TrustConfig
 
-    async def verify(self, text: str | bytes, signature: str | bytes, at: datetime) -> VerifiedSignature:
+    async def verify_signature(self, text: str | bytes, signature: str | bytes, at: datetime) -> VerifiedSignature:
         """Verify a signature of this text as of the time `at`, without checking revocation.
 
         Raise SignatureNotTaken or a refusal of `verify_cms_signature`.
@@ -54,7 +54,7 @@ class SignatureVerifier:
         if not self.trust.issuers:
             raise SignatureNotTaken
 
-    async def collect_evidence(self, signed: VerifiedSignature, now: datetime) -> Evidence:
+    async def collect_signature_evidence(self, signed: VerifiedSignature, now: datetime) -> Evidence:
         """Check with the authority that the certificate is not revoked, and return the evidence to store.
 
         Raise CertificateRevoked or RevocationUnknown.
@@ -69,7 +69,7 @@ class SignatureVerifier:
         return Evidence(signature=signature, issuer=issuer, answer=encoded_response)
 
 
-async def _run_in_worker(crash_refusal: type[Refused], check: Callable[..., T], *args: object) -> T:
+async def _run_in_worker(crash_refusal: type[Refused], check: Callable[..., ResultT], *args: object) -> ResultT:
     """Run a check in the shared worker process.
 
     That process may have been killed, possibly by another request's check. The check is then retried once in a new
@@ -77,10 +77,12 @@ async def _run_in_worker(crash_refusal: type[Refused], check: Callable[..., T], 
     """
     loop = asyncio.get_running_loop()
     try:
-        return await loop.run_in_executor(_shared_pool(), _run_with_cpu_limit, MAX_VERIFY_CPU_SECONDS, check, *args)
+        return await loop.run_in_executor(
+            _get_shared_worker_pool(), _run_with_cpu_limit, MAX_VERIFY_CPU_SECONDS, check, *args
+        )
     except BrokenProcessPool:
-        _shared_pool.cache_clear()
-    retry_pool = start_fold_workers(1)
+        _get_shared_worker_pool.cache_clear()
+    retry_pool = start_projection_worker_pool(1)
     try:
         return await loop.run_in_executor(retry_pool, _run_with_cpu_limit, MAX_VERIFY_CPU_SECONDS, check, *args)
     except BrokenProcessPool as error:
@@ -89,7 +91,7 @@ async def _run_in_worker(crash_refusal: type[Refused], check: Callable[..., T], 
         retry_pool.shutdown(wait=False)
 
 
-def _run_with_cpu_limit(seconds: float, check: Callable[..., T], *args: object) -> T:
+def _run_with_cpu_limit(seconds: float, check: Callable[..., ResultT], *args: object) -> ResultT:
     """Run a check under a CPU timer that kills the process. Time spent waiting for a busy machine does not count."""
     signal.setitimer(signal.ITIMER_PROF, seconds)
     try:

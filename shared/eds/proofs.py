@@ -39,7 +39,7 @@ class SignatureProof(BaseModel):
 class SignedText(Aggregate):
     """The signatures of one text, which is identified by its digest."""
 
-    class FirstSigned(Aggregate.Created):
+    class FirstSignatureAdded(Aggregate.Created):
         digest: str
         proof: SignatureProof
 
@@ -50,27 +50,27 @@ class SignedText(Aggregate):
     def create_id(digest: str) -> str:
         return f"signed-text:{digest}"
 
-    @event(FirstSigned)
+    @event(FirstSignatureAdded)
     def __init__(self, digest: str, proof: SignatureProof) -> None:
         self.digest, self.proofs = digest, [proof]
 
     @event(SignatureAdded)
-    def add(self, proof: SignatureProof) -> None:
+    def add_signature(self, proof: SignatureProof) -> None:
         self.proofs.append(proof)
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "signed-text.first-signed": SignedText.FirstSigned,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "signed-text.first-signed": SignedText.FirstSignatureAdded,
     "signed-text.signed-too": SignedText.SignatureAdded,
 }
 
 
-async def store_proof(work: UnitOfWork, digest: str, proof: SignatureProof) -> None:
+async def store_signature_proof(work: UnitOfWork, digest: str, proof: SignatureProof) -> None:
     if signed := await work.find(SignedText, SignedText.create_id(digest)):
-        signed.add(proof)
+        signed.add_signature(proof)
     work.save(signed or SignedText(digest, proof))
 
 
-async def load_proofs(work: UnitOfWork, digest: str) -> list[SignatureProof]:
+async def load_signature_proofs(work: UnitOfWork, digest: str) -> list[SignatureProof]:
     signed = await work.find(SignedText, SignedText.create_id(digest))
     return signed.proofs if signed else []

@@ -79,7 +79,7 @@ class SignatureNeeded(Refused):
 
     field = "/signature"
 
-    def with_text(self, text: str, organisation: str | None) -> Self:
+    def attach_text_to_sign(self, text: str, organisation: str | None) -> Self:
         """Attach the text to sign. It is not a message parameter, because it may contain personal data."""
         self.text_to_sign, self.signer_bin = text, organisation
         return self

@@ -7,15 +7,15 @@ steps are precomputed in a lookup table for each of its 64 bytes.
 from functools import cache, lru_cache, reduce
 from operator import getitem, xor
 
-BLOCK_BYTES = 64
-SUBSTITUTION = bytes.fromhex(
+HASH_BLOCK_SIZE_BYTES = 64
+STREEBOG_SBOX = bytes.fromhex(
     "fceedd11cf6e3116fbc4fada23c5044de977f0db932e99ba1736f1bb14cd5fc1f918655ae25cef21811c3c428b018e4f058402aee36a8fa0"
     "060bed987fd4d31feb342c51eac848abf22a68a2fd3aceccb5700e56080c7612bf7213479cb75d8715a19629107b9ac7f391786f9d9eb2b1"
     "3275193dff358a7e6d54c680c3bd0d57dff524a93ea843c9d779d6f67c22b903e00fecde7a94b0bcdce828504e330a4aa79760731e006244"
     "1ab83882649f2641ad454692275e552f8ca3a57d69d5953b0758b34086ac1df730376be488d9e789e11b83494c3ff8fe8d53aa90cad88561"
     "207167a42d2b095bcb9b25d0bee56c5259a674d2e6f4b4c0d166afc2394b63b6"
 )
-MATRIX = bytes.fromhex(
+STREEBOG_LINEAR_TRANSFORM_MATRIX = bytes.fromhex(
     "8e20faa72ba0b47047107ddd9b505a38ad08b0e0c3282d1cd8045870ef14980e6c022c38f90a4c073601161cf205268d1b8e0b0e798c13c8"
     "83478b07b2468764a011d380818e8f405086e740ce47c9202843fd2067adea1014aff010bdd875080ad97808d06cb40405e23c0468365a02"
     "8c711e02341b2d0146b60f011a83988e90dab52a387ae76f486dd4151c3dfdb924b86a840e90f0d2125c354207487869092e94218d243cba"
@@ -48,45 +48,49 @@ ROUND_CONSTANTS = tuple(
 
 
 @lru_cache(maxsize=64)
-def streebog(content: bytes) -> bytes:
+def compute_streebog_digest(content: bytes) -> bytes:
     """Return the Streebog-512 digest. It takes milliseconds per kilobyte, so use it for texts and not for files."""
     state = length = total = 0
     blocks = [
-        int.from_bytes(content[offset : offset + BLOCK_BYTES], "little")
-        for offset in range(0, len(content) + 1, BLOCK_BYTES)
+        int.from_bytes(content[offset : offset + HASH_BLOCK_SIZE_BYTES], "little")
+        for offset in range(0, len(content) + 1, HASH_BLOCK_SIZE_BYTES)
     ]
     for block in blocks[:-1]:
-        state = _compress(length, state, block)
-        length, total = length + 8 * BLOCK_BYTES, _add_blocks(total, block)
-    rest = 8 * (len(content) % BLOCK_BYTES)
+        state = _compress_hash_block(length, state, block)
+        length, total = length + 8 * HASH_BLOCK_SIZE_BYTES, _add_hash_blocks(total, block)
+    rest = 8 * (len(content) % HASH_BLOCK_SIZE_BYTES)
     last = blocks[-1] | 1 << rest
-    state = _compress(length, state, last)
-    state = _compress(0, state, length + rest)
-    return _compress(0, state, _add_blocks(total, last)).to_bytes(BLOCK_BYTES, "little")
+    state = _compress_hash_block(length, state, last)
+    state = _compress_hash_block(0, state, length + rest)
+    return _compress_hash_block(0, state, _add_hash_blocks(total, last)).to_bytes(HASH_BLOCK_SIZE_BYTES, "little")
 
 
-def _add_blocks(block: int, other: int) -> int:
-    return (block + other) % (1 << 8 * BLOCK_BYTES)
+def _add_hash_blocks(block: int, other: int) -> int:
+    return (block + other) % (1 << 8 * HASH_BLOCK_SIZE_BYTES)
 
 
-def _compress(length: int, state: int, block: int) -> int:
-    key, mixed = _lps_transform(state ^ length), block
+def _compress_hash_block(length: int, state: int, block: int) -> int:
+    key, mixed = _apply_streebog_round_transform(state ^ length), block
     for constant in ROUND_CONSTANTS:
-        mixed, key = _lps_transform(mixed ^ key), _lps_transform(key ^ constant)
+        mixed, key = _apply_streebog_round_transform(mixed ^ key), _apply_streebog_round_transform(key ^ constant)
     return mixed ^ key ^ state ^ block
 
 
-def _lps_transform(number: int) -> int:
-    return reduce(xor, map(getitem, _lps_table(), number.to_bytes(BLOCK_BYTES, "big")))
+def _apply_streebog_round_transform(number: int) -> int:
+    return reduce(xor, map(getitem, _build_round_transform_table(), number.to_bytes(HASH_BLOCK_SIZE_BYTES, "big")))
 
 
 @cache
-def _lps_table() -> tuple[tuple[int, ...], ...]:
+def _build_round_transform_table() -> tuple[tuple[int, ...], ...]:
     """Return the lookup table that gives the transformed value of each byte at each position of a block."""
-    rows = [int.from_bytes(MATRIX[offset : offset + 8], "big") for offset in range(0, len(MATRIX), 8)]
-    by_row = [[_multiply_by_matrix(rows[8 * row : 8 * row + 8], byte) for byte in SUBSTITUTION] for row in range(8)]
+    rows = [
+        int.from_bytes(STREEBOG_LINEAR_TRANSFORM_MATRIX[offset : offset + 8], "big")
+        for offset in range(0, len(STREEBOG_LINEAR_TRANSFORM_MATRIX), 8)
+    ]
+    by_row = [[_multiply_by_matrix(rows[8 * row : 8 * row + 8], byte) for byte in STREEBOG_SBOX] for row in range(8)]
     return tuple(
-        tuple(word << 64 * (7 - position % 8) for word in by_row[position // 8]) for position in range(BLOCK_BYTES)
+        tuple(word << 64 * (7 - position % 8) for word in by_row[position // 8])
+        for position in range(HASH_BLOCK_SIZE_BYTES)
     )
 
 

@@ -21,11 +21,11 @@ from typing import Annotated, Literal
 import httpx
 from pydantic import AfterValidator, BeforeValidator, Field, HttpUrl
 
-from shared.eds.certificates import PARSE_ERRORS, Certificate
+from shared.eds.certificates import ASN1_PARSE_ERRORS, Certificate
 from shared.eds.refusals import RevocationUnknown
 from shared.procedure.basics import RegulationModel
-from shared.procedure.editions import FileFault, InvalidRegulation, read_file
-from shared.tls import allow_home_made_ca
+from shared.procedure.editions import InvalidRegulation, RegulationFileFault, read_regulation_file
+from shared.tls import allow_self_made_certificate_authority
 
 SignaturePolicy = Literal["recorded", "either", "eds"]
 """How steps are signed: "recorded" by the logged-in account, "eds" with a certificate, or "either" as the user
@@ -52,7 +52,7 @@ FileNames = Annotated[
 ]
 
 
-class EdsFile(RegulationModel):
+class SignatureTrustFile(RegulationModel):
     signatures: SignaturePolicy
     roots: FileNames
     issuers: FileNames
@@ -72,11 +72,11 @@ class TrustConfig:
     roots: tuple[Certificate, ...] = ()
 
 
-async def ocsp_unavailable(_: bytes) -> bytes:
+async def raise_ocsp_unavailable(_: bytes) -> bytes:
     raise RevocationUnknown
 
 
-NO_TRUST = TrustConfig("recorded", (), ocsp_unavailable)
+EMPTY_TRUST_CONFIG = TrustConfig("recorded", (), raise_ocsp_unavailable)
 
 
 def load_trust_config() -> TrustConfig:
@@ -85,17 +85,17 @@ def load_trust_config() -> TrustConfig:
     Raise InvalidRegulation if it is invalid.
     """
     path = os.environ.get("REGLAMENT_EDS", "")
-    return read_trust(Path(path)) if path else NO_TRUST
+    return read_trust_config_file(Path(path)) if path else EMPTY_TRUST_CONFIG
 
 
-def read_trust(path: Path) -> TrustConfig:
+def read_trust_config_file(path: Path) -> TrustConfig:
     """Read and validate a trust file and its certificates. Raise InvalidRegulation if they are invalid."""
-    config = read_file(path, EdsFile)
+    config = read_regulation_file(path, SignatureTrustFile)
     roots, issuers = (
         tuple(certificate for name in names for certificate in _read_certificates(path.parent / name))
         for names in (config.roots, config.issuers)
     )
-    if faults := [*_find_trust_faults(path, roots, issuers)]:
+    if faults := [*_find_trust_config_errors(path, roots, issuers)]:
         raise InvalidRegulation(faults)
     return TrustConfig(config.signatures, issuers, partial(_post_ocsp_request, config.ocsp), roots)
 
@@ -103,34 +103,36 @@ def read_trust(path: Path) -> TrustConfig:
 def _read_certificates(path: Path) -> list[Certificate]:
     """Return the certificates in a file. Raise InvalidRegulation if it cannot be read or parsed."""
     try:
-        return Certificate.parse_all(path.read_bytes())
+        return Certificate.parse_certificate_file(path.read_bytes())
     except OSError as error:
-        raise InvalidRegulation([FileFault(path, None, "", f"can't be read: {error.strerror}")]) from None
+        raise InvalidRegulation([RegulationFileFault(path, None, "", f"can't be read: {error.strerror}")]) from None
     except ValueError as error:
-        raise InvalidRegulation([FileFault(path, None, "", str(error))]) from None
+        raise InvalidRegulation([RegulationFileFault(path, None, "", str(error))]) from None
 
 
-def _find_trust_faults(path: Path, roots: Iterable[Certificate], issuers: Iterable[Certificate]) -> Iterator[FileFault]:
+def _find_trust_config_errors(
+    path: Path, roots: Iterable[Certificate], issuers: Iterable[Certificate]
+) -> Iterator[RegulationFileFault]:
     for certificate in dict.fromkeys((*roots, *issuers)):
         if certificate.has_extension(DEMO_EXTENSION_OID):
             message = f"{certificate.holder.name} belongs to a demonstration, where anybody can sign as anybody"
-            yield FileFault(path, None, "issuers", message)
+            yield RegulationFileFault(path, None, "issuers", message)
     for issuer in issuers:
-        if not issuer.asn1.ca:
-            yield FileFault(
+        if not issuer.parsed_certificate.ca:
+            yield RegulationFileFault(
                 path,
                 None,
                 "issuers",
                 f"{issuer.holder.name} is not a certification authority: it can't issue certificates",
             )
         if not any(_is_issued_by_root(root, issuer) for root in roots):
-            yield FileFault(path, None, "issuers", f"none of the roots certifies {issuer.holder.name}")
+            yield RegulationFileFault(path, None, "issuers", f"none of the roots certifies {issuer.holder.name}")
 
 
 def _is_issued_by_root(root: Certificate, issuer: Certificate) -> bool:
     try:
         return root.is_issuer_of(issuer)
-    except PARSE_ERRORS:
+    except ASN1_PARSE_ERRORS:
         return False
 
 
@@ -152,4 +154,4 @@ async def _post_ocsp_request(address: str, ocsp_request: bytes) -> bytes:
 @cache
 def _ssl_context() -> SSLContext:
     """Return a shared SSL context, because creating one takes longer than the request itself."""
-    return allow_home_made_ca(httpx.create_ssl_context())
+    return allow_self_made_certificate_authority(httpx.create_ssl_context())

@@ -11,7 +11,13 @@ from typing import Any, NamedTuple
 
 from asn1crypto import cms, ocsp
 
-from shared.eds.certificates import PARSE_ERRORS, Certificate, CertificateHolder, decode_to_der, hash_name_of
+from shared.eds.certificates import (
+    ASN1_PARSE_ERRORS,
+    Certificate,
+    CertificateHolder,
+    decode_to_der,
+    get_hash_algorithm_name,
+)
 from shared.eds.refusals import (
     CertificateExpired,
     CertificateNotForSigning,
@@ -21,7 +27,7 @@ from shared.eds.refusals import (
     RevocationUnknown,
     SignatureBroken,
 )
-from shared.eds.streebog import streebog
+from shared.eds.streebog import compute_streebog_digest
 
 MAX_OCSP_RESPONSE_AGE = timedelta(minutes=10)
 
@@ -60,10 +66,10 @@ def verify_cms_signature(
     Raise SignatureBroken, ChainUntrusted, CertificateNotYetValid, CertificateExpired or CertificateNotForSigning.
     """
     try:
-        certificate = _verify_signer(text, signature)
+        certificate = _verify_and_get_signer_certificate(text, signature)
         issuer = next((issuer for issuer in issuers if issuer.is_issuer_of(certificate)), None)
         (since, until), allows_signing = certificate.validity_period, certificate.allows_signing
-    except PARSE_ERRORS as error:
+    except ASN1_PARSE_ERRORS as error:
         raise SignatureBroken from error
     if issuer is None:
         raise ChainUntrusted
@@ -85,7 +91,7 @@ def require_not_revoked(certificate: Certificate, issuer: Certificate, ocsp_resp
     """
     try:
         status = _ocsp_status(certificate, issuer, ocsp_response, at)
-    except PARSE_ERRORS as error:  # the OCSP response is malformed, not the signature
+    except ASN1_PARSE_ERRORS as error:  # the OCSP response is malformed, not the signature
         raise RevocationUnknown from error
     if status == "revoked":
         raise CertificateRevoked
@@ -97,7 +103,7 @@ def is_ocsp_response(content: bytes) -> bool:
     """Return whether the bytes are an OCSP response of any status, and not, for example, a web page."""
     try:
         return bool(ocsp.OCSPResponse.load(content, strict=True)["response_status"].native)
-    except PARSE_ERRORS:
+    except ASN1_PARSE_ERRORS:
         return False
 
 
@@ -113,7 +119,7 @@ def extract_signer_certificate(signature: bytes) -> Certificate:
     return _find_certificate(content["certificates"], content["signer_infos"][0]["sid"])
 
 
-def _verify_signer(text: bytes, signature: bytes) -> Certificate:
+def _verify_and_get_signer_certificate(text: bytes, signature: bytes) -> Certificate:
     """Verify that the signature covers this text and return the signer's certificate.
 
     Raise SignatureBroken otherwise.
@@ -122,8 +128,8 @@ def _verify_signer(text: bytes, signature: bytes) -> Certificate:
     [info] = cms.ContentInfo.load(signature, strict=True)["content"]["signer_infos"]
     attributes = {entry["type"].native: entry["values"] for entry in info["signed_attrs"]}
     [digest] = attributes["message_digest"]
-    hash_name = hash_name_of(info["signature_algorithm"], info["digest_algorithm"]["algorithm"].native)
-    text_digest = streebog(text) if certificate.is_gost else hashlib.new(hash_name, text).digest()
+    hash_name = get_hash_algorithm_name(info["signature_algorithm"], info["digest_algorithm"]["algorithm"].native)
+    text_digest = compute_streebog_digest(text) if certificate.is_gost else hashlib.new(hash_name, text).digest()
     signed_attributes = info["signed_attrs"].untag().dump()
     if digest.native != text_digest or not certificate.verify_signature(
         signed_attributes, info["signature"].native, hash_name
@@ -151,9 +157,9 @@ def build_ocsp_request(certificate: Certificate, issuer: Certificate) -> bytes:
     """Return an OCSP request for the certificate, identified as in RFC 6960, section 4.1.1."""
     cert_id = {
         "hash_algorithm": {"algorithm": "sha1"},
-        "issuer_name_hash": hashlib.sha1(issuer.asn1.subject.dump()).digest(),  # noqa: S324 - SHA-1 is only an identifier here
+        "issuer_name_hash": hashlib.sha1(issuer.parsed_certificate.subject.dump()).digest(),  # noqa: S324 - SHA-1 is only an identifier here
         "issuer_key_hash": hashlib.sha1(issuer.public_key_bytes).digest(),  # noqa: S324
-        "serial_number": certificate.serial,
+        "serial_number": certificate.serial_number,
     }
     return bytes(ocsp.OCSPRequest({"tbs_request": {"request_list": [{"req_cert": cert_id}]}}).dump())
 
@@ -171,10 +177,16 @@ def _ocsp_status(certificate: Certificate, issuer: Certificate, ocsp_response: b
             if entry.is_ocsp_responder and entry.is_valid_at(at) and issuer.is_issuer_of(entry)
         ),
     ]
-    content, signature, digest = data.dump(), basic["signature"].native, hash_name_of(basic["signature_algorithm"])
+    content, signature, digest = (
+        data.dump(),
+        basic["signature"].native,
+        get_hash_algorithm_name(basic["signature_algorithm"]),
+    )
     if abs(at - data["produced_at"].native) > MAX_OCSP_RESPONSE_AGE or not any(
         r.verify_signature(content, signature, digest) for r in responders
     ):
         return "unknown"
-    matching = (entry for entry in data["responses"] if entry["cert_id"]["serial_number"].native == certificate.serial)
+    matching = (
+        entry for entry in data["responses"] if entry["cert_id"]["serial_number"].native == certificate.serial_number
+    )
     return str(next((entry["cert_status"].name for entry in matching), "unknown"))

@@ -3,8 +3,8 @@
 import re
 import unicodedata
 
-_SEPARATORS_PATTERN = re.compile(r"[\s().\u2010-\u2015-]+")
-_KAZAKHSTAN_NUMBER_PATTERN = re.compile(r"(?:8|7|\+7)?(7[0-9]{9})")
+_PHONE_SEPARATORS_PATTERN = re.compile(r"[\s().\u2010-\u2015-]+")
+_KAZAKHSTAN_PHONE_PATTERN = re.compile(r"(?:8|7|\+7)?(7[0-9]{9})")
 """Kazakhstan's phone numbers begin with 7. Inside the country they are dialled with the prefix 8."""
 
 
@@ -12,12 +12,12 @@ def normalize_phone(value: object) -> object:
     """Normalise `8 701 555 01 23` to `+77015550123`. A non-string is returned unchanged, for the field to reject."""
     if not isinstance(value, str):
         return value
-    digits = re.sub(r"^00", "+", _SEPARATORS_PATTERN.sub("", value))
-    domestic_match = _KAZAKHSTAN_NUMBER_PATTERN.fullmatch(digits)
+    digits = re.sub(r"^00", "+", _PHONE_SEPARATORS_PATTERN.sub("", value))
+    domestic_match = _KAZAKHSTAN_PHONE_PATTERN.fullmatch(digits)
     return f"+7{domestic_match[1]}" if domestic_match else digits
 
 
-def strip_invisible(value: object) -> object:
+def strip_invisible_characters(value: object) -> object:
     """Strip whitespace, control characters and zero-width characters from both ends of a string."""
     if not isinstance(value, str):
         return value

@@ -8,10 +8,10 @@ from hashlib import sha256
 from uuid import UUID
 
 # Crockford's base 32. It omits I, L, O and U, so that no character is mistaken for another.
-_ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
-_CODE_LENGTH = 13  # 5 bits each: 65 bits
+_ONE_TIME_CODE_ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+_ONE_TIME_CODE_LENGTH = 13  # 5 bits each: 65 bits
 # Maps look-alike characters, including Cyrillic ones, to the alphabet, and removes separators.
-_LOOKALIKE_TRANSLATION = str.maketrans("OILАВЕКМНОРСТУХ", "011ABEKMH0PCTYX", "- \t\u2010\u2011\u2013")
+_LOOKALIKE_CHARACTER_MAP = str.maketrans("OILАВЕКМНОРСТУХ", "011ABEKMH0PCTYX", "- \t\u2010\u2011\u2013")
 
 FIRST_OPERATOR_ID = UUID("5c0b6f0e-3f0a-4f5e-9c39-0a6f3d1f7b52")
 
@@ -25,7 +25,7 @@ def keyed_digest(secret: bytes, *parts: str) -> str:
     return hmac.new(secret, framed, sha256).hexdigest()
 
 
-def compute_holder_digest(secret: bytes, number: str) -> str:
+def compute_iin_or_bin_digest(secret: bytes, number: str) -> str:
     """Return the keyed digest that replaces an IIN or BIN wherever the number must not be readable."""
     return keyed_digest(secret, "holder", number)
 
@@ -44,22 +44,22 @@ def derive_one_time_code(secret: bytes, subject_id: UUID) -> str:
     The same id always gives the same code.
     """
     number = int(keyed_digest(secret, "one-time-code", str(subject_id)), 16)
-    letters = "".join(_ALPHABET[number >> 5 * index & 31] for index in range(_CODE_LENGTH))
-    return "-".join(letters[start : start + 5] for start in range(0, _CODE_LENGTH, 5))
+    letters = "".join(_ONE_TIME_CODE_ALPHABET[number >> 5 * index & 31] for index in range(_ONE_TIME_CODE_LENGTH))
+    return "-".join(letters[start : start + 5] for start in range(0, _ONE_TIME_CODE_LENGTH, 5))
 
 
-def derive_installation_code(secret: bytes) -> str:
+def derive_first_operator_setup_code(secret: bytes) -> str:
     """Derive the code with which the person who started a new installation becomes its first operator."""
     return derive_one_time_code(secret, FIRST_OPERATOR_ID)
 
 
-def is_same_code(typed: str, expected: str) -> bool:
+def is_same_one_time_code(typed: str, expected: str) -> bool:
     """Compare a typed code with the expected one in constant time, ignoring case, separators and look-alike
     characters.
     """
-    return hmac.compare_digest(normalize_code(typed).encode(), normalize_code(expected).encode())
+    return hmac.compare_digest(normalize_one_time_code(typed).encode(), normalize_one_time_code(expected).encode())
 
 
-def normalize_code(code: str) -> str:
+def normalize_one_time_code(code: str) -> str:
     """Normalise a typed code: use upper case, remove separators and replace look-alike characters."""
-    return code.strip().upper().translate(_LOOKALIKE_TRANSLATION)
+    return code.strip().upper().translate(_LOOKALIKE_CHARACTER_MAP)

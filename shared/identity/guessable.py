@@ -16,7 +16,7 @@ CHARACTER_SEQUENCES = (
     "йцукенгшщзхъфывапролджэячсмитьбю",
 )
 """Alphabets and common paths across a keyboard."""
-ADJACENT_PAIRS = {pair for run in CHARACTER_SEQUENCES for way in (run, run[::-1]) for pair in pairwise(way)}
+ADJACENT_CHARACTER_PAIRS = {pair for run in CHARACTER_SEQUENCES for way in (run, run[::-1]) for pair in pairwise(way)}
 COMMON_WORD_PATTERN = re.compile(
     r"p[a@]ssw[o0]rd|пароль|құпиясөз|reglament|регламент|admin(istrator)?|operator|оператор|welcome|iloveyou"
     r"|kazakhstan|qazaqstan|казахстан|қазақстан|astana|almaty|(19|20)\d\d"
@@ -24,7 +24,7 @@ COMMON_WORD_PATTERN = re.compile(
 REPETITION_PATTERN = re.compile(r"(.+?)\1+")
 NUMBER_ONLY_PATTERN = re.compile(r"[\d\s+().-]+")
 """Matches an IIN, a phone number or a date of birth, which other people may know."""
-MIN_INDEPENDENT_PARTS = 5
+MIN_PASSWORD_INDEPENDENT_PARTS = 5
 """A password needs this many parts. A character sequence, a common word, a year and a repetition each count as one."""
 
 
@@ -35,15 +35,15 @@ class PasswordGuessable(Refused):
     field = "/password"
 
 
-def is_guessable(password: str) -> bool:
+def is_password_guessable(password: str) -> bool:
     reduced = REPETITION_PATTERN.sub(r"\1", COMMON_WORD_PATTERN.sub("*", password.casefold()))
     return (
         bool(NUMBER_ONLY_PATTERN.fullmatch(password))
-        or 1 + sum(pair not in ADJACENT_PAIRS for pair in pairwise(reduced)) < MIN_INDEPENDENT_PARTS
+        or 1 + sum(pair not in ADJACENT_CHARACTER_PAIRS for pair in pairwise(reduced)) < MIN_PASSWORD_INDEPENDENT_PARTS
     )
 
 
 def reject_guessable_password(password: str, field: str = "/password") -> None:
     """Raise PasswordGuessable for the given field if the password is easy to guess."""
-    if is_guessable(password):
-        raise PasswordGuessable().for_field(field)
+    if is_password_guessable(password):
+        raise PasswordGuessable().attach_to_field(field)

@@ -11,11 +11,11 @@ Iin = NewType("Iin", str)
 Bin = NewType("Bin", str)
 
 TWELVE_DIGITS_PATTERN = "^[0-9]{12}$"
-_FIRST_WEIGHTS = (1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)
-_SECOND_WEIGHTS = (3, 4, 5, 6, 7, 8, 9, 10, 11, 1, 2)
-_FIFTH_DIGITS_BY_KIND = {"citizen": "0123", "entrepreneur": "01236", "legal-entity": "456"}
+_IIN_CHECKSUM_FIRST_WEIGHTS = (1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)
+_IIN_CHECKSUM_SECOND_WEIGHTS = (3, 4, 5, 6, 7, 8, 9, 10, 11, 1, 2)
+_ID_FIFTH_DIGITS_BY_APPLICANT_KIND = {"citizen": "0123", "entrepreneur": "01236", "legal-entity": "456"}
 """In an IIN, the fifth digit starts the day of birth. In a BIN, it marks a legal entity (4, 5) or a partnership (6)."""
-_CENTURY_BY_SEVENTH_DIGIT = {"1": 1800, "2": 1800, "3": 1900, "4": 1900, "5": 2000, "6": 2000}
+_BIRTH_CENTURY_BY_IIN_SEVENTH_DIGIT = {"1": 1800, "2": 1800, "3": 1900, "4": 1900, "5": 2000, "6": 2000}
 """An IIN's seventh digit gives the century of birth. It is odd for men."""
 
 
@@ -47,40 +47,42 @@ class NumberWarning(StrEnum):
 
 def parse_iin(text: str) -> Iin:
     """Return the IIN in `text` without surrounding spaces. Raises NotTwelveDigits, NeverIssued or WrongCheckDigit."""
-    return Iin(_validate_number(text))
+    return Iin(_validate_iin_or_bin(text))
 
 
 def parse_bin(text: str) -> Bin:
     """Return the BIN in `text` without surrounding spaces. Raises NotTwelveDigits, NeverIssued or WrongCheckDigit."""
-    return Bin(_validate_number(text))
+    return Bin(_validate_iin_or_bin(text))
 
 
 def compute_check_digit(first_eleven: str) -> int | None:
     """Return the check digit for the first eleven digits, or None if no number with them is ever issued."""
-    for weights in (_FIRST_WEIGHTS, _SECOND_WEIGHTS):
+    for weights in (_IIN_CHECKSUM_FIRST_WEIGHTS, _IIN_CHECKSUM_SECOND_WEIGHTS):
         remainder = sum(weight * int(digit) for weight, digit in zip(weights, first_eleven, strict=True)) % 11
         if remainder != 10:
             return remainder
     return None
 
 
-def find_number_warning(number: str, kind: Literal["citizen", "entrepreneur", "legal-entity"]) -> NumberWarning | None:
+def find_iin_or_bin_warning(
+    number: str, kind: Literal["citizen", "entrepreneur", "legal-entity"]
+) -> NumberWarning | None:
     """Return a warning if the number seems to belong to another kind of applicant. It is never a ground for refusal."""
-    if number[4] in _FIFTH_DIGITS_BY_KIND[kind]:
+    if number[4] in _ID_FIFTH_DIGITS_BY_APPLICANT_KIND[kind]:
         return None
     return NumberWarning(f"not-of-{'an' if kind == 'entrepreneur' else 'a'}-{kind}")
 
 
 def parse_birth_date(iin: str) -> date | None:
     """Return the date of birth encoded in an IIN, or None if it is not a valid date, as in a BIN."""
-    century = _CENTURY_BY_SEVENTH_DIGIT.get(iin[6])
+    century = _BIRTH_CENTURY_BY_IIN_SEVENTH_DIGIT.get(iin[6])
     try:
         return date(century + int(iin[:2]), int(iin[2:4]), int(iin[4:6])) if century else None
     except ValueError:
         return None
 
 
-def _validate_number(text: str) -> str:
+def _validate_iin_or_bin(text: str) -> str:
     number = text.strip()
     if not re.fullmatch(TWELVE_DIGITS_PATTERN, number):
         raise NotTwelveDigits

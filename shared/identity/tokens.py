@@ -24,11 +24,11 @@ from shared.identity.roles import Grant, Role
 from shared.refusal import Forbidden, Unauthenticated
 from shared.texts.languages import Language
 
-_ALGORITHM = "EdDSA"
-_ISSUER = "reglament"
+_JWT_ALGORITHM = "EdDSA"
+_JWT_ISSUER = "reglament"
 # The issue time is not verified, because machines' clocks differ. The expiry is checked on every use, outside the
 # cache.
-_DECODE_OPTIONS: Options = {
+_JWT_DECODE_OPTIONS: Options = {
     "require": ["iss", "sub", "exp", "lang", "grants"],
     "verify_iat": False,
     "verify_exp": False,
@@ -112,7 +112,7 @@ def issue_token(
     """Return a signed access token for the account, valid for `lifetime` from now (system time)."""
     now = datetime.now(UTC)
     claims = {
-        "iss": _ISSUER,
+        "iss": _JWT_ISSUER,
         "sub": str(account),
         "iat": now,
         "exp": now + lifetime,
@@ -121,7 +121,7 @@ def issue_token(
         **({"sid": str(session)} if session else {}),
         **({"holder": holder} if holder else {}),
     }
-    return jwt.encode(claims, key, algorithm=_ALGORITHM)
+    return jwt.encode(claims, key, algorithm=_JWT_ALGORITHM)
 
 
 def verify_token(public_key: Ed25519PublicKey, token: str) -> Caller:
@@ -139,9 +139,9 @@ def _decode_signed_token(public_key: bytes, token: str) -> Caller:
         claims = jwt.decode(
             token,
             Ed25519PublicKey.from_public_bytes(public_key),
-            algorithms=[_ALGORITHM],
-            issuer=_ISSUER,
-            options=_DECODE_OPTIONS,
+            algorithms=[_JWT_ALGORITHM],
+            issuer=_JWT_ISSUER,
+            options=_JWT_DECODE_OPTIONS,
         )
         return Caller.model_validate(
             {

@@ -14,12 +14,12 @@ from shared.kernel.store.event_store import START_POSITION, EventStore
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, find_checkpoint
 from shared.telemetry import metrics
 
-REFRESH_INTERVAL_SECONDS = 5.0
+GAUGE_REFRESH_INTERVAL_SECONDS = 5.0
 SELECT_SUBSCRIPTION_LAG_SQL = (
     "select count(*) as facts, extract(epoch from now() - min(at))::float8 as seconds from ("
     "select at from events where (tx, position) > ($1, $2) and %s order by tx, position limit 10000) later"
 )
-COUNT_HELD_EVENTS_SQL = (
+COUNT_HELD_BACK_EVENTS_SQL = (
     "select count(*) filter (where error is not null) as parked,"
     " count(*) filter (where awaits <> '{}') as waiting from held"
 )
@@ -52,8 +52,8 @@ class OldestTransactionTracker:
 async def refresh_gauges_forever(store: EventStore, extra_updaters: Iterable[GaugeUpdater] = ()) -> None:
     """Update all gauges in a loop. Transient database errors are ignored until the next round."""
     updaters = [
-        lambda: _update_held_gauges(store),
-        lambda: _update_source_lag(store),
+        lambda: _update_held_back_event_gauges(store),
+        lambda: _update_source_service_lag_gauge(store),
         lambda: _update_subscription_lag(store),
         OldestTransactionTracker(store).update_gauge,
         *extra_updaters,
@@ -65,20 +65,22 @@ async def refresh_gauges_forever(store: EventStore, extra_updaters: Iterable[Gau
             metrics.mark_gauges_refreshed(store.service)
         except TRANSIENT_ERRORS:
             raise_if_cancelled()
-        await asyncio.sleep(REFRESH_INTERVAL_SECONDS)
+        await asyncio.sleep(GAUGE_REFRESH_INTERVAL_SECONDS)
 
 
-async def _update_held_gauges(store: EventStore) -> None:
-    [counts] = await store.pool.fetch(COUNT_HELD_EVENTS_SQL)
+async def _update_held_back_event_gauges(store: EventStore) -> None:
+    [counts] = await store.pool.fetch(COUNT_HELD_BACK_EVENTS_SQL)
     metrics.DEAD_LETTER_EVENTS.labels(store.service).set(counts["parked"])
     metrics.DEFERRED_EVENTS.labels(store.service).set(counts["waiting"])
     metrics.DEAD_LETTER_RECORDS.labels(store.service).set(await store.pool.fetchval(COUNT_DEAD_LETTER_RECORDS_SQL))
-    metrics.MISSING_EVENTS.labels(store.service).set(await store.pool.fetchval(restore_guard.COUNT_MISSING_EVENTS_SQL))
+    metrics.EVENTS_LOST_BY_RESTORE_GAUGE.labels(store.service).set(
+        await store.pool.fetchval(restore_guard.COUNT_MISSING_EVENTS_SQL)
+    )
 
 
-async def _update_source_lag(store: EventStore) -> None:
+async def _update_source_service_lag_gauge(store: EventStore) -> None:
     for row in await store.pool.fetch(SELECT_SOURCE_LAG_SQL):
-        metrics.SOURCE_LAG_SECONDS.labels(store.service, row["source"]).set(row["seconds"])
+        metrics.SOURCE_SERVICE_LAG_SECONDS_GAUGE.labels(store.service, row["source"]).set(row["seconds"])
 
 
 async def _update_subscription_lag(source: EventStore) -> None:

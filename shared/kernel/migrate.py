@@ -17,13 +17,13 @@ from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
 from shared.kernel.postgres.pool import DbConnection
 
 KERNEL_MIGRATIONS_DIR = Path(__file__).parent / "migrations"
-TRY_LOCK_SQL = "select pg_try_advisory_lock(7162001)"
+TRY_MIGRATION_LOCK_SQL = "select pg_try_advisory_lock(7162001)"
 CREATE_MIGRATIONS_TABLE_SQL = (
     "create table if not exists migrations("
     "name text primary key, digest text not null, at timestamptz not null default now())"
 )
-SELECT_APPLIED_SQL = "select name, digest from migrations"
-ROLE_PLACEHOLDER_PATTERN = re.compile(r"(?<!:):service\b")
+SELECT_APPLIED_MIGRATIONS_SQL = "select name, digest from migrations"
+DATABASE_ROLE_PLACEHOLDER_PATTERN = re.compile(r"(?<!:):service\b")
 RECORD_MIGRATION_SQL = "insert into migrations(name, digest) values($1, $2)"
 NO_TRANSACTION_MARKER = "-- statement by statement\n"
 INVALIDATE_READ_MODELS_SQL = "delete from views"
@@ -42,17 +42,19 @@ async def migrate(dsn: str, service: str, *folders: Path) -> list[str]:
     connection = await asyncpg.connect(dsn)
     try:
         await connection.execute(DISABLE_TIMEOUTS_SQL)
-        while not await connection.fetchval(TRY_LOCK_SQL):  # noqa: ASYNC110 - a blocking statement would stall a concurrent index build
+        while not await connection.fetchval(TRY_MIGRATION_LOCK_SQL):  # noqa: ASYNC110 - a blocking statement would stall a concurrent index build
             await asyncio.sleep(0.05)
         await connection.execute(CREATE_MIGRATIONS_TABLE_SQL)
-        applied_digests = {r["name"]: r["digest"] for r in await connection.fetch(SELECT_APPLIED_SQL)}
+        applied_digests = {r["name"]: r["digest"] for r in await connection.fetch(SELECT_APPLIED_MIGRATIONS_SQL)}
         applied = []
         for name, sql in _read_migrations(KERNEL_MIGRATIONS_DIR, *folders):
             digest = hashlib.sha256(sql.encode()).hexdigest()
             if applied_digests.get(name, digest) != digest:
                 raise MigrationChanged(name)
             if name not in applied_digests:
-                await _apply_migration(connection, ROLE_PLACEHOLDER_PATTERN.sub(f'"{service}"', sql), name, digest)
+                await _apply_migration(
+                    connection, DATABASE_ROLE_PLACEHOLDER_PATTERN.sub(f'"{service}"', sql), name, digest
+                )
                 applied.append(name)
         async with connection.transaction():
             if await enforce_code_point_collation(connection, "public"):

@@ -6,13 +6,13 @@ from typing import Annotated, Self
 
 from pydantic import AfterValidator, Field, model_validator
 
-from shared.calendar.calendar import Calendar, get_calendar, get_zone
-from shared.calendar.rules import WorkingTime, get_rules
+from shared.calendar.calendar import Calendar, get_calendar, get_time_zone
+from shared.calendar.rules import WorkingTime, get_calendar_rules
 from shared.procedure.basics import Code, Names, Paragraph, RegulationModel, Sourced
 from shared.procedure.format import Procedure
-from shared.procedure.text_details import ActPart, Section
+from shared.procedure.text_details import ActOrAnnexName, Section
 from shared.procedure.wording import Wording
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
 
 class Registered(RegulationModel):
@@ -34,14 +34,16 @@ class InForce(RegulationModel):
     assumed: bool = False
 
     @model_validator(mode="after")
-    def check_ends_after_start(self) -> Self:
+    def check_period_ends_after_start(self) -> Self:
         if self.until is not None and self.until <= self.since:
             raise ValueError(
-                translate("until is the first day on which the act is no longer in force; it must be after since")
+                translate_message(
+                    "until is the first day on which the act is no longer in force; it must be after since"
+                )
             )
         return self
 
-    def includes(self, day: date) -> bool:
+    def includes_day(self, day: date) -> bool:
         return self.since <= day and (self.until is None or day < self.until)
 
 
@@ -61,13 +63,13 @@ class Office(Sourced):
     per_unit: bool = False
 
 
-def _validate_zone_name(name: str) -> str:
-    get_zone(name)
+def _validate_time_zone_name(name: str) -> str:
+    get_time_zone(name)
     return name
 
 
 def _validate_calendar_name(name: str) -> str:
-    get_rules(name)
+    get_calendar_rules(name)
     return name
 
 
@@ -88,31 +90,31 @@ class Act(RegulationModel):
     registered: Registered
     repealed_by: str | None = None
     in_force: InForce
-    zone: Annotated[str, AfterValidator(_validate_zone_name)]
+    zone: Annotated[str, AfterValidator(_validate_time_zone_name)]
     calendar: Annotated[Code, AfterValidator(_validate_calendar_name)]
     working_time: dict[Code, ProviderHours] = Field(default_factory=dict)
     offices: dict[Code, Office] = Field(default_factory=dict)
     units: dict[Code, Names] = Field(default_factory=dict)
-    paragraphs: dict[ActPart, int] = Field(default_factory=dict)
-    unnamed_part: ActPart = "act"
+    paragraphs: dict[ActOrAnnexName, int] = Field(default_factory=dict)
+    unnamed_part: ActOrAnnexName = "act"
     sections: tuple[Section, ...] = ()
 
     def has_expired(self, now: datetime) -> bool:
         """Return True if the act's last day in force has passed in the act's time zone."""
         until = self.in_force.until
-        return until is not None and until <= now.astimezone(get_zone(self.zone)).date()
+        return until is not None and until <= now.astimezone(get_time_zone(self.zone)).date()
 
-    def office_scope(self, code: str, unit: str | None) -> str:
+    def get_office_role_scope(self, code: str, unit: str | None) -> str:
         """Return the scope in which roles of this office are held: its code, or `code/unit` for a per-settlement
         office.
         """
         return f"{code}/{unit}" if self.offices[code].per_unit else code
 
-    def office_scopes(self, *, office_code: str | None = None) -> list[str]:
+    def list_office_role_scopes(self, *, office_code: str | None = None) -> list[str]:
         """Return the role scopes of all offices of the act, or only those of the office `office_code`."""
         units_by_office = {code: self.units if office.per_unit else [None] for code, office in self.offices.items()}
         return [
-            self.office_scope(code, unit)
+            self.get_office_role_scope(code, unit)
             for code, units in units_by_office.items()
             if office_code in (None, code)
             for unit in units

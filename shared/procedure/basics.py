@@ -8,13 +8,13 @@ from typing import Annotated, Any, Literal, Self
 
 from pydantic import BaseModel, ConfigDict, GetJsonSchemaHandler, StringConstraints, model_validator
 
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
 MONTH_DAY_PATTERN = r"^(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
-CODE_PATTERN = r"^[a-z0-9]+(-[a-z0-9]+)*$"
-PARAGRAPH_PATTERN = r"^(annex \d+ )?§\d+(-\d+)?(\.\d+)*$"
-Code = Annotated[str, StringConstraints(pattern=CODE_PATTERN, max_length=64)]
-Paragraph = Annotated[str, StringConstraints(pattern=PARAGRAPH_PATTERN)]
+KEBAB_CASE_CODE_PATTERN = r"^[a-z0-9]+(-[a-z0-9]+)*$"
+PARAGRAPH_REFERENCE_PATTERN = r"^(annex \d+ )?§\d+(-\d+)?(\.\d+)*$"
+Code = Annotated[str, StringConstraints(pattern=KEBAB_CASE_CODE_PATTERN, max_length=64)]
+Paragraph = Annotated[str, StringConstraints(pattern=PARAGRAPH_REFERENCE_PATTERN)]
 
 STEP_OUTCOME_PATTERN = r"^[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9]+(-[a-z0-9]+)*)?$"
 """A step code, optionally followed by a dot and an outcome, such as `check.admitted`."""
@@ -35,7 +35,7 @@ class Names(RegulationModel):
     en: NonEmptyText
 
     @cached_property
-    def by_language(self) -> dict[str, str]:
+    def text_by_language(self) -> dict[str, str]:
         """The names as a dictionary for JSON output. The dictionary is cached, so do not modify it."""
         return self.model_dump()
 
@@ -47,9 +47,9 @@ class Sourced(RegulationModel):
     assumed: bool = False
 
     @model_validator(mode="after")
-    def check_has_source(self) -> Self:
+    def check_has_legal_source(self) -> Self:
         if self.paragraph is None and not self.assumed:
-            raise ValueError(translate("name the paragraph, or mark it assumed: true"))
+            raise ValueError(translate_message("name the paragraph, or mark it assumed: true"))
         return self
 
 
@@ -61,7 +61,7 @@ class After(RegulationModel):
 
     @model_validator(mode="before")
     @classmethod
-    def from_text(cls, value: Any) -> Any:
+    def parse_precondition_text(cls, value: Any) -> Any:
         if not isinstance(value, str):
             return value
         step, _, outcome = value.partition(".")
@@ -90,5 +90,5 @@ class Moment(RegulationModel):
     @model_validator(mode="after")
     def check_exactly_one_field(self) -> Self:
         if len([v for v in (self.moment, self.first, self.latest) if v]) != 1:
-            raise ValueError(translate("give exactly one of moment, first, latest"))
+            raise ValueError(translate_message("give exactly one of moment, first, latest"))
         return self

@@ -3,56 +3,68 @@
 from collections.abc import Iterator
 
 from shared.procedure.benefits import EVENT_DATE_FIELD
-from shared.procedure.checks import Fault, find_duplicate_codes, iter_moments
-from shared.procedure.figures import load_figures
+from shared.procedure.checks import RegulationFault, find_duplicate_codes, iter_time_limit_start_points
+from shared.procedure.figures import load_reference_amounts
 from shared.procedure.format import Procedure
-from shared.procedure.path_checks import check_paths
-from shared.texts.sentences import translate
+from shared.procedure.path_checks import check_all_procedure_paths
+from shared.texts.sentences import translate_message
 
 
-def check_benefits(procedure: Procedure) -> Iterator[Fault]:
+def check_benefit_definitions(procedure: Procedure) -> Iterator[RegulationFault]:
     kinds = {step.kind for _, step in procedure.steps.values()}
     if procedure.means is None and "compute-income" in kinds:
-        yield Fault(("actions",), translate("an income is computed, but nothing says how it is judged; add means"))
+        yield RegulationFault(
+            ("actions",), translate_message("an income is computed, but nothing says how it is judged; add means")
+        )
     if procedure.means:
         if "compute-income" not in kinds:
-            yield Fault(("means",), translate("nobody computes the income; add a step of kind compute-income"))
-        if procedure.means.at_most.of not in load_figures():
+            yield RegulationFault(
+                ("means",), translate_message("nobody computes the income; add a step of kind compute-income")
+            )
+        if procedure.means.at_most.of not in load_reference_amounts():
             message = "there is no figure {figure}; known: {known}; REGLAMENT_FIGURES names a file of your own"
-            yield Fault(
-                ("means", "at_most", "of"), translate(message, figure=procedure.means.at_most.of, known=load_figures())
+            yield RegulationFault(
+                ("means", "at_most", "of"),
+                translate_message(message, figure=procedure.means.at_most.of, known=load_reference_amounts()),
             )
     if bool(procedure.people) != ("pay" in kinds):
-        message = translate(
+        message = translate_message(
             "a step of kind pay and a list of people must be used together: add the step, or leave it out"
         )
-        yield Fault(("actions",), message)
-    yield from _check_reference_days(procedure)
+        yield RegulationFault(("actions",), message)
+    yield from _check_start_dates_are_available(procedure)
     if procedure.gives is None:
         if procedure.result == "assistance" or procedure.people:
-            yield Fault(("result",), translate("the procedure names no benefit; add gives"))
+            yield RegulationFault(("result",), translate_message("the procedure names no benefit; add gives"))
         return
-    yield from check_paths(
+    yield from check_all_procedure_paths(
         procedure
     )  # Benefits are at stake, so run these checks on loading and not only in the linter.
     if "determine" not in kinds:
-        yield Fault(("gives",), translate("nobody decides on the benefit: add a step of kind determine"))
+        yield RegulationFault(
+            ("gives",), translate_message("nobody decides on the benefit: add a step of kind determine")
+        )
     if procedure.people and any(benefit.day is None for benefit in procedure.gives.what):
-        yield Fault(("gives", "what"), translate("a benefit for a list is given on a fixed day; state the day of each"))
+        yield RegulationFault(
+            ("gives", "what"), translate_message("a benefit for a list is given on a fixed day; state the day of each")
+        )
     if procedure.people and any(benefit.every or benefit.up_to for benefit in procedure.gives.what):
-        yield Fault(
-            ("gives", "what"), translate("everybody on a list gets one fixed amount, once: leave out every and up_to")
+        yield RegulationFault(
+            ("gives", "what"),
+            translate_message("everybody on a list gets one fixed amount, once: leave out every and up_to"),
         )
     yield from find_duplicate_codes([benefit.code for benefit in procedure.gives.what], "gives", "what")
     yield from find_duplicate_codes([stop.code for stop in procedure.gives.stops], "gives", "stops")
 
 
-def _check_reference_days(procedure: Procedure) -> Iterator[Fault]:
+def _check_start_dates_are_available(procedure: Procedure) -> Iterator[RegulationFault]:
     """Check that every day from which something is counted is available in the application."""
-    for loc, moment in iter_moments(procedure):
+    for loc, moment in iter_time_limit_start_points(procedure):
         if moment and moment.moment == "day" and not procedure.people:
-            yield Fault(loc, translate("only a list of people is for a fixed day; name a time limit and its moment"))
+            yield RegulationFault(
+                loc, translate_message("only a list of people is for a fixed day; name a time limit and its moment")
+            )
     for i, benefit in enumerate(procedure.gives.what if procedure.gives else ()):
         if benefit.within and EVENT_DATE_FIELD not in procedure.form.project.get("properties", {}):
             message = "within counts from the day of the event: let the form ask for {field}"
-            yield Fault(("gives", "what", i, "within"), translate(message, field=EVENT_DATE_FIELD))
+            yield RegulationFault(("gives", "what", i, "within"), translate_message(message, field=EVENT_DATE_FIELD))

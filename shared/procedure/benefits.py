@@ -15,10 +15,10 @@ from pydantic import Field, model_validator
 from shared.calendar.term import Term
 from shared.contracts.schema_names import published_as
 from shared.procedure.basics import MONTH_DAY_PATTERN, Code, Names, RegulationModel, Sourced
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
 NON_LEAP_YEAR = 2015
-MCI = "mci"
+MONTHLY_CALCULATION_INDEX_CODE = "mci"
 """The code of the monthly calculation index (MCI), the unit in which acts state amounts."""
 EVENT_DATE_FIELD = "happened_on"
 """The form field with the date from which a benefit's `within` limit is counted, written as 15.11.2015."""
@@ -79,19 +79,21 @@ class What(Sourced):
     @model_validator(mode="after")
     def check_fields_are_consistent(self) -> Self:
         if [self.mci, self.tenge, self.valid].count(None) != 2:
-            raise ValueError(translate("state the amount, in mci or in tenge; or, for a right, how long it is valid"))
+            raise ValueError(
+                translate_message("state the amount, in mci or in tenge; or, for a right, how long it is valid")
+            )
         if self.valid and (self.up_to or self.every or self.day):
-            raise ValueError(translate("a right has no amount: leave out up_to, every and day"))
+            raise ValueError(translate_message("a right has no amount: leave out up_to, every and day"))
         if self.valid and not (self.valid.months or self.valid.days):
-            raise ValueError(translate("state in months or days how long it is valid"))
+            raise ValueError(translate_message("state in months or days how long it is valid"))
         if self.renew and not (self.valid and self.renew.days):
-            raise ValueError(translate("renew is for a right that is valid for a time, and counts in days"))
+            raise ValueError(translate_message("renew is for a right that is valid for a time, and counts in days"))
         if self.day and int(self.day[3:]) > monthrange(NON_LEAP_YEAR, int(self.day[:2]))[1]:
             raise ValueError(
-                translate("{day} does not occur in every year; write month and day, as 05-09", day=self.day)
+                translate_message("{day} does not occur in every year; write month and day, as 05-09", day=self.day)
             )
         if self.times and not self.every:
-            raise ValueError(translate("also state how often: every month, quarter or half-year"))
+            raise ValueError(translate_message("also state how often: every month, quarter or half-year"))
         return self
 
     @property
@@ -117,7 +119,7 @@ class Gives(RegulationModel):
     def find_benefit(self, code: str | None) -> What | None:
         return next((benefit for benefit in self.what if benefit.code == code), None)
 
-    def find_stop_ground(self, code: str) -> Stop | None:
+    def find_benefit_stop_reason(self, code: str) -> Stop | None:
         return next((stop for stop in self.stops if stop.code == code), None)
 
     def get_benefit(self, code: str) -> What:

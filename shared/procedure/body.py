@@ -32,7 +32,7 @@ class Signers(Sourced):
 
     @model_validator(mode="before")
     @classmethod
-    def convert_legacy_readings(cls, value: Any) -> Any:
+    def convert_legacy_signers_format(cls, value: Any) -> Any:
         """Accept the format of older editions, which list two readings of the act and name the one in use."""
         if not (isinstance(value, dict) and "in_use" in value):
             return value

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from pydantic import field_validator, model_validator
 
 from shared.procedure.basics import Code, RegulationModel, Sourced
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
 
 class Call(RegulationModel):
@@ -24,13 +24,13 @@ class Call(RegulationModel):
     @classmethod
     def check_is_local_time(cls, value: datetime) -> datetime:
         if value.tzinfo is not None:
-            raise ValueError(translate("write the local time of the act's zone, without an offset"))
+            raise ValueError(translate_message("write the local time of the act's zone, without an offset"))
         return value
 
     @model_validator(mode="after")
-    def check_closes_after_opening(self) -> Self:
+    def check_closing_time_after_opening_time(self) -> Self:
         if self.closes <= self.opens:
-            raise ValueError(translate("a call must close after it opens"))
+            raise ValueError(translate_message("a call must close after it opens"))
         return self
 
 
@@ -43,22 +43,22 @@ class Calls(Sourced):
     announced: tuple[Call, ...]
 
     @model_validator(mode="after")
-    def check_ordered_without_overlap(self) -> Self:
+    def check_periods_ordered_without_overlap(self) -> Self:
         if any(
             later.opens < earlier.closes for earlier, later in zip(self.announced, self.announced[1:], strict=False)
         ):
-            raise ValueError(translate("calls must be in chronological order and must not overlap"))
+            raise ValueError(translate_message("calls must be in chronological order and must not overlap"))
         return self
 
-    def find_open(self, moment: datetime, zone: str) -> Call | None:
+    def find_open_application_period(self, moment: datetime, zone: str) -> Call | None:
         """Return the call that is open at this instant, if any."""
-        return self.find_open_at_local_time(_to_local_time(moment, zone))
+        return self.find_application_period_at_local_time(_to_local_time(moment, zone))
 
-    def find_open_at_local_time(self, local: datetime) -> Call | None:
+    def find_application_period_at_local_time(self, local: datetime) -> Call | None:
         """Return the call that is open at this local time in the act's time zone, if any."""
         return next((c for c in self.announced if c.opens <= local < c.closes), None)
 
-    def find_next(self, moment: datetime, zone: str) -> Call | None:
+    def find_next_application_period(self, moment: datetime, zone: str) -> Call | None:
         """Return the first call that opens after this instant, if any."""
         local = _to_local_time(moment, zone)
         return next((c for c in self.announced if c.opens > local), None)

@@ -5,7 +5,7 @@ from typing import Self
 from pydantic import Field, model_validator
 
 from shared.procedure.basics import Code, Names, RegulationModel, Sourced
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
 
 class Reading(Sourced):
@@ -30,10 +30,10 @@ class Contradiction(RegulationModel):
     why: Names
 
     @model_validator(mode="after")
-    def check_reading_in_use_exists(self) -> Self:
+    def check_chosen_interpretation_exists(self) -> Self:
         if self.in_use not in {r.value for r in self.readings}:
             raise ValueError(
-                translate(
+                translate_message(
                     "{in_use} is not one of the readings; name one of: {known}",
                     in_use=self.in_use,
                     known=[r.value for r in self.readings],

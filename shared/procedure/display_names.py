@@ -7,17 +7,17 @@ import os
 from functools import cache
 from typing import NamedTuple
 
-from shared.calendar.explanation import time_limit_text
+from shared.calendar.explanation import format_time_limit_in_language
 from shared.calendar.term import Term
 from shared.contracts.canonical import digest_of
 from shared.procedure.act import Edition
 from shared.procedure.basics import Names
-from shared.procedure.editions import find_all_act_folders, load_wording, read_act_code
+from shared.procedure.editions import find_all_act_folders, load_act_display_names, read_act_code
 from shared.procedure.format import Action, After
 from shared.procedure.wording import Word, Wording
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import LANGUAGES, Language
-from shared.texts.texts import display_name, load_display_names
+from shared.texts.texts import get_display_name_for_code, load_display_names
 
 
 class DisplayNames(NamedTuple):
@@ -34,10 +34,10 @@ class DisplayNames(NamedTuple):
     fields: dict[str, Word]
 
 
-def wordings_digest() -> str:
+def compute_display_names_digest() -> str:
     """Return a digest of all acts' wordings. When it changes, data that contains display names must be rebuilt."""
     return digest_of(
-        "\n".join(f"{act} {wording.model_dump_json()}" for act, wording in sorted(_wordings_by_act().items()))
+        "\n".join(f"{act} {wording.model_dump_json()}" for act, wording in sorted(_get_display_names_by_act().items()))
     )
 
 
@@ -46,7 +46,7 @@ def get_display_names(edition: Edition) -> DisplayNames:
 
     Use the edition's own wording, else the wording in the act's folder at startup, else the official names.
     """
-    wording = _get_wording(edition)
+    wording = _get_custom_display_names(edition)
     procedure = edition.procedure
     form_fields = procedure.form.project.get("properties", {})
     return DisplayNames(
@@ -58,7 +58,7 @@ def get_display_names(edition: Edition) -> DisplayNames:
     )
 
 
-def form_field_title(edition: Edition, name: str) -> Names:
+def get_form_field_title(edition: Edition, name: str) -> Names:
     """Return the title of a form field: from the act's wording, else the built-in title, else derived from the field's
     name.
     """
@@ -70,21 +70,21 @@ def form_field_title(edition: Edition, name: str) -> Names:
     return Names(kk=title, ru=title, en=title)
 
 
-def _get_wording(edition: Edition) -> Wording:
-    return edition.words or _wordings_by_act().get(edition.act.code, Wording())
+def _get_custom_display_names(edition: Edition) -> Wording:
+    return edition.words or _get_display_names_by_act().get(edition.act.code, Wording())
 
 
-def _wordings_by_act() -> dict[str, Wording]:
-    return _load_wordings(os.environ.get("REGLAMENT_REGULATIONS", ""))
+def _get_display_names_by_act() -> dict[str, Wording]:
+    return _load_display_name_files(os.environ.get("REGLAMENT_REGULATIONS", ""))
 
 
 @cache
-def _load_wordings(_regulations_setting: str) -> dict[str, Wording]:
+def _load_display_name_files(_regulations_setting: str) -> dict[str, Wording]:
     """Load the wording of every act. The argument is only a cache key: the value of `REGLAMENT_REGULATIONS`."""
-    return {read_act_code(folder): load_wording(folder) for folder in find_all_act_folders()}
+    return {read_act_code(folder): load_act_display_names(folder) for folder in find_all_act_folders()}
 
 
-def participant_title(edition: Edition, participant: str) -> Names:
+def get_participant_title(edition: Edition, participant: str) -> Names:
     """Return the display name of a role, office, body or provider: the act's name for it, or else the built-in one."""
     if participant in ("commission", "council") and edition.procedure.body:
         return edition.procedure.body.title
@@ -92,7 +92,7 @@ def participant_title(edition: Edition, participant: str) -> Names:
         return office.title
     if participant == "provider":
         return get_display_names(edition).provider
-    return _get_wording(edition).participants.get(participant) or _built_in_participant_title(participant)
+    return _get_custom_display_names(edition).participants.get(participant) or _built_in_participant_title(participant)
 
 
 @cache
@@ -104,7 +104,7 @@ def _built_in_participant_title(participant: str) -> Names:
 @cache
 def format_time_limit(term: Term) -> Names:
     """Format a time limit in all languages, such as «2 жұмыс күні» (2 working days)."""
-    return Names(**{language: time_limit_text(term, language) for language in LANGUAGES})
+    return Names(**{language: format_time_limit_in_language(term, language) for language in LANGUAGES})
 
 
 def format_action_time_limits(action: Action) -> Names | None:
@@ -117,11 +117,12 @@ def format_action_time_limits(action: Action) -> Names | None:
 
     def format_in_language(language: Language) -> str:
         return "; ".join(
-            f"{_outcome_prefix(after, language)}{time_limit_text(term, language)}" for after, term in terms
+            f"{_format_outcome_label(after, language)}{format_time_limit_in_language(term, language)}"
+            for after, term in terms
         )
 
     return Names(**{language: format_in_language(language) for language in LANGUAGES})
 
 
-def _outcome_prefix(after: After | None, language: Language) -> str:
-    return f"{display_name('outcomes', after.outcome, language)}: " if after and after.outcome else ""
+def _format_outcome_label(after: After | None, language: Language) -> str:
+    return f"{get_display_name_for_code('outcomes', after.outcome, language)}: " if after and after.outcome else ""

@@ -18,22 +18,22 @@ from shared.contracts.canonical import canonical, digest_of
 from shared.procedure import act_checks, checks, wording
 from shared.procedure.act import Act, Edition
 from shared.procedure.basics import RegulationModel
-from shared.procedure.benefit_checks import check_benefits
-from shared.procedure.form_checks import check_form
+from shared.procedure.benefit_checks import check_benefit_definitions
+from shared.procedure.form_checks import check_application_form_schema
 from shared.procedure.format import Procedure
-from shared.procedure.validation_messages import describe_errors
+from shared.procedure.validation_messages import describe_validation_errors
 from shared.texts import strict_yaml
-from shared.texts.sentences import TranslatedMessage, translate
-from shared.texts.strict_yaml import KeyPath
+from shared.texts.sentences import TranslatedMessage, translate_message
+from shared.texts.strict_yaml import YamlKeyPath
 
-M = TypeVar("M", bound=RegulationModel)
-T = TypeVar("T")
+RegulationModelT = TypeVar("RegulationModelT", bound=RegulationModel)
+LoadedT = TypeVar("LoadedT")
 BUILT_IN_ACTS_DIR = Path(__file__).parents[1] / "regulations"
-MISPLACED_FILE_PATHS = {"words.yaml": wording.WORDING_FILE, "requisites.yaml": "papers/requisites.yaml"}
+CORRECT_PATH_BY_MISPLACED_FILE = {"words.yaml": wording.DISPLAY_NAMES_FILE, "requisites.yaml": "papers/requisites.yaml"}
 """The correct paths of files that authors often put next to act.yaml by mistake."""
 
 
-class FileFault(NamedTuple):
+class RegulationFileFault(NamedTuple):
     """An error in a regulation file: the line (None for the whole file), the key path, and how to fix it."""
 
     path: Path
@@ -50,7 +50,7 @@ class FileFault(NamedTuple):
 class InvalidRegulation(Exception):
     """Regulation files cannot be loaded. `errors` lists every problem with its file and line."""
 
-    def __init__(self, errors: list[FileFault]) -> None:
+    def __init__(self, errors: list[RegulationFileFault]) -> None:
         super().__init__("; ".join(map(str, errors)))
         self.errors = errors
 
@@ -99,12 +99,12 @@ def find_act_folders(root: Path) -> list[Path]:
     act_folders = sorted(path.parent for path in [*root.glob("act.yaml"), *root.glob("*/act.yaml")])
     if not act_folders:
         raise InvalidRegulation(
-            [FileFault(root, None, "", translate("there is no act.yaml in this folder or below it"))]
+            [RegulationFileFault(root, None, "", translate_message("there is no act.yaml in this folder or below it"))]
         )
     if root not in act_folders:
-        message = translate("there are YAML files here but no act.yaml: add it, or correct its name")
+        message = translate_message("there are YAML files here but no act.yaml: add it, or correct its name")
         if errors := [
-            FileFault(subfolder, None, "", message)
+            RegulationFileFault(subfolder, None, "", message)
             for subfolder in sorted(root.iterdir())
             if _lacks_act_file(subfolder)
         ]:
@@ -118,73 +118,88 @@ def _lacks_act_file(folder: Path) -> bool:
 
 def read_act_code(folder: Path) -> str:
     """Return the code of the act in this folder. Raise InvalidRegulation if act.yaml is invalid."""
-    return read_file(folder / "act.yaml", Act).code
+    return read_regulation_file(folder / "act.yaml", Act).code
 
 
-def load_act(folder: Path) -> list[PublishedEdition]:
+def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
     """Load every procedure of the act in this folder as an edition. Raise InvalidRegulation if any file is invalid."""
     if yml_files := sorted(folder.glob("*.yml")):
         raise InvalidRegulation(
-            [FileFault(path, None, "", translate("the file name must end in .yaml; rename it")) for path in yml_files]
+            [
+                RegulationFileFault(path, None, "", translate_message("the file name must end in .yaml; rename it"))
+                for path in yml_files
+            ]
         )
     if misplaced := list(_find_misplaced_files(folder)):
         raise InvalidRegulation(misplaced)
-    paths = procedure_files(folder)
-    loaders: list[Callable[[], Act | Procedure]] = [partial(read_file, folder / "act.yaml", Act)]
-    loaders += [partial(read_file, path, Procedure) for path in paths]
-    models = load_collecting_errors(loaders)
+    paths = list_procedure_files(folder)
+    loaders: list[Callable[[], Act | Procedure]] = [partial(read_regulation_file, folder / "act.yaml", Act)]
+    loaders += [partial(read_regulation_file, path, Procedure) for path in paths]
+    models = run_loaders_and_collect_errors(loaders)
     (act,) = (model for model in models if isinstance(model, Act))
     procedures = [model for model in models if isinstance(model, Procedure)]
-    act_faults = (*act_checks.check_providers(act, procedures), *act_checks.check_units(act))
-    errors = [locate_fault(folder / "act.yaml", fault) for fault in act_faults]
+    act_faults = (*act_checks.check_provider_codes(act, procedures), *act_checks.check_settlement_offices(act))
+    errors = [add_line_number_to_fault(folder / "act.yaml", fault) for fault in act_faults]
     path_by_code: dict[str, Path] = {}
     for path, procedure in zip(paths, procedures, strict=True):
         if (other := path_by_code.setdefault(procedure.code, path)) != path:
             message = "{file} also defines the procedure {code}; remove one of the two files, or give it another code"
             errors.append(
-                locate_fault(path, checks.Fault(("code",), translate(message, file=other.name, code=procedure.code)))
+                add_line_number_to_fault(
+                    path,
+                    checks.RegulationFault(("code",), translate_message(message, file=other.name, code=procedure.code)),
+                )
             )
-        actor_faults = (*act_checks.check_actors(act, procedure), *act_checks.check_offices(act, procedure))
-        procedure_faults = (*actor_faults, *act_checks.check_bring_steps(procedure), *check_benefits(procedure))
-        errors += [locate_fault(path, fault) for fault in procedure_faults]
+        actor_faults = (
+            *act_checks.check_actors_are_known(act, procedure),
+            *act_checks.check_step_offices(act, procedure),
+        )
+        procedure_faults = (
+            *actor_faults,
+            *act_checks.check_document_submission_steps(procedure),
+            *check_benefit_definitions(procedure),
+        )
+        errors += [add_line_number_to_fault(path, fault) for fault in procedure_faults]
     errors += [
-        locate_fault(folder / wording.WORDING_FILE, fault)
-        for fault in wording.check_wording(load_wording(folder), procedures)
+        add_line_number_to_fault(folder / wording.DISPLAY_NAMES_FILE, fault)
+        for fault in wording.check_display_name_codes(load_act_display_names(folder), procedures)
     ]
     if errors:
         raise InvalidRegulation(errors)
     return [to_published_edition(Edition(act=act, procedure=procedure)) for procedure in procedures]
 
 
-def _find_misplaced_files(folder: Path) -> Iterator[FileFault]:
+def _find_misplaced_files(folder: Path) -> Iterator[RegulationFileFault]:
     """Report files that are not procedures but would be loaded as procedures because of where they are."""
-    for name, place in MISPLACED_FILE_PATHS.items():
+    for name, place in CORRECT_PATH_BY_MISPLACED_FILE.items():
         path = folder / name
         if path.is_file() and b"actions:" not in path.read_bytes():
-            yield FileFault(path, None, "", translate("this file is not a procedure; move it to {place}", place=place))
+            yield RegulationFileFault(
+                path, None, "", translate_message("this file is not a procedure; move it to {place}", place=place)
+            )
 
 
-def load_wording(folder: Path) -> wording.Wording:
+def load_act_display_names(folder: Path) -> wording.Wording:
     """Load the act's display names from its folder, or return an empty set if it has no such file.
 
     Raise InvalidRegulation if the file is invalid.
     """
-    path = folder / wording.WORDING_FILE
-    return read_file(path, wording.Wording) if path.is_file() else wording.Wording()
+    path = folder / wording.DISPLAY_NAMES_FILE
+    return read_regulation_file(path, wording.Wording) if path.is_file() else wording.Wording()
 
 
-def procedure_files(folder: Path) -> list[Path]:
+def list_procedure_files(folder: Path) -> list[Path]:
     """Return the paths of the act's procedure files, in the order in which `load_act` returns the editions."""
     return sorted(p for p in folder.glob("*.yaml") if p.name != "act.yaml")
 
 
-def load_collecting_errors(loaders: Iterable[Callable[[], T]]) -> list[T]:
+def run_loaders_and_collect_errors(loaders: Iterable[Callable[[], LoadedT]]) -> list[LoadedT]:
     """Call every loader and return the results.
 
     If any fail, raise one InvalidRegulation with the errors of all of them.
     """
-    results: list[T] = []
-    errors: list[FileFault] = []
+    results: list[LoadedT] = []
+    errors: list[RegulationFileFault] = []
     for loader in loaders:
         try:
             results.append(loader())
@@ -195,10 +210,12 @@ def load_collecting_errors(loaders: Iterable[Callable[[], T]]) -> list[T]:
     return results
 
 
-def load_file(path: Path) -> PublishedEdition:
+def load_procedure_file(path: Path) -> PublishedEdition:
     """Load the procedure in this file, with the act.yaml next to it. Raise InvalidRegulation if either is invalid."""
     return to_published_edition(
-        Edition(act=read_file(path.parent / "act.yaml", Act), procedure=read_file(path, Procedure))
+        Edition(
+            act=read_regulation_file(path.parent / "act.yaml", Act), procedure=read_regulation_file(path, Procedure)
+        )
     )
 
 
@@ -208,40 +225,51 @@ def load_all_editions() -> dict[str, PublishedEdition]:
     Raise InvalidRegulation if a file is invalid or two procedures conflict.
     """
     acts = find_all_act_folders()
-    editions_by_folder = zip(acts, load_collecting_errors(partial(load_act, folder) for folder in acts), strict=True)
+    editions_by_folder = zip(
+        acts,
+        run_loaders_and_collect_errors(partial(load_editions_from_act_folder, folder) for folder in acts),
+        strict=True,
+    )
     loaded = [(folder, published) for folder, editions in editions_by_folder for published in editions]
-    check_no_conflicts((folder, published.edition) for folder, published in loaded)
+    check_codes_and_prefixes_are_unique((folder, published.edition) for folder, published in loaded)
     return {published.edition.code: published for _, published in loaded}
 
 
-def check_no_conflicts(editions: Iterable[tuple[Path, Edition]]) -> None:
+def check_codes_and_prefixes_are_unique(editions: Iterable[tuple[Path, Edition]]) -> None:
     """Raise InvalidRegulation if two procedures or acts share a code, or two providers share a number prefix."""
-    codes, folder_by_act, prefixes, errors = set[str](), dict[str, Path](), dict[str, str](), list[FileFault]()
+    codes, folder_by_act, prefixes, errors = (
+        set[str](),
+        dict[str, Path](),
+        dict[str, str](),
+        list[RegulationFileFault](),
+    )
     for folder, edition in editions:
         provider = edition.procedure.provider
         if edition.code in codes:
             message = "{code} already exists; give the act or the procedure another code"
-            errors.append(FileFault(folder, None, "code", translate(message, code=edition.code)))
+            errors.append(RegulationFileFault(folder, None, "code", translate_message(message, code=edition.code)))
         elif folder_by_act.setdefault(edition.act.code, folder) != folder:
             message = "the act {act} already exists in {folder}; give this one another code"
-            sentence = translate(message, act=edition.act.code, folder=str(folder_by_act[edition.act.code]))
-            errors.append(FileFault(folder, None, "code", sentence))
+            sentence = translate_message(message, act=edition.act.code, folder=str(folder_by_act[edition.act.code]))
+            errors.append(RegulationFileFault(folder, None, "code", sentence))
         if prefixes.setdefault(provider.number_prefix, provider.code) != provider.code:
-            sentence = prefix_taken_message(provider.number_prefix, prefixes[provider.number_prefix])
-            errors.append(FileFault(folder, None, f"{edition.procedure.code}: provider.number_prefix", sentence))
+            sentence = build_duplicate_number_prefix_message(provider.number_prefix, prefixes[provider.number_prefix])
+            errors.append(
+                RegulationFileFault(folder, None, f"{edition.procedure.code}: provider.number_prefix", sentence)
+            )
         codes.add(edition.code)
     if errors:
         raise InvalidRegulation(errors)
 
 
-def prefix_taken_message(prefix: str, provider: str) -> TranslatedMessage:
+def build_duplicate_number_prefix_message(prefix: str, provider: str) -> TranslatedMessage:
     """Return the error message for a number prefix that another provider already uses."""
-    return translate(
+    return translate_message(
         "the prefix {prefix} is already used by {provider}; choose another", prefix=prefix, provider=provider
     )
 
 
-def read_file(path: Path, model: type[M]) -> M:
+def read_regulation_file(path: Path, model: type[RegulationModelT]) -> RegulationModelT:
     """Read a regulation file and validate it as `model`.
 
     Raise InvalidRegulation with every error, its line and how to fix it.
@@ -250,48 +278,55 @@ def read_file(path: Path, model: type[M]) -> M:
         text = path.read_text(encoding="utf-8-sig")  # Notepad writes a byte order mark.
     except UnicodeDecodeError:
         raise InvalidRegulation(
-            [FileFault(path, None, "", translate("the text isn't in UTF-8; save it again as UTF-8"))]
+            [RegulationFileFault(path, None, "", translate_message("the text isn't in UTF-8; save it again as UTF-8"))]
         ) from None
     except OSError as error:
-        raise InvalidRegulation([FileFault(path, None, "", str(error))]) from None
-    parsed = _parse_and_validate(path, text, model)
+        raise InvalidRegulation([RegulationFileFault(path, None, "", str(error))]) from None
+    parsed = _parse_and_validate_yaml(path, text, model)
     assert isinstance(parsed, model)
     return parsed
 
 
 @lru_cache(maxsize=256)
-def _parse_and_validate(path: Path, text: str, model: type[RegulationModel]) -> RegulationModel:
+def _parse_and_validate_yaml(path: Path, text: str, model: type[RegulationModel]) -> RegulationModel:
     """Parse and validate the text of a file. The result is cached, because parsing is the slowest part of loading."""
     try:
         duplicate_keys = [
-            FileFault(path, line, key, translate("this key appears twice; keep one"))
+            RegulationFileFault(path, line, key, translate_message("this key appears twice; keep one"))
             for line, key in strict_yaml.find_duplicate_keys(text)
         ]
         if duplicate_keys:
             raise InvalidRegulation(duplicate_keys)
-        parsed = model.model_validate(strict_yaml.load(text))
+        parsed = model.model_validate(strict_yaml.load_yaml(text))
     except ValidationError as error:
         raise InvalidRegulation(
-            [build_file_fault(path, text, loc, message) for loc, message in describe_errors(error)]
+            [
+                build_regulation_file_fault(path, text, loc, message)
+                for loc, message in describe_validation_errors(error)
+            ]
         ) from None
     except yaml.MarkedYAMLError as error:
         line = error.problem_mark.line + 1 if error.problem_mark else None
         message = "this isn't YAML: {problem}"
-        raise InvalidRegulation([FileFault(path, line, "", translate(message, problem=error.problem))]) from None
+        raise InvalidRegulation(
+            [RegulationFileFault(path, line, "", translate_message(message, problem=error.problem))]
+        ) from None
     except yaml.reader.ReaderError as error:
         line = text.partition(chr(error.character))[0].count("\n") + 1
-        message = translate("this line contains a control character; type the line again")
-        raise InvalidRegulation([FileFault(path, line, "", message)]) from None
-    if isinstance(parsed, Procedure) and (faults := [*checks.check_procedure(parsed), *check_form(parsed)]):
-        raise InvalidRegulation([build_file_fault(path, text, f.loc, f.message) for f in faults])
+        message = translate_message("this line contains a control character; type the line again")
+        raise InvalidRegulation([RegulationFileFault(path, line, "", message)]) from None
+    if isinstance(parsed, Procedure) and (
+        faults := [*checks.check_procedure_consistency(parsed), *check_application_form_schema(parsed)]
+    ):
+        raise InvalidRegulation([build_regulation_file_fault(path, text, f.loc, f.message) for f in faults])
     return parsed
 
 
-def locate_fault(path: Path, fault: checks.Fault) -> FileFault:
+def add_line_number_to_fault(path: Path, fault: checks.RegulationFault) -> RegulationFileFault:
     """Convert a fault to a FileFault by finding its line in this file."""
-    return build_file_fault(path, path.read_text(), fault.loc, fault.message)
+    return build_regulation_file_fault(path, path.read_text(), fault.loc, fault.message)
 
 
-def build_file_fault(path: Path, text: str, loc: KeyPath, message: str) -> FileFault:
+def build_regulation_file_fault(path: Path, text: str, loc: YamlKeyPath, message: str) -> RegulationFileFault:
     """Build a FileFault for the key path `loc`, with the line number taken from the file's text."""
-    return FileFault(path, strict_yaml.find_line(text, loc), ".".join(map(str, loc)), message)
+    return RegulationFileFault(path, strict_yaml.find_line_of_key_path(text, loc), ".".join(map(str, loc)), message)

@@ -19,8 +19,8 @@ from shared.refusal import Refused
 from shared.texts import strict_yaml
 from shared.texts.languages import LANGUAGES
 
-BUILT_IN_FIGURES_FILE = Path(__file__).parents[1] / "regulations/figures.yaml"
-TIYN = Decimal("0.01")
+BUILT_IN_REFERENCE_AMOUNTS_FILE = Path(__file__).parents[1] / "regulations/figures.yaml"
+ONE_TIYN_IN_TENGE = Decimal("0.01")
 
 
 def _expand_to_all_languages(value: object) -> object:
@@ -28,7 +28,7 @@ def _expand_to_all_languages(value: object) -> object:
     return dict.fromkeys(LANGUAGES, value) if isinstance(value, str) else value
 
 
-class Figure(RegulationModel):
+class ReferenceAmount(RegulationModel):
     """One value of a reference figure, in tenge, with its legal source."""
 
     tenge: Decimal = Field(gt=0, decimal_places=2)
@@ -36,7 +36,7 @@ class Figure(RegulationModel):
     assumed: bool = False
 
 
-class FigureHistory(RegulationModel):
+class ReferenceAmountHistory(RegulationModel):
     """All values of one reference figure, keyed by the first day on which each applies.
 
     With `yearly`, a value expires at the end of its year. For a regional figure, `elsewhere` names the figure to use
@@ -44,12 +44,12 @@ class FigureHistory(RegulationModel):
     """
 
     title: Names
-    since: dict[date, Figure] = Field(default_factory=dict)
+    since: dict[date, ReferenceAmount] = Field(default_factory=dict)
     yearly: bool = False
     elsewhere: str | None = None
 
 
-EnteredFigures = Mapping[str, Mapping[date, Figure]]
+OperatorEnteredReferenceAmounts = Mapping[str, Mapping[date, ReferenceAmount]]
 """The values that the operator has entered for an act, by figure code and first day."""
 
 
@@ -60,13 +60,15 @@ class MissingFigure(Refused):
     param_names = ("figure", "day")
 
 
-class InvalidFigures(ValueError):
+class InvalidReferenceAmountsFile(ValueError):
     """A figures file cannot be read. The message names the file and the problem."""
 
 
-def get_figure(code: str, day: date, entered: EnteredFigures | None = None) -> Figure:
+def get_reference_amount(
+    code: str, day: date, entered: OperatorEnteredReferenceAmounts | None = None
+) -> ReferenceAmount:
     """Return the value that a reference figure had on this day. Raise MissingFigure if there is none."""
-    if (history := load_figures().get(code)) is None:
+    if (history := load_reference_amounts().get(code)) is None:
         raise MissingFigure(figure=code, day=day)
     values = {**history.since, **(entered or {}).get(code, {})}
     since = max((first for first in values if first <= day), default=None)
@@ -75,47 +77,51 @@ def get_figure(code: str, day: date, entered: EnteredFigures | None = None) -> F
     return values[since]
 
 
-def figure_title(code: str) -> Names:
+def get_reference_amount_title(code: str) -> Names:
     """Return the figure's title, or its code if the operator's file that defined it no longer exists."""
-    return load_figures()[code].title if code in load_figures() else Names(kk=code, ru=code, en=code)
+    return (
+        load_reference_amounts()[code].title if code in load_reference_amounts() else Names(kk=code, ru=code, en=code)
+    )
 
 
-def translate_figure_source(code: str, english_source: str) -> Names:
+def translate_reference_amount_source(code: str, english_source: str) -> Names:
     """Return the source of a figure in all languages, given the English name that events store."""
-    values = load_figures()[code].since.values() if code in load_figures() else ()
+    values = load_reference_amounts()[code].since.values() if code in load_reference_amounts() else ()
     return next(
         (value.source for value in values if value.source.en == english_source),
         Names(kk=english_source, ru=english_source, en=english_source),
     )
 
 
-def load_figures() -> dict[str, FigureHistory]:
+def load_reference_amounts() -> dict[str, ReferenceAmountHistory]:
     """Return all reference figures by code, built-in and from the operator's file.
 
     Raise InvalidFigures if a file is invalid.
     """
-    return _load_merged_figures(os.environ.get("REGLAMENT_FIGURES", ""))
+    return _load_merged_reference_amounts(os.environ.get("REGLAMENT_FIGURES", ""))
 
 
 @cache
-def _load_merged_figures(operator_file: str) -> dict[str, FigureHistory]:
-    merged = _read_figures_file(BUILT_IN_FIGURES_FILE)
-    for code, override in (_read_figures_file(Path(operator_file)) if operator_file else {}).items():
+def _load_merged_reference_amounts(operator_file: str) -> dict[str, ReferenceAmountHistory]:
+    merged = _read_reference_amounts_file(BUILT_IN_REFERENCE_AMOUNTS_FILE)
+    for code, override in (_read_reference_amounts_file(Path(operator_file)) if operator_file else {}).items():
         base = merged.get(code, override)
         merged[code] = base.model_copy(update={"title": override.title, "since": base.since | override.since})
     return merged
 
 
-def _read_figures_file(path: Path) -> dict[str, FigureHistory]:
+def _read_reference_amounts_file(path: Path) -> dict[str, ReferenceAmountHistory]:
     try:
-        return TypeAdapter(dict[str, FigureHistory]).validate_python(strict_yaml.load_unique(path.read_text("utf-8")))
+        return TypeAdapter(dict[str, ReferenceAmountHistory]).validate_python(
+            strict_yaml.load_yaml_with_unique_keys(path.read_text("utf-8"))
+        )
     except ValidationError as error:
         problems = "; ".join(f"{'.'.join(map(str, e['loc']))}: {e['msg']}" for e in error.errors())
-        raise InvalidFigures(f"{path}: {problems}") from None
+        raise InvalidReferenceAmountsFile(f"{path}: {problems}") from None
     except (ValueError, OSError) as error:
-        raise InvalidFigures(f"{path}: {error}") from None
+        raise InvalidReferenceAmountsFile(f"{path}: {error}") from None
 
 
 def round_to_tiyn(amount: Decimal) -> Decimal:
     """Round an amount to whole tiyn (0.01 tenge), rounding halves up."""
-    return amount.quantize(TIYN, ROUND_HALF_UP)
+    return amount.quantize(ONE_TIYN_IN_TENGE, ROUND_HALF_UP)

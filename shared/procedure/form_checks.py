@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator
 
-from shared.procedure.checks import Fault
+from shared.procedure.checks import RegulationFault
 from shared.procedure.format import Procedure
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
-PROJECT_SCHEMA_LOC = ("form", "project")
+FORM_SCHEMA_KEY_PATH = ("form", "project")
 
 
-def check_form(procedure: Procedure) -> Iterator[Fault]:
+def check_application_form_schema(procedure: Procedure) -> Iterator[RegulationFault]:
     """Check that the form is valid JSON Schema, has the required fields, and has only string fields.
 
     Every form must require a title. It must also require an amount if a body decides on it and the procedure defines no
@@ -21,20 +21,22 @@ def check_form(procedure: Procedure) -> Iterator[Fault]:
     try:
         Draft202012Validator.check_schema(schema)
     except SchemaError as error:
-        yield Fault(
-            (*PROJECT_SCHEMA_LOC, *error.absolute_path),
-            translate("this isn't JSON Schema: {problem}", problem=error.message),
+        yield RegulationFault(
+            (*FORM_SCHEMA_KEY_PATH, *error.absolute_path),
+            translate_message("this isn't JSON Schema: {problem}", problem=error.message),
         )
         return
     needs_amount = procedure.body and not procedure.gives
     for name in {"title", *(["amount"] if needs_amount else [])} - set(schema.get("required", ())):
         message = "every application has its {name}; list it under required"
-        yield Fault((*PROJECT_SCHEMA_LOC, "required"), translate(message, name=name))
+        yield RegulationFault((*FORM_SCHEMA_KEY_PATH, "required"), translate_message(message, name=name))
     for name in schema.get("required", ()) if schema.get("additionalProperties") is False else ():
         if name not in schema.get("properties", {}):
             message = "{name} is required and isn't among the properties, so no application could be filed; correct its spelling"
-            yield Fault((*PROJECT_SCHEMA_LOC, "required"), translate(message, name=name))
+            yield RegulationFault((*FORM_SCHEMA_KEY_PATH, "required"), translate_message(message, name=name))
     for name, field in schema.get("properties", {}).items():
         if "string" not in field.get("type", "string"):
             message = "{name} arrives as text, like all form input; write type: string, and a pattern for digits"
-            yield Fault((*PROJECT_SCHEMA_LOC, "properties", name, "type"), translate(message, name=name))
+            yield RegulationFault(
+                (*FORM_SCHEMA_KEY_PATH, "properties", name, "type"), translate_message(message, name=name)
+            )

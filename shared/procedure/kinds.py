@@ -17,18 +17,18 @@ class StepKind:
     outcomes: tuple[str, ...] = ("done",)
 
 
-NOTIFICATION = "notification"
+NOTIFICATION_SERVICE_NAME = "notification"
 DECISION_OUTCOMES = ("granted", "refused")
-APPLICANT = "applicant"
-PARTY_ROLES: dict[str, Role] = {
+APPLICANT_PARTY_CODE = "applicant"
+SIGNER_ROLE_BY_CONTRACT_PARTY: dict[str, Role] = {
     "provider": Role.HEAD,
     "financial-agency": Role.FINANCIAL_AGENCY,
     "national-institute": Role.INSTITUTE_HEAD,
-    APPLICANT: Role.APPLICANT,
+    APPLICANT_PARTY_CODE: Role.APPLICANT,
 }
 """The role that signs a contract for each party."""
 
-SECRETARY_ONLY = (Role.SECRETARY,)
+SECRETARY_ONLY_ROLES = (Role.SECRETARY,)
 
 STEP_KINDS: dict[str, StepKind] = {
     "register": StepKind("intake", OFFICIAL_ROLES),
@@ -42,9 +42,9 @@ STEP_KINDS: dict[str, StepKind] = {
     "report": StepKind("expertise", OFFICIAL_ROLES, ("positive", "negative")),
     "compute-income": StepKind("expertise", OFFICIAL_ROLES, ("positive", "negative")),
     "convene": StepKind("commission", OFFICIAL_ROLES),
-    "sit": StepKind("commission", SECRETARY_ONLY),
-    "decide": StepKind("commission", SECRETARY_ONLY, DECISION_OUTCOMES),
-    "draw-protocol": StepKind("commission", SECRETARY_ONLY, DECISION_OUTCOMES),
+    "sit": StepKind("commission", SECRETARY_ONLY_ROLES),
+    "decide": StepKind("commission", SECRETARY_ONLY_ROLES, DECISION_OUTCOMES),
+    "draw-protocol": StepKind("commission", SECRETARY_ONLY_ROLES, DECISION_OUTCOMES),
     "sign-protocol": StepKind("commission", (Role.MEMBER,), ("done", "signed", "not-signed")),
     "approve-protocol": StepKind("commission", (Role.CHAIR,), DECISION_OUTCOMES),
     "determine": StepKind("commission", OFFICIAL_ROLES, DECISION_OUTCOMES),
@@ -54,19 +54,21 @@ STEP_KINDS: dict[str, StepKind] = {
     "register-result": StepKind("commission", OFFICIAL_ROLES, DECISION_OUTCOMES),
     "issue": StepKind("commission", OFFICIAL_ROLES, DECISION_OUTCOMES),
     "sign-contract": StepKind("commission", (Role.HEAD,)),
-    "notify": StepKind(NOTIFICATION, (*OFFICIAL_ROLES, Role.SYSTEM), ("admitted", *DECISION_OUTCOMES)),
+    "notify": StepKind(NOTIFICATION_SERVICE_NAME, (*OFFICIAL_ROLES, Role.SYSTEM), ("admitted", *DECISION_OUTCOMES)),
 }
 
 PARTICIPANT_ROLES = tuple(
-    dict.fromkeys((*(role for kind in STEP_KINDS.values() for role in kind.roles), *PARTY_ROLES.values()))
+    dict.fromkeys(
+        (*(role for kind in STEP_KINDS.values() for role in kind.roles), *SIGNER_ROLE_BY_CONTRACT_PARTY.values())
+    )
 )
 """Every role that can take part in a procedure."""
 
 
-def custodian_of(kind: str) -> str | None:
+def get_service_responsible_for_step_kind(kind: str) -> str | None:
     """Return the service that has custody of a case while a step of this kind is next.
 
     Return None for notices, because the notification service never has custody.
     """
     service = STEP_KINDS[kind].service
-    return None if service == NOTIFICATION else service
+    return None if service == NOTIFICATION_SERVICE_NAME else service

@@ -14,7 +14,7 @@ from pydantic import TypeAdapter
 
 from shared.procedure.basics import Code, Names, RegulationModel
 from shared.texts.languages import LANGUAGES
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
 BUILT_IN_MESSAGES_FILE = Path(__file__).parents[1] / "regulations" / "messages.yaml"
 TIMESTAMP_PLACEHOLDER = "at:instant"
@@ -38,7 +38,7 @@ class BuiltInMessageText(MessageText):
 
 
 @cache
-def built_in_messages() -> dict[str, BuiltInMessageText]:
+def load_built_in_messages() -> dict[str, BuiltInMessageText]:
     """Return the built-in message texts by message code."""
     data = yaml.load(BUILT_IN_MESSAGES_FILE.read_text(encoding="utf-8"), Loader=yaml.CSafeLoader)
     return TypeAdapter(dict[Code, BuiltInMessageText]).validate_python(data)
@@ -46,10 +46,15 @@ def built_in_messages() -> dict[str, BuiltInMessageText]:
 
 def check_message_text(code: str, override: MessageText) -> Iterator[tuple[tuple[str, ...], str]]:
     """Yield the key path and the error message of each problem in a procedure's own text for a message."""
-    if code not in built_in_messages():
-        yield (), translate("there is no message {code}; available: {known}", code=code, known=built_in_messages())
+    if code not in load_built_in_messages():
+        yield (
+            (),
+            translate_message(
+                "there is no message {code}; available: {known}", code=code, known=load_built_in_messages()
+            ),
+        )
         return
-    allowed = [*built_in_messages()[code].values, TIMESTAMP_PLACEHOLDER]
+    allowed = [*load_built_in_messages()[code].values, TIMESTAMP_PLACEHOLDER]
     for part, names in (("title", override.title), ("text", override.text)):
         for language in LANGUAGES:
             if problem := _check_placeholders_allowed(
@@ -68,10 +73,10 @@ def _check_placeholders_allowed(sentence: str, allowed: list[str]) -> str | None
     try:
         unknown = [value for value in parse_placeholders(sentence) if value not in allowed]
     except ValueError:
-        return translate("a placeholder is written between two braces; write a literal brace as {{{{ or }}}}")
+        return translate_message("a placeholder is written between two braces; write a literal brace as {{{{ or }}}}")
     written = [f"{{{value}}}" for value in allowed]
     return (
-        translate(
+        translate_message(
             "{value} is not available in this message; write one of {known}", value=f"{{{unknown[0]}}}", known=written
         )
         if unknown
@@ -90,7 +95,7 @@ def _check_placeholders_match_kazakh(names: Names, language: str) -> str | None:
         return None
     differing = [f"{{{value}}}" for value in sorted(official ^ translated)]
     return (
-        translate(
+        translate_message(
             "{values} appears here or in kk, but not in both; use the same placeholders in each language",
             values=differing,
         )

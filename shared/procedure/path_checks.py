@@ -8,77 +8,96 @@ an installation's folder still starts.
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import islice
 
-from shared.procedure.checks import DECISION_STEP_KINDS, Fault
+from shared.procedure.checks import DECISION_STEP_KINDS, RegulationFault
 from shared.procedure.format import After, End, Procedure, Step
 from shared.procedure.kinds import DECISION_OUTCOMES
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
-CasePath = Mapping[str, str | None]
+OutcomesByStepCode = Mapping[str, str | None]
 """The outcome of each step so far, in order. None means that the step was skipped."""
-MAX_PATHS = 4096
+MAX_PROCEDURE_PATHS_TO_CHECK = 4096
 """The maximum number of paths to check. Each parallel approval doubles the number, so this allows twelve."""
 
 
-def check_paths(procedure: Procedure) -> list[Fault]:
+def check_all_procedure_paths(procedure: Procedure) -> list[RegulationFault]:
     """Check all paths through a procedure that has passed the basic checks.
 
     Each key path is reported once, for the first path that fails there.
     """
-    fault_by_loc: dict[object, Fault] = {}
-    for path, end in islice(_walk_paths(procedure, {}), MAX_PATHS):
-        for fault in _check_path(procedure, path, end):
+    fault_by_loc: dict[object, RegulationFault] = {}
+    for path, end in islice(_walk_procedure_paths(procedure, {}), MAX_PROCEDURE_PATHS_TO_CHECK):
+        for fault in _check_procedure_path(procedure, path, end):
             fault_by_loc.setdefault(fault.loc, fault)
-    return [*_check_determination(procedure), *_check_later_documents_optional(procedure), *fault_by_loc.values()]
+    return [
+        *_check_single_official_decision(procedure),
+        *_check_documents_brought_later_are_optional(procedure),
+        *fault_by_loc.values(),
+    ]
 
 
-def _check_determination(procedure: Procedure) -> Iterator[Fault]:
+def _check_single_official_decision(procedure: Procedure) -> Iterator[RegulationFault]:
     """Check a procedure in which a single official decides.
 
     There must be one `determine` step, a refusal ground, and a predecessor for every step but the registration. Without
     a body, the result must be a decision or assistance.
     """
-    if not any(step.kind == "determine" for _, _, step in procedure.located_steps):
+    if not any(step.kind == "determine" for _, _, step in procedure.steps_with_key_paths):
         return
-    for loc in [loc for loc, _, step in procedure.located_steps if step.kind == "determine"][1:]:
-        yield Fault(
-            loc, translate("an application is determined only once; anybody consulted before that files a report")
+    for loc in [loc for loc, _, step in procedure.steps_with_key_paths if step.kind == "determine"][1:]:
+        yield RegulationFault(
+            loc,
+            translate_message("an application is determined only once; anybody consulted before that files a report"),
         )
     if not procedure.refusal_grounds:
-        yield Fault(
-            ("refusal_grounds",), translate("no application could be refused: name a ground, even an assumed one")
+        yield RegulationFault(
+            ("refusal_grounds",),
+            translate_message("no application could be refused: name a ground, even an assumed one"),
         )
     if procedure.body is None and procedure.result not in ("decision", "assistance"):
-        yield Fault(("result",), translate("write one of: {expected}", expected="decision, assistance"))
-    for loc, _, step in procedure.located_steps:
+        yield RegulationFault(
+            ("result",), translate_message("write one of: {expected}", expected="decision, assistance")
+        )
+    for loc, _, step in procedure.steps_with_key_paths:
         if step.kind != "register" and not step.after:
-            yield Fault(loc, translate("{step} waits for nothing; state after which step it comes", step=step.code))
+            yield RegulationFault(
+                loc, translate_message("{step} waits for nothing; state after which step it comes", step=step.code)
+            )
 
 
-def _check_later_documents_optional(procedure: Procedure) -> Iterator[Fault]:
-    for loc, _, step in procedure.located_steps:
+def _check_documents_brought_later_are_optional(procedure: Procedure) -> Iterator[RegulationFault]:
+    for loc, _, step in procedure.steps_with_key_paths:
         if required_codes := [d.code for d in procedure.documents if d.required and d.code in step.documents]:
             message = "{document} is brought later, yet no application is taken without it; mark it required: false"
-            yield Fault((*loc, "documents"), translate(message, document=required_codes[0]))
+            yield RegulationFault((*loc, "documents"), translate_message(message, document=required_codes[0]))
 
 
-def _walk_paths(procedure: Procedure, path: CasePath) -> Iterator[tuple[CasePath, End | None]]:
+def _walk_procedure_paths(
+    procedure: Procedure, path: OutcomesByStepCode
+) -> Iterator[tuple[OutcomesByStepCode, End | None]]:
     """Yield every continuation of this path with its end. The end is None if the case gets stuck."""
-    end = next((end for end in procedure.ends if _are_satisfied(path, end.after)), None)
+    end = next((end for end in procedure.ends if _are_preconditions_met(path, end.after)), None)
     step = next(
-        (s for _, _, s in procedure.located_steps if s.code not in path and _are_satisfied(path, s.after)), None
+        (
+            s
+            for _, _, s in procedure.steps_with_key_paths
+            if s.code not in path and _are_preconditions_met(path, s.after)
+        ),
+        None,
     )
     if end or step is None:
         yield path, end
         return
-    for outcome in _outcomes_on_path(procedure, path, step) if _are_satisfied(path, step.only) else [None]:
-        yield from _walk_paths(procedure, {**path, step.code: outcome})
+    for outcome in (
+        _get_step_outcomes_on_path(procedure, path, step) if _are_preconditions_met(path, step.only) else [None]
+    ):
+        yield from _walk_procedure_paths(procedure, {**path, step.code: outcome})
 
 
-def _are_satisfied(path: CasePath, awaited: Iterable[After]) -> bool:
+def _are_preconditions_met(path: OutcomesByStepCode, awaited: Iterable[After]) -> bool:
     return all(a.step in path and a.outcome in (None, path[a.step]) for a in awaited)
 
 
-def _outcomes_on_path(procedure: Procedure, path: CasePath, step: Step) -> Iterable[str | None]:
+def _get_step_outcomes_on_path(procedure: Procedure, path: OutcomesByStepCode, step: Step) -> Iterable[str | None]:
     """Return the outcomes that the step can have on this path.
 
     A notice has the outcome of the step that it reports. The steps after a decision have the decision's outcome.
@@ -88,43 +107,51 @@ def _outcomes_on_path(procedure: Procedure, path: CasePath, step: Step) -> Itera
     if step.kind == "notify":
         return [path[a.step] for a in step.after if path[a.step] in step.outcomes][:1] or step.outcomes
     if step.outcomes == DECISION_OUTCOMES and step.kind not in DECISION_STEP_KINDS:
-        return _outcomes_of_kinds(procedure, path, "decide")[-1:] or DECISION_OUTCOMES
+        return _get_outcomes_of_step_kinds(procedure, path, "decide")[-1:] or DECISION_OUTCOMES
     return step.outcomes
 
 
-def _outcomes_of_kinds(procedure: Procedure, path: CasePath, *kinds: str) -> list[str]:
+def _get_outcomes_of_step_kinds(procedure: Procedure, path: OutcomesByStepCode, *kinds: str) -> list[str]:
     """Return the outcomes that the steps of these kinds had on this path."""
     return [outcome for code, outcome in path.items() if outcome and procedure.steps[code][1].kind in kinds]
 
 
-def _check_path(procedure: Procedure, path: CasePath, end: End | None) -> Iterator[Fault]:
+def _check_procedure_path(procedure: Procedure, path: OutcomesByStepCode, end: End | None) -> Iterator[RegulationFault]:
     forks = [f"{code}.{outcome}" for code, outcome in path.items() if outcome not in (None, "done")] or list(path)
     if end is None:
-        yield Fault(
-            ("ends",), translate("after {way} the case cannot continue: let a step or an end follow that", way=forks)
+        yield RegulationFault(
+            ("ends",),
+            translate_message("after {way} the case cannot continue: let a step or an end follow that", way=forks),
         )
-    elif any(step.kind == "determine" for _, _, step in procedure.located_steps):
-        yield from _check_end_matches_decision(procedure, path, end, forks)
+    elif any(step.kind == "determine" for _, _, step in procedure.steps_with_key_paths):
+        yield from _check_case_ending_matches_decision(procedure, path, end, forks)
 
 
-def _check_end_matches_decision(procedure: Procedure, path: CasePath, end: End, forks: list[str]) -> Iterator[Fault]:
+def _check_case_ending_matches_decision(
+    procedure: Procedure, path: OutcomesByStepCode, end: End, forks: list[str]
+) -> Iterator[RegulationFault]:
     """Check that the path ends as the official decided, with the applicant notified and withdrawal no longer possible.
 
     A granted benefit is due from the end of the case, so the end must not contradict the decision.
     """
-    loc, decided = ("ends", procedure.ends.index(end)), set(_outcomes_of_kinds(procedure, path, "check", "determine"))
+    loc, decided = (
+        ("ends", procedure.ends.index(end)),
+        set(_get_outcomes_of_step_kinds(procedure, path, "check", "determine")),
+    )
     needed = "refused" if end.outcome == "refused" else "granted"
     if decided & set(DECISION_OUTCOMES) != {needed}:
         message = "after {way} the case ends as {outcome}, which isn't what a check or a determination decided"
-        yield Fault(loc, translate(message, way=forks, outcome=end.outcome))
-    elif needed not in _outcomes_of_kinds(procedure, path, "notify") and not _outcomes_of_kinds(procedure, path, "pay"):
+        yield RegulationFault(loc, translate_message(message, way=forks, outcome=end.outcome))
+    elif needed not in _get_outcomes_of_step_kinds(procedure, path, "notify") and not _get_outcomes_of_step_kinds(
+        procedure, path, "pay"
+    ):
         message = "after {way} the case ends and the applicant isn't told: let the end follow a step of kind notify"
-        yield Fault(loc, translate(message, way=forks))
-    if not _outcomes_of_kinds(procedure, path, "determine"):
+        yield RegulationFault(loc, translate_message(message, way=forks))
+    if not _get_outcomes_of_step_kinds(procedure, path, "determine"):
         return
     done = {code: outcome for code, outcome in path.items() if outcome}
     kinds = [procedure.steps[code][1].kind for code in done]
     until_then = dict(islice(done.items(), kinds.index("determine") + 1))
-    if not any(_are_satisfied(until_then, [cutoff]) for cutoff in procedure.withdrawal.until):
+    if not any(_are_preconditions_met(until_then, [cutoff]) for cutoff in procedure.withdrawal.until):
         message = "the application could be withdrawn after the decision: name the step of kind determine here"
-        yield Fault(("withdrawal", "until"), translate(message))
+        yield RegulationFault(("withdrawal", "until"), translate_message(message))

@@ -7,7 +7,7 @@ from typing import Any, Literal, Self
 from pydantic import GetJsonSchemaHandler, model_validator
 
 from shared.procedure.basics import STEP_OUTCOME_PATTERN, Code, Names, Paragraph, RegulationModel
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
 PortalSystem = Literal["applicant", "portal", "payment-gateway", "state-database", "gateway", "provider"]
 
@@ -20,7 +20,7 @@ class Way(RegulationModel):
 
     @model_validator(mode="before")
     @classmethod
-    def from_text(cls, value: Any) -> Any:
+    def parse_transition_text(cls, value: Any) -> Any:
         if not isinstance(value, str):
             return value
         step, _, answer = value.partition(".")
@@ -50,7 +50,7 @@ class PortalStep(RegulationModel):
     ends: Literal["refusal", "result"] | None = None
 
     @model_validator(mode="after")
-    def check_condition_is_not_final(self) -> Self:
+    def check_condition_is_not_final_step(self) -> Self:
         if self.kind == "condition" and self.ends:
-            raise ValueError(translate("a condition needs answers and cannot end the path"))
+            raise ValueError(translate_message("a condition needs answers and cannot end the path"))
         return self

@@ -6,11 +6,11 @@ from typing import Any
 from pydantic import BaseModel
 
 from shared.procedure.basics import After
-from shared.texts.sentences import translate
-from shared.texts.strict_yaml import KeyPath
+from shared.texts.sentences import translate_message
+from shared.texts.strict_yaml import YamlKeyPath
 
 
-def find_broken_references(model: BaseModel, steps: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[KeyPath, str]]:
+def find_broken_references(model: BaseModel, steps: Mapping[str, tuple[str, ...]]) -> Iterator[tuple[YamlKeyPath, str]]:
     """Yield the key path and an error message for each reference to an unknown step or outcome.
 
     `steps` maps each existing step code to its possible outcomes.
@@ -20,12 +20,12 @@ def find_broken_references(model: BaseModel, steps: Mapping[str, tuple[str, ...]
             outcomes = steps[value.step]
             if value.outcome and value.outcome not in outcomes:
                 message = "{written}: a step of this kind never ends {outcome}; write one of: {known}"
-                yield loc, translate(message, written=str(value), outcome=value.outcome, known=outcomes)
+                yield loc, translate_message(message, written=str(value), outcome=value.outcome, known=outcomes)
         elif isinstance(value, After):
             message = "{written}: there is no step {step}; available: {known}"
-            yield loc, translate(message, written=str(value), step=value.step, known=steps)
+            yield loc, translate_message(message, written=str(value), step=value.step, known=steps)
         elif value and loc[-1:] in (("first",), ("latest",), ("parts_from",)) and value not in steps:
-            yield loc, translate("there is no step {step}; available: {known}", step=value, known=steps)
+            yield loc, translate_message("there is no step {step}; available: {known}", step=value, known=steps)
 
 
 def _walk_values(value: Any, loc: tuple[str | int, ...]) -> Iterator[tuple[tuple[str | int, ...], Any]]:

@@ -8,7 +8,7 @@ from shared.procedure.act import Act
 from shared.procedure.editions import BUILT_IN_ACTS_DIR
 from shared.procedure.format import Procedure
 
-DIALECT = "https://json-schema.org/draft/2020-12/schema"
+JSON_SCHEMA_DIALECT_URL = "https://json-schema.org/draft/2020-12/schema"
 
 
 def render_schema_files() -> dict[Path, str]:
@@ -16,16 +16,16 @@ def render_schema_files() -> dict[Path, str]:
     return {
         BUILT_IN_ACTS_DIR / "act.schema.json": _dump_schema(Act.model_json_schema(mode="validation")),
         BUILT_IN_ACTS_DIR / "procedure.schema.json": _dump_schema(
-            _with_optional_codes(Procedure.model_json_schema(mode="validation"))
+            _make_step_code_optional(Procedure.model_json_schema(mode="validation"))
         ),
     }
 
 
-def _with_optional_codes(schema: dict[str, Any]) -> dict[str, Any]:
+def _make_step_code_optional(schema: dict[str, Any]) -> dict[str, Any]:
     """Make a step's `code` optional in the schema, because it defaults to the step's kind."""
     schema["$defs"]["Step"]["required"].remove("code")
     return schema
 
 
 def _dump_schema(schema: dict[str, Any]) -> str:
-    return json.dumps({"$schema": DIALECT, **schema}, ensure_ascii=False, indent=2) + "\n"
+    return json.dumps({"$schema": JSON_SCHEMA_DIALECT_URL, **schema}, ensure_ascii=False, indent=2) + "\n"

@@ -18,7 +18,7 @@ Actor = Annotated[Role | CollectiveActor | str, BeforeValidator(str)]
 
 Office codes can be validated only against the act.
 """
-ActPart = Annotated[str, StringConstraints(pattern=r"^(act|annex \d+)$")]
+ActOrAnnexName = Annotated[str, StringConstraints(pattern=r"^(act|annex \d+)$")]
 
 
 class OtherTerm(RegulationModel):

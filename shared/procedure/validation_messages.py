@@ -6,15 +6,15 @@ from pydantic import ValidationError
 from pydantic_core import ErrorDetails
 
 from shared.identity.roles import Role
-from shared.procedure.basics import CODE_PATTERN, MONTH_DAY_PATTERN, PARAGRAPH_PATTERN
+from shared.procedure.basics import KEBAB_CASE_CODE_PATTERN, MONTH_DAY_PATTERN, PARAGRAPH_REFERENCE_PATTERN
 from shared.procedure.kinds import PARTICIPANT_ROLES
 from shared.refusal import Refused
 from shared.texts.languages import LANGUAGES
-from shared.texts.sentences import TranslatedMessage, translate
-from shared.texts.strict_yaml import KeyPath
-from shared.texts.texts import problem_text
+from shared.texts.sentences import TranslatedMessage, translate_message
+from shared.texts.strict_yaml import YamlKeyPath
+from shared.texts.texts import render_problem_text
 
-HINTS = {
+FIX_HINTS_BY_ERROR_TYPE = {
     "extra_forbidden": "unknown key; correct its spelling or remove it",
     "missing": "add it here",
 }
@@ -38,17 +38,17 @@ MESSAGES_BY_ERROR_TYPE = {
     **dict.fromkeys(("greater_than", "greater_than_equal", "less_than", "less_than_equal"), OUT_OF_RANGE_MESSAGE),
 }
 """Messages that replace pydantic's English ones in Kazakh and Russian, by pydantic error type."""
-MESSAGES_BY_PATTERN = {
-    CODE_PATTERN: (
+FORMAT_ERROR_MESSAGES_BY_REGEX = {
+    KEBAB_CASE_CODE_PATTERN: (
         "'{written}' has the wrong format: a code is small Latin letters, digits and hyphens, such as new-business-ideas"
     ),
-    PARAGRAPH_PATTERN: "'{written}' has the wrong format: write a paragraph as §5.3, or as annex 2 §8.2 if it is in another part",
+    PARAGRAPH_REFERENCE_PATTERN: "'{written}' has the wrong format: write a paragraph as §5.3, or as annex 2 §8.2 if it is in another part",
     MONTH_DAY_PATTERN: "'{written}' has the wrong format: write the month, then the day, such as 02-15",
     r"^[A-Z]{2,6}$": "'{written}' has the wrong format: write two to six capital Latin letters, such as KRG",
 }
 
 
-def describe_errors(error: ValidationError) -> Iterator[tuple[KeyPath, TranslatedMessage]]:
+def describe_validation_errors(error: ValidationError) -> Iterator[tuple[YamlKeyPath, TranslatedMessage]]:
     """Yield the key path and the message of each validation error.
 
     Skip a "list too short" error if an item of that list is invalid, because that item is the cause.
@@ -57,36 +57,38 @@ def describe_errors(error: ValidationError) -> Iterator[tuple[KeyPath, Translate
     for e in errors:
         other_locs = (other["loc"] for other in errors if other is not e)
         if e["type"] != "too_short" or not any(loc[: len(e["loc"])] == e["loc"] for loc in other_locs):
-            yield e["loc"], _describe_error(e)
+            yield e["loc"], _describe_validation_error(e)
 
 
-def unknown_actor_message(name: object, other_actors: Iterable[str] = ()) -> TranslatedMessage:
+def build_unknown_actor_message(name: object, other_actors: Iterable[str] = ()) -> TranslatedMessage:
     """Return the message for an unknown actor. `other_actors` are valid names that are not roles."""
-    return translate("unknown party {name}; available: {known}", name=name, known=(*PARTICIPANT_ROLES, *other_actors))
+    return translate_message(
+        "unknown party {name}; available: {known}", name=name, known=(*PARTICIPANT_ROLES, *other_actors)
+    )
 
 
-def _describe_error(e: ErrorDetails) -> TranslatedMessage:
+def _describe_validation_error(e: ErrorDetails) -> TranslatedMessage:
     context = e.get("ctx", {})
     if Role.AUDITOR in context.get("expected", ""):
-        return unknown_actor_message(e["input"])
-    if (pattern := context.get("pattern")) in MESSAGES_BY_PATTERN:
-        return translate(MESSAGES_BY_PATTERN[pattern], written=e["input"])
+        return build_unknown_actor_message(e["input"])
+    if (pattern := context.get("pattern")) in FORMAT_ERROR_MESSAGES_BY_REGEX:
+        return translate_message(FORMAT_ERROR_MESSAGES_BY_REGEX[pattern], written=e["input"])
     if isinstance(refused := context.get("error"), Refused):
-        texts = {language: problem_text(refused.code(), language, refused.params) for language in LANGUAGES}
+        texts = {language: render_problem_text(refused.code(), language, refused.params) for language in LANGUAGES}
         return TranslatedMessage(**{language: f"{text.title}. {text.fix}" for language, text in texts.items()})
     custom_message = context.get("what") or next(iter(getattr(refused, "args", ())), None)
     if isinstance(custom_message, TranslatedMessage):
         return custom_message
-    hint = HINTS.get(e["type"])
-    translated = translate(
+    hint = FIX_HINTS_BY_ERROR_TYPE.get(e["type"])
+    translated = translate_message(
         hint or MESSAGES_BY_ERROR_TYPE.get(e["type"], "this value has the wrong format"),
-        **_expected_values_param(context),
+        **_extract_allowed_values(context),
     )
     return TranslatedMessage(
         e["msg"].removeprefix("Value error, ") + (f": {hint}" if hint else ""), translated.kk, translated.ru
     )
 
 
-def _expected_values_param(context: dict[str, object]) -> dict[str, object]:
+def _extract_allowed_values(context: dict[str, object]) -> dict[str, object]:
     """Extract the allowed values from pydantic's English list, as a message parameter."""
     return {"expected": str(context["expected"]).replace(" or ", ", ")} if "expected" in context else {}

@@ -9,12 +9,12 @@ from collections.abc import Collection, Iterator, Sequence
 from pydantic import Field
 
 from shared.procedure.basics import Code, Names, RegulationModel
-from shared.procedure.checks import Fault
+from shared.procedure.checks import RegulationFault
 from shared.procedure.format import Procedure
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 from shared.texts.texts import load_display_names
 
-WORDING_FILE = "words/words.yaml"
+DISPLAY_NAMES_FILE = "words/words.yaml"
 """The path of the wording file in an act's folder.
 
 It is in a subfolder, because files next to act.yaml are procedures.
@@ -43,28 +43,28 @@ class Wording(RegulationModel):
     fields: dict[str, Word] = Field(default_factory=dict)
 
 
-def select_wording(wording: Wording, *procedures: Procedure) -> Wording:
+def select_used_display_names(wording: Wording, *procedures: Procedure) -> Wording:
     """Return only the wording that these procedures use, so that unrelated names do not change an edition."""
     selected = {
         part: {code: entry for code, entry in getattr(wording, part).items() if code in codes}
-        for part, codes in _valid_codes(procedures).items()
+        for part, codes in _get_valid_codes_by_section(procedures).items()
     }
     return Wording(**{part: entries for part, entries in selected.items() if entries})
 
 
-def check_wording(wording: Wording, procedures: Sequence[Procedure]) -> Iterator[Fault]:
+def check_display_name_codes(wording: Wording, procedures: Sequence[Procedure]) -> Iterator[RegulationFault]:
     """Report names given for codes that the act does not have.
 
     Otherwise a misspelled code would be silently ignored.
     """
-    for part, codes in _valid_codes(procedures).items():
+    for part, codes in _get_valid_codes_by_section(procedures).items():
         for code in getattr(wording, part):
             if code not in codes:
                 message = "the act has no {code} here; available: {known}"
-                yield Fault((part, code), translate(message, code=code, known=sorted(codes)))
+                yield RegulationFault((part, code), translate_message(message, code=code, known=sorted(codes)))
 
 
-def _valid_codes(procedures: Sequence[Procedure]) -> dict[str, Collection[str]]:
+def _get_valid_codes_by_section(procedures: Sequence[Procedure]) -> dict[str, Collection[str]]:
     """Return the codes that can be given a name, by section of the wording file."""
     return {
         "procedures": [p.code for p in procedures],

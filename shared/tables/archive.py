@@ -9,22 +9,22 @@ from xml.parsers.expat import ExpatError, ParserCreate
 from zipfile import ZipFile, ZipInfo
 
 from shared.tables.refusals import BrokenTable, NoTable, StrictWorkbook, Unimportable, UnsafeWorkbook
-from shared.tables.sheets import MAX_PROBLEMS, MAX_ROWS
+from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, MAX_ROWS
 
 MEGABYTE = 1_000_000
 MAX_UNPACKED_BYTES = 600 * MEGABYTE
-MAX_IN_MEMORY_PART_BYTES = 80 * MEGABYTE
+MAX_IN_MEMORY_ZIP_ENTRY_BYTES = 80 * MEGABYTE
 """The size limit for each part that is not a sheet, because those parts are read into memory."""
-MAX_PARTS = 500
+MAX_XLSX_ZIP_ENTRIES = 500
 
-MAX_TAGS_PER_TREE = 100_000
+MAX_TAGS_PER_XML_TREE = 100_000
 """The tag limit for a part that is parsed as a tree, such as styles. It is ten times what thousands of formats need."""
-MAX_TAG_BYTES = 1 << 20
+MAX_XML_TAG_BYTES = 1 << 20
 """The size limit for one XML tag or comment. A streaming parser rescans an unfinished tag with every new chunk."""
 _SHEET_PATH_PATTERN = re.compile(r"xl/worksheets/[^/]+\.xml")
 _STRICT_OOXML_NAMESPACE = b"http://purl.oclc.org/ooxml/spreadsheetml/main"
 _CHUNK_BYTES = 1 << 20
-_OVERLAP_BYTES = 200
+_CHUNK_OVERLAP_BYTES = 200
 _ROW_TAG_PATTERN = re.compile(rb"<(?:\w{1,20}:)?row[ >/]")
 _MERGED_RANGE_PATTERN = re.compile(
     rb"<(?:\w{1,20}:)?mergeCell [^<>]{0,150}?ref=\"([A-Z]{1,3}[0-9]{1,7}(?::[A-Z]{1,3}[0-9]{1,7})?)\""
@@ -45,7 +45,7 @@ class SheetLayout(NamedTuple):
 
 
 @contextmanager
-def untrusted_file_errors() -> Iterator[None]:
+def convert_errors_to_broken_table() -> Iterator[None]:
     """Convert any unexpected exception raised while reading an untrusted file into BrokenTable."""
     try:
         yield
@@ -60,7 +60,7 @@ def validate_workbook_archive(file: Path) -> None:
 
     Raise NoTable, UnsafeWorkbook, StrictWorkbook or BrokenTable.
     """
-    with untrusted_file_errors(), ZipFile(file) as archive:
+    with convert_errors_to_broken_table(), ZipFile(file) as archive:
         parts = archive.infolist()
         if "xl/workbook.xml" not in archive.namelist():
             raise NoTable
@@ -75,23 +75,23 @@ def validate_workbook_archive(file: Path) -> None:
 def scan_sheet_layout(file: Path, part: str) -> SheetLayout:
     """Count a sheet's rows and find its merged ranges without reading its cells. Raises BrokenTable."""
     rows, merged, hidden = 0, set[str](), set[int]()
-    with untrusted_file_errors():
+    with convert_errors_to_broken_table():
         for text in _iter_overlapping_chunks(file, part):
-            rows += len(_ROW_TAG_PATTERN.findall(text[:-_OVERLAP_BYTES]))
-            if len(merged) < MAX_PROBLEMS:
+            rows += len(_ROW_TAG_PATTERN.findall(text[:-_CHUNK_OVERLAP_BYTES]))
+            if len(merged) < MAX_REPORTED_TABLE_ERRORS:
                 merged |= {cell_range.decode() for cell_range in _MERGED_RANGE_PATTERN.findall(text)}
             if len(hidden) < MAX_ROWS and b" hidden=" in text:
                 hidden.update(map(int, _HIDDEN_ROW_PATTERN.findall(text)))
-    return SheetLayout(rows, tuple(sorted(merged)[:MAX_PROBLEMS]), frozenset(hidden))
+    return SheetLayout(rows, tuple(sorted(merged)[:MAX_REPORTED_TABLE_ERRORS]), frozenset(hidden))
 
 
 def _exceeds_size_limits(parts: list[ZipInfo]) -> bool:
     """Return whether the declared sizes exceed the limits. No more than the declared size is ever unpacked."""
     others = [part.file_size for part in parts if not _SHEET_PATH_PATTERN.fullmatch(part.filename)]
     return (
-        len(parts) > MAX_PARTS
+        len(parts) > MAX_XLSX_ZIP_ENTRIES
         or sum(p.file_size for p in parts) > MAX_UNPACKED_BYTES
-        or max(others, default=0) > MAX_IN_MEMORY_PART_BYTES
+        or max(others, default=0) > MAX_IN_MEMORY_ZIP_ENTRY_BYTES
     )
 
 
@@ -103,17 +103,17 @@ def _reject_unsafe_xml(archive: ZipFile, part: ZipInfo) -> None:
     """
     parser = ParserCreate()
     parser.StartDoctypeDeclHandler = _reject_doctype
-    max_tags = MAX_TAGS_PER_TREE if _is_parsed_as_tree(part.filename) else part.file_size
+    max_tags = MAX_TAGS_PER_XML_TREE if _is_parsed_as_xml_tree(part.filename) else part.file_size
     bytes_fed = tags = 0
     with archive.open(part) as stream, suppress(ExpatError):  # a picture isn't XML
         while text := stream.read(_CHUNK_BYTES):
             parser.Parse(text)
             bytes_fed, tags = bytes_fed + len(text), tags + text.count(b"<")
-            if tags > max_tags or bytes_fed - parser.CurrentByteIndex >= MAX_TAG_BYTES:
+            if tags > max_tags or bytes_fed - parser.CurrentByteIndex >= MAX_XML_TAG_BYTES:
                 raise _unsafe_workbook_error()
 
 
-def _is_parsed_as_tree(name: str) -> bool:
+def _is_parsed_as_xml_tree(name: str) -> bool:
     return (
         name.endswith((".xml", ".rels"))
         and not _SHEET_PATH_PATTERN.fullmatch(name)
@@ -135,5 +135,5 @@ def _iter_overlapping_chunks(file: Path, part: str) -> Iterator[bytes]:
         overlap = b""
         while chunk := stream.read(_CHUNK_BYTES):
             yield (text := overlap + chunk)
-            overlap = text[-_OVERLAP_BYTES:]
-        yield overlap + b" " * _OVERLAP_BYTES
+            overlap = text[-_CHUNK_OVERLAP_BYTES:]
+        yield overlap + b" " * _CHUNK_OVERLAP_BYTES

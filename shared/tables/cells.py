@@ -9,7 +9,7 @@ from decimal import Context, Decimal
 
 from shared.tables import refusals
 
-Cell = str | int | float | bool | date | time | None
+CellValue = str | int | float | bool | date | time | None
 MAX_CELL_LENGTH = 32_767
 """The number of characters that spreadsheet programs allow in a cell."""
 SPREADSHEET_PRECISION_DIGITS = 15
@@ -20,7 +20,7 @@ _DATE_SUFFIX_PATTERN = re.compile(r" ?([гж]\.?| 0?0:00(:00)?)$")
 _FLOAT_ARTIFACT_PATTERN = re.compile(r"-?(?=[0-9.]{17})[0-9]+\.[0-9]{3,}")
 
 
-def validate_cell(cell: Cell) -> Cell:
+def validate_cell(cell: CellValue) -> CellValue:
     """Return the cell if a person could have typed it. Raise CellTooLong or ControlCharacter otherwise."""
     if isinstance(cell, str) and len(cell) > MAX_CELL_LENGTH:
         raise refusals.CellTooLong(characters=MAX_CELL_LENGTH)
@@ -29,14 +29,14 @@ def validate_cell(cell: Cell) -> Cell:
     return cell
 
 
-def text(cell: Cell) -> str:
+def text(cell: CellValue) -> str:
     """Return the cell as one line of text. A whole number is written without decimals."""
     if isinstance(cell, float) and cell.is_integer():
         cell = int(cell)
     return " ".join(str(cell).split())
 
 
-def read_id_digits(cell: Cell, dropped_zeros_pattern: re.Pattern[str]) -> str:
+def read_iin_or_bin_digits(cell: CellValue, dropped_zeros_pattern: re.Pattern[str]) -> str:
     """Return the digits of an IIN or BIN, without validating them.
 
     Leading zeros that a spreadsheet program dropped are restored in numeric cells, and in text that matches
@@ -49,7 +49,7 @@ def read_id_digits(cell: Cell, dropped_zeros_pattern: re.Pattern[str]) -> str:
     return digits.zfill(12) if is_number or dropped_zeros_pattern.fullmatch(digits) else digits
 
 
-def day(cell: Cell) -> date:
+def day(cell: CellValue) -> date:
     """Parse a date cell, or text such as `2022-12-31` or `31.12.2022`. Raise NoDay for anything else."""
     if isinstance(cell, datetime):
         if cell.time() != time():
@@ -68,17 +68,17 @@ def parse_date_text(date_text: str) -> date:
     dotted_match = re.fullmatch(r"([0-9]{1,2})\.([0-9]{1,2})\.([0-9]{4})", date_text)
     parts = iso_match.groups() if iso_match else dotted_match.groups()[::-1] if dotted_match else None
     try:
-        return date(*map(int, parts)) if parts else _raise_no_day()
+        return date(*map(int, parts)) if parts else _raise_invalid_date()
     except ValueError:
-        return _raise_no_day()
+        return _raise_invalid_date()
 
 
-def tenge(cell: Cell) -> Decimal:
+def tenge(cell: CellValue) -> Decimal:
     """Parse an amount in tenge with at most two decimals. Raise NotAnAmount otherwise."""
     return parse_decimal(cell, 2, refusals.NotAnAmount)
 
 
-def count(cell: Cell) -> int:
+def count(cell: CellValue) -> int:
     """Parse a non-negative whole number.
 
     `2,00` is accepted, because some programs show every number with two decimals.
@@ -91,7 +91,7 @@ def count(cell: Cell) -> int:
     return int(value)
 
 
-def parse_decimal(cell: Cell, places: int, refusal: type[refusals.Unimportable]) -> Decimal:
+def parse_decimal(cell: CellValue, places: int, refusal: type[refusals.Unimportable]) -> Decimal:
     """Parse an exact number with at most `places` decimals.
 
     Text may use spaces between thousands and a decimal comma.
@@ -107,7 +107,7 @@ def parse_decimal(cell: Cell, places: int, refusal: type[refusals.Unimportable])
     return Decimal(number_text)
 
 
-def _raise_no_day() -> date:
+def _raise_invalid_date() -> date:
     raise refusals.NoDay
 
 

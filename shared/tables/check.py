@@ -11,15 +11,15 @@ from openpyxl.utils.cell import range_boundaries
 from pydantic import BaseModel
 
 from shared.tables import delimited, refusals, workbook
-from shared.tables.columns import Table
-from shared.tables.headings import HEADER_SEARCH_ROWS, SheetHeadings, is_help_row, match_headings
-from shared.tables.rows import CellError, Row
-from shared.tables.sheets import MAX_PROBLEMS, MAX_ROWS, TableRow, TableSheet, is_zip_file
+from shared.tables.columns import TableDefinition
+from shared.tables.headings import MAX_ROWS_TO_SEARCH_FOR_HEADER, SheetHeadings, is_template_help_row, match_headings
+from shared.tables.rows import CellError, TableRowReader
+from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, MAX_ROWS, TableRow, TableSheet, is_zip_file
 from shared.texts.languages import Language
-from shared.texts.texts import field_error_text, load_problem_texts, problem_text
+from shared.texts.texts import load_problem_texts, render_field_error_text, render_problem_text
 
 PROGRESS_INTERVAL_ROWS = 500
-RowModel = TypeVar("RowModel", bound=BaseModel)
+RowModelT = TypeVar("RowModelT", bound=BaseModel)
 ProgressCallback = Callable[[int, int], None]
 """A callback that periodically receives the number of rows checked and the estimated total."""
 
@@ -40,14 +40,14 @@ class TableProblem(NamedTuple):
     def localize(self, language: Language) -> dict[str, str | None]:
         """Return the error in the given language: sheet, cell, description, how to fix it, and code."""
         if self.code in load_problem_texts():
-            message = problem_text(self.code, language, self.params)
+            message = render_problem_text(self.code, language, self.params)
             what, how = message.title, message.fix
         else:
-            what, how = field_error_text(self.code, language, self.params)
+            what, how = render_field_error_text(self.code, language, self.params)
         return {"sheet": self.sheet, "cell": self.cell, "what": what, "how": how, "code": self.code}
 
 
-class CheckedTable(NamedTuple):
+class TableValidationResult(NamedTuple):
     """The result of validating a table: its number of rows and its errors. Use the rows only if `problems` is empty.
 
     `counts` holds additional counts that are specific to the kind of table.
@@ -61,7 +61,7 @@ class CheckedTable(NamedTuple):
 class WrongTable(Exception):
     """The table has invalid rows, so nothing was imported."""
 
-    def __init__(self, checked: CheckedTable) -> None:
+    def __init__(self, checked: TableValidationResult) -> None:
         super().__init__(f"{len(checked.problems)} problems")
         self.checked = checked
 
@@ -70,13 +70,13 @@ def ignore_progress(_done: int, _total: int) -> None:
     """Ignore a progress report."""
 
 
-def check_table(
+def validate_table_file(
     file: Path,
-    table: Table,
-    parse_row: Callable[[Row], RowModel | None],
+    table: TableDefinition,
+    parse_row: Callable[[TableRowReader], RowModelT | None],
     output_path: Path,
     progress: ProgressCallback = ignore_progress,
-) -> CheckedTable:
+) -> TableValidationResult:
     """Validate an XLSX or CSV file and return its errors. Invalid content never raises an exception.
 
     `parse_row` returns a model for each row or records errors on its cells. A row for which it does neither is skipped.
@@ -95,30 +95,35 @@ def check_table(
             checker.problems.append(TableProblem(checker.sheet, None, refused.code(), refused.params))
     if checker.problems:
         output_path.unlink()
-    return CheckedTable(checker.rows, tuple(checker.problems))
+    return TableValidationResult(checker.rows, tuple(checker.problems))
 
 
-def read_checked_rows(path: Path, model: type[RowModel]) -> Iterator[RowModel]:
+def read_validated_rows(path: Path, model: type[RowModelT]) -> Iterator[RowModelT]:
     """Yield the rows that `check_table` wrote to this file, in the table's order."""
     with gzip.open(path, "rt", encoding="utf-8") as stream:
         for line in stream:
             yield model.model_validate_json(line)
 
 
-def iter_batches(rows: Iterator[RowModel], size: int) -> Iterator[list[RowModel]]:
+def iter_batches(rows: Iterator[RowModelT], size: int) -> Iterator[list[RowModelT]]:
     """Yield the rows in lists of at most `size`, so that each list can be imported by its own command."""
     while part := list(islice(rows, size)):
         yield part
 
 
-class _TableChecker(Generic[RowModel]):
-    def __init__(self, table: Table, parse_row: Callable[[Row], RowModel | None], progress: ProgressCallback) -> None:
+class _TableChecker(Generic[RowModelT]):
+    def __init__(
+        self,
+        table: TableDefinition,
+        parse_row: Callable[[TableRowReader], RowModelT | None],
+        progress: ProgressCallback,
+    ) -> None:
         self.table, self.parse_row, self.progress = table, parse_row, progress
         self.problems: list[TableProblem] = []
         self.sheet: str | None = None
         self.rows = self.rows_seen = self.rows_expected = 0
 
-    def iter_valid_rows(self, sheets: Iterator[TableSheet]) -> Iterator[RowModel]:
+    def iter_valid_rows(self, sheets: Iterator[TableSheet]) -> Iterator[RowModelT]:
         """Yield the models of the valid rows of all sheets. Every sheet that is not empty must have a header row."""
         has_headings = False
         for sheet in sheets:
@@ -129,7 +134,7 @@ class _TableChecker(Generic[RowModel]):
                 yield from self._parse_rows(sheet, sheet_headings)
         self.progress(self.rows_seen, self.rows_seen)
         if not self.problems and not self.rows:
-            self._add_refusal(None, None, self.table.no_rows() if has_headings else self.table.no_headings())
+            self._record_table_error(None, None, self.table.no_rows() if has_headings else self.table.no_headings())
 
     def _find_headings(self, sheet: TableSheet) -> SheetHeadings | None:
         """Find a sheet's header row.
@@ -138,52 +143,54 @@ class _TableChecker(Generic[RowModel]):
         """
         has_content = False
         for row in sheet.rows:
-            self._count_row()
-            if row.is_blank or is_help_row(row, self.table):
+            self._count_row_and_report_progress()
+            if row.is_blank or is_template_help_row(row, self.table):
                 continue
-            if row.number <= HEADER_SEARCH_ROWS and (columns := match_headings(row, self.table)):
+            if row.number <= MAX_ROWS_TO_SEARCH_FOR_HEADER and (columns := match_headings(row, self.table)):
                 sheet_headings = SheetHeadings(self.table, row, columns)
                 for cell, refused in sheet_headings.iter_errors():
-                    self._add_refusal(sheet.name, cell, refused)
+                    self._record_table_error(sheet.name, cell, refused)
                 for merged in sheet.merged:
                     # further ranges were not read
-                    if _extends_below_row(merged, row) or len(sheet.merged) == MAX_PROBLEMS:
-                        self._add_refusal(sheet.name, merged, refusals.MergedCells())
+                    if _merged_range_extends_below_row(merged, row) or len(sheet.merged) == MAX_REPORTED_TABLE_ERRORS:
+                        self._record_table_error(sheet.name, merged, refusals.MergedCells())
                 return sheet_headings
             has_content = True
-            if row.number >= HEADER_SEARCH_ROWS:
+            if row.number >= MAX_ROWS_TO_SEARCH_FOR_HEADER:
                 break
         if has_content:
-            self._add_refusal(sheet.name, None, self.table.no_headings())
+            self._record_table_error(sheet.name, None, self.table.no_headings())
         return None
 
-    def _parse_rows(self, sheet: TableSheet, sheet_headings: SheetHeadings) -> Iterator[RowModel]:
+    def _parse_rows(self, sheet: TableSheet, sheet_headings: SheetHeadings) -> Iterator[RowModelT]:
         for line in sheet.rows:
-            self._count_row()
+            self._count_row_and_report_progress()
             if line.is_blank:
                 continue
-            row = Row(sheet.name, line, sheet_headings)
+            row = TableRowReader(sheet.name, line, sheet_headings)
             parsed = self.parse_row(row)
             self.rows += parsed is not None or bool(row.errors)
-            self._add_problems(sheet.name, row.errors, sheet_headings)
+            self._record_cell_errors(sheet.name, row.errors, sheet_headings)
             if parsed is not None and not self.problems:
                 yield parsed
 
-    def _add_refusal(self, sheet: str | None, cell: str | None, refused: refusals.Unimportable) -> None:
+    def _record_table_error(self, sheet: str | None, cell: str | None, refused: refusals.Unimportable) -> None:
         """Record one error. Raise TooManyProblems when the limit is reached."""
-        self._add_problems(sheet, (CellError.from_refusal(cell, refused),))
+        self._record_cell_errors(sheet, (CellError.from_refusal(cell, refused),))
 
-    def _add_problems(
+    def _record_cell_errors(
         self, sheet: str | None, cell_errors: tuple[CellError, ...], sheet_headings: SheetHeadings | None = None
     ) -> None:
         self.problems += (
-            TableProblem(sheet, *cell_error, sheet_headings.heading_above(cell_error.cell) if sheet_headings else None)
+            TableProblem(
+                sheet, *cell_error, sheet_headings.get_heading_above_cell(cell_error.cell) if sheet_headings else None
+            )
             for cell_error in cell_errors
         )
-        if len(self.problems) >= MAX_PROBLEMS:
+        if len(self.problems) >= MAX_REPORTED_TABLE_ERRORS:
             raise refusals.TooManyProblems(problems=len(self.problems))
 
-    def _count_row(self) -> None:
+    def _count_row_and_report_progress(self) -> None:
         self.rows_seen += 1
         if self.rows_seen > MAX_ROWS:
             raise refusals.TooManyRows(rows=MAX_ROWS)
@@ -191,5 +198,5 @@ class _TableChecker(Generic[RowModel]):
             self.progress(self.rows_seen, max(self.rows_expected, self.rows_seen))
 
 
-def _extends_below_row(merged: str, row: TableRow) -> bool:
+def _merged_range_extends_below_row(merged: str, row: TableRow) -> bool:
     return (range_boundaries(merged)[3] or 0) > row.number

@@ -10,12 +10,12 @@ from shared.kernel.runtime.limited_subprocess import (
     SendMessage,
     run_in_subprocess,
 )
-from shared.tables.check import CheckedTable, TableProblem
+from shared.tables.check import TableProblem, TableValidationResult
 from shared.tables.refusals import TooLargeToCheck
 
 AsyncProgressCallback = Callable[[int, int], Awaitable[None]]
 """An async callback that periodically receives the number of rows checked and the estimated total."""
-TABLE_CHECK_LIMITS = ResourceLimits(768 << 20, 1200)
+TABLE_VALIDATION_RESOURCE_LIMITS = ResourceLimits(768 << 20, 1200)
 """Memory and time limits, about three times what the largest valid tables need.
 
 A workbook of 100,000 full rows with texts of nearly the maximum length took 290 MB and 200 seconds.
@@ -26,35 +26,35 @@ async def discard_progress(_done: int, _total: int) -> None:
     """Ignore a progress report."""
 
 
-async def check_in_subprocess(
-    check: partial[CheckedTable],
+async def validate_table_in_subprocess(
+    check: partial[TableValidationResult],
     on_progress: AsyncProgressCallback = discard_progress,
-    limits: ResourceLimits = TABLE_CHECK_LIMITS,
-) -> CheckedTable:
+    limits: ResourceLimits = TABLE_VALIDATION_RESOURCE_LIMITS,
+) -> TableValidationResult:
     """Run a table check in a subprocess and return its result. `check` must have all arguments bound except `progress`.
 
     Exceeding a limit is returned as a TooLargeToCheck problem. Raise CheckFailed if the subprocess fails.
     """
-    problems, checked = list[TableProblem](), list[CheckedTable]()
+    problems, checked = list[TableProblem](), list[TableValidationResult]()
 
-    async def on_message(message: list[Any]) -> None:
+    async def handle_subprocess_message(message: list[Any]) -> None:
         match message:
             case ["seen", done, total]:
                 await on_progress(done, total)
             case ["wrong", *problem]:
                 problems.append(TableProblem(*problem))
             case ["checked", rows, counts]:
-                checked.append(CheckedTable(rows, tuple(problems), counts))
+                checked.append(TableValidationResult(rows, tuple(problems), counts))
 
     try:
-        await run_in_subprocess(partial(_run_check, check), on_message, limits)
+        await run_in_subprocess(partial(_run_table_validation, check), handle_subprocess_message, limits)
     except ResourceLimitExceeded:
         refused = TooLargeToCheck()
-        return CheckedTable(0, (TableProblem(None, None, refused.code(), refused.params),))
+        return TableValidationResult(0, (TableProblem(None, None, refused.code(), refused.params),))
     return checked[0]
 
 
-def _run_check(check: partial[CheckedTable], send: SendMessage) -> None:
+def _run_table_validation(check: partial[TableValidationResult], send: SendMessage) -> None:
     """Run the check inside the subprocess and send its progress, errors and result to the parent."""
     result = check(progress=partial(send, "seen"))
     for problem in result.problems:

@@ -7,7 +7,7 @@ from functools import cached_property
 from typing import Any
 
 from shared.procedure.basics import Code, Names, RegulationModel
-from shared.tables.cells import Cell
+from shared.tables.cells import CellValue
 from shared.tables.refusals import Unimportable
 
 _CYRILLIC_TO_LATIN = str.maketrans("ёәөіасеорухкмтнвһ", "eəɵiaceopyxkmthbh")
@@ -18,7 +18,7 @@ Older Kazakh texts mix them invisibly.
 _HEADING_SEPARATOR_PATTERNS = r"[/\n]", r"[/\n()]"
 
 
-class Column(RegulationModel):
+class ColumnDefinition(RegulationModel):
     """The definition of one column of a table.
 
     `reads` names its cell reader, or is empty if the column is ignored. `required` means that every row must fill it
@@ -40,33 +40,35 @@ class Column(RegulationModel):
 
 
 @dataclass(frozen=True)
-class Table:
+class TableDefinition:
     """The definition of a kind of table. A header row is recognised by the first column's heading.
 
     `no_headings` and `no_rows` are the refusals for a file without headings or without rows.
     """
 
-    columns: tuple[Column, ...]
-    readers: Mapping[str, Callable[[Cell], Any]]
+    columns: tuple[ColumnDefinition, ...]
+    readers: Mapping[str, Callable[[CellValue], Any]]
     no_headings: type[Unimportable]
     no_rows: type[Unimportable]
 
     @cached_property
-    def headings(self) -> Mapping[str, Column]:
+    def columns_by_heading(self) -> Mapping[str, ColumnDefinition]:
         """The columns by every accepted heading, normalised with `normalize_heading`."""
         return {
             normalize_heading(name): c
             for c in self.columns
-            for name in (c.code, *c.heading.by_language.values(), *c.also)
+            for name in (c.code, *c.heading.text_by_language.values(), *c.also)
         }
 
-    def find_column(self, heading: str) -> Column | None:
+    def find_column(self, heading: str) -> ColumnDefinition | None:
         """Return the column that has this heading, or None."""
-        if exact := self.headings.get(normalize_heading(heading)):
+        if exact := self.columns_by_heading.get(normalize_heading(heading)):
             return exact
         for separator in _HEADING_SEPARATOR_PATTERNS:
             parts = [
-                self.headings.get(normalize_heading(part)) for part in re.split(separator, heading) if part.strip()
+                self.columns_by_heading.get(normalize_heading(part))
+                for part in re.split(separator, heading)
+                if part.strip()
             ]
             if parts and parts[0] and parts[0].also and all(part is parts[0] for part in parts):
                 return parts[0]

@@ -8,9 +8,9 @@ from itertools import count, islice
 from pathlib import Path
 from typing import TextIO
 
-from shared.tables.cells import MAX_CELL_LENGTH, Cell
-from shared.tables.columns import Table
-from shared.tables.headings import HEADER_SEARCH_ROWS, match_headings
+from shared.tables.cells import MAX_CELL_LENGTH, CellValue
+from shared.tables.columns import TableDefinition
+from shared.tables.headings import MAX_ROWS_TO_SEARCH_FOR_HEADER, match_headings
 from shared.tables.refusals import (
     BrokenTable,
     FormulaInCell,
@@ -21,7 +21,7 @@ from shared.tables.refusals import (
 )
 from shared.tables.sheets import MAX_COLUMNS, TableRow, TableSheet, UnreadableCell, build_row
 
-SEPARATORS = ",;\t|"
+CSV_SEPARATORS = ",;\t|"
 ENCODING_BY_BOM = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 KAZAKH_ENCODING = "kz1048"
 """The encoding in which Kazakh and Russian Excel save CSV. It equals cp1251 except for letters of other languages."""
@@ -34,15 +34,15 @@ _UTF8_CYRILLIC_PATTERN = re.compile(rb"(?:[\xd0-\xd3][\x80-\xbf](?:[\x00-\x7f]|\
 """Matches six Cyrillic letters in a run of valid UTF-8. In KZ-1048, each would be a capital followed by a Kazakh
 letter.
 """
-_OVERLAP_BYTES = 200
+_CHUNK_OVERLAP_BYTES = 200
 _WELL_QUOTED_CELL_PATTERN = r'(?:"(?:[^"]++|"")*+"[ \t]*|(?!")[^{0}\r\n]*)(?:{0}|\r?\n?\Z)'
 """Matches one CSV cell and its terminator. The cell is either fully quoted or does not start with a quote."""
 
 
-def read_sheets(file: Path, table: Table) -> Iterator[TableSheet]:
+def read_sheets(file: Path, table: TableDefinition) -> Iterator[TableSheet]:
     """Yield the CSV file as a single sheet. Raise NoTable, UnknownEncoding, TwoEncodings or BrokenTable."""
     encoding = _detect_encoding(file)
-    separator = max(SEPARATORS, key=lambda candidate: _count_headings(file, encoding, candidate, table))
+    separator = max(CSV_SEPARATORS, key=lambda candidate: _count_headings(file, encoding, candidate, table))
     yield TableSheet(None, _iter_rows(file, encoding, separator), _count_lines(file))
 
 
@@ -67,7 +67,7 @@ def _contains_utf8(file: Path) -> bool:
         while chunk := stream.read(_CHUNK_SIZE):
             if _UTF8_CYRILLIC_PATTERN.search(overlap + chunk):
                 return True
-            overlap = chunk[-_OVERLAP_BYTES:]
+            overlap = chunk[-_CHUNK_OVERLAP_BYTES:]
     return False
 
 
@@ -81,10 +81,10 @@ def _can_decode(file: Path, encoding: str) -> bool:
     return True
 
 
-def _count_headings(file: Path, encoding: str, separator: str, table: Table) -> int:
+def _count_headings(file: Path, encoding: str, separator: str, table: TableDefinition) -> int:
     """Return how many column headings are recognised when the file is split with this separator."""
     try:
-        top_rows = list(islice(_iter_rows(file, encoding, separator), HEADER_SEARCH_ROWS))
+        top_rows = list(islice(_iter_rows(file, encoding, separator), MAX_ROWS_TO_SEARCH_FOR_HEADER))
     except BrokenTable:
         return 0
     return max((len(match_headings(row, table)) for row in top_rows), default=0)
@@ -129,7 +129,7 @@ class _BoundedLineReader:
         return line
 
 
-def _parse_misquoted_row(row_text: str, separator: str) -> list[Cell | UnreadableCell]:
+def _parse_misquoted_row(row_text: str, separator: str) -> list[CellValue | UnreadableCell]:
     """Parse a row with ambiguous quotes and mark the offending cell as unreadable. Raise BrokenTable if that fails."""
     try:
         cells = [_cell_value(cell) for cell in next(csv.reader(StringIO(row_text, newline=""), delimiter=separator))]
@@ -144,7 +144,7 @@ def _parse_misquoted_row(row_text: str, separator: str) -> list[Cell | Unreadabl
     return cells
 
 
-def _cell_value(cell: str) -> Cell | UnreadableCell:
+def _cell_value(cell: str) -> CellValue | UnreadableCell:
     return UnreadableCell(FormulaInCell) if cell.startswith("=") else cell
 
 

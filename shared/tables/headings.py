@@ -7,10 +7,10 @@ from functools import cached_property
 from openpyxl.utils import get_column_letter
 
 from shared.tables import refusals
-from shared.tables.columns import Column, Table, normalize_heading
+from shared.tables.columns import ColumnDefinition, TableDefinition, normalize_heading
 from shared.tables.sheets import MAX_COLUMNS, TableRow, is_blank
 
-HEADER_SEARCH_ROWS = 20
+MAX_ROWS_TO_SEARCH_FOR_HEADER = 20
 """The header row must be among this many first rows. A title may be above it."""
 
 
@@ -18,12 +18,12 @@ HEADER_SEARCH_ROWS = 20
 class SheetHeadings:
     """A sheet's header row, and the table's columns by their zero-based position in it."""
 
-    table: Table
+    table: TableDefinition
     row: TableRow
-    columns: Mapping[int, Column]
+    columns: Mapping[int, ColumnDefinition]
 
     @cached_property
-    def required_columns(self) -> list[Column]:
+    def required_columns(self) -> list[ColumnDefinition]:
         """The columns that every row must fill in.
 
         If a column is present as separate parts, the parts are required instead.
@@ -35,11 +35,11 @@ class SheetHeadings:
             if column.required and (column.part_of in split if column.part_of else column.code not in split)
         ]
 
-    def missing_columns(self) -> list[Column]:
+    def missing_columns(self) -> list[ColumnDefinition]:
         """Return the required columns that the header row lacks."""
         return [column for column in self.required_columns if column not in self.columns.values()]
 
-    def position_of(self, code: str) -> int:
+    def get_column_position(self, code: str) -> int:
         """Return a column's zero-based position, or 0 if the sheet does not have it."""
         return next((position for position, column in self.columns.items() if column.code == code), 0)
 
@@ -51,7 +51,7 @@ class SheetHeadings:
             for position in self.columns
         }
 
-    def heading_above(self, cell: str | None) -> str | None:
+    def get_heading_above_cell(self, cell: str | None) -> str | None:
         """Return the heading above a cell such as `B7`, or None."""
         return self._heading_by_letter.get((cell or "").rstrip("0123456789"))
 
@@ -73,11 +73,11 @@ class SheetHeadings:
                     refusals.AlsoInParts(other=cell_address(parts[column.code], self.row)),
                 )
         if absent := self.missing_columns():
-            heading_list = "; ".join(" / ".join(column.heading.by_language.values()) for column in absent)
+            heading_list = "; ".join(" / ".join(column.heading.text_by_language.values()) for column in absent)
             yield cell_address(0, self.row), refusals.MissingColumns(columns=heading_list)
 
 
-def match_headings(row: TableRow, table: Table) -> dict[int, Column]:
+def match_headings(row: TableRow, table: TableDefinition) -> dict[int, ColumnDefinition]:
     """Return the columns that a row's cells name, by position, or nothing if the table's key column is not among
     them.
     """
@@ -88,7 +88,7 @@ def match_headings(row: TableRow, table: Table) -> dict[int, Column]:
     return matched if table.columns[0] in matched.values() else {}
 
 
-def is_help_row(row: TableRow, table: Table) -> bool:
+def is_template_help_row(row: TableRow, table: TableDefinition) -> bool:
     """Return whether a row belongs to the template's help, whose rows start with a heading in quotation marks.
 
     The rest of the row is ignored, so that files made from older templates are still accepted.
@@ -97,7 +97,7 @@ def is_help_row(row: TableRow, table: Table) -> bool:
     return (
         isinstance(first, str)
         and first == quote_heading(first[1:-1])
-        and normalize_heading(first[1:-1]) in table.headings
+        and normalize_heading(first[1:-1]) in table.columns_by_heading
     )
 
 

@@ -9,10 +9,10 @@ import yaml
 from pydantic import TypeAdapter
 
 from shared.identity.number import Iin, parse_iin
-from shared.tables.cells import Cell, read_id_digits, text
-from shared.tables.columns import Column, Table
+from shared.tables.cells import CellValue, read_iin_or_bin_digits, text
+from shared.tables.columns import ColumnDefinition, TableDefinition
 from shared.tables.refusals import Unimportable
-from shared.tables.rows import Row
+from shared.tables.rows import TableRowReader
 
 _IIN_WITHOUT_ZEROS_PATTERN = re.compile(r"([1-9]?(0[1-9]|1[0-2])|[1-9])(0[1-9]|[12][0-9]|3[01])[56][0-9]{5}")
 """Matches the IIN of a person born in 2000 to 2009 after a spreadsheet dropped its leading zeros."""
@@ -61,14 +61,16 @@ class WrongAccount(Unimportable):
     """The IBAN's check digits are wrong, so at least one character is mistyped."""
 
 
-def iin(cell: Cell) -> Iin:
+def iin(cell: CellValue) -> Iin:
     """Read an IIN, restoring dropped leading zeros. The check digit confirms that they were restored correctly."""
     return parse_iin(
-        read_id_digits(_INVISIBLE_PATTERN.sub("", cell) if isinstance(cell, str) else cell, _IIN_WITHOUT_ZEROS_PATTERN)
+        read_iin_or_bin_digits(
+            _INVISIBLE_PATTERN.sub("", cell) if isinstance(cell, str) else cell, _IIN_WITHOUT_ZEROS_PATTERN
+        )
     )
 
 
-def words(cell: Cell) -> str:
+def words(cell: CellValue) -> str:
     """Read text in Unicode NFC form. A dash is read as an empty value."""
     value = normalize("NFC", text(_INVISIBLE_PATTERN.sub("", text(cell))))
     if re.search(r"\?[^\W\d]", value):
@@ -76,7 +78,7 @@ def words(cell: Cell) -> str:
     return "" if re.fullmatch(r"[-–—]+", value) else value
 
 
-def name(cell: Cell) -> str:
+def name(cell: CellValue) -> str:
     """Read a person's name or a part of it."""
     value = words(cell)
     if re.search(r"\d", value):
@@ -88,7 +90,7 @@ def name(cell: Cell) -> str:
     return value
 
 
-def account(cell: Cell) -> str:
+def account(cell: CellValue) -> str:
     """Read a Kazakh IBAN and remove its spaces. A dash is read as an empty value."""
     iban = re.sub(r"\s", "", words(cell)).upper().translate(_CYRILLIC_TO_LATIN)
     if iban and not _IBAN_PATTERN.fullmatch(iban):
@@ -99,23 +101,25 @@ def account(cell: Cell) -> str:
 
 
 @cache
-def people_table() -> Table:
+def load_people_table_definition() -> TableDefinition:
     """Return the definition of a table of people, loaded from people.yaml."""
     column_data = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))
     readers = {reader.__name__: reader for reader in (iin, name, words, account)}
-    return Table(TypeAdapter(tuple[Column, ...]).validate_python(column_data), readers, NoIinColumn, NobodyListed)
+    return TableDefinition(
+        TypeAdapter(tuple[ColumnDefinition, ...]).validate_python(column_data), readers, NoIinColumn, NobodyListed
+    )
 
 
-def is_person_row(row: Row) -> bool:
+def is_person_row(row: TableRowReader) -> bool:
     """Return whether a row should be read as a person. Record an error for a hidden or struck-through row."""
-    if _is_numbering_row(row):
+    if _has_only_row_or_column_numbers(row):
         return False
     if row.row.set_aside:
         row.add_error("iin", RowSetAside())
     return not row.row.set_aside
 
 
-def _is_numbering_row(row: Row) -> bool:
+def _has_only_row_or_column_numbers(row: TableRowReader) -> bool:
     """Return whether a row has only a row number, or only numbers the columns, as forms do below their headings."""
     if row.cells.keys() <= {"position"}:
         number = row.cells.get("position")

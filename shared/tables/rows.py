@@ -9,11 +9,11 @@ from pydantic_core import ErrorDetails
 from shared.refusal import Refused
 from shared.tables import refusals
 from shared.tables.cells import validate_cell
-from shared.tables.columns import Column
+from shared.tables.columns import ColumnDefinition
 from shared.tables.headings import SheetHeadings, cell_address
 from shared.tables.sheets import MAX_COLUMNS, TableRow, UnreadableCell, is_blank
 
-RowModel = TypeVar("RowModel")
+RowModelT = TypeVar("RowModelT")
 
 
 class CellError(NamedTuple):
@@ -30,7 +30,7 @@ class CellError(NamedTuple):
         return cls(cell, refused.code(), refused.params)
 
 
-class Row:
+class TableRowReader:
     """A table row being parsed: its non-empty cells by column code, and the errors found in them."""
 
     def __init__(self, sheet: str | None, row: TableRow, headings: SheetHeadings) -> None:
@@ -40,7 +40,9 @@ class Row:
             headings.columns[position].code: cell for position, cell in filled if position in headings.columns
         }
         self._stray_errors = tuple(
-            self._errors_for_stray_cells(position for position, _ in filled if position not in headings.columns)
+            self._errors_for_cells_without_heading(
+                position for position, _ in filled if position not in headings.columns
+            )
         )
         self._errors: list[CellError] = []
 
@@ -49,13 +51,13 @@ class Row:
         """The errors found so far, plus errors for values in columns without a heading, which would be lost."""
         return (*self._errors, *self._stray_errors)
 
-    def read_values(self, columns: Sequence[Column]) -> dict[str, Any]:
+    def read_values(self, columns: Sequence[ColumnDefinition]) -> dict[str, Any]:
         """Return the parsed values of the non-empty cells in these columns, by column code."""
         return {column.code: value[0] for column in columns if (value := self._read_cell(column))}
 
     def build_model(
-        self, adapter: TypeAdapter[RowModel], values: Mapping[str, Any], columns: Sequence[Column]
-    ) -> RowModel | None:
+        self, adapter: TypeAdapter[RowModelT], values: Mapping[str, Any], columns: Sequence[ColumnDefinition]
+    ) -> RowModelT | None:
         """Validate the values of these columns as a model. If that fails, record the cell errors and return None."""
         try:
             return adapter.validate_python(values)
@@ -66,22 +68,22 @@ class Row:
 
     def add_error(self, code: str, refused: Refused) -> None:
         """Record an error for the cell in the column with this code."""
-        cell_error = CellError.from_refusal(self.address(code), refused)
+        cell_error = CellError.from_refusal(self.get_cell_address(code), refused)
         if cell_error not in self._errors:
             self._errors.append(cell_error)
 
-    def has_column(self, column: Column) -> bool:
+    def has_column(self, column: ColumnDefinition) -> bool:
         return column in self.headings.columns.values()
 
-    def address(self, code: str) -> str:
+    def get_cell_address(self, code: str) -> str:
         """Return the address, such as `B7`, of this row's cell in the column with this code."""
-        return cell_address(self.headings.position_of(code), self.row)
+        return cell_address(self.headings.get_column_position(code), self.row)
 
-    def qualified_address(self, code: str) -> str:
+    def get_cell_address_with_sheet(self, code: str) -> str:
         """Return a cell's address with its sheet name, for example `Facts!B7`."""
-        return f"{self.sheet}!{self.address(code)}" if self.sheet else self.address(code)
+        return f"{self.sheet}!{self.get_cell_address(code)}" if self.sheet else self.get_cell_address(code)
 
-    def _read_cell(self, column: Column) -> tuple[Any, ...]:
+    def _read_cell(self, column: ColumnDefinition) -> tuple[Any, ...]:
         """Return a tuple with the cell's parsed value, or an empty tuple if the cell is empty or invalid."""
         cell = self.cells.get(column.code)
         try:
@@ -95,7 +97,7 @@ class Row:
             self.add_error(column.code, refused)
         return ()
 
-    def _add_validation_error(self, error: ErrorDetails, columns: Sequence[Column]) -> None:
+    def _add_validation_error(self, error: ErrorDetails, columns: Sequence[ColumnDefinition]) -> None:
         """Attach a pydantic error to the cell of its field. An error for an absent field goes to an empty cell."""
         column = next(
             (c for c in columns if {c.field or c.code, c.code} & set(error["loc"]) and c.code in self.cells), None
@@ -107,13 +109,13 @@ class Row:
             else:  # the column is absent: report it at a cell that needs it
                 dependent = next((c for c in columns if c.code in self.cells), empty)
                 self.add_error(
-                    dependent.code, refusals.MissingColumns(columns=" / ".join(empty.heading.by_language.values()))
+                    dependent.code, refusals.MissingColumns(columns=" / ".join(empty.heading.text_by_language.values()))
                 )
         else:
             params = {name: str(value) for name, value in error.get("ctx", {}).items() if name != "error"}
-            self._errors.append(CellError(self.address(column.code), error["type"], params))
+            self._errors.append(CellError(self.get_cell_address(column.code), error["type"], params))
 
-    def _errors_for_stray_cells(self, positions: Iterator[int]) -> Iterator[CellError]:
+    def _errors_for_cells_without_heading(self, positions: Iterator[int]) -> Iterator[CellError]:
         if self.row.has_extra_columns:
             yield CellError.from_refusal(
                 cell_address(MAX_COLUMNS, self.row), refusals.TooManyColumns(columns=MAX_COLUMNS)

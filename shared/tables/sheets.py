@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from shared.tables.cells import Cell
+from shared.tables.cells import CellValue
 from shared.tables.refusals import Unimportable
 
 MAX_ROWS = 200_000
 MAX_COLUMNS = 128
-MAX_PROBLEMS = 10_000
+MAX_REPORTED_TABLE_ERRORS = 10_000
 MAX_SHEET_NAME_LENGTH = 31
 """The number of characters that spreadsheet programs allow in a sheet's name."""
 
@@ -28,7 +28,7 @@ class TableRow(NamedTuple):
     """
 
     number: int
-    cells: tuple[Cell | UnreadableCell, ...]
+    cells: tuple[CellValue | UnreadableCell, ...]
     has_extra_columns: bool = False
     set_aside: bool = False
 
@@ -49,13 +49,13 @@ class TableSheet(NamedTuple):
     merged: tuple[str, ...] = ()
 
 
-def build_row(number: int, cells: Sequence[Cell | UnreadableCell]) -> TableRow:
+def build_row(number: int, cells: Sequence[CellValue | UnreadableCell]) -> TableRow:
     """Build a row from any number of cells, keeping the first `MAX_COLUMNS`."""
     beyond = cells[MAX_COLUMNS:]
     return TableRow(number, tuple(cells[:MAX_COLUMNS]), not all(is_blank(cell) for cell in beyond))
 
 
-def is_blank(cell: Cell | UnreadableCell) -> bool:
+def is_blank(cell: CellValue | UnreadableCell) -> bool:
     return cell is None or (isinstance(cell, str) and not cell.strip())
 
 

@@ -7,7 +7,7 @@ from openpyxl.worksheet.datavalidation import DataValidation
 from openpyxl.worksheet.worksheet import Worksheet
 
 from shared.procedure.basics import Names
-from shared.tables.columns import Table
+from shared.tables.columns import TableDefinition
 from shared.tables.headings import quote_heading
 from shared.tables.sheets import MAX_ROWS
 from shared.tables.xlsx import new_workbook, set_column_widths, workbook_to_bytes, write_row
@@ -17,21 +17,25 @@ _HELP_SHEET_NAME = Names(kk="Толтыру тәртібі", ru="Как запо
 _REQUIRED_LABEL = Names(kk="міндетті", ru="обязательно", en="required")
 
 
-def build_template(table: Table, sheet_name: Names, language: Language, choices: Mapping[str, Sequence[str]]) -> bytes:
+def build_xlsx_template(
+    table: TableDefinition, sheet_name: Names, language: Language, choices: Mapping[str, Sequence[str]]
+) -> bytes:
     """Return the XLSX template. `choices` maps a reader's name to the values allowed in its columns.
 
     All data cells are formatted as text, so that numbers keep their leading zeros and dates stay as typed.
     """
     book = new_workbook()
-    _fill_data_sheet(book.create_sheet(sheet_name.by_language[language]), table, language, choices)
-    _fill_help_sheet(book.create_sheet(_HELP_SHEET_NAME.by_language[language]), table, language)
+    _fill_data_sheet(book.create_sheet(sheet_name.text_by_language[language]), table, language, choices)
+    _fill_help_sheet(book.create_sheet(_HELP_SHEET_NAME.text_by_language[language]), table, language)
     return workbook_to_bytes(book)
 
 
-def _fill_data_sheet(sheet: Worksheet, table: Table, language: Language, choices: Mapping[str, Sequence[str]]) -> None:
+def _fill_data_sheet(
+    sheet: Worksheet, table: TableDefinition, language: Language, choices: Mapping[str, Sequence[str]]
+) -> None:
     offered = [column for column in table.columns if column.offered]
     set_column_widths(sheet, *(24 for _ in offered))
-    write_row(sheet, 1, [column.heading.by_language[language] for column in offered], bold=True)
+    write_row(sheet, 1, [column.heading.text_by_language[language] for column in offered], bold=True)
     sheet.freeze_panes = "C2"
     for position, column in enumerate(offered, 1):
         letter = get_column_letter(position)
@@ -43,10 +47,12 @@ def _fill_data_sheet(sheet: Worksheet, table: Table, language: Language, choices
             sheet.add_data_validation(validation)
 
 
-def _fill_help_sheet(sheet: Worksheet, table: Table, language: Language) -> None:
+def _fill_help_sheet(sheet: Worksheet, table: TableDefinition, language: Language) -> None:
     """Write one row of help per column, in a form that an import recognises and skips."""
     set_column_widths(sheet, 50, 100, 14)
     for row, column in enumerate(table.columns, 1):
-        heading, hint = column.heading.by_language[language], column.hint.by_language[language]
+        heading, hint = column.heading.text_by_language[language], column.hint.text_by_language[language]
         required = column.required and column.offered
-        write_row(sheet, row, [quote_heading(heading), hint, _REQUIRED_LABEL.by_language[language] if required else ""])
+        write_row(
+            sheet, row, [quote_heading(heading), hint, _REQUIRED_LABEL.text_by_language[language] if required else ""]
+        )

@@ -7,14 +7,14 @@ from typing import Any
 
 from openpyxl import load_workbook
 
-from shared.tables.archive import scan_sheet_layout, untrusted_file_errors, validate_workbook_archive
-from shared.tables.cells import Cell
+from shared.tables.archive import convert_errors_to_broken_table, scan_sheet_layout, validate_workbook_archive
+from shared.tables.cells import CellValue
 from shared.tables.refusals import ErrorInCell, FormulaInCell
 from shared.tables.sheets import MAX_SHEET_NAME_LENGTH, TableRow, TableSheet, UnreadableCell, build_row
 
 _ESCAPE_PATTERN = re.compile(r"_x((?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})_")
 """Matches XLSX escapes for characters that XML cannot hold, such as `_x000D_`. Surrogate halves are not matched."""
-_UNREADABLE_BY_DATA_TYPE = {"f": UnreadableCell(FormulaInCell), "e": UnreadableCell(ErrorInCell)}
+_UNREADABLE_CELL_BY_XLSX_TYPE = {"f": UnreadableCell(FormulaInCell), "e": UnreadableCell(ErrorInCell)}
 
 
 def read_sheets(file: Path) -> Iterator[TableSheet]:
@@ -34,7 +34,7 @@ def read_sheets(file: Path) -> Iterator[TableSheet]:
 
 def _open_workbook(file: Path) -> Any:
     """Open the workbook read-only. Formulas are not replaced by their cached results, so that they can be detected."""
-    with untrusted_file_errors():
+    with convert_errors_to_broken_table():
         return load_workbook(file, read_only=True, data_only=False, keep_links=False)
 
 
@@ -47,23 +47,23 @@ def _iter_rows(sheet: Any, hidden: frozenset[int]) -> Iterator[TableRow]:
         table_row = build_row(number, [_cell_value(cell) for cell in cells])
         yield (
             table_row._replace(set_aside=True)
-            if number in hidden or (has_strike_font and _has_struck_cell(cells))
+            if number in hidden or (has_strike_font and _has_strikethrough_cell(cells))
             else table_row
         )
 
 
-def _has_struck_cell(cells: Any) -> bool:
-    with untrusted_file_errors():
+def _has_strikethrough_cell(cells: Any) -> bool:
+    with convert_errors_to_broken_table():
         return any(cell.value is not None and cell.font.strike for cell in cells)
 
 
 def _next_row(rows: Iterator[Any]) -> Any:
-    with untrusted_file_errors():
+    with convert_errors_to_broken_table():
         return next(rows, None)
 
 
-def _cell_value(cell: Any) -> Cell | UnreadableCell:
-    value: Cell = cell.value
+def _cell_value(cell: Any) -> CellValue | UnreadableCell:
+    value: CellValue = cell.value
     if isinstance(value, str):
         value = _ESCAPE_PATTERN.sub(lambda match: chr(int(match[1], 16)), value)
-    return _UNREADABLE_BY_DATA_TYPE.get(cell.data_type, value)
+    return _UNREADABLE_CELL_BY_XLSX_TYPE.get(cell.data_type, value)

@@ -15,9 +15,9 @@ XLSX_MEDIA_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.s
 LINE_HEIGHT_POINTS = 15
 MAX_ROW_HEIGHT_POINTS = 409
 
-LETTERS_PER_WIDTH_UNIT = 0.85
+LETTERS_PER_COLUMN_WIDTH_UNIT = 0.85
 """How many Cyrillic letters fit in one unit of column width, which is the width of a digit."""
-_EPOCH = (1980, 1, 1, 0, 0, 0)
+_FIXED_ZIP_TIMESTAMP = (1980, 1, 1, 0, 0, 0)
 _WRAP_ALIGNMENT = Alignment(wrap_text=True, vertical="top")
 _BOLD_FONT = Font(bold=True)
 _PLAIN_FONT = Font()
@@ -44,7 +44,7 @@ def workbook_to_bytes(workbook: Workbook) -> bytes:
             content = parts.read(part)
             if part.filename == "docProps/core.xml":
                 content = _TIMESTAMP_PATTERN.sub(rb"\g<1>1980-01-01T00:00:00Z\g<3>", content)
-            output.writestr(ZipInfo(part.filename, _EPOCH), content)
+            output.writestr(ZipInfo(part.filename, _FIXED_ZIP_TIMESTAMP), content)
     return stable.getvalue()
 
 
@@ -67,7 +67,7 @@ def _count_wrapped_lines(sheet: Worksheet, column: int, text: str) -> int:
 
     LibreOffice does not calculate this and would show only one.
     """
-    width = int(sheet.column_dimensions[get_column_letter(column)].width * LETTERS_PER_WIDTH_UNIT)
+    width = int(sheet.column_dimensions[get_column_letter(column)].width * LETTERS_PER_COLUMN_WIDTH_UNIT)
     return sum(len(wrap(part, width)) or 1 for part in text.split("\n"))
 
 

@@ -7,11 +7,11 @@ from functools import cache
 
 from shared.telemetry.spans import set_tracer_factory
 
-Flush = Callable[[], object]
+FlushSpansFunction = Callable[[], object]
 
 
 @contextmanager
-def export_spans(endpoint: str | None) -> Iterator[Flush]:
+def export_spans(endpoint: str | None) -> Iterator[FlushSpansFunction]:
     """Export spans inside the `with` block, and yield a function that flushes the buffered spans.
 
     Spans go to the exact URL in OTEL_EXPORTER_OTLP_TRACES_ENDPOINT, or else to the collector at the base URL

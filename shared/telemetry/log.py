@@ -10,7 +10,7 @@ import traceback
 from datetime import UTC, datetime
 from typing import TextIO
 
-from shared.telemetry.correlation import current_correlation
+from shared.telemetry.correlation import get_current_correlation_id
 from shared.telemetry.service import current_service
 from shared.telemetry.tracing import current_traceparent
 
@@ -27,7 +27,7 @@ class JsonLinesFormatter(logging.Formatter):
             "logger": record.name,
             "action": record.getMessage().partition("\n")[0],  # asyncio's further lines quote the error message
             "service": current_service(),
-            "correlation": current_correlation(),
+            "correlation": get_current_correlation_id(),
             "traceparent": current_traceparent(),
             **getattr(record, "fields", {}),
             **(describe_failure(record.exc_info[1]) if record.exc_info and record.exc_info[1] else {}),

@@ -23,103 +23,116 @@ from shared.refusal import Refused
 from shared.telemetry.service import current_service
 
 disable_created_metrics()  # type: ignore[no-untyped-call]
-REGISTRY = CollectorRegistry()
-ProcessCollector(registry=REGISTRY)
-PlatformCollector(registry=REGISTRY)
+METRICS_REGISTRY = CollectorRegistry()
+ProcessCollector(registry=METRICS_REGISTRY)
+PlatformCollector(registry=METRICS_REGISTRY)
 
-APPEND_BUCKETS = (0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5)
-REQUEST_BUCKETS = (0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10)
-DELIVERY_BUCKETS = (0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5, 30, 300, 3600)
+EVENT_APPEND_LATENCY_BUCKETS = (0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5)
+REQUEST_LATENCY_BUCKETS = (0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10)
+EVENT_DELIVERY_LATENCY_BUCKETS = (0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5, 30, 300, 3600)
 
-REQUEST_SECONDS = Histogram(
+REQUEST_SECONDS_HISTOGRAM = Histogram(
     "reglament_request_seconds",
     "HTTP requests by route template and class of status",
     ["service", "method", "route", "status"],
-    buckets=REQUEST_BUCKETS,
-    registry=REGISTRY,
+    buckets=REQUEST_LATENCY_BUCKETS,
+    registry=METRICS_REGISTRY,
 )
 QUEUED_REQUESTS = Gauge(
-    "reglament_waiting_requests", "HTTP requests that are queued for a free slot", registry=REGISTRY
+    "reglament_waiting_requests", "HTTP requests that are queued for a free slot", registry=METRICS_REGISTRY
 )
-SHED_REQUESTS = Counter("reglament_turned_away_requests", "HTTP requests rejected by load shedding", registry=REGISTRY)
+LOAD_SHED_REQUESTS_COUNTER = Counter(
+    "reglament_turned_away_requests", "HTTP requests rejected by load shedding", registry=METRICS_REGISTRY
+)
 COMMAND_OUTCOMES = Counter(
     "reglament_commands",
     "Commands by outcome: accepted, refused (with the reason's code), unavailable, failed",
     ["service", "outcome", "code"],
-    registry=REGISTRY,
+    registry=METRICS_REGISTRY,
 )
 COMMAND_RETRIES = Counter(
     "reglament_command_retries",
     "Commands retried after a version conflict (Conflict) or a transient database error",
     ["service", "reason"],
-    registry=REGISTRY,
+    registry=METRICS_REGISTRY,
 )
-APPEND_SECONDS = Histogram(
+EVENT_APPEND_SECONDS_HISTOGRAM = Histogram(
     "reglament_append_seconds",
     "Time from submitting a command's events until they are durable",
     ["service"],
-    buckets=APPEND_BUCKETS,
-    registry=REGISTRY,
+    buckets=EVENT_APPEND_LATENCY_BUCKETS,
+    registry=METRICS_REGISTRY,
 )
-DELIVERY_SECONDS = Histogram(
+EVENT_DELIVERY_SECONDS_HISTOGRAM = Histogram(
     "reglament_delivery_seconds",
     "Time from recording an event until another service stores it, for the oldest event of each batch",
     ["service", "source"],
-    buckets=DELIVERY_BUCKETS,
-    registry=REGISTRY,
+    buckets=EVENT_DELIVERY_LATENCY_BUCKETS,
+    registry=METRICS_REGISTRY,
 )
 SUBSCRIPTION_LAG_EVENTS = Gauge(
     "reglament_follower_behind_facts",
     "Events that a subscription (view, reactions, copy, kafka) has not handled yet; counted up to 10,000",
     ["service", "source", "follower"],
-    registry=REGISTRY,
+    registry=METRICS_REGISTRY,
 )
 SUBSCRIPTION_LAG_SECONDS = Gauge(
     "reglament_follower_behind_seconds",
     "Age of the oldest event that a subscription has not handled yet; 0 if there is none",
     ["service", "source", "follower"],
-    registry=REGISTRY,
+    registry=METRICS_REGISTRY,
 )
-SOURCE_LAG_SECONDS = Gauge(
+SOURCE_SERVICE_LAG_SECONDS_GAUGE = Gauge(
     "reglament_source_behind_seconds",
     "Age of a source's watermark, the time up to which all its events have arrived",
     ["service", "source"],
-    registry=REGISTRY,
+    registry=METRICS_REGISTRY,
 )
-DEAD_LETTER_EVENTS = Gauge("reglament_parked_facts", "Dead-lettered events", ["service"], registry=REGISTRY)
-DEFERRED_EVENTS = Gauge("reglament_waiting_facts", "Events that wait for other events", ["service"], registry=REGISTRY)
+DEAD_LETTER_EVENTS = Gauge("reglament_parked_facts", "Dead-lettered events", ["service"], registry=METRICS_REGISTRY)
+DEFERRED_EVENTS = Gauge(
+    "reglament_waiting_facts", "Events that wait for other events", ["service"], registry=METRICS_REGISTRY
+)
 DEAD_LETTER_RECORDS = Gauge(
-    "reglament_parked_records", "Kafka records that could not be stored as events", ["service"], registry=REGISTRY
+    "reglament_parked_records",
+    "Kafka records that could not be stored as events",
+    ["service"],
+    registry=METRICS_REGISTRY,
 )
-MISSING_EVENTS = Gauge(
+EVENTS_LOST_BY_RESTORE_GAUGE = Gauge(
     "reglament_missing_facts",
     "Own events that were lost by a restore and that other services still have",
     ["service"],
-    registry=REGISTRY,
+    registry=METRICS_REGISTRY,
 )
 OLDEST_TRANSACTION_SECONDS = Gauge(
     "reglament_oldest_transaction_seconds",
     "How long an open writing transaction has been hiding later commits from all subscriptions",
     ["service"],
-    registry=REGISTRY,
+    registry=METRICS_REGISTRY,
 )
 OVERDUE_STEPS = Gauge(
-    "reglament_overdue_steps", "Open steps past their deadline", ["service", "escalated"], registry=REGISTRY
+    "reglament_overdue_steps", "Open steps past their deadline", ["service", "escalated"], registry=METRICS_REGISTRY
 )
-OPEN_SOCKETS = Gauge("reglament_sockets", "Open live-update WebSockets", ["service"], registry=REGISTRY)
-SENT_FRAMES = Counter("reglament_frames", "States sent to live cabinets", ["service"], registry=REGISTRY)
-MAIL_ATTEMPTS = Counter("reglament_mails", "E-mails attempted, by outcome", ["service", "outcome"], registry=REGISTRY)
-LOOP_FAILURES = Counter(
+OPEN_WEBSOCKETS_GAUGE = Gauge(
+    "reglament_sockets", "Open live-update WebSockets", ["service"], registry=METRICS_REGISTRY
+)
+SENT_WEBSOCKET_FRAMES_COUNTER = Counter(
+    "reglament_frames", "States sent to live cabinets", ["service"], registry=METRICS_REGISTRY
+)
+MAIL_ATTEMPTS = Counter(
+    "reglament_mails", "E-mails attempted, by outcome", ["service", "outcome"], registry=METRICS_REGISTRY
+)
+BACKGROUND_LOOP_FAILURES_COUNTER = Counter(
     "reglament_loop_failures",
     "Restarts after an error of background loops, including the outbox relay and the receiver",
     ["service", "loop"],
-    registry=REGISTRY,
+    registry=METRICS_REGISTRY,
 )
 GAUGES_REFRESHED_AT = Gauge(
     "reglament_measured_timestamp_seconds",
     "When the gauges were last refreshed from the database, as Unix time",
     ["service"],
-    registry=REGISTRY,
+    registry=METRICS_REGISTRY,
 )
 MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
 COMMAND_OUTCOME_LABELS = ("accepted", "refused", "unavailable", "failed")
@@ -132,7 +145,7 @@ def initialize_metrics(service: str) -> None:
     for outcome in COMMAND_OUTCOME_LABELS:
         COMMAND_OUTCOMES.labels(service, outcome, "")
     COMMAND_RETRIES.labels(service, "Conflict")
-    APPEND_SECONDS.labels(service)
+    EVENT_APPEND_SECONDS_HISTOGRAM.labels(service)
 
 
 _get_command_counter = cache(COMMAND_OUTCOMES.labels)
@@ -154,7 +167,7 @@ def count_command_outcome(service: str) -> Iterator[None]:
         _get_command_counter(service, outcome, code).inc()
 
 
-def observe_delivery(events: Iterable[tuple[str, datetime]]) -> None:
+def record_event_delivery_delay(events: Iterable[tuple[str, datetime]]) -> None:
     """Record the delivery delay of events that just arrived from other services, given as (source, recorded time)
     pairs.
     """
@@ -164,7 +177,7 @@ def observe_delivery(events: Iterable[tuple[str, datetime]]) -> None:
             oldest[source] = recorded_at
     now, service = datetime.now(UTC), current_service() or ""
     for source, recorded_at in oldest.items():
-        DELIVERY_SECONDS.labels(service, source).observe(max(0.0, (now - recorded_at).total_seconds()))
+        EVENT_DELIVERY_SECONDS_HISTOGRAM.labels(service, source).observe(max(0.0, (now - recorded_at).total_seconds()))
 
 
 def mark_gauges_refreshed(service: str) -> None:

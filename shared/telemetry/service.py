@@ -4,19 +4,19 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
-_service: ContextVar[str | None] = ContextVar("service", default=None)
+_current_service_name: ContextVar[str | None] = ContextVar("service", default=None)
 
 
 def current_service() -> str | None:
     """Return the name of the service that the current task works for, or None."""
-    return _service.get()
+    return _current_service_name.get()
 
 
 @contextmanager
-def use_service(service: str | None) -> Iterator[None]:
+def use_service_name(service: str | None) -> Iterator[None]:
     """Make `service` the current service inside the `with` block."""
-    token = _service.set(service)
+    token = _current_service_name.set(service)
     try:
         yield
     finally:
-        _service.reset(token)
+        _current_service_name.reset(token)

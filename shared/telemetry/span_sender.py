@@ -21,7 +21,7 @@ from opentelemetry.trace import Tracer
 from requests.adapters import HTTPAdapter
 
 from shared.telemetry.log import log
-from shared.tls import allow_home_made_ca
+from shared.tls import allow_self_made_certificate_authority
 
 SEND_INTERVAL_SECONDS = 1.0
 SEND_TIMEOUT_SECONDS = 2.0
@@ -30,12 +30,14 @@ MAX_BUFFERED_SPANS = 8192
 SPANS_PER_BATCH = 512
 
 
-class _HomeMadeCaAdapter(HTTPAdapter):
+class _PrivateCaHttpAdapter(HTTPAdapter):
     """Lets `requests` trust a collector whose certificate comes from a home-made authority."""
 
     def __init__(self) -> None:
         super().__init__()
-        self._context = allow_home_made_ca(ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))  # `requests` loads the authorities
+        self._context = allow_self_made_certificate_authority(
+            ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        )  # `requests` loads the authorities
 
     def build_connection_pool_key_attributes(self, *args: Any, **kwargs: Any) -> tuple[Any, Any]:
         host, pool_options = super().build_connection_pool_key_attributes(*args, **kwargs)
@@ -48,7 +50,7 @@ class SpanSender(SpanProcessor):
     def __init__(self, address: str) -> None:
         logging.getLogger("opentelemetry.exporter").setLevel(logging.CRITICAL)  # it logs every single attempt
         session = requests.Session()
-        session.mount("https://", _HomeMadeCaAdapter())
+        session.mount("https://", _PrivateCaHttpAdapter())
         self._exporter = OTLPSpanExporter(address, timeout=SEND_TIMEOUT_SECONDS, session=session)
         self._buffer = deque[ReadableSpan](maxlen=MAX_BUFFERED_SPANS)
         self._send_lock, self._stopped, self._was_reachable = threading.Lock(), threading.Event(), True

@@ -14,7 +14,7 @@ from uuid import UUID
 from opentelemetry import trace
 from opentelemetry.trace import Span, SpanKind, StatusCode, Tracer
 
-from shared.telemetry.correlation import use_correlation
+from shared.telemetry.correlation import use_correlation_id
 from shared.telemetry.service import current_service
 from shared.telemetry.tracing import continue_trace, ensure_trace, parse_traceparent
 
@@ -25,7 +25,7 @@ TracerFactory = Callable[[str | None], Tracer]
 MESSAGING_OPERATIONS = {"relay": (SpanKind.PRODUCER, "send"), "receive": (SpanKind.CONSUMER, "receive")}
 """OpenTelemetry's span kind and operation type for sending and receiving Kafka records."""
 _tracer_factory: TracerFactory | None = None
-_NO_SPAN = nullcontext()
+_NO_OP_SPAN_CONTEXT_MANAGER = nullcontext()
 
 
 class TracedEvent(Protocol):
@@ -71,13 +71,13 @@ def _record_span(tracer: Tracer, name: str, attributes: SpanAttributes | None, k
         try:
             yield current_span
         except Exception as error:
-            _mark_failed(current_span, error)
+            _mark_span_failed(current_span, error)
             raise
 
 
 def start_child_span(name: str, attributes: SpanAttributes | None = None) -> AbstractContextManager[object]:
     """Return a context manager for a span inside another one. It does nothing unless spans are being recorded."""
-    return start_span(name, attributes) if _tracer_factory else _NO_SPAN
+    return start_span(name, attributes) if _tracer_factory else _NO_OP_SPAN_CONTEXT_MANAGER
 
 
 @contextmanager
@@ -91,7 +91,7 @@ def trace_each_event(name: str | None, events: Sequence[TracedEvent]) -> Iterato
         yield
     except Exception as error:
         for event_span in event_spans:
-            _mark_failed(event_span, error)
+            _mark_span_failed(event_span, error)
         raise
     finally:
         for event_span in event_spans:
@@ -105,7 +105,7 @@ def continue_event_trace(event: TracedEvent) -> Iterator[None]:
     correlation = meta.get("correlation")
     with continue_trace(meta.get("traceparent")):
         if correlation:
-            with use_correlation(UUID(correlation)):
+            with use_correlation_id(UUID(correlation)):
                 yield
         else:
             yield
@@ -115,7 +115,7 @@ def link_event_spans(events: Iterable[TracedEvent]) -> None:
     """Link the current span to the spans that wrote these events, if those belong to other traces."""
     current_span = trace.get_current_span()
     for event in events if current_span.is_recording() else ():
-        origin_span = _get_origin_span(event)
+        origin_span = _get_span_that_wrote_event(event)
         if origin_span and origin_span.trace_id != current_span.get_span_context().trace_id:
             current_span.add_link(origin_span, {"reglament.fact": str(event.id), "reglament.type": event.type})
 
@@ -126,7 +126,7 @@ def _start_event_spans(name: str, events: Sequence[TracedEvent]) -> Iterator[Spa
     kind, operation = MESSAGING_OPERATIONS.get(name, (SpanKind.INTERNAL, None))
     messaging_attributes = {"messaging.system": "kafka", "messaging.operation.type": operation} if operation else {}
     for event in events:
-        if origin_span := _get_origin_span(event):
+        if origin_span := _get_span_that_wrote_event(event):
             parent = trace.set_span_in_context(trace.NonRecordingSpan(origin_span))
             yield tracer.start_span(
                 f"{name} {event.type}", parent, kind, {**get_event_attributes(event), **messaging_attributes}
@@ -138,10 +138,10 @@ def get_event_attributes(event: TracedEvent) -> SpanAttributes:
     return {"reglament.fact": str(event.id), "reglament.stream": event.stream, "reglament.version": event.version}
 
 
-def _get_origin_span(event: TracedEvent) -> trace.SpanContext | None:
+def _get_span_that_wrote_event(event: TracedEvent) -> trace.SpanContext | None:
     return parse_traceparent(json.loads(event.meta).get("traceparent"))
 
 
-def _mark_failed(current_span: Span, error: Exception) -> None:
+def _mark_span_failed(current_span: Span, error: Exception) -> None:
     current_span.set_attribute("error.type", type(error).__qualname__)
     current_span.set_status(StatusCode.ERROR)

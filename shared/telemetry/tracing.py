@@ -14,7 +14,7 @@ from opentelemetry import context, trace
 from opentelemetry.trace import INVALID_SPAN, NonRecordingSpan, Span, SpanContext, TraceFlags
 
 _TRACEPARENT_PATTERN = re.compile(r"(?!ff)[0-9a-f]{2}-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})(?:-.*)?")
-_NOT_SAMPLED = TraceFlags(TraceFlags.DEFAULT)
+_NOT_SAMPLED_TRACE_FLAGS = TraceFlags(TraceFlags.DEFAULT)
 _KEEP_CURRENT_TRACE = nullcontext(INVALID_SPAN)
 
 
@@ -53,7 +53,7 @@ def ensure_trace() -> AbstractContextManager[Span]:
     if trace.get_current_span().get_span_context().is_valid:
         return _KEEP_CURRENT_TRACE
     ids = random.getrandbits(128) or 1, random.getrandbits(64) or 1
-    return _use_span_context(SpanContext(*ids, is_remote=False, trace_flags=_NOT_SAMPLED))
+    return _use_span_context(SpanContext(*ids, is_remote=False, trace_flags=_NOT_SAMPLED_TRACE_FLAGS))
 
 
 @contextmanager

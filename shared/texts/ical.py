@@ -4,15 +4,17 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from uuid import UUID
 
-MAX_LINE_BYTES = 75
-CONTROL_CHARACTERS = dict.fromkeys((*range(32), 127), " ")
+MAX_ICAL_LINE_BYTES = 75
+CONTROL_CHARACTERS_TO_SPACES = dict.fromkeys((*range(32), 127), " ")
 """Maps control characters, which iCalendar lines must not contain, to spaces."""
-TEXT_ESCAPES = str.maketrans({**CONTROL_CHARACTERS, "\\": "\\\\", ";": "\\;", ",": "\\,", "\n": "\\n", "\r": None})
-QUOTED_VALUE_ESCAPES = str.maketrans({**CONTROL_CHARACTERS, '"': "'"})
+ICAL_TEXT_ESCAPES = str.maketrans(
+    {**CONTROL_CHARACTERS_TO_SPACES, "\\": "\\\\", ";": "\\;", ",": "\\,", "\n": "\\n", "\r": None}
+)
+ICAL_QUOTED_VALUE_ESCAPES = str.maketrans({**CONTROL_CHARACTERS_TO_SPACES, '"': "'"})
 
 
 @dataclass(frozen=True, slots=True)
-class Meeting:
+class CalendarMeeting:
     """The data of a calendar entry.
 
     `sequence` must increase with each change, whichever service creates the file. There is no end time, because no act
@@ -27,31 +29,31 @@ class Meeting:
     cancelled: bool = False
 
     @property
-    def method(self) -> str:
+    def ical_method(self) -> str:
         """The iCalendar method (RFC 5546), which tells the recipient's calendar to add or cancel the entry."""
         return "CANCEL" if self.cancelled else "PUBLISH"
 
 
-def render_ical(meeting: Meeting, now: datetime) -> str:
+def render_ical(meeting: CalendarMeeting, now: datetime) -> str:
     """Render the meeting as the text of an iCalendar file. `now` is the file's creation time."""
     lines = [
         "BEGIN:VCALENDAR",
         "VERSION:2.0",
         "PRODID:-//Reglament//Sittings//EN",
-        f"METHOD:{meeting.method}",
+        f"METHOD:{meeting.ical_method}",
         "BEGIN:VEVENT",
         f"UID:{meeting.id}@reglament",
         f"SEQUENCE:{meeting.sequence}",
         f"DTSTAMP:{_format_instant(now)}",
         f"DTSTART:{_format_instant(meeting.starts_at)}",
-        f'ORGANIZER;CN="{meeting.title.translate(QUOTED_VALUE_ESCAPES)}":urn:uuid:{meeting.id}',  # A body has no e-mail address.
+        f'ORGANIZER;CN="{meeting.title.translate(ICAL_QUOTED_VALUE_ESCAPES)}":urn:uuid:{meeting.id}',  # A body has no e-mail address.
         f"SUMMARY:{_escape_text(meeting.title)}",
         f"LOCATION:{_escape_text(meeting.place)}",
         f"STATUS:{'CANCELLED' if meeting.cancelled else 'CONFIRMED'}",
         "END:VEVENT",
         "END:VCALENDAR",
     ]
-    return "".join(f"{_fold_line(line)}\r\n" for line in lines)
+    return "".join(f"{_fold_ical_line(line)}\r\n" for line in lines)
 
 
 def _format_instant(at: datetime) -> str:
@@ -59,14 +61,14 @@ def _format_instant(at: datetime) -> str:
 
 
 def _escape_text(value: str) -> str:
-    return value.translate(TEXT_ESCAPES)
+    return value.translate(ICAL_TEXT_ESCAPES)
 
 
-def _fold_line(line: str) -> str:
+def _fold_ical_line(line: str) -> str:
     """Split a line into pieces of at most 75 bytes, never inside a character. Continuation lines start with a space."""
     pieces, piece = [], ""
     for character in line:
-        if len(f"{piece}{character}".encode()) > MAX_LINE_BYTES:
+        if len(f"{piece}{character}".encode()) > MAX_ICAL_LINE_BYTES:
             pieces.append(piece)
             piece = " "
         piece += character

@@ -12,7 +12,7 @@ def choose_locale(accept_language: str | None) -> Language:
 
     The default is Kazakh, the state language.
     """
-    preferences = [_parse_preference(item) for item in (accept_language or "").split(",")]
+    preferences = [_parse_language_preference(item) for item in (accept_language or "").split(",")]
     best: dict[Language, float] = {}
     for language in LANGUAGES:
         qualities = [quality for tag, quality in preferences if tag == language]
@@ -22,7 +22,7 @@ def choose_locale(accept_language: str | None) -> Language:
     return max(best, key=lambda language: (best[language], -order.index(language)), default=DEFAULT_LANGUAGE)
 
 
-def _parse_preference(item: str) -> tuple[str, float]:
+def _parse_language_preference(item: str) -> tuple[str, float]:
     """Parse a header item such as `ru-KZ;q=0.8` into ("ru", 0.8). An invalid quality counts as 0."""
     tag, *parameters = (part.strip().lower() for part in item.split(";"))
     quality = next((value[2:] for value in parameters if value.startswith("q=")), "1")

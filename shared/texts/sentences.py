@@ -9,7 +9,7 @@ from pathlib import Path
 import yaml
 
 from shared.texts.languages import Language
-from shared.texts.texts import Text
+from shared.texts.texts import TrilingualText
 
 TRANSLATIONS_FILE = Path(__file__).with_suffix(".yaml")
 
@@ -30,7 +30,7 @@ class TranslatedMessage(str):
         return TranslatedMessage, (self.en, self.kk, self.ru)
 
 
-def translate(english: str, **values: object) -> TranslatedMessage:
+def translate_message(english: str, **values: object) -> TranslatedMessage:
     """Build a message in all three languages from its English template and the values of its placeholders.
 
     A value that has translations is inserted in each message's language. Raise KeyError if the template is not in
@@ -46,7 +46,7 @@ def message_in_language(language: Language, message: str) -> str:
 
 
 @cache
-def load_translations() -> dict[str, Text]:
+def load_translations() -> dict[str, TrilingualText]:
     """Return the translations, keyed by the English message."""
     translations = yaml.safe_load(TRANSLATIONS_FILE.read_text(encoding="utf-8"))
-    return {english: Text(en=english, **others) for english, others in translations.items()}
+    return {english: TrilingualText(en=english, **others) for english, others in translations.items()}

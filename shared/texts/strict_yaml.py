@@ -6,12 +6,12 @@ from typing import Any
 
 import yaml
 
-KeyPath = Sequence[str | int]
+YamlKeyPath = Sequence[str | int]
 LEADING_ZERO_PATTERN = re.compile("[-+]?0[0-9]+")
 """Matches integers with a leading zero. YAML reads 020 as octal sixteen, but authors mean twenty."""
 
 
-class _Loader(yaml.CSafeLoader):
+class _LenientYamlLoader(yaml.CSafeLoader):
     """A YAML loader that keeps invalid dates and numbers, such as 30 February, as strings.
 
     Validation can then report them with their position.
@@ -28,12 +28,12 @@ class _Loader(yaml.CSafeLoader):
             return node.value
 
 
-def find_line(text: str, loc: KeyPath) -> int | None:
+def find_line_of_key_path(text: str, loc: YamlKeyPath) -> int | None:
     """Return the 1-based line number of the key path `loc`, or of its deepest part that exists."""
     node = yaml.compose(text, Loader=yaml.CSafeLoader)
     line = None
     for step in loc:
-        child = _find_child(node, step)
+        child = _find_child_node(node, step)
         if child is None:
             break
         start_node, node = child
@@ -46,20 +46,20 @@ def find_duplicate_keys(text: str) -> Iterator[tuple[int, str]]:
     yield from _find_duplicates_in_node(yaml.compose(text, Loader=yaml.CSafeLoader), set())
 
 
-def load_unique(text: str) -> Any:
+def load_yaml_with_unique_keys(text: str) -> Any:
     """Parse YAML. Raise yaml.YAMLError if it is invalid, and ValueError if a key is repeated."""
     if duplicate := next(find_duplicate_keys(text), None):
         line, key = duplicate
         raise ValueError(f"line {line}: {key} appears twice; keep one")
-    return load(text)
+    return load_yaml(text)
 
 
-def load(text: str) -> Any:
+def load_yaml(text: str) -> Any:
     """Parse YAML without checking for repeated keys."""
-    return _Loader(text).get_single_data()
+    return _LenientYamlLoader(text).get_single_data()
 
 
-def _find_child(node: yaml.Node | None, step: str | int) -> tuple[yaml.Node, yaml.Node] | None:
+def _find_child_node(node: yaml.Node | None, step: str | int) -> tuple[yaml.Node, yaml.Node] | None:
     """Return the node where the child with this key or index starts, and the node of its value."""
     if isinstance(node, yaml.MappingNode):
         return next(((key, value) for key, value in node.value if key.value == str(step)), None)

@@ -26,7 +26,7 @@ class _StrictModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
-class Text(_StrictModel):
+class TrilingualText(_StrictModel):
     """One text in the three languages."""
 
     kk: NonEmptyText
@@ -43,17 +43,17 @@ class Text(_StrictModel):
 class ProblemText(_StrictModel):
     """The texts of an API problem: its title, the details of this occurrence, and how to fix it."""
 
-    title: Text
-    detail: Text | None = None
-    fix: Text
+    title: TrilingualText
+    detail: TrilingualText | None = None
+    fix: TrilingualText
 
 
 class FieldErrorText(_StrictModel):
     """The texts that say what is wrong with a field and how to fix it, for the pydantic error types in `types`."""
 
     types: tuple[str, ...]
-    what: Text
-    how: Text
+    what: TrilingualText
+    how: TrilingualText
 
 
 class RenderedProblem(NamedTuple):
@@ -64,7 +64,7 @@ class RenderedProblem(NamedTuple):
     fix: str
 
 
-def problem_text(code: str, language: Language, params: Mapping[str, object]) -> RenderedProblem:
+def render_problem_text(code: str, language: Language, params: Mapping[str, object]) -> RenderedProblem:
     """Render the texts of a problem code.
 
     Raise KeyError for an unknown code or a missing parameter; tests prevent both.
@@ -74,7 +74,7 @@ def problem_text(code: str, language: Language, params: Mapping[str, object]) ->
     return RenderedProblem(text.title.render(language, params), detail, text.fix.render(language, params))
 
 
-def field_error_text(error_type: str, language: Language, params: Mapping[str, object]) -> tuple[str, str]:
+def render_field_error_text(error_type: str, language: Language, params: Mapping[str, object]) -> tuple[str, str]:
     """Return (what is wrong, how to fix it) for a pydantic error type. An unlisted type gets a general text."""
     text = next(
         (text for text in load_field_error_texts().values() if error_type in text.types),
@@ -83,7 +83,7 @@ def field_error_text(error_type: str, language: Language, params: Mapping[str, o
     return text.what.render(language, params), text.how.render(language, params)
 
 
-def display_name(kind: str, code: str, language: Language) -> str:
+def get_display_name_for_code(kind: str, code: str, language: Language) -> str:
     """Return the display name of a code of one kind, such as `roles`. Raise KeyError for an unknown code."""
     return load_display_names(kind)[code].render(language, {})
 
@@ -107,9 +107,9 @@ def load_field_error_texts() -> dict[str, FieldErrorText]:
 
 
 @cache
-def load_display_names(kind: str) -> dict[str, Text]:
+def load_display_names(kind: str) -> dict[str, TrilingualText]:
     """Load the display names of all codes of one kind from `names/<kind>.yaml`."""
-    return TypeAdapter(dict[str, Text]).validate_python(_read_yaml(_TEXTS_DIR / "names" / f"{kind}.yaml"))
+    return TypeAdapter(dict[str, TrilingualText]).validate_python(_read_yaml(_TEXTS_DIR / "names" / f"{kind}.yaml"))
 
 
 def _read_yaml(file: Path) -> object:
@@ -130,10 +130,10 @@ class _LocalisedValue:
     def __format__(self, kind: str) -> str:
         if kind == "count":
             return str(len(cast("Sized", self.value)))
-        return format_value(self.value, self.language, kind)
+        return format_value_in_language(self.value, self.language, kind)
 
 
-def format_value(value: object, language: Language, kind: str = "") -> str:
+def format_value_in_language(value: object, language: Language, kind: str = "") -> str:
     """Format a value for a reader of this language. A timestamp keeps its own UTC offset.
 
     `kind` is `money`, `days`, or the kind of display names in which to look the value up. A code without a display name
@@ -146,15 +146,15 @@ def format_value(value: object, language: Language, kind: str = "") -> str:
     if isinstance(value, date):
         return format_date(value, "long", locale=_BABEL_LOCALES[language])
     if isinstance(value, Iterable) and not isinstance(value, str):
-        return ", ".join(format_value(item, language, kind) for item in value) or "–"
+        return ", ".join(format_value_in_language(item, language, kind) for item in value) or "–"
     if kind == "money":
         return format_money(str(value))
     if kind == "days":
         return " – ".join(
-            format_value(date.fromisoformat(day), language) if day else "…" for day in str(value).split("/")
+            format_value_in_language(date.fromisoformat(day), language) if day else "…" for day in str(value).split("/")
         )
     if kind and str(value) in load_display_names(kind):
-        return display_name(kind, str(value), language)
+        return get_display_name_for_code(kind, str(value), language)
     text = str(value)
     return _format_instant(datetime.fromisoformat(text), language) if TIMESTAMP_PATTERN.fullmatch(text) else text
 

@@ -24,14 +24,14 @@ from aiokafka.errors import (
 from shared.contracts.topics import SERVICES, TOPICS
 from shared.contracts.watermark import WATERMARKS
 from shared.kernel.runtime.cancellation import raise_if_cancelled
-from shared.tls import allow_home_made_ca
+from shared.tls import allow_self_made_certificate_authority
 from shared.transport.workarounds.closed_connections import detect_closed_connections
-from shared.transport.workarounds.cluster_identity import fetch_cluster_id, open_connections
+from shared.transport.workarounds.cluster_identity import fetch_cluster_id, get_open_kafka_connections
 
 detect_closed_connections()
 
-KEEP_FOREVER_CONFIG = {"retention.ms": "-1", "retention.bytes": "-1", "cleanup.policy": "delete"}
-KEEP_ONE_HOUR_CONFIG = {"retention.ms": "3600000", "segment.ms": "3600000", "cleanup.policy": "delete"}
+KEEP_FOREVER_TOPIC_CONFIG = {"retention.ms": "-1", "retention.bytes": "-1", "cleanup.policy": "delete"}
+KEEP_ONE_HOUR_TOPIC_CONFIG = {"retention.ms": "3600000", "segment.ms": "3600000", "cleanup.policy": "delete"}
 MAX_CONNECT_ATTEMPTS = 10
 CREATE_TOPICS_TIMEOUT_SECONDS = 60.0
 CLUSTER_POLL_SECONDS = 1.0
@@ -73,7 +73,9 @@ class KafkaCluster:
     @property
     def ssl_context(self) -> ssl.SSLContext | None:
         """The TLS context that verifies the broker's certificate. Raises OSError if the CA file is not valid."""
-        return allow_home_made_ca(ssl.create_default_context(cafile=self.ca_file)) if self.tls else None
+        return (
+            allow_self_made_certificate_authority(ssl.create_default_context(cafile=self.ca_file)) if self.tls else None
+        )
 
     @property
     def client_options(self) -> dict[str, Any]:
@@ -117,7 +119,7 @@ async def _wait_for_connection_change(admin: AIOKafkaAdminClient) -> None:
     An open connection leads to the same broker and so to the same cluster. A proxy may keep it open across brokers,
     hence the limit.
     """
-    connections, deadline = open_connections(admin), time.monotonic() + CLUSTER_RECHECK_SECONDS
+    connections, deadline = get_open_kafka_connections(admin), time.monotonic() + CLUSTER_RECHECK_SECONDS
     initial_connections = dict(connections)
     while connections == initial_connections and time.monotonic() < deadline:  # noqa: ASYNC110 - aiokafka offers no event to wait for
         await asyncio.sleep(CLUSTER_POLL_SECONDS)
@@ -133,11 +135,11 @@ async def create_topics(cluster: KafkaCluster, *, partitions: int = 1, replicati
     """
     durability = {"min.insync.replicas": str(max(1, replication - 1))}
     event_topics = [
-        NewTopic(cluster.prefix + t.name, partitions, replication, topic_configs=KEEP_FOREVER_CONFIG | durability)
+        NewTopic(cluster.prefix + t.name, partitions, replication, topic_configs=KEEP_FOREVER_TOPIC_CONFIG | durability)
         for t in TOPICS
     ]
     watermark_topics = [
-        NewTopic(cluster.prefix + name, 1, replication, topic_configs=KEEP_ONE_HOUR_CONFIG) for name in WATERMARKS
+        NewTopic(cluster.prefix + name, 1, replication, topic_configs=KEEP_ONE_HOUR_TOPIC_CONFIG) for name in WATERMARKS
     ]
     deadline = time.monotonic() + CREATE_TOPICS_TIMEOUT_SECONDS
     while True:

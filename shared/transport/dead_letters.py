@@ -28,11 +28,11 @@ LIST_DEAD_LETTERS_SQL = (
     "select cluster, topic, part, offs, reason, raw is not null as kept, at from parked_records"
     " order by at, topic, part, offs"
 )
-LOCATION_CONDITION_SQL = "cluster = $1 and topic = $2 and part = $3 and offs = $4"
-SELECT_RAW_SQL = f"select raw from parked_records where {LOCATION_CONDITION_SQL}"
-UPDATE_REASON_SQL = f"update parked_records set reason = $5 where {LOCATION_CONDITION_SQL}"
-DELETE_DEAD_LETTER_SQL = f"delete from parked_records where {LOCATION_CONDITION_SQL}"
-RECORD_ADAPTER = TypeAdapter(WireRecord, config=ConfigDict(ser_json_bytes="base64", val_json_bytes="base64"))
+RECORD_LOCATION_CONDITION_SQL = "cluster = $1 and topic = $2 and part = $3 and offs = $4"
+SELECT_DEAD_LETTER_CONTENT_SQL = f"select raw from parked_records where {RECORD_LOCATION_CONDITION_SQL}"
+UPDATE_DEAD_LETTER_REASON_SQL = f"update parked_records set reason = $5 where {RECORD_LOCATION_CONDITION_SQL}"
+DELETE_DEAD_LETTER_SQL = f"delete from parked_records where {RECORD_LOCATION_CONDITION_SQL}"
+KAFKA_RECORD_TYPE_ADAPTER = TypeAdapter(WireRecord, config=ConfigDict(ser_json_bytes="base64", val_json_bytes="base64"))
 NONCE_BYTES = 12
 
 
@@ -77,16 +77,18 @@ class DeadLetterCipher:
 
     def encrypt(self, location: RecordLocation, record: WireRecord) -> bytes:
         nonce = os.urandom(NONCE_BYTES)
-        return nonce + self._aead.encrypt(nonce, RECORD_ADAPTER.dump_json(record), _encode_location(location))
+        return nonce + self._aead.encrypt(
+            nonce, KAFKA_RECORD_TYPE_ADAPTER.dump_json(record), _encode_record_location(location)
+        )
 
     def decrypt(self, location: RecordLocation, ciphertext: bytes) -> WireRecord:
         """Decrypt a record. Raises cryptography's InvalidTag if the secret or the location differs."""
-        return RECORD_ADAPTER.validate_json(
-            self._aead.decrypt(ciphertext[:NONCE_BYTES], ciphertext[NONCE_BYTES:], _encode_location(location))
+        return KAFKA_RECORD_TYPE_ADAPTER.validate_json(
+            self._aead.decrypt(ciphertext[:NONCE_BYTES], ciphertext[NONCE_BYTES:], _encode_record_location(location))
         )
 
 
-def _encode_location(location: RecordLocation) -> bytes:
+def _encode_record_location(location: RecordLocation) -> bytes:
     return "/".join(map(str, location)).encode()
 
 
@@ -107,7 +109,7 @@ async def list_dead_letters(store: EventStore) -> list[DeadLetter]:
 
 async def load_dead_letter(store: EventStore, location: RecordLocation, cipher: DeadLetterCipher) -> WireRecord | None:
     """Return the record as it was received, or None if only its location is known. Raises NotFound."""
-    row = await store.pool.fetchrow(SELECT_RAW_SQL, *location)
+    row = await store.pool.fetchrow(SELECT_DEAD_LETTER_CONTENT_SQL, *location)
     if row is None:
         raise NotFound
     return cipher.decrypt(location, row["raw"]) if row["raw"] else None
@@ -117,14 +119,16 @@ async def retry_dead_letter(store: EventStore, location: RecordLocation, cipher:
     """Try again to store a dead letter as an event. Raises NotFound, or InvalidRecord after saving the new reason."""
     record = await load_dead_letter(store, location, cipher)
     try:
-        await _insert_and_remove(store, location, record)
+        await _store_event_and_delete_dead_letter(store, location, record)
     except InvalidRecord as error:
-        await store.pool.execute(UPDATE_REASON_SQL, *location, str(error)[:500])
+        await store.pool.execute(UPDATE_DEAD_LETTER_REASON_SQL, *location, str(error)[:500])
         raise
     store.notify_commit()
 
 
-async def _insert_and_remove(store: EventStore, location: RecordLocation, record: WireRecord | None) -> None:
+async def _store_event_and_delete_dead_letter(
+    store: EventStore, location: RecordLocation, record: WireRecord | None
+) -> None:
     if record is None:
         raise InvalidRecord("the record could not be read, so its content exists only at its source")
     row = decode_record(record, store.service)

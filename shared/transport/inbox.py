@@ -67,7 +67,7 @@ class Inbox:
             else:
                 received_events.append((record, parsed))
         if received_events or rejected:
-            await self._store_and_notify(received_events, rejected, next_offsets)
+            await self._store_events_and_notify(received_events, rejected, next_offsets)
         self.watermark_tracker.on_batch_stored(watermarks)
 
     def _get_topic_name(self, record: ConsumerRecord) -> str:
@@ -92,18 +92,18 @@ class Inbox:
         except ValidationError:
             raise InvalidRecord("it isn't a watermark") from None
 
-    async def _store_and_notify(
+    async def _store_events_and_notify(
         self,
         received_events: list[tuple[ConsumerRecord, NewEventRow]],
         rejected: list[RejectedRecord],
         next_offsets: dict[TopicPartition, int],
     ) -> None:
         with trace_each_event("receive", [row for _, row in received_events]):
-            await self._commit(received_events, rejected, next_offsets)
+            await self._commit_events_and_offsets(received_events, rejected, next_offsets)
         self.offsets.assigned.update(next_offsets)
         self.store.notify_commit(only_copies=True)
 
-    async def _commit(
+    async def _commit_events_and_offsets(
         self,
         received_events: list[tuple[ConsumerRecord, NewEventRow]],
         rejected: list[RejectedRecord],
@@ -115,6 +115,6 @@ class Inbox:
                 self._build_rejected_record(received_events[index][0], reason) for index, reason in reasons.items()
             ]
             await save_dead_letters(connection, self.cipher, rejected + rejected_on_insert)
-            await self.offsets.advance(connection, next_offsets)
-            failpoints.reached("receiver: before commit")
-        failpoints.reached("receiver: committed")
+            await self.offsets.advance_offsets(connection, next_offsets)
+            failpoints.hit_failpoint("receiver: before commit")
+        failpoints.hit_failpoint("receiver: committed")

@@ -8,16 +8,16 @@ import asyncpg
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.store.append_sql import EVENT_COLUMNS, UNNEST_EVENTS_SQL
 from shared.kernel.store.event_store import NewEventRow
-from shared.telemetry.metrics import observe_delivery
+from shared.telemetry.metrics import record_event_delivery_delay
 
-INSERT_COPIES_SQL = f"insert into events({EVENT_COLUMNS}) {UNNEST_EVENTS_SQL} on conflict do nothing"
-SELECT_DIVERGED_SQL = (
+INSERT_EVENT_COPIES_SQL = f"insert into events({EVENT_COLUMNS}) {UNNEST_EVENTS_SQL} on conflict do nothing"
+SELECT_CONFLICTING_EVENTS_SQL = (
     "select stream, version from unnest($1::uuid[], $2::text[], $3::int[]) n(id, stream, version)"
     " where not exists (select from events e where (e.stream, e.version, e.id) = (n.stream, n.version, n.id))"
 )
-COPY_LOCK_SQL = "select pg_advisory_xact_lock(7162002)"
+LOCK_EVENT_COPYING_SQL = "select pg_advisory_xact_lock(7162002)"
 """Taken before the first insert, so that two workers that copy the same rows cannot mix up their order."""
-POISON_ERRORS = (asyncpg.DataError, asyncpg.IntegrityConstraintViolationError)
+POISON_RECORD_ERRORS = (asyncpg.DataError, asyncpg.IntegrityConstraintViolationError)
 """Errors caused by the record's content. A retry would fail again."""
 
 
@@ -33,35 +33,35 @@ async def insert_valid_events(connection: DbConnection, rows: Sequence[NewEventR
     if not rows:
         return {}
     # lock first: a rollback to the savepoint would release a later lock
-    await connection.execute(f"{COPY_LOCK_SQL}; savepoint together")
-    with suppress(HistoryDiverged, *POISON_ERRORS):
-        await insert_copies(connection, rows)
+    await connection.execute(f"{LOCK_EVENT_COPYING_SQL}; savepoint together")
+    with suppress(HistoryDiverged, *POISON_RECORD_ERRORS):
+        await insert_event_copies(connection, rows)
         return {}
     await connection.execute("rollback to together")
-    reasons = {index: await _try_insert(connection, row) for index, row in enumerate(rows)}
+    reasons = {index: await _try_insert_event(connection, row) for index, row in enumerate(rows)}
     return {index: reason for index, reason in reasons.items() if reason}
 
 
-async def insert_copies(connection: DbConnection, rows: Sequence[NewEventRow]) -> None:
+async def insert_event_copies(connection: DbConnection, rows: Sequence[NewEventRow]) -> None:
     """Insert other services' events verbatim, skipping duplicates.
 
     Raises HistoryDiverged if they conflict with stored events.
     """
     columns = list(zip(*rows, strict=True))
-    status = await connection.execute(INSERT_COPIES_SQL, *columns)
+    status = await connection.execute(INSERT_EVENT_COPIES_SQL, *columns)
     if int(status.split()[2]) == len(rows):  # redelivered events would distort the delivery metric
-        observe_delivery((row.origin or "", row.at) for row in rows)
-    elif forks := await connection.fetch(SELECT_DIVERGED_SQL, *columns[:3]):
+        record_event_delivery_delay((row.origin or "", row.at) for row in rows)
+    elif forks := await connection.fetch(SELECT_CONFLICTING_EVENTS_SQL, *columns[:3]):
         raise HistoryDiverged(", ".join(f"{f['stream']}@{f['version']}" for f in forks))
 
 
-async def _try_insert(connection: DbConnection, row: NewEventRow) -> str | None:
+async def _try_insert_event(connection: DbConnection, row: NewEventRow) -> str | None:
     try:
         async with connection.transaction():
-            await insert_copies(connection, [row])
+            await insert_event_copies(connection, [row])
     except HistoryDiverged as forked:
         return f"another event has the same stream version or id: {forked}"
-    except POISON_ERRORS as error:
+    except POISON_RECORD_ERRORS as error:
         return (
             f"the event store rejected it: {type(error).__name__}"  # omit the error's message: it may quote the record
         )

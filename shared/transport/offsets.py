@@ -25,7 +25,7 @@ ADVANCE_OFFSETS_SQL = (
     "update cursors c set position = n.upto from unnest($1::text[], $2::bigint[], $3::bigint[]) n(name, after, upto)"
     " where c.name = n.name and c.position >= n.after"
 )
-CHECK_INTERVAL_SECONDS = 1.0
+OFFSET_CHECK_INTERVAL_SECONDS = 1.0
 
 
 class OffsetMismatch(Exception):
@@ -45,7 +45,7 @@ class ConsumerOffsets:
     assigned: dict[TopicPartition, int] = field(default_factory=dict)
     is_in_sync: bool = field(default=False, init=False)
 
-    async def load_all(self) -> dict[TopicPartition, int]:
+    async def load_all_offsets(self) -> dict[TopicPartition, int]:
         """Load the stored offsets of all partitions, including those that other processes consume."""
         assigned = dict(self.assigned)
         rows = await self.store.pool.fetch(SELECT_OFFSETS_SQL, self._build_checkpoint_name(""))
@@ -55,7 +55,7 @@ class ConsumerOffsets:
         )
         return stored
 
-    async def initialize(self, offsets: Mapping[TopicPartition, int]) -> None:
+    async def initialize_offsets(self, offsets: Mapping[TopicPartition, int]) -> None:
         """Store these starting offsets for partitions that have none yet."""
         await self.store.pool.execute(
             INSERT_OFFSETS_SQL,
@@ -63,7 +63,7 @@ class ConsumerOffsets:
             list(offsets.values()),
         )
 
-    async def advance(self, connection: DbConnection, next_offsets: Mapping[TopicPartition, int]) -> None:
+    async def advance_offsets(self, connection: DbConnection, next_offsets: Mapping[TopicPartition, int]) -> None:
         """Advance the offsets, in the transaction that stores the received events. Raises OffsetMismatch."""
         names, current_offsets = (
             [self._build_checkpoint_name(p.topic, p.partition) for p in next_offsets],
@@ -103,7 +103,7 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
     def on_partitions_assigned(self, assigned: Collection[TopicPartition]) -> None:  # noqa: ARG002
         self._seek_requested.set()
 
-    def invalidate(self) -> None:
+    def invalidate_consumer_position(self) -> None:
         """Reject all batches until the consumer is back at the stored offsets."""
         self._offsets.is_in_sync = False
         self._seek_requested.set()
@@ -119,7 +119,7 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
                 await on_error(error)
                 continue
             with suppress(TimeoutError):
-                async with asyncio.timeout(CHECK_INTERVAL_SECONDS):
+                async with asyncio.timeout(OFFSET_CHECK_INTERVAL_SECONDS):
                     await self._seek_requested.wait()
 
     @asynccontextmanager
@@ -150,10 +150,10 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
         self, consumer: AIOKafkaConsumer, partitions: Collection[TopicPartition]
     ) -> dict[TopicPartition, int]:
         """Return the stored offsets. A partition without one starts where an earlier release committed to Kafka, or at 0."""
-        stored = await self._offsets.load_all()
+        stored = await self._offsets.load_all_offsets()
         if missing := [partition for partition in partitions if partition not in stored]:
             committed = await asyncio.gather(*map(consumer.committed, missing))
             initial = {partition: offset or 0 for partition, offset in zip(missing, committed, strict=True)}
-            await self._offsets.initialize(initial)
+            await self._offsets.initialize_offsets(initial)
             stored |= initial
         return {partition: stored[partition] for partition in partitions}

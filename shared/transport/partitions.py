@@ -5,10 +5,10 @@ from typing import Any
 
 from aiokafka.partitioner import DefaultPartitioner
 
-_CACHE_SIZE = 20_000
+_PARTITION_CACHE_SIZE = 20_000
 
 
-@lru_cache(maxsize=_CACHE_SIZE)
+@lru_cache(maxsize=_PARTITION_CACHE_SIZE)
 def _compute_partition(key: bytes, partition_count: int) -> int:
     """Hash a key to a partition index.
 

@@ -14,14 +14,18 @@ from faststream.message import StreamMessage
 from shared.kernel.runtime.cancellation import raise_if_cancelled, run_until_first_exits
 from shared.kernel.store.event_store import EventStore
 from shared.telemetry.log import log_failure
-from shared.telemetry.metrics import LOOP_FAILURES
+from shared.telemetry.metrics import BACKGROUND_LOOP_FAILURES_COUNTER
 from shared.transport.broker import create_broker
 from shared.transport.cluster import KafkaCluster, cluster_id, wait_until_cluster_replaced
 from shared.transport.dead_letters import DeadLetterCipher
 from shared.transport.inbox import Inbox
 from shared.transport.offsets import OffsetSeeker
 from shared.transport.stalled_consumer import METADATA_REFRESH_SECONDS, wait_until_stalled
-from shared.transport.workarounds.batch_subscriber import ENDLESS_BATCH_TIMEOUT_MS, Records, parse_without_headers
+from shared.transport.workarounds.batch_subscriber import (
+    ENDLESS_BATCH_TIMEOUT_MS,
+    ConsumerRecordBatch,
+    parse_without_headers,
+)
 from shared.transport.workarounds.consumer_health import close_connections
 from shared.transport.workarounds.fetch_sessions import enable_fetch_sessions
 from shared.transport.workarounds.undecodable_records import replace_undecodable_records
@@ -32,7 +36,7 @@ FETCH_MAX_WAIT_MS = 1500
 """How long Kafka holds a fetch request open when it has no records. Longer than the interval between watermarks."""
 
 
-async def run_receiver(store: EventStore, cluster: KafkaCluster, cipher: DeadLetterCipher) -> None:
+async def run_kafka_event_receiver(store: EventStore, cluster: KafkaCluster, cipher: DeadLetterCipher) -> None:
     """Store the events of every service that this service subscribes to, until cancelled.
 
     Raises KafkaError if Kafka is unreachable at the start. Also raises if the consumer's fetch task has failed.
@@ -40,10 +44,10 @@ async def run_receiver(store: EventStore, cluster: KafkaCluster, cipher: DeadLet
     replace_undecodable_records()
     while True:
         current_id = await cluster_id(cluster)
-        await _Receiver(Inbox(store, cipher, current_id, cluster.prefix), cluster, current_id).run()
+        await _KafkaEventReceiver(Inbox(store, cipher, current_id, cluster.prefix), cluster, current_id).run()
 
 
-class _Receiver:
+class _KafkaEventReceiver:
     """One consumer of one Kafka cluster. FastStream joins the group, polls, and calls the handler with each batch."""
 
     def __init__(self, inbox: Inbox, cluster: KafkaCluster, current_id: str) -> None:
@@ -72,7 +76,7 @@ class _Receiver:
             fetch_max_wait_ms=FETCH_MAX_WAIT_MS,
             consumer_timeout_ms=FETCH_MAX_WAIT_MS,
             parser=parse_without_headers,
-            decoder=_raw_records,
+            decoder=_get_raw_kafka_records,
             no_reply=True,
         )
         self._subscriber(self._handle_batch)
@@ -94,7 +98,7 @@ class _Receiver:
             if self._subscriber.consumer:  # FastStream clears this attribute after a successful stop
                 await close_connections(self._subscriber.consumer)
 
-    async def _handle_batch(self, records: Records) -> None:
+    async def _handle_batch(self, records: ConsumerRecordBatch) -> None:
         async with self._seeker.check_batch(self._subscriber.consumer) as is_current:
             if is_current:
                 await self._inbox.store_records(records)
@@ -106,9 +110,9 @@ class _Receiver:
 
     def _on_error(self, error: Exception) -> None:
         """Report the error and go back to the stored offsets. A failed poll or batch has moved the consumer past them."""
-        self._seeker.invalidate()
+        self._seeker.invalidate_consumer_position()
         log_failure("receiving-failed", error, service=self._service)
-        LOOP_FAILURES.labels(self._service, "receiver").inc()
+        BACKGROUND_LOOP_FAILURES_COUNTER.labels(self._service, "receiver").inc()
 
 
 class _ErrorLogger:
@@ -125,6 +129,6 @@ class _ErrorLogger:
             self._on_error(exc_info)
 
 
-async def _raw_records(message: StreamMessage[Records]) -> Records:
+async def _get_raw_kafka_records(message: StreamMessage[ConsumerRecordBatch]) -> ConsumerRecordBatch:
     """Decode nothing: the handler needs each record's original bytes, headers and offset."""
     return message.raw_message

@@ -10,10 +10,10 @@ from faststream.kafka import KafkaBroker, KafkaPublishMessage
 from shared.contracts.watermark import Watermark, watermark_topic
 from shared.kernel.runtime import failpoints
 from shared.kernel.runtime.cancellation import raise_if_cancelled, run_until_first_exits
-from shared.kernel.store.event_store import OWN_PUBLIC_EVENTS_FILTER, EventRow, EventStore
+from shared.kernel.store.event_store import OWN_INTEGRATION_EVENTS_FILTER, EventRow, EventStore
 from shared.kernel.subscriptions.subscription import run_subscription
 from shared.telemetry.log import log_failure
-from shared.telemetry.metrics import LOOP_FAILURES
+from shared.telemetry.metrics import BACKGROUND_LOOP_FAILURES_COUNTER
 from shared.transport.broker import create_broker
 from shared.transport.cluster import KafkaCluster, cluster_id, wait_until_cluster_replaced
 from shared.transport.partitions import CachingPartitioner
@@ -27,7 +27,7 @@ MAX_BATCH_BYTES = 512 * 1024
 """The largest batch for one partition. This is half of what every Kafka broker accepts."""
 
 
-async def run_relay(
+async def run_outbox_relay(
     store: EventStore, cluster: KafkaCluster, *, ack_timeout_seconds: float = ACK_TIMEOUT_SECONDS
 ) -> None:
     """Send this service's integration events to Kafka until cancelled.
@@ -43,7 +43,7 @@ async def run_relay(
         except Exception as error:
             raise_if_cancelled()
             log_failure("relay-failed", error, service=store.service)
-            LOOP_FAILURES.labels(store.service, "relay").inc()
+            BACKGROUND_LOOP_FAILURES_COUNTER.labels(store.service, "relay").inc()
         await asyncio.sleep(RESTART_DELAY_SECONDS)
 
 
@@ -57,22 +57,22 @@ async def _relay_with_new_producer(store: EventStore, cluster: KafkaCluster, ack
     broker = _create_publishing_broker(cluster)
 
     async def send_batch(rows: Sequence[EventRow]) -> None:
-        failpoints.reached("relay: before send")
-        pending_acks = [await _send(broker, store.service, row, cluster.prefix) for row in rows]
-        failpoints.reached("relay: sent")
+        failpoints.hit_failpoint("relay: before send")
+        pending_acks = [await _send_event_to_kafka(broker, store.service, row, cluster.prefix) for row in rows]
+        failpoints.hit_failpoint("relay: sent")
         done, unacknowledged = await asyncio.wait(pending_acks, timeout=ack_timeout_seconds)
         if unacknowledged:
             # not TimeoutError: that is an OSError, which the subscription would treat as a database error
             raise KafkaTimeoutError
         for acknowledged in done:
             acknowledged.result()
-        failpoints.reached("relay: acknowledged")
+        failpoints.hit_failpoint("relay: acknowledged")
 
     try:
         await broker.connect()
         await run_until_first_exits(
             run_subscription(
-                store, checkpoint_name, send_batch, event_filter=OWN_PUBLIC_EVENTS_FILTER, span_name="relay"
+                store, checkpoint_name, send_batch, event_filter=OWN_INTEGRATION_EVENTS_FILTER, span_name="relay"
             ),
             _publish_watermarks(store, checkpoint_name, broker, cluster.prefix),
             wait_until_cluster_replaced(cluster, current_cluster_id),
@@ -98,7 +98,9 @@ def _create_publishing_broker(cluster: KafkaCluster) -> KafkaBroker:
     return broker
 
 
-async def _send(broker: KafkaBroker, service: str, row: EventRow, prefix: str) -> "asyncio.Future[object]":
+async def _send_event_to_kafka(
+    broker: KafkaBroker, service: str, row: EventRow, prefix: str
+) -> "asyncio.Future[object]":
     topic, key, value, headers = encode_event(service, row)
     # `publish_batch` would give all events the same headers. With `no_confirm`, the producer batches them itself.
     acknowledged: asyncio.Future[object] = await broker.publish(

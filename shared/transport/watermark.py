@@ -7,10 +7,10 @@ from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
 
 from shared.kernel.postgres.pool import DbPool
-from shared.kernel.store.event_store import OWN_PUBLIC_EVENTS_FILTER, EventStore
+from shared.kernel.store.event_store import OWN_INTEGRATION_EVENTS_FILTER, EventStore
 from shared.kernel.subscriptions.subscription import find_checkpoint
 
-COMMIT_MARGIN = timedelta(seconds=1)
+WATERMARK_SAFETY_MARGIN = timedelta(seconds=1)
 """An event's timestamp is taken shortly before its commit, so a watermark stays this far in the past."""
 WATERMARK_INTERVAL_SECONDS = 1.0
 SAVE_WATERMARKS_SQL = (
@@ -21,9 +21,9 @@ SAVE_WATERMARKS_SQL = (
 
 async def compute_watermark(source: EventStore, checkpoint_store: EventStore, checkpoint_name: str) -> datetime | None:
     """Return the time up to which a subscription has all of the source's events, or None while it lags."""
-    until = datetime.now(UTC) - COMMIT_MARGIN
+    until = datetime.now(UTC) - WATERMARK_SAFETY_MARGIN
     head, checkpoint = (
-        await source.get_head_position(OWN_PUBLIC_EVENTS_FILTER),
+        await source.get_head_position(OWN_INTEGRATION_EVENTS_FILTER),
         await find_checkpoint(checkpoint_store, checkpoint_name),
     )
     return until if checkpoint is not None and checkpoint >= head else None

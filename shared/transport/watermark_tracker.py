@@ -17,7 +17,7 @@ from shared.telemetry.log import log_failure
 from shared.transport.offsets import ConsumerOffsets
 from shared.transport.watermark import save_watermarks
 
-COLLECT_DELAY_SECONDS = 0.05
+WATERMARK_BATCHING_DELAY_SECONDS = 0.05
 """All services send their watermarks at the same instant. This delay lets one request for end offsets cover all of them."""
 
 
@@ -43,17 +43,20 @@ class WatermarkTracker:
         """Store watermarks until cancelled. This is a separate task, so that events do not wait for its Kafka requests."""
         while True:
             await self.batch_stored.wait()
-            await asyncio.sleep(COLLECT_DELAY_SECONDS)
+            await asyncio.sleep(WATERMARK_BATCHING_DELAY_SECONDS)
             self.batch_stored.clear()
             try:
                 await self._fetch_end_offsets(consumer)
-                await self._store_reached_watermarks()
+                await self._store_caught_up_watermarks()
             except Exception as error:  # the next watermark arrives in a second
                 raise_if_cancelled()
                 log_failure("watermark-failed", error, service=self.offsets.store.service)
 
     async def _fetch_end_offsets(self, consumer: AIOKafkaConsumer) -> None:
-        found = {source: self._partitions_of(source, consumer) for source in self.received.keys() - self.pending}
+        found = {
+            source: self._get_source_service_partitions(source, consumer)
+            for source in self.received.keys() - self.pending
+        }
         sources = {source: partitions for source, partitions in found.items() if partitions is not None}
         if sources:
             watermarks = {source: self.received.pop(source) for source in sources}
@@ -61,8 +64,8 @@ class WatermarkTracker:
             for source, partitions in sources.items():
                 self.pending[source] = watermarks[source], {p: end_offsets[p] for p in partitions}
 
-    async def _store_reached_watermarks(self) -> None:
-        stored = await self.offsets.load_all()
+    async def _store_caught_up_watermarks(self) -> None:
+        stored = await self.offsets.load_all_offsets()
         reached = {
             source: watermark
             for source, (watermark, end_offsets) in self.pending.items()
@@ -72,7 +75,7 @@ class WatermarkTracker:
             await save_watermarks(self.offsets.store.pool, reached)
             self.pending = {source: entry for source, entry in self.pending.items() if source not in reached}
 
-    def _partitions_of(self, source: str, consumer: AIOKafkaConsumer) -> list[TopicPartition] | None:
+    def _get_source_service_partitions(self, source: str, consumer: AIOKafkaConsumer) -> list[TopicPartition] | None:
         """Return the partitions of the source's event topics, or None while the metadata of any topic is missing."""
         names = [self.topic_prefix + topic.name for topic in topics_of(source)]
         topics = {name: consumer.partitions_for_topic(name) for name in names}

@@ -19,8 +19,8 @@ from shared.contracts.topics import BY_NAME, topic_of
 from shared.kernel.store.event_store import EventRow, NewEventRow
 from shared.kernel.store.size_limit import MAX_EVENT_BYTES
 
-META_HEADER = "reglament_meta"
-ORDER_HEADER = "ce_reglamentorder"
+EVENT_METADATA_HEADER = "reglament_meta"
+SORTABLE_VERSION_HEADER = "ce_reglamentorder"
 """Repeats the version as zero-padded text.
 
 CloudEvents expects a sequence to sort as text; our older `ce_sequence` does not.
@@ -34,11 +34,11 @@ REQUIRED_HEADERS = (
     "ce_sequence",
     "ce_time",
     "content-type",
-    META_HEADER,
+    EVENT_METADATA_HEADER,
 )
 ESCAPED_NUL_PATTERN = re.compile(r"(?<!\\)(?:\\\\)*\\u0000")
-VERSION_PATTERN = re.compile(r"[1-9][0-9]{0,9}", re.ASCII)
-MAX_VERSION = 2**31 - 1
+STREAM_VERSION_PATTERN = re.compile(r"[1-9][0-9]{0,9}", re.ASCII)
+MAX_STREAM_VERSION = 2**31 - 1
 
 
 class InvalidRecord(Exception):
@@ -64,10 +64,10 @@ def encode_event(service: str, row: EventRow | NewEventRow) -> WireRecord:
         ("ce_type", topic.ce_type.encode()),
         ("ce_subject", key),
         ("ce_sequence", str(row.version).encode()),
-        (ORDER_HEADER, f"{row.version:010}".encode()),
+        (SORTABLE_VERSION_HEADER, f"{row.version:010}".encode()),
         ("ce_time", instant(row.at).encode()),
         ("content-type", b"application/json"),
-        (META_HEADER, row.meta.encode()),
+        (EVENT_METADATA_HEADER, row.meta.encode()),
     ]
     if traceparent := from_json(row.meta).get("traceparent"):
         headers.append(("traceparent", traceparent.encode()))
@@ -81,17 +81,20 @@ def decode_record(record: WireRecord, service: str) -> NewEventRow:
         raise InvalidRecord("no event type has this topic")
     headers = _parse_headers(record)
     source, subject = headers["ce_source"], headers["ce_subject"]
-    _require(headers["ce_specversion"] == "1.0", "ce_specversion isn't 1.0")
-    _require(headers["content-type"] == "application/json", "content-type isn't application/json")
-    _require(source == topic.owner != service, "the stream does not belong to the topic's publisher")
-    _require(headers["ce_type"] == topic.ce_type, "ce_type does not match the topic")
-    _require(subject != "" and record.key == subject.encode(), "the key isn't the subject")
-    row_id, version, at = _parse_id(headers), _parse_version(headers), _parse_time(headers)
-    data, meta = _validate_body(record.value, topic.fact), _validate_meta(headers[META_HEADER])
+    _require_valid_record(headers["ce_specversion"] == "1.0", "ce_specversion isn't 1.0")
+    _require_valid_record(headers["content-type"] == "application/json", "content-type isn't application/json")
+    _require_valid_record(source == topic.owner != service, "the stream does not belong to the topic's publisher")
+    _require_valid_record(headers["ce_type"] == topic.ce_type, "ce_type does not match the topic")
+    _require_valid_record(subject != "" and record.key == subject.encode(), "the key isn't the subject")
+    row_id, version, at = _parse_event_id(headers), _parse_stream_version(headers), _parse_event_time(headers)
+    data, meta = (
+        _validate_record_body(record.value, topic.fact),
+        _validate_event_metadata(headers[EVENT_METADATA_HEADER]),
+    )
     return NewEventRow(row_id, f"{source}:{subject}", version, subject, topic.fact.name(), data, meta, at, source)
 
 
-def _require(condition: bool, reason: str) -> None:
+def _require_valid_record(condition: bool, reason: str) -> None:
     if not condition:
         raise InvalidRecord(reason)
 
@@ -118,33 +121,36 @@ def _build_header_error(problem: str, name: str) -> InvalidRecord:
     return InvalidRecord(f"a header {problem}: {name if name in REQUIRED_HEADERS else 'other than ours'}")
 
 
-def _parse_id(headers: Mapping[str, str]) -> UUID:
+def _parse_event_id(headers: Mapping[str, str]) -> UUID:
     try:
         return UUID(headers["ce_id"])
     except ValueError:
         raise InvalidRecord("ce_id isn't a UUID") from None
 
 
-def _parse_version(headers: Mapping[str, str]) -> int:
+def _parse_stream_version(headers: Mapping[str, str]) -> int:
     text = headers["ce_sequence"]
-    _require(VERSION_PATTERN.fullmatch(text) is not None and int(text) <= MAX_VERSION, "ce_sequence isn't a version")
+    _require_valid_record(
+        STREAM_VERSION_PATTERN.fullmatch(text) is not None and int(text) <= MAX_STREAM_VERSION,
+        "ce_sequence isn't a version",
+    )
     return int(text)
 
 
-def _parse_time(headers: Mapping[str, str]) -> datetime:
+def _parse_event_time(headers: Mapping[str, str]) -> datetime:
     try:
         at = datetime.fromisoformat(headers["ce_time"])
-        _require(at.tzinfo is not None, "ce_time has no offset")
+        _require_valid_record(at.tzinfo is not None, "ce_time has no offset")
         return at.astimezone(UTC)
     except (ValueError, OverflowError):
         raise InvalidRecord("ce_time isn't an instant") from None
 
 
-def _validate_body(value: bytes | None, event_class: type[PublicFact]) -> str:
+def _validate_record_body(value: bytes | None, event_class: type[PublicFact]) -> str:
     if value is None:
         raise InvalidRecord("there is no body")
-    _require(len(value) <= MAX_EVENT_BYTES, f"the body is over {MAX_EVENT_BYTES // 1024} KB")
-    text = _decode_body(value)
+    _require_valid_record(len(value) <= MAX_EVENT_BYTES, f"the body is over {MAX_EVENT_BYTES // 1024} KB")
+    text = _decode_record_body(value)
     _parse_strict_json(text, "the body")
     try:
         event_class.model_validate_json(text)
@@ -156,12 +162,15 @@ def _validate_body(value: bytes | None, event_class: type[PublicFact]) -> str:
     return text
 
 
-def _validate_meta(text: str) -> str:
-    _require(isinstance(_parse_strict_json(text, META_HEADER), dict), f"{META_HEADER} isn't a JSON object")
+def _validate_event_metadata(text: str) -> str:
+    _require_valid_record(
+        isinstance(_parse_strict_json(text, EVENT_METADATA_HEADER), dict),
+        f"{EVENT_METADATA_HEADER} isn't a JSON object",
+    )
     return text
 
 
-def _decode_body(value: bytes) -> str:
+def _decode_record_body(value: bytes) -> str:
     try:
         return value.decode()
     except UnicodeDecodeError:
@@ -171,7 +180,7 @@ def _decode_body(value: bytes) -> str:
 def _parse_strict_json(text: str, label: str) -> Any:
     """Parse JSON strictly: reject NaN, lone surrogates, deep nesting and NUL, which PostgreSQL's jsonb cannot store."""
     if r"\u0000" in text:  # cheap check first: the regex that counts backslashes is slow
-        _require(ESCAPED_NUL_PATTERN.search(text) is None, rf"{label} holds \u0000")
+        _require_valid_record(ESCAPED_NUL_PATTERN.search(text) is None, rf"{label} holds \u0000")
     try:
         return from_json(text, allow_inf_nan=False)
     except ValueError:

@@ -11,8 +11,8 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from shared.refusal import TooLarge
 from shared.web.problem import build_problem_response
 
-MEGABYTE = 1_000_000
-DRAIN_FACTOR = 10
+BYTES_PER_MEGABYTE = 1_000_000
+OVERSIZED_BODY_READ_MULTIPLIER = 10
 FORM_OVERHEAD_MEGABYTES = 1
 """Extra size allowed for the multipart form around an uploaded file."""
 
@@ -40,9 +40,9 @@ class BodyLimitMiddleware:
         if scope["type"] != "http":
             return await self.app(scope, receive, send)
         megabytes = self._get_limit_megabytes(scope)
-        form_overhead = FORM_OVERHEAD_MEGABYTES if megabytes > self.megabytes and _is_form(scope) else 0
+        form_overhead = FORM_OVERHEAD_MEGABYTES if megabytes > self.megabytes and _is_multipart_form(scope) else 0
         try:
-            body = await _read_body(receive, (megabytes + form_overhead) * MEGABYTE)
+            body = await _read_request_body(receive, (megabytes + form_overhead) * BYTES_PER_MEGABYTE)
         except ClientDisconnect:
             return None
         if body is None:
@@ -51,18 +51,18 @@ class BodyLimitMiddleware:
         state = scope.setdefault("state", {})
         state["body"] = body
         del body
-        return await self.app(scope, _build_body_replayer(state, receive), send)
+        return await self.app(scope, _build_receive_for_stored_body(state, receive), send)
 
     def _get_limit_megabytes(self, scope: Scope) -> int:
         limits = [limit for pattern, limit in self.limits_by_path.items() if re.fullmatch(pattern, scope["path"])]
         return limits[0] if limits and self.is_authenticated(scope) else self.megabytes
 
 
-def _is_form(scope: Scope) -> bool:
+def _is_multipart_form(scope: Scope) -> bool:
     return Headers(scope=scope).get("content-type", "").startswith("multipart/")
 
 
-async def _read_body(receive: Receive, limit: int) -> bytes | None:
+async def _read_request_body(receive: Receive, limit: int) -> bytes | None:
     """Return the whole body, or None if it exceeds the limit.
 
     The excess is read and discarded, up to DRAIN_FACTOR times the limit. A client that is still sending would not see
@@ -70,7 +70,7 @@ async def _read_body(receive: Receive, limit: int) -> bytes | None:
     """
     chunks: list[bytes] = []
     length, has_more = 0, True
-    while has_more and length <= DRAIN_FACTOR * limit:
+    while has_more and length <= OVERSIZED_BODY_READ_MULTIPLIER * limit:
         message = await receive()
         if message["type"] == "http.disconnect":
             raise ClientDisconnect
@@ -82,7 +82,7 @@ async def _read_body(receive: Receive, limit: int) -> bytes | None:
     return b"".join(chunks) if length <= limit else None
 
 
-def _build_body_replayer(state: dict[str, Any], receive: Receive) -> Receive:
+def _build_receive_for_stored_body(state: dict[str, Any], receive: Receive) -> Receive:
     """Return a `receive` function that delivers the body from `state`.
 
     Only `state` refers to it, so a route can free it.

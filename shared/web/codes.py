@@ -14,22 +14,24 @@ def build_enum_schema(codes: Iterable[str]) -> WithJsonSchema:
     return WithJsonSchema({"type": "string", "enum": list(dict.fromkeys(codes))})
 
 
-def build_open_enum_schema(codes: Iterable[str]) -> WithJsonSchema:
+def build_extensible_enum_schema(codes: Iterable[str]) -> WithJsonSchema:
     """Return a schema that lists the built-in codes but allows any string, because a region's procedures may add
     codes.
     """
     return WithJsonSchema({"anyOf": [{"type": "string", "enum": list(dict.fromkeys(codes))}, {"type": "string"}]})
 
 
-RUNNING = "running"
-IN_PROGRESS = "in-progress"
-ERASED = "erased"
-END_CODES = [code for code in load_display_names("statuses") if code not in (IN_PROGRESS, ERASED)]
-EndCode = Annotated[str, build_open_enum_schema(END_CODES)]
+CASE_RUNNING_CODE = "running"
+CASE_IN_PROGRESS_CODE = "in-progress"
+CASE_ERASED_CODE = "erased"
+CASE_END_CODES = [
+    code for code in load_display_names("statuses") if code not in (CASE_IN_PROGRESS_CODE, CASE_ERASED_CODE)
+]
+CaseEndCode = Annotated[str, build_extensible_enum_schema(CASE_END_CODES)]
 """How a case ended."""
-RunningOrEndCode = Annotated[str, build_open_enum_schema([RUNNING, *END_CODES])]
+CaseRunningOrEndCode = Annotated[str, build_extensible_enum_schema([CASE_RUNNING_CODE, *CASE_END_CODES])]
 """`running` while a case is open, or else the code of how it ended."""
-CaseStatusCode = Annotated[str, build_open_enum_schema([IN_PROGRESS, *END_CODES])]
+CaseStatusCode = Annotated[str, build_extensible_enum_schema([CASE_IN_PROGRESS_CODE, *CASE_END_CODES])]
 StepOutcomeCode = Annotated[
     str, build_enum_schema(outcome for kind in STEP_KINDS.values() for outcome in (*kind.outcomes, "undone"))
 ]
@@ -37,4 +39,4 @@ StepOutcomeCode = Annotated[
 StepKindCode = Annotated[str, build_enum_schema(STEP_KINDS)]
 RoleCode = Annotated[str, build_enum_schema(Role)]
 SittingState = Annotated[str, build_enum_schema(load_display_names("sitting-states"))]
-ItemState = Annotated[str, build_enum_schema(load_display_names("item-states"))]
+AgendaItemStateCode = Annotated[str, build_enum_schema(load_display_names("item-states"))]

@@ -9,7 +9,7 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller, NotYourProvider
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import EventActor
-from shared.kernel.node import CommandFunction, Node
+from shared.kernel.node import CommandFunction, ServiceNode
 from shared.web.access import WrongRole
 
 
@@ -41,9 +41,9 @@ def build_event_actor(
     raise NotYourProvider(role=matching_grants[0][0])
 
 
-def get_node(request: Request) -> Node:
+def get_service_node(request: Request) -> ServiceNode:
     """Return the running service that received this request."""
-    node: Node = request.app.state.node
+    node: ServiceNode = request.app.state.node
     return node
 
 
@@ -51,5 +51,5 @@ async def execute_command(
     request: Request, key: IdempotencyKey, actor: EventActor, command: CommandFunction
 ) -> Accepted:
     """Run a command once per idempotency key and return the response. The command's refusals are passed on."""
-    result = await get_node(request).execute(command, actor, key)
+    result = await get_service_node(request).execute(command, actor, key)
     return Accepted(id=result.result, after=result.token)

@@ -15,20 +15,20 @@ from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.kernel.store import access_log
-from shared.web.access import allow
-from shared.web.command_execution import Accepted, build_event_actor, execute_command, get_node
+from shared.web.access import allow_roles
+from shared.web.command_execution import Accepted, build_event_actor, execute_command, get_service_node
 from shared.web.commands import ActorContext
 from shared.web.documents import is_demo_installation
 from shared.web.etag import ExpectedVersions
 from shared.web.idempotency import (
     DRY_RUN_HEADER,
-    DRY_RUN_TEXT_MODE,
+    DRY_RUN_MODE_TEXT_TO_SIGN,
     NotToBeTried,
     require_idempotency_key,
     require_key_unless_dry_run,
 )
 
-P = ParamSpec("P")
+HandlerParams = ParamSpec("HandlerParams")
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,25 +55,30 @@ class CommandRequest:
 
     async def execute(
         self,
-        handler: Callable[Concatenate[UnitOfWork, ActorContext, P], Awaitable[str]],
-        *args: P.args,
-        **kwargs: P.kwargs,
+        handler: Callable[Concatenate[UnitOfWork, ActorContext, HandlerParams], Awaitable[str]],
+        *args: HandlerParams.args,
+        **kwargs: HandlerParams.kwargs,
     ) -> Accepted:
         """Run the handler once per idempotency key. A dry run that would be accepted raises DryRunSucceeded instead."""
 
-        async def command(work: UnitOfWork) -> str:
+        async def run_command_handler(work: UnitOfWork) -> str:
             return await handler(work, self.actor_context, *args, **kwargs)
 
         if self.optional_key is None:
-            raise DryRunSucceeded(would_write=await get_node(self.request).dry_run(command, self.event_actor))
-        return await execute_command(self.request, self.optional_key, self.event_actor, command)
+            raise DryRunSucceeded(
+                would_write=await get_service_node(self.request).dry_run(run_command_handler, self.event_actor)
+            )
+        return await execute_command(self.request, self.optional_key, self.event_actor, run_command_handler)
 
     @property
-    def document_press(self) -> DocumentIssuer:
+    def document_issuer(self) -> DocumentIssuer:
         """The object that renders the documents to be signed with this command and accepts the signature that it
         brings.
         """
-        state, wants_text = self.request.app.state, self.request.headers.get(DRY_RUN_HEADER) == DRY_RUN_TEXT_MODE
+        state, wants_text = (
+            self.request.app.state,
+            self.request.headers.get(DRY_RUN_HEADER) == DRY_RUN_MODE_TEXT_TO_SIGN,
+        )
         signing_mode: SigningMode = "earnest" if self.optional_key else "text" if wants_text else "trial"
         return DocumentIssuer(
             CommandSigner(state.notary, state.secret, self.actor_context.caller.holder, signing_mode),
@@ -90,7 +95,7 @@ class CommandRequest:
         return replace(self, roles=(role,)) if role else self
 
 
-def command_from(*roles: Role) -> Any:
+def command_request_for_roles(*roles: Role) -> Any:
     """Return the dependency of a command route for these roles.
 
     Use it as `Annotated[CommandRequest, command_from(Role.SECRETARY)]`.
@@ -98,7 +103,7 @@ def command_from(*roles: Role) -> Any:
 
     async def build_command_request(
         request: Request,
-        caller: Annotated[Caller, Depends(allow(*roles))],
+        caller: Annotated[Caller, Depends(allow_roles(*roles))],
         key: Annotated[IdempotencyKey | None, Depends(require_key_unless_dry_run)],
         expected: ExpectedVersions,
     ) -> CommandRequest:
@@ -107,12 +112,12 @@ def command_from(*roles: Role) -> Any:
     return Depends(build_command_request)
 
 
-def plain_command_from(*roles: Role) -> Any:
+def command_request_without_dry_run(*roles: Role) -> Any:
     """Return the dependency of a command route for these roles that supports neither dry runs nor If-Match."""
 
     async def build_command_request(
         request: Request,
-        caller: Annotated[Caller, Depends(allow(*roles))],
+        caller: Annotated[Caller, Depends(allow_roles(*roles))],
         key: Annotated[IdempotencyKey, Depends(require_idempotency_key)],
     ) -> CommandRequest:
         return CommandRequest(request, key, ActorContext(caller), roles)
@@ -120,12 +125,14 @@ def plain_command_from(*roles: Role) -> Any:
     return Depends(build_command_request)
 
 
-async def begin_read_work(request: Request, caller: Caller) -> UnitOfWork:
+async def begin_unit_of_work_for_reading(request: Request, caller: Caller) -> UnitOfWork:
     """Start a unit of work for a request that only reads."""
     role = caller.grants[0].role if caller.grants else Role.SYSTEM
-    return await get_node(request).begin_work(build_event_actor(caller, role))
+    return await get_service_node(request).begin_unit_of_work(build_event_actor(caller, role))
 
 
 async def log_data_access(request: Request, caller: Caller, subjects: Iterable[UUID]) -> None:
     """Record in the access log that an official read data about these applications or accounts."""
-    await access_log.record_access(get_node(request).store.pool, caller.account, subjects, request.scope["route"].path)
+    await access_log.record_personal_data_access(
+        get_service_node(request).store.pool, caller.account, subjects, request.scope["route"].path
+    )

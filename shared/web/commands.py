@@ -9,7 +9,7 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints
 from pydantic_core import PydanticCustomError
 
-from shared.case.assignment import resolve_on_behalf_of
+from shared.case.assignment import resolve_executor_replaced_by_deputy
 from shared.case.case import Case
 from shared.case.refusals import InTheFuture
 from shared.identity.roles import Role
@@ -17,22 +17,26 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.procedure.format import Step
-from shared.web.etag import Versions, require_expected_version
+from shared.web.etag import ETagVersions, require_expected_version
 
 STORABLE_TEXT_PATTERN = r"^[^\x00]*$"
 """Matches any text that PostgreSQL can store, which means any text without NUL."""
-Instant = Annotated[AwareDatetime, Field(ge=datetime(2000, 1, 1, tzinfo=UTC), lt=datetime(2099, 1, 1, tzinfo=UTC))]
+LegalDatetime = Annotated[
+    AwareDatetime, Field(ge=datetime(2000, 1, 1, tzinfo=UTC), lt=datetime(2099, 1, 1, tzinfo=UTC))
+]
 """A point in legal time, as a caller sends it.
 
 It needs a UTC offset and a year for which deadlines can be calculated.
 """
 EARLIEST_DATE = date(2000, 1, 1)
-Day = Annotated[date, Field(ge=EARLIEST_DATE, lt=date(2099, 1, 1))]
+PlausibleDate = Annotated[date, Field(ge=EARLIEST_DATE, lt=date(2099, 1, 1))]
 """A date from 2000 to 2098. Any other date is treated as a typing error."""
-Text = Annotated[
+NonEmptyInputText = Annotated[
     str, StringConstraints(strip_whitespace=True, min_length=1, max_length=8000, pattern=STORABLE_TEXT_PATTERN)
 ]
-Digest = Annotated[str, Field(pattern="^[0-9a-f]{64}$", description="SHA-256 (hex) of the text that is signed")]
+Sha256HexDigest = Annotated[
+    str, Field(pattern="^[0-9a-f]{64}$", description="SHA-256 (hex) of the text that is signed")
+]
 
 
 Signature = Annotated[
@@ -64,9 +68,11 @@ class Command(BaseModel):
 class BackdatableCommand(Command):
     """A command that may state an earlier legal time, for something that was first done on paper."""
 
-    at: Instant | None = Field(None, description="When it legally happened. Defaults to now; must not be in the future")
+    at: LegalDatetime | None = Field(
+        None, description="When it legally happened. Defaults to now; must not be in the future"
+    )
 
-    def resolve_time(self, work: UnitOfWork) -> datetime:
+    def resolve_action_time(self, work: UnitOfWork) -> datetime:
         """Return the stated time, or the current legal time if none was stated. Raises InTheFuture."""
         if self.at is not None and self.at > work.now:
             raise InTheFuture(stated=self.at.isoformat(), now=work.now.isoformat())
@@ -78,7 +84,7 @@ class ActorContext:
     """The caller of a command, and the versions that the caller expects (If-Match), if any."""
 
     caller: Caller
-    expected_versions: Versions | None = None
+    expected_versions: ETagVersions | None = None
 
     @property
     def account(self) -> UUID:
@@ -88,18 +94,20 @@ class ActorContext:
         """Raise Stale if the aggregate has changed since the caller read it."""
         require_expected_version(self.expected_versions, aggregate.version)
 
-    async def act_for_step(self, work: UnitOfWork, case: Case, step: Step, at: datetime) -> None:
+    async def set_actor_for_step(self, work: UnitOfWork, case: Case, step: Step, at: datetime) -> None:
         """Record the following events under this step's role, possibly on behalf of an absent executor.
 
         A step that another office carries out has no named executor. Raises AssignedToAnother.
         """
         is_other_office = case.get_step_office(step) != case.registered.provider
         absent_executor = (
-            None if is_other_office else await resolve_on_behalf_of(work, self.account, case, step.role, at)
+            None
+            if is_other_office
+            else await resolve_executor_replaced_by_deputy(work, self.account, case, step.role, at)
         )
-        self.act_as(work, step.role, provider=case.get_step_office(step), on_behalf=absent_executor)
+        self.set_actor_role(work, step.role, provider=case.get_step_office(step), on_behalf=absent_executor)
 
-    def act_as(self, work: UnitOfWork, *roles: Role, provider: str, on_behalf: UUID | None = None) -> None:
+    def set_actor_role(self, work: UnitOfWork, *roles: Role, provider: str, on_behalf: UUID | None = None) -> None:
         """Record the following events under the first of these roles that the caller has for this provider."""
         held_role = next((role for role in roles if self.caller.has_role(role, provider=provider)), work.actor.role)
         work.actor = EventActor(self.account, held_role, provider, on_behalf)

@@ -5,7 +5,7 @@ import resource
 
 from starlette.responses import Response
 
-RESERVED_SHARE_DIVISOR = 4
+RESERVED_FILE_DESCRIPTORS_DIVISOR = 4
 """One quarter of all file descriptors is reserved for requests, database connections and files."""
 RECONNECT_DELAY_SECONDS = 15
 """How long a page waits before it requests its change stream again."""
@@ -28,7 +28,7 @@ def has_connection_capacity() -> bool:
     except OSError:
         return False
     os.close(lowest_free_fd)
-    return lowest_free_fd < limit - limit // RESERVED_SHARE_DIVISOR
+    return lowest_free_fd < limit - limit // RESERVED_FILE_DESCRIPTORS_DIVISOR
 
 
 def build_retry_later_response() -> Response:

@@ -8,17 +8,23 @@ from typing import Any, Literal
 from fastapi import Request, Response
 from pydantic import BaseModel, Field
 
-from shared.documents.codes import IssuedDocument, derive_document_code, hash_document_code
-from shared.documents.issuing import add_signature_proofs, append_signature_sheet, without_signatures
+from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
+from shared.documents.issuing import add_signature_proofs, append_signature_sheet, copy_without_signatures
 from shared.documents.published import load_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf
-from shared.documents.seal import SealBroken, SealMissing, add_seal, public_key, verify_seal
+from shared.documents.seal import (
+    PdfSealBroken,
+    PdfSealMissing,
+    add_pdf_seal,
+    derive_pdf_seal_public_key,
+    verify_pdf_seal,
+)
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store import documents
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
-from shared.web.command_execution import get_node
+from shared.texts.texts import get_display_name_for_code
+from shared.web.command_execution import get_service_node
 from shared.web.openapi import describe_file_response
 
 PDF_ROUTE_OPTIONS: dict[str, Any] = {"response_class": Response, "responses": describe_file_response("application/pdf")}
@@ -50,16 +56,18 @@ class PaperChecked(BaseModel):
 
 def verify_document(file: bytes, secret: bytes) -> PaperChecked:
     try:
-        return PaperChecked(found="genuine" if verify_seal(file) == public_key(secret) else "of-others")
-    except SealMissing:
+        return PaperChecked(
+            found="genuine" if verify_pdf_seal(file) == derive_pdf_seal_public_key(secret) else "of-others"
+        )
+    except PdfSealMissing:
         return PaperChecked(found="without-seal")
-    except SealBroken:
+    except PdfSealBroken:
         return PaperChecked(found="changed")
 
 
 def build_document_link(kind: str, href: str, language: Language, qualifier: str = "") -> PaperListed:
     """Build a document's list entry. `qualifier` is added to the title when there may be several of this kind."""
-    title = display_name("papers", kind, language)
+    title = get_display_name_for_code("papers", kind, language)
     return PaperListed(kind=kind, title=f"{title}, {qualifier}" if qualifier else title, href=href)
 
 
@@ -68,12 +76,12 @@ async def issue_and_serve_pdf(request: Request, document: PdfDocument, location:
 
     `location` identifies the document that the code leads to.
     """
-    secret, node = request.app.state.secret, get_node(request)
-    code = derive_document_code(secret, location)
-    digest = hash_document_code(secret, code)
-    issued = await (await node.begin_work()).find(IssuedDocument, IssuedDocument.create_id(digest))
+    secret, node = request.app.state.secret, get_service_node(request)
+    code = derive_document_lookup_code(secret, location)
+    digest = hash_document_lookup_code(secret, code)
+    issued = await (await node.begin_unit_of_work()).find(IssuedDocument, IssuedDocument.create_id(digest))
     if issued is None:
-        await node.execute(partial(_record_issued, digest=digest, location=location), SYSTEM_ACTOR)
+        await node.execute(partial(_record_document_issued, digest=digest, location=location), SYSTEM_ACTOR)
     return await serve_pdf(request, replace(document, code=code), issued)
 
 
@@ -85,18 +93,18 @@ async def serve_pdf(request: Request, document: PdfDocument, issued: IssuedDocum
     """
     name = f"{document.kind}-{document.number or document.values['application']}".replace("/", "-")
     headers = {"Cache-Control": "private, no-store", "Content-Disposition": f'inline; filename="{name}.pdf"'}
-    work = await get_node(request).begin_work()
+    work = await get_service_node(request).begin_unit_of_work()
     document = replace(document, templates=(await load_document_settings(work, document.edition.act.code)).templates)
     if issued and issued.file and issued.owner:
         await work.load_person_keys([issued.owner])
         _, file = await documents.load_document(work.store.pool, work.keys, issued.owner, issued.file)
     else:
-        file = await asyncio.to_thread(render_pdf, without_signatures(document))
+        file = await asyncio.to_thread(render_pdf, copy_without_signatures(document))
     content = await asyncio.to_thread(append_signature_sheet, file, await add_signature_proofs(work, document, issued))
-    return Response(add_seal(content, request.app.state.secret), media_type="application/pdf", headers=headers)
+    return Response(add_pdf_seal(content, request.app.state.secret), media_type="application/pdf", headers=headers)
 
 
-async def _record_issued(work: UnitOfWork, digest: str, location: str) -> str:
+async def _record_document_issued(work: UnitOfWork, digest: str, location: str) -> str:
     if await work.find(IssuedDocument, IssuedDocument.create_id(digest)) is None:
         work.save(IssuedDocument(digest, location))
     return ""
@@ -104,4 +112,4 @@ async def _record_issued(work: UnitOfWork, digest: str, location: str) -> str:
 
 def is_demo_installation(request: Request) -> bool:
     """Return True for a demo installation, whose documents are marked as specimens."""
-    return isinstance(get_node(request).clock, DemonstrationClock)
+    return isinstance(get_service_node(request).clock, DemonstrationClock)

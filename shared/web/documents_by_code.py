@@ -11,15 +11,15 @@ from pydantic import BaseModel, Field
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.schema_names import published_as
-from shared.documents.codes import IssuedDocument, derive_document_code, hash_document_code
+from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
 from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import access_log
 from shared.refusal import NotFound, Refused
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 from shared.web.access import allow_anyone
-from shared.web.command_execution import get_node
+from shared.web.command_execution import get_service_node
 from shared.web.documents import PDF_ROUTE_OPTIONS, serve_pdf
 from shared.web.language import RequestLanguage
 
@@ -68,9 +68,9 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
     router = APIRouter(prefix=f"{prefix}/papers/codes/{{code}}", tags=["papers"], dependencies=[Depends(allow_anyone)])
 
     async def find_document(request: Request, code: str) -> tuple[PdfDocument, IssuedDocument]:
-        work = await get_node(request).begin_work()
+        work = await get_service_node(request).begin_unit_of_work()
         issued = await work.find(
-            IssuedDocument, IssuedDocument.create_id(hash_document_code(request.app.state.secret, code))
+            IssuedDocument, IssuedDocument.create_id(hash_document_lookup_code(request.app.state.secret, code))
         )
         if issued is None:
             raise NotFound
@@ -94,7 +94,7 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
     async def download_document_by_code(request: Request, code: str) -> Response:
         document, issued = await find_document(request, code)
         return await serve_pdf(
-            request, replace(document, code=derive_document_code(request.app.state.secret, issued.place)), issued
+            request, replace(document, code=derive_document_lookup_code(request.app.state.secret, issued.place)), issued
         )
 
     return router
@@ -104,7 +104,7 @@ def _summarize_document(document: PdfDocument, language: Language) -> PaperShown
     document_language = "kk" if language == "kk" else "ru"  # documents exist only in Kazakh and Russian
     return PaperShown(
         kind=document.kind,
-        title=display_name("papers", document.kind, language),
+        title=get_display_name_for_code("papers", document.kind, language),
         number=document.number,
         provider=getattr(document.edition.procedure.provider.title, language),
         drawn=document.issued_on,
@@ -122,5 +122,7 @@ async def load_case_anonymously(request: Request, work: UnitOfWork, application:
     case = await load_case(work, UUID(application))
     if case.registered.applicant.name.text is None:
         raise NotFound
-    await access_log.record_access(work.store.pool, ANONYMOUS_ACCOUNT, [case.application], request.scope["route"].path)
+    await access_log.record_personal_data_access(
+        work.store.pool, ANONYMOUS_ACCOUNT, [case.application], request.scope["route"].path
+    )
     return case

@@ -9,7 +9,7 @@ from fastapi import Depends, Header
 
 from shared.refusal import BadVersion, Stale
 
-Versions = frozenset[int]
+ETagVersions = frozenset[int]
 ETAG_PATTERN = r'(?:W/)?"([0-9]{1,18})"'
 """Matches one ETag, strong or weak. A compressing proxy marks it as weak, but the version is the same."""
 IF_MATCH_PATTERN = rf"^\s*(\*|{ETAG_PATTERN}(\s*,\s*{ETAG_PATTERN})*)\s*$"
@@ -28,7 +28,7 @@ async def parse_if_match(
             json_schema_extra={"pattern": IF_MATCH_PATTERN},
         ),
     ] = None,
-) -> Versions | None:
+) -> ETagVersions | None:
     """Return the versions in If-Match, or None if the header is missing or `*`. Raises BadVersion."""
     if if_match is None or if_match.strip() == "*":
         return None
@@ -37,10 +37,10 @@ async def parse_if_match(
     return frozenset(int(version) for version in re.findall(ETAG_PATTERN, if_match))
 
 
-ExpectedVersions = Annotated[Versions | None, Depends(parse_if_match)]
+ExpectedVersions = Annotated[ETagVersions | None, Depends(parse_if_match)]
 
 
-def require_expected_version(expected: Versions | None, current: int) -> None:
+def require_expected_version(expected: ETagVersions | None, current: int) -> None:
     """Raise Stale if the caller expects a version other than the current one."""
     if expected is not None and current not in expected:
         raise Stale(current=current)

@@ -21,7 +21,7 @@ from shared.refusal import (
 from shared.telemetry.log import log_failure
 from shared.texts.languages import choose_locale
 from shared.web.access import find_authentication_error
-from shared.web.field_errors import list_refused_fields, translate_validation_errors
+from shared.web.field_errors import list_field_errors_of_refusal, translate_validation_errors
 from shared.web.problem import build_problem_response
 from shared.web.route_inspection import list_allowed_methods
 
@@ -33,23 +33,23 @@ INVALID_REQUEST_STATUSES = (400, 422)
 
 def add_exception_handlers(app: FastAPI) -> None:
     """Register handlers that return problem+json for refusals, invalid input and transient database errors."""
-    app.add_exception_handler(Refused, _handle_refusal)
+    app.add_exception_handler(Refused, _handle_refused_request)
     app.add_exception_handler(RequestValidationError, _handle_validation_error)
     app.add_exception_handler(HTTPException, _handle_http_exception)
     for transient_error in TRANSIENT_ERRORS:
         app.add_exception_handler(transient_error, _handle_transient_error)
-    app.add_exception_handler(DependencyMissing, _handle_missing_dependency)
+    app.add_exception_handler(DependencyMissing, _handle_missing_event_dependency)
     app.add_exception_handler(DryRunSucceeded, _handle_dry_run_success)
     for unstorable in UNSTORABLE_VALUE_ERRORS:
         app.add_exception_handler(unstorable, _handle_unstorable_value)
 
 
-async def _handle_refusal(request: Request, error: Exception) -> Response:
+async def _handle_refused_request(request: Request, error: Exception) -> Response:
     assert isinstance(error, Refused)
     if error.status in INVALID_REQUEST_STATUSES and (authentication_error := find_authentication_error(request)):
         return build_problem_response(request.scope, authentication_error)
     language = choose_locale(request.headers.get("accept-language"))
-    return build_problem_response(request.scope, error, errors=list_refused_fields(error, language) or None)
+    return build_problem_response(request.scope, error, errors=list_field_errors_of_refusal(error, language) or None)
 
 
 async def _handle_validation_error(request: Request, error: Exception) -> Response:
@@ -84,7 +84,7 @@ def _find_expected_media_type(request: Request, error: RequestValidationError) -
     return "application/json" if isinstance(error.body, bytes) else None
 
 
-async def _handle_missing_dependency(request: Request, error: Exception) -> Response:
+async def _handle_missing_event_dependency(request: Request, error: Exception) -> Response:
     assert isinstance(error, DependencyMissing)
     return build_problem_response(request.scope, NotOpenYet())
 

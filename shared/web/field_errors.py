@@ -7,19 +7,23 @@ from typing import Any
 from fastapi.exceptions import RequestValidationError
 
 from shared.refusal import Refused
-from shared.texts.commands import invalid_format_message
+from shared.texts.commands import get_invalid_format_message
 from shared.texts.languages import Language
-from shared.texts.texts import field_error_text, problem_text
+from shared.texts.texts import render_field_error_text, render_problem_text
 from shared.web.problem import FieldProblem
 
 
 def translate_validation_errors(error: RequestValidationError, language: Language) -> list[FieldProblem]:
     """Return the location, the error and the fix for every invalid field. Submitted values are never echoed."""
     errors = error.errors()
-    return [_translate_error(item, error.body, language) for item in errors if not _is_secondary_error(item, errors)]
+    return [
+        _translate_error(item, error.body, language)
+        for item in errors
+        if not _is_caused_by_invalid_list_items(item, errors)
+    ]
 
 
-def _is_secondary_error(item: Mapping[str, Any], errors: Sequence[Mapping[str, Any]]) -> bool:
+def _is_caused_by_invalid_list_items(item: Mapping[str, Any], errors: Sequence[Mapping[str, Any]]) -> bool:
     """Return True if a list is "too short" only because its items are invalid, which is already reported."""
     location = item["loc"]
     return item["type"] == "too_short" and any(
@@ -37,7 +41,7 @@ def _translate_error(item: Mapping[str, Any], body: object, language: Language) 
     params = dict(item.get("ctx", {}))
     reason = params.get("error")
     if isinstance(reason, Refused):
-        text = problem_text(reason.code(), language, reason.params)
+        text = render_problem_text(reason.code(), language, reason.params)
         return FieldProblem(place=place, pointer=pointer, what=text.title, how=text.fix, code=reason.code())
     if "expected" in params:
         params["expected"] = str(params["expected"]).replace(" or ", ", ")
@@ -79,17 +83,17 @@ value.
 """
 
 
-def list_refused_fields(refused: Refused, language: Language) -> list[FieldProblem]:
+def list_field_errors_of_refusal(refused: Refused, language: Language) -> list[FieldProblem]:
     """Return the field errors of a refusal, including those of the refusals that were raised together with it."""
     schema_problems = [_translate_schema_error(*schema_error, language) for schema_error in refused.schema_violations]
     if refused.field:
-        text = problem_text(refused.code(), language, refused.params)
+        text = render_problem_text(refused.code(), language, refused.params)
         what = f"{text.title}. {text.detail.rstrip('.')}" if text.detail else text.title
         schema_problems.append(
             FieldProblem(place="body", pointer=refused.field, what=what, how=text.fix, code=refused.code())
         )
     return schema_problems + [
-        problem for other in refused.other_refusals for problem in list_refused_fields(other, language)
+        problem for other in refused.other_refusals for problem in list_field_errors_of_refusal(other, language)
     ]
 
 
@@ -104,5 +108,5 @@ def _get_error_texts(kind: str, field: str, language: Language, params: Mapping[
 
     A field with a pattern uses its own hint, because users cannot read a regex.
     """
-    custom_text = invalid_format_message(field, language) if kind == "string_pattern_mismatch" else None
-    return (custom_text, custom_text) if custom_text else field_error_text(kind, language, params)
+    custom_text = get_invalid_format_message(field, language) if kind == "string_pattern_mismatch" else None
+    return (custom_text, custom_text) if custom_text else render_field_error_text(kind, language, params)

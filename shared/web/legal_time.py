@@ -9,7 +9,7 @@ from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
-from shared.web.load_shedding import PROBE_PATHS
+from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
 
 LEGAL_TIME_HEADER = "Reglament-Now"
 
@@ -29,7 +29,7 @@ class LegalTimeMiddleware:
                 MutableHeaders(scope=message)[LEGAL_TIME_HEADER] = now.isoformat(timespec="seconds")
             await send(message)
 
-        needs_header = scope["type"] == "http" and not scope["path"].endswith(PROBE_PATHS)
+        needs_header = scope["type"] == "http" and not scope["path"].endswith(HEALTH_AND_METRICS_PATHS)
         await self.app(scope, receive, send_with_legal_time if needs_header else send)
 
 

@@ -24,12 +24,12 @@ from shared.kernel.store.event_store import EventStore
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.refusal import Refused
-from shared.telemetry.metrics import OPEN_SOCKETS
+from shared.telemetry.metrics import OPEN_WEBSOCKETS_GAUGE
 from shared.texts.languages import Language
 
-CLOSE_BAD_FIRST_MESSAGE = 4400
-CLOSE_TOKEN_EXPIRED = 4401
-CLOSE_TOO_SLOW = 4408
+CLOSE_CODE_BAD_FIRST_MESSAGE = 4400
+CLOSE_CODE_TOKEN_EXPIRED = 4401
+CLOSE_CODE_CLIENT_TOO_SLOW = 4408
 
 
 class LiveSettings(BaseModel):
@@ -75,17 +75,17 @@ class ClientTooSlow(Exception):
     """A frame could not be sent in time, because the client is not reading."""
 
 
-class Watcher(Protocol):
+class LiveStateSource(Protocol):
     """The source of the state that one WebSocket client watches."""
 
     async def authorize(self, caller: Caller) -> None:
         """Raise a refusal if this caller may not watch. It is called on connection and for each new token."""
 
-    async def poll_state(self) -> str | None:
+    async def poll_sitting_update(self) -> str | None:
         """Return the complete current state as JSON, or None if it has not changed since the last call."""
 
 
-H = TypeVar("H", bound=Hello)
+FirstMessageT = TypeVar("FirstMessageT", bound=Hello)
 
 
 async def without_a_socket() -> None:
@@ -97,7 +97,7 @@ async def without_a_socket() -> None:
     raise UpgradeNeeded
 
 
-def describe_websocket(first_message: type[BaseModel], *frames: type[BaseModel]) -> dict[str, Any]:
+def describe_websocket_for_openapi(first_message: type[BaseModel], *frames: type[BaseModel]) -> dict[str, Any]:
     """Return the `openapi_extra` for a WebSocket route that receives `first_message` and sends `frames`."""
     schemas = [{"$ref": f"#/components/schemas/{frame.__name__}"} for frame in frames]
     description = f"Switches to WebSocket. The client sends {first_message.__name__} first, and Renewed later"
@@ -115,7 +115,7 @@ class LiveSocket:
     websocket: WebSocket
     settings: LiveSettings
 
-    async def accept_and_authenticate(self, hello_model: type[H]) -> tuple[H, Caller] | None:
+    async def accept_and_authenticate(self, hello_model: type[FirstMessageT]) -> tuple[FirstMessageT, Caller] | None:
         """Accept the connection and return the first message and its caller.
 
         Return None if the client left or was rejected.
@@ -131,9 +131,9 @@ class LiveSocket:
             field_names = ", ".join(
                 name if field.is_required() else f"{name}?" for name, field in hello_model.model_fields.items()
             )
-            await self.close(CLOSE_BAD_FIRST_MESSAGE, f"first message: {{{field_names}}}")
+            await self.close(CLOSE_CODE_BAD_FIRST_MESSAGE, f"first message: {{{field_names}}}")
         except Refused as refused:
-            await self.close(*get_close_status(refused))
+            await self.close(*get_websocket_close_status(refused))
         return None
 
     async def serve(
@@ -150,23 +150,23 @@ class LiveSocket:
         """
         tasks = [asyncio.create_task(sender)]
         try:
-            async with asyncio.timeout_at(_get_expiry_loop_time(caller)) as expiry:
+            async with asyncio.timeout_at(_get_token_expiry_on_loop_clock(caller)) as expiry:
                 tasks.append(asyncio.create_task(self._receive_token_renewals(caller, expiry, authorize)))
                 done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
                 await (tasks[1] if tasks[1] in done else tasks[0])
             return None
         except TimeoutError:
-            return CLOSE_TOKEN_EXPIRED, TokenExpired.code()
+            return CLOSE_CODE_TOKEN_EXPIRED, TokenExpired.code()
         except Refused as refused:
-            return get_close_status(refused)
+            return get_websocket_close_status(refused)
         except ClientTooSlow:
-            return CLOSE_TOO_SLOW, get_resume_token()
+            return CLOSE_CODE_CLIENT_TOO_SLOW, get_resume_token()
         finally:
             for task in tasks:
                 task.cancel()
             await asyncio.gather(*tasks, return_exceptions=True)
 
-    async def send(self, frame: str) -> None:
+    async def send_frame(self, frame: str) -> None:
         """Send a text frame. Raises ClientTooSlow on timeout."""
         try:
             async with asyncio.timeout(self.settings.send_seconds):
@@ -198,14 +198,14 @@ class LiveSocket:
             if renewed.account != caller.account:
                 raise TokenInvalid
             await authorize(renewed)
-            expiry.reschedule(_get_expiry_loop_time(renewed))
+            expiry.reschedule(_get_token_expiry_on_loop_clock(renewed))
 
 
-async def stream_changes(
+async def stream_changes_over_websocket(
     websocket: WebSocket,
     store: EventStore,
-    hello_model: type[H],
-    create_watcher: Callable[[H, Caller], Watcher],
+    hello_model: type[FirstMessageT],
+    create_watcher: Callable[[FirstMessageT, Caller], LiveStateSource],
     interval_seconds: float,
 ) -> None:
     """Serve a live-update WebSocket from the first message to the close.
@@ -219,9 +219,9 @@ async def stream_changes(
     try:
         await watcher.authorize(greeting[1])
     except Refused as refused:
-        await socket.close(*get_close_status(refused))
+        await socket.close(*get_websocket_close_status(refused))
         return
-    with OPEN_SOCKETS.labels(store.service).track_inprogress():
+    with OPEN_WEBSOCKETS_GAUGE.labels(store.service).track_inprogress():
         close_status = await socket.serve(
             greeting[1], _send_frames(socket, store, watcher, interval_seconds), watcher.authorize
         )
@@ -229,7 +229,9 @@ async def stream_changes(
         await socket.close(*close_status)
 
 
-async def _send_frames(socket: LiveSocket, store: EventStore, watcher: Watcher, interval_seconds: float) -> None:
+async def _send_frames(
+    socket: LiveSocket, store: EventStore, watcher: LiveStateSource, interval_seconds: float
+) -> None:
     """Send each changed state, and a heartbeat when nothing was sent for a while.
 
     Unrelated commits do not delay the heartbeat.
@@ -241,9 +243,9 @@ async def _send_frames(socket: LiveSocket, store: EventStore, watcher: Watcher, 
             wakeup.clear()
             frame = None
             with suppress(*TRANSIENT_ERRORS):
-                frame = await watcher.poll_state()
+                frame = await watcher.poll_sitting_update()
             if frame or monotonic() >= last_sent_at + heartbeat:
-                await socket.send(frame or Quiet(ping=datetime.now(UTC)).model_dump_json())
+                await socket.send_frame(frame or Quiet(ping=datetime.now(UTC)).model_dump_json())
                 last_sent_at = monotonic()
             await asyncio.sleep(interval_seconds)
             await wait_for_wakeup(wakeup, max(0.0, last_sent_at + heartbeat - monotonic()))
@@ -251,11 +253,11 @@ async def _send_frames(socket: LiveSocket, store: EventStore, watcher: Watcher, 
         store.reader_wakeups.discard(wakeup)
 
 
-def get_close_status(refused: Refused) -> tuple[int, str]:
+def get_websocket_close_status(refused: Refused) -> tuple[int, str]:
     """Return the WebSocket close code and reason for a refusal."""
     return 4000 + refused.status, refused.code()
 
 
-def _get_expiry_loop_time(caller: Caller) -> float:
+def _get_token_expiry_on_loop_clock(caller: Caller) -> float:
     """Return the time when the caller's token expires, on the event loop's clock."""
     return asyncio.get_running_loop().time() + (caller.expires_at - datetime.now(UTC)).total_seconds()

@@ -22,7 +22,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from shared.refusal import Overloaded
 from shared.telemetry.log import log
-from shared.telemetry.metrics import QUEUED_REQUESTS, SHED_REQUESTS
+from shared.telemetry.metrics import LOAD_SHED_REQUESTS_COUNTER, QUEUED_REQUESTS
 from shared.texts.languages import Language, choose_locale
 from shared.web.connection_capacity import has_connection_capacity
 from shared.web.idempotency import DRY_RUN_HEADER
@@ -32,15 +32,15 @@ MAX_ACTIVE_REQUESTS = 64
 MAX_TOTAL_REQUESTS = 512
 QUEUE_TIMEOUT_SECONDS = 1.0
 """How long a request waits for a slot."""
-BODY_GRACE_SECONDS = 0.05
+REQUEST_BODY_GRACE_SECONDS = 0.05
 """How long a slot stays reserved for a request whose body has not arrived."""
-PROBE_PATHS = ("/health", "/ready", "/metrics")
+HEALTH_AND_METRICS_PATHS = ("/health", "/ready", "/metrics")
 LOG_INTERVAL_SECONDS = 1.0
 """The minimum time between two log lines that count rejected requests."""
 
 
 @dataclass(eq=False, slots=True)
-class _Ticket:
+class _RequestTicket:
     """Tracks one request. `is_finished` is True once its response has started or its client has disconnected."""
 
     is_finished: bool = False
@@ -71,29 +71,29 @@ class LoadSheddingMiddleware:
             queue_timeout_seconds,
         )
         self.total_count, self.rejected_count, self.last_logged_at = 0, 0, monotonic()
-        self.awaiting_body, self.active = set[_Ticket](), set[_Ticket]()
-        self.queue = OrderedDict[_Ticket, asyncio.Future[None]]()
+        self.awaiting_body, self.active = set[_RequestTicket](), set[_RequestTicket]()
+        self.queue = OrderedDict[_RequestTicket, asyncio.Future[None]]()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        if _is_exempt(scope):
+        if _is_exempt_from_load_shedding(scope):
             return await self.app(scope, receive, send)
         if scope["type"] == "http" and self.total_count < self.max_total:
-            ticket = _Ticket()
+            ticket = _RequestTicket()
             self.total_count += 1
             try:
-                if await self._wait_for_slot(ticket):
-                    return await self._serve(ticket, scope, receive, send)
+                if await self._wait_for_request_slot(ticket):
+                    return await self._serve_request(ticket, scope, receive, send)
             finally:
                 self.total_count -= 1
-                self._release(ticket)
-        self._count_rejection()
+                self._release_request_slot(ticket)
+        self._count_rejected_request()
         return await get_overloaded_response(choose_locale(Headers(scope=scope).get("accept-language")))(
             scope, receive, send
         )
 
-    async def _wait_for_slot(self, ticket: _Ticket) -> bool:
-        if self._has_free_slot and not self.queue:
-            self._admit(ticket)
+    async def _wait_for_request_slot(self, ticket: _RequestTicket) -> bool:
+        if self._has_free_request_slot and not self.queue:
+            self._admit_request(ticket)
             return True
         admission: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self.queue[ticket] = admission
@@ -102,70 +102,72 @@ class LoadSheddingMiddleware:
                 await admission
         return not admission.cancelled()
 
-    async def _serve(self, ticket: _Ticket, scope: Scope, receive: Receive, send: Send) -> None:
-        async def receive_and_track() -> Message:
+    async def _serve_request(self, ticket: _RequestTicket, scope: Scope, receive: Receive, send: Send) -> None:
+        async def receive_and_track_request_body() -> Message:
             message = await receive()
             if message["type"] == "http.request" and not message.get("more_body", False) and not ticket.is_finished:
                 self.awaiting_body.discard(ticket)
                 self.active.add(ticket)
             return message
 
-        async def send_and_release(message: Message) -> None:
-            self._release(ticket)
+        async def send_and_release_request_slot(message: Message) -> None:
+            self._release_request_slot(ticket)
             await send(message)
 
-        await self.app(scope, receive_and_track, send_and_release)
+        await self.app(scope, receive_and_track_request_body, send_and_release_request_slot)
 
     @property
-    def _has_free_slot(self) -> bool:
+    def _has_free_request_slot(self) -> bool:
         return len(self.awaiting_body) + len(self.active) < self.max_active
 
-    def _admit(self, ticket: _Ticket) -> None:
+    def _admit_request(self, ticket: _RequestTicket) -> None:
         self.awaiting_body.add(ticket)
-        asyncio.get_running_loop().call_later(BODY_GRACE_SECONDS, self._free_slot_of_slow_sender, ticket)
+        asyncio.get_running_loop().call_later(REQUEST_BODY_GRACE_SECONDS, self._release_slot_of_slow_client, ticket)
 
-    def _free_slot_of_slow_sender(self, ticket: _Ticket) -> None:
+    def _release_slot_of_slow_client(self, ticket: _RequestTicket) -> None:
         if ticket in self.awaiting_body:
             self.awaiting_body.discard(ticket)
-            self._admit_queued()
+            self._admit_queued_requests()
 
-    def _release(self, ticket: _Ticket) -> None:
+    def _release_request_slot(self, ticket: _RequestTicket) -> None:
         if not ticket.is_finished:
             ticket.is_finished = True
             self.queue.pop(ticket, None)
             self.awaiting_body.discard(ticket)
             self.active.discard(ticket)
-            self._admit_queued()
+            self._admit_queued_requests()
 
-    def _admit_queued(self) -> None:
+    def _admit_queued_requests(self) -> None:
         """Give free slots to the queued requests, oldest first."""
-        while self.queue and self._has_free_slot:
+        while self.queue and self._has_free_request_slot:
             ticket, admission = self.queue.popitem(last=False)
             if not admission.done():  # otherwise it has just timed out or disconnected
                 admission.set_result(None)
-                self._admit(ticket)
+                self._admit_request(ticket)
 
-    def _count_rejection(self) -> None:
-        SHED_REQUESTS.inc()
+    def _count_rejected_request(self) -> None:
+        LOAD_SHED_REQUESTS_COUNTER.inc()
         self.rejected_count += 1
         if monotonic() - self.last_logged_at > LOG_INTERVAL_SECONDS:
             log("requests-turned-away", count=self.rejected_count)
             self.rejected_count, self.last_logged_at = 0, monotonic()
 
 
-def _is_exempt(scope: Scope) -> bool:
+def _is_exempt_from_load_shedding(scope: Scope) -> bool:
     if scope["type"] == "http":
-        return _is_probe(scope)
+        return _is_health_or_metrics_request(scope)
     return scope["type"] != "websocket" or has_connection_capacity()
 
 
-def _is_probe(scope: Scope) -> bool:
+def _is_health_or_metrics_request(scope: Scope) -> bool:
     """Return True for a health or metrics request without a body.
 
     A request with a body is not exempt, because bodies are read before it is known whether the route exists.
     """
     headers = Headers(scope=scope)
-    return scope["path"].endswith(PROBE_PATHS) and not ({"content-length", "transfer-encoding"} & set(headers.keys()))
+    return scope["path"].endswith(HEALTH_AND_METRICS_PATHS) and not (
+        {"content-length", "transfer-encoding"} & set(headers.keys())
+    )
 
 
 class ConcurrencyLimit:

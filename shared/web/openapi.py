@@ -12,9 +12,9 @@ from shared.texts.texts import load_problem_texts
 from shared.web.access import allow_anyone
 from shared.web.idempotency import DRY_RUN_HEADER, IDEMPOTENCY_KEY_HEADER
 from shared.web.legal_time import LEGAL_TIME_HEADER
-from shared.web.load_shedding import PROBE_PATHS
+from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
 from shared.web.problem import PROBLEM_MEDIA_TYPE, Problem
-from shared.web.read_your_writes import BEHIND_HEADER
+from shared.web.read_your_writes import STALE_READ_HEADER
 from shared.web.route_inspection import find_routes_without_dependency
 
 SCHEMA_REF_TEMPLATE = "#/components/schemas/{model}"
@@ -33,13 +33,16 @@ RESPONSE_HEADERS: dict[str, dict[str, Any]] = {
         "description": "The language of the human-readable texts",
         "schema": {"type": "string", "enum": ["kk", "ru", "en"]},
     },
-    BEHIND_HEADER: {"description": "The response does not include the `after` event yet", "schema": {"const": "true"}},
+    STALE_READ_HEADER: {
+        "description": "The response does not include the `after` event yet",
+        "schema": {"const": "true"},
+    },
     "Retry-After": {"description": "Seconds to wait before retrying", "schema": {"type": "integer"}},
     "WWW-Authenticate": {"description": "With 401: the authentication scheme", "schema": STRING_SCHEMA},
     "Allow": {"description": "With 405: the methods that this URL accepts", "schema": STRING_SCHEMA},
 }
-PROBLEM_HEADERS = ("Content-Language", "Retry-After")
-PROBLEM_DESCRIPTIONS = {
+ERROR_RESPONSE_HEADERS = ("Content-Language", "Retry-After")
+ERROR_RESPONSE_DESCRIPTIONS = {
     "4XX": "Refused: the problem says why and what to do",
     "5XX": "A server error, or the database is unavailable",
 }
@@ -66,7 +69,7 @@ def customize_openapi(app: FastAPI) -> None:
                 openapi_version="3.1.0",
                 servers=[{"url": "/"}],
             )
-            _add_shared_parts(
+            _add_shared_schemas_headers_and_errors(
                 description,
                 set(find_routes_without_dependency(app, lambda call: call is allow_anyone)),
                 app.state.messages,
@@ -77,7 +80,7 @@ def customize_openapi(app: FastAPI) -> None:
     app.openapi = openapi  # type: ignore[method-assign]
 
 
-def _add_shared_parts(
+def _add_shared_schemas_headers_and_errors(
     description: dict[str, Any], protected_operations: set[str], messages: Iterable[type[BaseModel]]
 ) -> None:
     """Add the shared schemas, headers and errors. `protected_operations` are those that require a login."""
@@ -97,13 +100,16 @@ def _add_shared_parts(
             if f"{method.upper()} {path}" not in protected_operations:
                 operation["security"] = []
             for parameter in operation.get("parameters", ()):
-                _normalize_parameter(parameter)
-            _add_responses(
-                operation, schemas, has_version=method == "get", has_legal_time=not path.endswith(PROBE_PATHS)
+                _normalize_openapi_parameter(parameter)
+            _add_error_responses_and_headers(
+                operation,
+                schemas,
+                has_version=method == "get",
+                has_legal_time=not path.endswith(HEALTH_AND_METRICS_PATHS),
             )
 
 
-def _normalize_parameter(parameter: dict[str, Any]) -> None:
+def _normalize_openapi_parameter(parameter: dict[str, Any]) -> None:
     """Remove null from a parameter's type, and mark Idempotency-Key as required.
 
     Only a dry run may omit the key, and sending one there does no harm.
@@ -114,7 +120,7 @@ def _normalize_parameter(parameter: dict[str, Any]) -> None:
     parameter["required"] = parameter["required"] or parameter["name"] == IDEMPOTENCY_KEY_HEADER
 
 
-def _add_responses(
+def _add_error_responses_and_headers(
     operation: dict[str, Any], schemas: dict[str, Any], *, has_version: bool, has_legal_time: bool
 ) -> None:
     """Add the error responses that every operation may return, and the headers of each response."""
@@ -123,7 +129,7 @@ def _add_responses(
     common_headers = ["X-Correlation-Id", *([LEGAL_TIME_HEADER] if has_legal_time else [])]
     for response in responses.values():
         names = [*common_headers, *(["Content-Language"] if "accept-language" in parameter_names else [])]
-        names += [BEHIND_HEADER] if "after" in parameter_names else []
+        names += [STALE_READ_HEADER] if "after" in parameter_names else []
         names += ["ETag"] if has_version and _has_version_field(response, schemas) else []
         response["headers"] = _build_header_refs(names)
     if DRY_RUN_HEADER.lower() in parameter_names:
@@ -131,8 +137,8 @@ def _add_responses(
             "description": "Dry run: the command would be accepted",
             "headers": _build_header_refs(common_headers),
         }
-    for status, description in PROBLEM_DESCRIPTIONS.items():
-        names = [*common_headers, *PROBLEM_HEADERS, *(["WWW-Authenticate", "Allow"] if status == "4XX" else [])]
+    for status, description in ERROR_RESPONSE_DESCRIPTIONS.items():
+        names = [*common_headers, *ERROR_RESPONSE_HEADERS, *(["WWW-Authenticate", "Allow"] if status == "4XX" else [])]
         content = {PROBLEM_MEDIA_TYPE: {"schema": {"$ref": SCHEMA_REF_TEMPLATE.format(model="Problem")}}}
         responses[status] = {"description": description, "content": content, "headers": _build_header_refs(names)}
     operation["responses"] = responses

@@ -11,13 +11,13 @@ from starlette.datastructures import Headers
 from starlette.types import Scope
 
 from shared.refusal import Refused
-from shared.telemetry.correlation import current_correlation
+from shared.telemetry.correlation import get_current_correlation_id
 from shared.texts.languages import choose_locale
-from shared.texts.texts import problem_text
+from shared.texts.texts import render_problem_text
 
 PROBLEM_MEDIA_TYPE = "application/problem+json"
 
-_EXAMPLE: JsonDict = {
+_EXAMPLE_PROBLEM_RESPONSE: JsonDict = {
     "type": "urn:reglament:problem:not-your-provider",
     "title": "The case belongs to another provider",
     "status": 403,
@@ -41,7 +41,7 @@ class FieldProblem(BaseModel):
 class Problem(BaseModel):
     """Why a request failed (RFC 9457), in the language of Accept-Language: kk, ru or en."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [_EXAMPLE]})
+    model_config = ConfigDict(json_schema_extra={"examples": [_EXAMPLE_PROBLEM_RESPONSE]})
 
     type: str = Field(description="`urn:reglament:problem:` and the code")
     title: str
@@ -65,8 +65,8 @@ def build_problem_response(
 ) -> Response:
     """Build the problem+json response for a refusal, in the language of the request in `scope`."""
     language = choose_locale(Headers(scope=scope).get("accept-language"))
-    texts = problem_text(refused.code(), language, refused.params)
-    correlation = current_correlation()
+    texts = render_problem_text(refused.code(), language, refused.params)
+    correlation = get_current_correlation_id()
     problem = Problem(
         type=f"urn:reglament:problem:{refused.code()}",
         title=texts.title,

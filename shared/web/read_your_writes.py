@@ -11,19 +11,19 @@ from typing import Annotated
 
 from fastapi import Query, Request, Response
 
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.read_your_writes import has_reached_version
+from shared.kernel.store.read_your_writes import has_reached_stream_version
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.refusal import BadAfter, NotFound
 
 MAX_WAIT_SECONDS = 2.0
 POLL_INTERVAL_SECONDS = 0.05
 CONSISTENCY_TOKEN_PATTERN = re.compile(r"([a-z]+:[^@\s]{1,100})@([1-9][0-9]{0,8})")
-BEHIND_HEADER = "Reglament-Behind"
+STALE_READ_HEADER = "Reglament-Behind"
 
 
-async def wait_for_token(
+async def wait_for_consistency_token(
     store: EventStore, projection_name: str | None, token: str, timeout_seconds: float = MAX_WAIT_SECONDS
 ) -> bool:
     """Return True if the read model, or else the event store, reaches the token's version in time. Raises BadAfter."""
@@ -34,7 +34,7 @@ async def wait_for_token(
     store.reader_wakeups.add(wakeup)
     try:
         async with asyncio.timeout(timeout_seconds):
-            while not await has_reached_version(store, projection_name, token_match[1], int(token_match[2])):
+            while not await has_reached_stream_version(store, projection_name, token_match[1], int(token_match[2])):
                 await wait_for_wakeup(
                     wakeup, POLL_INTERVAL_SECONDS
                 )  # poll too: another process may commit without a notification
@@ -64,11 +64,11 @@ class ReadYourWrites:
             ),
         ] = None,
     ) -> None:
-        node: Node = request.app.state.node
-        if after and not await wait_for_token(node.store, self.projection_name, after):
-            response.headers[BEHIND_HEADER] = "true"
+        node: ServiceNode = request.app.state.node
+        if after and not await wait_for_consistency_token(node.store, self.projection_name, after):
+            response.headers[STALE_READ_HEADER] = "true"
 
 
-def build_not_found(response: Response) -> NotFound:
+def build_not_found_error(response: Response) -> NotFound:
     """Return NotFound, with `Retry-After` if the read model has not yet caught up with the caller's own command."""
-    return NotFound(retry_after=1 if BEHIND_HEADER in response.headers else None)
+    return NotFound(retry_after=1 if STALE_READ_HEADER in response.headers else None)

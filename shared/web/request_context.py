@@ -12,16 +12,16 @@ from starlette.datastructures import Headers, MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from shared.refusal import InternalError
-from shared.telemetry.correlation import parse_or_create_correlation, use_correlation
+from shared.telemetry.correlation import parse_or_create_correlation_id, use_correlation_id
 from shared.telemetry.log import log, log_failure
-from shared.telemetry.metrics import REQUEST_SECONDS
-from shared.telemetry.service import current_service, use_service
+from shared.telemetry.metrics import REQUEST_SECONDS_HISTOGRAM
+from shared.telemetry.service import current_service, use_service_name
 from shared.telemetry.spans import start_span
 from shared.telemetry.tracing import continue_trace
-from shared.web.load_shedding import PROBE_PATHS
+from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
 from shared.web.problem import build_problem_response
 
-KNOWN_METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
+KNOWN_HTTP_METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
 
 
 class RequestContextMiddleware:
@@ -37,11 +37,11 @@ class RequestContextMiddleware:
         if scope["type"] not in ("http", "websocket"):
             return await self.app(scope, receive, send)
         headers = Headers(scope=scope)
-        correlation = parse_or_create_correlation(headers.get("x-correlation-id"))
+        correlation = parse_or_create_correlation_id(headers.get("x-correlation-id"))
         with (
-            use_service(_get_service_name(scope)),
+            use_service_name(_get_service_name(scope)),
             continue_trace(headers.get("traceparent")),
-            use_correlation(correlation),
+            use_correlation_id(correlation),
         ):
             if scope["type"] == "websocket":
                 return await self.app(scope, receive, send)
@@ -62,7 +62,7 @@ def _start_request_span(scope: Scope) -> AbstractContextManager[Span]:
     """Start the request's span. Health and metrics probes get none, because they come every few seconds."""
     return (
         nullcontext(INVALID_SPAN)
-        if scope["path"].endswith(PROBE_PATHS)
+        if scope["path"].endswith(HEALTH_AND_METRICS_PATHS)
         else start_span("request", kind=SpanKind.SERVER)
     )
 
@@ -80,12 +80,18 @@ def _observe_request(scope: Scope, send: "_StatusRecorder", request_span: Span) 
         yield
     finally:
         seconds = perf_counter() - start
-        method = scope["method"] if scope["method"] in KNOWN_METHODS else "other"  # clients can send any method name
+        method = (
+            scope["method"] if scope["method"] in KNOWN_HTTP_METHODS else "other"
+        )  # clients can send any method name
         route = getattr(scope.get("route"), "path", None)
-        if not (scope["path"].endswith(PROBE_PATHS) and send.status == 200):  # successful probes come every few seconds
+        if not (
+            scope["path"].endswith(HEALTH_AND_METRICS_PATHS) and send.status == 200
+        ):  # successful probes come every few seconds
             log("request", method=method, route=route, status=send.status, ms=round(seconds * 1000, 1))
         status_class = f"{send.status // 100}xx" if send.status else "none"
-        REQUEST_SECONDS.labels(current_service() or "", method, route or "none", status_class).observe(seconds)
+        REQUEST_SECONDS_HISTOGRAM.labels(current_service() or "", method, route or "none", status_class).observe(
+            seconds
+        )
         request_span.update_name(f"{method} {route}" if route else method)
         request_span.set_attributes({"http.request.method": method, **({"http.route": route} if route else {})})
         request_span.set_attribute("http.response.status_code", send.status or 0)

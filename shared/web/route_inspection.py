@@ -8,16 +8,16 @@ from fastapi.dependencies.models import Dependant
 from fastapi.routing import APIRoute, APIWebSocketRoute, iter_route_contexts
 from starlette.routing import Match
 
-_EVERY_METHOD = frozenset({"GET", "POST", "PUT", "PATCH", "DELETE", "WEBSOCKET"})
+_ALL_ROUTE_METHODS = frozenset({"GET", "POST", "PUT", "PATCH", "DELETE", "WEBSOCKET"})
 
 
 def find_routes_without_dependency(
-    app: FastAPI, predicate: Callable[[Any], bool], *, methods: frozenset[str] = _EVERY_METHOD
+    app: FastAPI, predicate: Callable[[Any], bool], *, methods: frozenset[str] = _ALL_ROUTE_METHODS
 ) -> list[str]:
     """Return `METHOD /path` for each route with one of these methods that has no dependency matching the predicate."""
     return sorted(
         f"{method} {path}"
-        for method, path, dependant in _iter_operations(app)
+        for method, path, dependant in _iter_route_operations(app)
         if method in methods and not any(predicate(call) for call in iter_dependencies(dependant))
     )
 
@@ -34,7 +34,7 @@ def list_allowed_methods(request: Request) -> list[str]:
     ]
 
 
-def _iter_operations(app: FastAPI) -> Iterator[tuple[str, str, Dependant]]:
+def _iter_route_operations(app: FastAPI) -> Iterator[tuple[str, str, Dependant]]:
     for route in iter_route_contexts(app.routes):
         if isinstance(route.original_route, APIRoute):
             for method in route.methods or ():

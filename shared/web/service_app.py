@@ -10,9 +10,9 @@ from pydantic import BaseModel, Field
 from starlette.datastructures import Headers
 from starlette.types import Scope
 
-from shared.address import get_public_address
+from shared.address import get_public_base_url
 from shared.eds.notary import SignatureVerifier
-from shared.eds.trust import NO_TRUST
+from shared.eds.trust import EMPTY_TRUST_CONFIG
 from shared.identity.tokens import verify_token
 from shared.refusal import Unauthenticated
 from shared.web.access import allow_anyone
@@ -57,7 +57,7 @@ def create_app(
     maps path patterns to size limits in megabytes, for uploads. The service sets `app.state.readiness` to an async
     function that returns its failing checks; by default there are none.
     """
-    get_public_address()  # fail at startup on an invalid ADDRESS, not when the first document is rendered
+    get_public_base_url()  # fail at startup on an invalid ADDRESS, not when the first document is rendered
     app = FastAPI(
         title=title,
         version=version,
@@ -67,7 +67,7 @@ def create_app(
         redirect_slashes=False,
     )
     app.state.public_key = public_key
-    app.state.secret, app.state.notary = secret, SignatureVerifier(NO_TRUST)
+    app.state.secret, app.state.notary = secret, SignatureVerifier(EMPTY_TRUST_CONFIG)
     app.state.readiness, app.state.sockets = _always_ready, LiveSettings()
     customize_openapi(app)
     add_exception_handlers(app)
@@ -78,17 +78,17 @@ def create_app(
     app.add_middleware(LegalTimeMiddleware)
     app.add_middleware(RequestContextMiddleware)
     app.add_middleware(LoadSheddingMiddleware)
-    app.include_router(_build_probe_router(prefix))
-    app.include_router(_build_probe_router(""), include_in_schema=False)
+    app.include_router(_build_health_check_router(prefix))
+    app.include_router(_build_health_check_router(""), include_in_schema=False)
     app.include_router(metrics, include_in_schema=False)
     return app
 
 
-def create_probe_app() -> FastAPI:
+def create_health_and_metrics_app() -> FastAPI:
     """Create an app with only /health, /ready and /metrics, for a process that has no API of its own."""
     app = FastAPI(openapi_url=None)
     app.state.readiness = _always_ready
-    app.include_router(_build_probe_router(""))
+    app.include_router(_build_health_check_router(""))
     app.include_router(metrics)
     return app
 
@@ -102,7 +102,7 @@ def _is_authenticated(public_key: Ed25519PublicKey, scope: Scope) -> bool:
     return True
 
 
-def _build_probe_router(prefix: str) -> APIRouter:
+def _build_health_check_router(prefix: str) -> APIRouter:
     router = APIRouter(prefix=prefix, tags=["service"], dependencies=[Depends(allow_anyone)])
     not_ready: dict[int | str, dict[str, Any]] = {503: {"model": Ready, "description": "Not ready"}}
     router.get("/health", summary="Is the process alive?")(_health)

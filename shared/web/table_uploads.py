@@ -16,7 +16,7 @@ MAX_REPORTED_PROBLEMS = 1000
 _CHUNK_BYTES = 1 << 20
 
 
-def build_table_field_schema(template_url: str, progress_url: str | None = None) -> dict[str, Any]:
+def build_spreadsheet_field_schema(template_url: str, progress_url: str | None = None) -> dict[str, Any]:
     """Return the form schema of a spreadsheet upload, with the URLs of its blank template and of the upload
     progress.
     """
@@ -43,13 +43,13 @@ def build_cell_errors_response(
     """
     language = choose_locale(request.headers.get("accept-language"))
     errors = [
-        _build_cell_problem(problem, field, language)
+        _build_spreadsheet_cell_error(problem, field, language)
         for problem in table_error.checked.problems[:MAX_REPORTED_PROBLEMS]
     ]
     return build_problem_response(request.scope, refused, errors=errors)
 
 
-def _build_cell_problem(problem: TableProblem, field: str, language: Language) -> FieldProblem:
+def _build_spreadsheet_cell_error(problem: TableProblem, field: str, language: Language) -> FieldProblem:
     """Describe an invalid cell by the sheet and cell address that a spreadsheet program shows."""
     texts = problem.localize(language)
     cell_path = "/".join(part.replace("~", "~0").replace("/", "~1") for part in (texts["sheet"], texts["cell"]) if part)

@@ -17,25 +17,25 @@ from shared.contracts.common import CaseFact
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import Accepted
-from shared.web.command_request import CommandRequest, command_from
-from shared.web.commands import ActorContext, BackdatableCommand, Instant, Text
+from shared.web.command_request import CommandRequest, command_request_for_roles
+from shared.web.commands import ActorContext, BackdatableCommand, LegalDatetime, NonEmptyInputText
 from shared.web.etag import require_expected_version
 
-TIME_LIMIT_ROLES = (Role.HEAD, Role.EXECUTOR, Role.CHANCELLERY, Role.SECRETARY, Role.INSTITUTE_HEAD)
+ROLES_THAT_MAY_CHANGE_TIME_LIMITS = (Role.HEAD, Role.EXECUTOR, Role.CHANCELLERY, Role.SECRETARY, Role.INSTITUTE_HEAD)
 """The roles that any procedure may allow to change time limits. Each procedure chooses among them."""
-ByOfficial = Annotated[CommandRequest, command_from(*TIME_LIMIT_ROLES)]
+OfficialCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_MAY_CHANGE_TIME_LIMITS)]
 
 
 class TimeLimitChange(BackdatableCommand):
     """The base of commands that change a case's time limits. The applicant is shown the `reason`."""
 
-    reason: Text = Field(examples=["A court has to decide first."])
+    reason: NonEmptyInputText = Field(examples=["A court has to decide first."])
 
 
 class SuspendCase(TimeLimitChange):
     """Suspend all of the case's time limits until the given time."""
 
-    until: Instant = Field(examples=["2019-12-20T18:30:00+06:00"])
+    until: LegalDatetime = Field(examples=["2019-12-20T18:30:00+06:00"])
 
 
 class ResumeCase(TimeLimitChange):
@@ -58,21 +58,23 @@ def build_time_limit_router(prefix: str) -> APIRouter:
     return router
 
 
-async def suspend(application: UUID, by: ByOfficial, command: SuspendCase) -> Accepted:
-    return await by.execute(_apply_change, application, command, deadline_changes.suspend_case, command.until)
-
-
-async def resume(application: UUID, by: ByOfficial, command: ResumeCase) -> Accepted:
-    return await by.execute(_apply_change, application, command, deadline_changes.resume_case)
-
-
-async def extend(application: UUID, by: ByOfficial, command: ExtendTerm) -> Accepted:
+async def suspend(application: UUID, by: OfficialCommandRequest, command: SuspendCase) -> Accepted:
     return await by.execute(
-        _apply_change, application, command, deadline_changes.extend_time_limit, command.action, command.term
+        _apply_time_limit_change, application, command, deadline_changes.suspend_case, command.until
     )
 
 
-async def _apply_change(
+async def resume(application: UUID, by: OfficialCommandRequest, command: ResumeCase) -> Accepted:
+    return await by.execute(_apply_time_limit_change, application, command, deadline_changes.resume_case)
+
+
+async def extend(application: UUID, by: OfficialCommandRequest, command: ExtendTerm) -> Accepted:
+    return await by.execute(
+        _apply_time_limit_change, application, command, deadline_changes.extend_time_limit, command.action, command.term
+    )
+
+
+async def _apply_time_limit_change(
     work: UnitOfWork,
     acting: ActorContext,
     application: UUID,
@@ -82,7 +84,7 @@ async def _apply_change(
 ) -> str:
     case = await load_case(work, application)
     require_expected_version(acting.expected_versions, len(case.events))
-    at = command.resolve_time(work)
-    acting.act_as(work, *TIME_LIMIT_ROLES, provider=case.registered.provider)
+    at = command.resolve_action_time(work)
+    acting.set_actor_role(work, *ROLES_THAT_MAY_CHANGE_TIME_LIMITS, provider=case.registered.provider)
     work.record(case.subject, build_event(case, acting.caller, *arguments, command.reason, at))
     return case.subject

@@ -12,8 +12,8 @@ from fastapi.routing import iter_route_contexts
 from shared.procedure.editions import load_all_editions
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import LANGUAGES
-from shared.texts.texts import Text
-from shared.web.available_commands.form import get_body_schema
+from shared.texts.texts import TrilingualText
+from shared.web.available_commands.form import get_request_body_schema
 from tests.architecture.sources import list_sources
 from tests.architecture.test_services import APPS
 
@@ -87,7 +87,7 @@ class TestCommandTexts:
     @pytest.mark.parametrize(("name", "endpoint"), OFFERS, ids=lambda v: v if isinstance(v, str) else "")
     def test_every_input_field_has_a_title(self, name: str, endpoint: Callable[..., Any]) -> None:
         titled = {*load_command_texts().commands[name].fields, *load_command_texts().fields, *PREFILLED_FIELDS}
-        assert set(field_names(get_body_schema(endpoint))) - titled == set()
+        assert set(field_names(get_request_body_schema(endpoint))) - titled == set()
 
     def test_every_field_of_a_procedures_form_has_a_title(self) -> None:
         form_fields = {
@@ -119,7 +119,7 @@ class TestCommandTexts:
                 assert set(re.findall(r"[A-Za-z]+", translation)) <= allowed_latin_words, text
 
 
-def all_command_texts() -> Iterator[Text]:
+def all_command_texts() -> Iterator[TrilingualText]:
     command_texts = load_command_texts()
     field_entries = [
         *command_texts.fields.values(),

@@ -12,9 +12,9 @@ from fastapi import FastAPI
 
 from shared.kernel.commands.unit_of_work import ServiceDefinition
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import NoVault, Vault
-from shared.web.access import routes_without_role
-from shared.web.idempotency import commands_without_key
+from shared.kernel.store.vault import DisabledKeyVault, KeyVault
+from shared.web.access import find_routes_without_access_rule
+from shared.web.idempotency import find_routes_without_idempotency_key
 from tests.architecture.sources import list_services, list_sources
 from tests.support.stores import FixedClock
 
@@ -34,7 +34,7 @@ def build_all_apps() -> Iterator[tuple[str, FastAPI]]:
     key = Ed25519PrivateKey.generate()
     for service in list_services():
         main = import_main(service)
-        node = main.build(EventStore(service, "postgresql:///nowhere"), Vault(pool), FixedClock())
+        node = main.build(EventStore(service, "postgresql:///nowhere"), KeyVault(pool), FixedClock())
         arguments = {"node": node, "public_key": key.public_key(), "key": key, "secret": b"secret"}
         for name, make in inspect.getmembers(main, inspect.isfunction):
             if make.__module__ == main.__name__ and inspect.signature(make).return_annotation is FastAPI:
@@ -62,7 +62,9 @@ class TestServiceDefinition:
 
     def test_projection_functions_can_be_pickled(self, service: str) -> None:
         """A rebuild sends them to worker processes."""
-        node = import_main(service).build(EventStore(service, "postgresql:///nowhere"), NoVault(), FixedClock())
+        node = import_main(service).build(
+            EventStore(service, "postgresql:///nowhere"), DisabledKeyVault(), FixedClock()
+        )
         assert [view.name for view in node.projections if pickle.loads(pickle.dumps(view.fold)) is not view.fold] == []
 
     def test_every_domain_event_has_a_stored_name(self, service: str) -> None:
@@ -87,7 +89,7 @@ class TestServiceDefinition:
 @pytest.mark.parametrize(("name", "app"), APPS, ids=lambda v: v if isinstance(v, str) else "")
 class TestApp:
     def test_every_route_declares_its_roles(self, name: str, app: FastAPI) -> None:
-        assert routes_without_role(app) == []
+        assert find_routes_without_access_rule(app) == []
 
     def test_every_command_requires_an_idempotency_key(self, name: str, app: FastAPI) -> None:
-        assert commands_without_key(app) == []
+        assert find_routes_without_idempotency_key(app) == []

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import uvloop
 
-from reglament.interpreter import tune_after_startup
+from reglament.interpreter import tune_interpreter_after_startup
 from shared.telemetry.log import configure_logging
 from tests.benchmarks.framework import Report, RunOptions
 from tests.benchmarks.machine import describe_machine, read_steal_seconds
@@ -68,7 +68,7 @@ def _run_benchmark(name: str, scale: RunOptions) -> Report | str:
     print(f"{time.strftime('%H:%M:%S')} {name} …", file=sys.stderr, flush=True)
     try:
         measure = import_module(f"tests.benchmarks.{name}").measure
-        tune_after_startup()  # Use the same interpreter settings as the product's processes.
+        tune_interpreter_after_startup()  # Use the same interpreter settings as the product's processes.
         started_at, before = time.monotonic(), read_steal_seconds()
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
             report: Report = runner.run(measure(scale))

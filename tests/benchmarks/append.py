@@ -17,7 +17,7 @@ from shared.contracts.intake import ApplicationAdmitted
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent, EventRegistry
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, ServiceDefinition, UnitOfWork
 from shared.kernel.store.event_store import AppendBatch, EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alternating_rounds
 from tests.benchmarks.postgres import baseline_database, create_empty_store, run_pgbench, server
 
@@ -64,7 +64,7 @@ SERVICE = ServiceDefinition(
 )
 
 
-async def prepare_command(store: EventStore, vault: Vault) -> UnitOfWork:
+async def prepare_command(store: EventStore, vault: KeyVault) -> UnitOfWork:
     """Return a unit of work that admits a new application, with its domain event and integration event."""
     work = UnitOfWork(store, SERVICE, vault, await SystemClock().now(), SYSTEM_ACTOR, correlation=str(uuid4()))
     work.save(SampleApplication(uuid4(), "check", datetime.now(UTC)))
@@ -99,8 +99,8 @@ async def measure(scale: RunOptions) -> Report:
     lines, seconds = [*prepared_lines.values(), *full_lines.values()], scale.pick_float(2, 1)
     with server() as postgres:
         store = await create_empty_store(postgres, "intake")
-        vault = Vault(cast("asyncpg.Pool[asyncpg.Record]", store.pool))
-        sample = (await prepare_command(store, vault)).build_batch()
+        vault = KeyVault(cast("asyncpg.Pool[asyncpg.Record]", store.pool))
+        sample = (await prepare_command(store, vault)).build_append_batch()
         payload = sum(len(row.data) + len(row.meta) for row in sample.rows)
 
         def make_appender() -> Callable[[], Awaitable[None]]:

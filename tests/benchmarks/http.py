@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 from itertools import count
 from uuid import UUID, uuid4
 
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from shared.identity.roles import Role
 from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alternating_rounds
 from tests.benchmarks.postgres import baseline_database, server
@@ -78,9 +78,11 @@ async def measure(scale: RunOptions) -> Report:
                 await get_admission_bytes(system),
             )
             bearer = make_access_token(system.keys.private_key, UUID(system.stage.accounts["executor"]), Role.EXECUTOR)
-            await seed.insert_clones(postgres.dsn("reglament_intake"), 1, sum(amounts.values()) * (scale.rounds + 1))
-            await seed.vacuum_and_checkpoint(postgres.dsn("reglament_intake"))
-        home = Home(postgres.home, demonstration=False)
+            await seed.insert_clones(
+                postgres.build_database_dsn("reglament_intake"), 1, sum(amounts.values()) * (scale.rounds + 1)
+            )
+            await seed.vacuum_and_checkpoint(postgres.build_database_dsn("reglament_intake"))
+        home = InstallationHome(postgres.home, demonstration=False)
         system.keys.save_to(home)
         async with (
             baseline_database(postgres) as dsn,

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 
 from aiokafka.admin import AIOKafkaAdminClient, NewTopic
 
-from deploy.kafka.broker import Broker
+from deploy.kafka.broker import LocalKafkaBroker
 from deploy.kafka.jvm import build_java_command
 from tests.benchmarks.postgres import temporary_folder
 
@@ -17,8 +17,8 @@ LATENCY_PATTERN = re.compile(r"Avg latency: ([0-9.]+) ms.*?99th = ([0-9]+)", re.
 
 
 @contextmanager
-def temporary_broker() -> Iterator[Broker]:
-    with temporary_folder() as folder, Broker(folder / "kafka") as started:
+def temporary_broker() -> Iterator[LocalKafkaBroker]:
+    with temporary_folder() as folder, LocalKafkaBroker(folder / "kafka") as started:
         yield started
 
 

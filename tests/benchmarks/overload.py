@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from uuid import UUID, uuid4
 
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from shared.identity.roles import Role
 from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alternating_rounds
 from tests.benchmarks.http import encode_post_request
@@ -102,9 +102,9 @@ async def measure(scale: RunOptions) -> Report:
                 await load_registered_template(system.get_store("intake"), application),
                 scale.pick_int(60_000, 10_000),
             )
-            await seed.insert_clones(postgres.dsn("reglament_intake"), 1, seeded_count)
-            await seed.vacuum_and_checkpoint(postgres.dsn("reglament_intake"))
-            system.keys.save_to(home := Home(postgres.home, demonstration=False))
+            await seed.insert_clones(postgres.build_database_dsn("reglament_intake"), 1, seeded_count)
+            await seed.vacuum_and_checkpoint(postgres.build_database_dsn("reglament_intake"))
+            system.keys.save_to(home := InstallationHome(postgres.home, demonstration=False))
             async with start_server_process("api", service="intake", home=str(home.path)) as port:
                 cases = deque(UUID(derive_clone_id(n, "application")) for n in range(1, seeded_count + 1))
                 load = AdmissionLoad(port, bearer, cases)

@@ -5,7 +5,7 @@ from typing import Any
 
 import httpx
 
-from reglament.demo.people import DEMO_PASSWORD, OFFICIALS
+from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD
 from services.portal import main as portal
 from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, record_values
 from tests.benchmarks.postgres import temporary_folder
@@ -19,7 +19,7 @@ PAGE_TITLES = {
     "sitting": "a sitting",
     "sitting-vote": "a vote",
 }
-IIN_BY_HANDLE = {person.handle: person.number for person in OFFICIALS}
+IIN_BY_HANDLE = {person.handle: person.number for person in DEMO_OFFICIALS}
 
 
 class TimedClient(httpx.AsyncClient):

@@ -10,12 +10,12 @@ from typing import Any
 import httpx
 
 from reglament.client.client import Client
-from reglament.demo.driver import CaseDriver
+from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import make_valid_number
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import load_worked_case
-from reglament.storage.home import Home
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
+from reglament.demo.people import make_valid_iin_or_bin
+from reglament.storage.home import InstallationHome
 from tests.benchmarks.framework import Metric, Report, RunOptions, percentile
 from tests.benchmarks.postgres import temporary_folder
 from tests.benchmarks.processes import start_process
@@ -44,7 +44,7 @@ async def measure(scale: RunOptions) -> Report:
         async with start_process("reglament", "run", "--demo", release=CHECKOUT, **environment):
             url = await _wait_for_url(folder)
             async with httpx.AsyncClient(base_url=url, timeout=HTTP_TIMEOUT_SECONDS, trust_env=False) as http:
-                operator = Client(http, Home.open(folder).operator_token())
+                operator = Client(http, InstallationHome.open(folder).issue_operator_token())
                 durations = list[float]()
                 registering = asyncio.create_task(_register_continuously(http, operator, durations))
                 for line, seconds in zip(lines, await _run_list_case(http, operator, count), strict=True):
@@ -69,13 +69,13 @@ async def _wait_for_url(folder: Path) -> str:
 
 async def _run_list_case(http: httpx.AsyncClient, operator: Client, count: int) -> list[float]:
     """Run the list case and return the seconds of each phase: import, grant, pay list and visibility."""
-    published, worked = load_worked_case(LIST_PROCEDURE, "granted")
-    stage = await DemoEnvironment(http, operator, published).prepare(
+    published, worked = load_example_case(LIST_PROCEDURE, "granted")
+    stage = await DemoEnvironment(http, operator, published).prepare_demo_data(
         parse_local_time(worked.acts[0].at, published.edition.act.zone)
     )
     budget = f"/api/commission/v1/budgets/{published.edition.procedure.provider.code}/2016"
     await (await stage.get_client("head")).command(budget, {"amount": "1000000000.00"}, method="PUT")
-    case = CaseDriver(stage, worked)
+    case = ExampleCaseDriver(stage, worked)
     object.__setattr__(case.applicant, "people", tuple(_generate_people(count)))
     parts = [await _time_awaitable(case.register(worked.acts[0]))]
     await case.check(worked.acts[1])
@@ -89,7 +89,7 @@ async def _run_list_case(http: httpx.AsyncClient, operator: Client, count: int) 
         await asyncio.sleep(0.2)
     paying = time.perf_counter()
     after = (await executor.command(f"{at_list}/payment", {}))["after"]
-    assert (await case.fetch_state(after))["people"]["paid"] == count
+    assert (await case.fetch_case_state(after))["people"]["paid"] == count
     visible_seconds = time.perf_counter() - paying
     return [
         *parts,
@@ -108,13 +108,13 @@ async def _time_awaitable(work: Any) -> float:
 async def _register_continuously(http: httpx.AsyncClient, operator: Client, durations: list[float]) -> None:
     """Register applications on the list's date and record each duration, until cancelled."""
     (published, worked), (_, listed) = (
-        load_worked_case(BACKGROUND_PROCEDURE, "granted"),
-        load_worked_case(LIST_PROCEDURE, "granted"),
+        load_example_case(BACKGROUND_PROCEDURE, "granted"),
+        load_example_case(LIST_PROCEDURE, "granted"),
     )
     stage = DemoEnvironment(http, operator, published)
-    await stage.prepare(parse_local_time(listed.acts[0].at, published.edition.act.zone))
+    await stage.prepare_demo_data(parse_local_time(listed.acts[0].at, published.edition.act.zone))
     while True:
-        durations.append(await _time_awaitable(CaseDriver(stage, worked).register(listed.acts[0])))
+        durations.append(await _time_awaitable(ExampleCaseDriver(stage, worked).register(listed.acts[0])))
         await asyncio.sleep(0.1)
 
 
@@ -122,5 +122,5 @@ def _generate_people(count: int) -> Iterator[tuple[str, str]]:
     """Yield (IIN, name) pairs, 5,000 per birth year from 1940, because one birth date has too few IINs for more."""
     number = ""
     for index in range(count):
-        number = make_valid_number(str(int(number[:11]) + 1) if index % 5000 else f"{40 + index // 5000}010130000")
+        number = make_valid_iin_or_bin(str(int(number[:11]) + 1) if index % 5000 else f"{40 + index // 5000}010130000")
         yield number, "Айгүл Серікқызы Омарова"

@@ -47,30 +47,30 @@ def server() -> Iterator[EmbeddedPostgres]:
 async def create_empty_store(postgres: EmbeddedPostgres, service: str) -> EventStore:
     """Create and open an empty event store for a service in a new database. The caller must close it."""
     name = uuid4().hex.translate(DIGITS_TO_LETTERS)
-    admin = await asyncpg.connect(postgres.dsn("postgres"))
+    admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
     try:
         await ensure_database(admin, name)
     finally:
         await admin.close()
     migrations = SERVICES_FOLDER / service / "migrations"
     await migrate(
-        postgres.dsn(get_database_name(name), get_owner_role(name)),
+        postgres.build_database_dsn(get_database_name(name), get_owner_role(name)),
         name,
         *([migrations] if migrations.is_dir() else []),
     )
-    return await EventStore(service, postgres.dsn(get_database_name(name), name)).open()
+    return await EventStore(service, postgres.build_database_dsn(get_database_name(name), name)).open()
 
 
 @asynccontextmanager
 async def baseline_database(postgres: EmbeddedPostgres) -> AsyncIterator[str]:
     """Yield the DSN of a database with the simplest table that can hold an event."""
-    admin = await asyncpg.connect(postgres.dsn("postgres"))
+    admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
     await admin.execute(f"create database {BASELINE_DATABASE}")
     await admin.close()
-    connection = await asyncpg.connect(postgres.dsn(BASELINE_DATABASE))
+    connection = await asyncpg.connect(postgres.build_database_dsn(BASELINE_DATABASE))
     await connection.execute(CREATE_BASELINE_TABLE_SQL)
     await connection.close()
-    yield postgres.dsn(BASELINE_DATABASE)
+    yield postgres.build_database_dsn(BASELINE_DATABASE)
 
 
 async def run_pgbench(postgres: EmbeddedPostgres, clients: int, seconds: float, payload: int) -> float:

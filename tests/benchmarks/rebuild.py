@@ -6,11 +6,11 @@ from collections.abc import Awaitable, Callable
 import asyncpg
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from services.notification.cabinet.projections import CABINET
+from services.notification.cabinet.projections import APPLICANT_CABINET_PROJECTION
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alternating_rounds
 from tests.benchmarks.postgres import server
 from tests.benchmarks.seeds import load_public_template
@@ -23,10 +23,10 @@ GROUP_BY_CASE_SQL = (
 
 
 def _make_round_runners(
-    postgres: EmbeddedPostgres, store: EventStore, vault: Vault, events: int
+    postgres: EmbeddedPostgres, store: EventStore, vault: KeyVault, events: int
 ) -> tuple[Callable[[], Awaitable[dict[str, float]]], Callable[[], Awaitable[dict[str, float]]]]:
     async def run_baseline() -> dict[str, float]:
-        connection = await asyncpg.connect(postgres.dsn("reglament_notification"), command_timeout=600)
+        connection = await asyncpg.connect(postgres.build_database_dsn("reglament_notification"), command_timeout=600)
         await connection.execute("drop table if exists grouped")
         await connection.execute("set transaction_timeout = 0")
         started_at = time.perf_counter()
@@ -37,7 +37,7 @@ def _make_round_runners(
 
     async def run_product() -> dict[str, float]:
         started_at = time.perf_counter()
-        await rebuild_read_model(Projector(CABINET, store, vault))
+        await rebuild_read_model(Projector(APPLICANT_CABINET_PROJECTION, store, vault))
         return {"rebuild": events / (time.perf_counter() - started_at)}
 
     return run_baseline, run_product
@@ -53,8 +53,8 @@ async def measure(scale: RunOptions) -> Report:
             store, vault = system.get_store("notification"), system.vaults["notification"]
             seed = await load_public_template(store, application)
             cases = target_events // len(seed.rows)
-            await seed.insert_clones(postgres.dsn("reglament_notification"), 1, cases)
-            await seed.vacuum_and_checkpoint(postgres.dsn("reglament_notification"))
+            await seed.insert_clones(postgres.build_database_dsn("reglament_notification"), 1, cases)
+            await seed.vacuum_and_checkpoint(postgres.build_database_dsn("reglament_notification"))
             events = await store.pool.fetchval("select count(*) from events where subject is not null")
             await run_alternating_rounds(
                 1 if target_events > 500_000 else scale.rounds,

@@ -12,19 +12,23 @@ from uuid import UUID, uuid4
 
 import asyncpg
 
-from services.scoring.evaluation.counting import CountedSheet, count_sheet, read_snapshot
+from services.scoring.evaluation.counting import (
+    SheetWithOrganisationCounts,
+    compute_sheet_from_read_model,
+    open_read_snapshot,
+)
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.evaluation.figures import Figures
-from services.scoring.evaluation.handlers import MAX_SIGNED_ORGANISATIONS
+from services.scoring.evaluation.handlers import MAX_ORGANISATIONS_PER_SIGNED_ROW
 from services.scoring.organisation.projections import (
-    ORGANISATIONS,
+    ORGANISATIONS_PROJECTION,
     hash_all_facts,
     hash_organisation,
-    require_up_to_date,
+    require_read_model_up_to_date,
 )
-from services.scoring.organisation.standings import encode_standings
-from services.scoring.sheet.compute import judge_organisations
-from services.scoring.sheet.edition import ScaleEdition, find_edition_for_period
+from services.scoring.organisation.standings import encode_criterion_results
+from services.scoring.sheet.compute import assess_organisations
+from services.scoring.sheet.edition import ScoringRulesEdition, find_edition_for_period
 from services.scoring.sheet.facts import Facts
 from shared.kernel.store.event_store import EventStore
 from tests.benchmarks.framework import Goal, Metric, Report, RoundRunner, RunOptions, run_alternating_rounds
@@ -62,15 +66,15 @@ SEED_EVENTS_SQL = """insert into events(id, stream, version, type, data, meta, a
     now() from generate_series($2::int, $3::int) g, generate_series(1, 2) v"""
 
 
-def generate_random_standings(edition: ScaleEdition) -> Iterator[tuple[str, str]]:
+def generate_random_standings(edition: ScoringRulesEdition) -> Iterator[tuple[str, str]]:
     """Yield (standings, digest of facts) for random organisations that have no missing facts."""
     for part, body in generate_bodies(SEED, RANDOM_BODY_COUNT):
         facts = Facts.model_validate_json(json.dumps(body))
-        result = judge_organisations(edition, PART, facts) if part == PART else {}
+        result = assess_organisations(edition, PART, facts) if part == PART else {}
         for organisation in facts.organisations:
             verdicts = [row[organisation.bin] for row in result.values() if organisation.bin in row]
             if verdicts and not any(verdict.lacks for verdict in verdicts):
-                yield encode_standings(verdicts), hash_organisation(organisation)
+                yield encode_criterion_results(verdicts), hash_organisation(organisation)
 
 
 async def seed_organisations(store: EventStore, evaluation: UUID, wanted: int, samples: list[tuple[str, str]]) -> None:
@@ -92,7 +96,7 @@ async def seed_organisations(store: EventStore, evaluation: UUID, wanted: int, s
 
 
 def make_round_runners(
-    store: EventStore, edition: ScaleEdition, bodies: Mapping[str, tuple[Evaluation, int]]
+    store: EventStore, edition: ScoringRulesEdition, bodies: Mapping[str, tuple[Evaluation, int]]
 ) -> tuple[RoundRunner, RoundRunner]:
     main_evaluation, wanted = bodies[SHEET_METRIC]
 
@@ -118,18 +122,20 @@ def make_round_runners(
     return run_baseline, run_product
 
 
-async def count_live_sheet(store: EventStore, edition: ScaleEdition, evaluation: Evaluation) -> CountedSheet:
+async def count_live_sheet(
+    store: EventStore, edition: ScoringRulesEdition, evaluation: Evaluation
+) -> SheetWithOrganisationCounts:
     """Count the sheet as a read request does."""
-    async with read_snapshot(store.pool) as connection:
-        return await count_sheet(connection, edition, evaluation)
+    async with open_read_snapshot(store.pool) as connection:
+        return await compute_sheet_from_read_model(connection, edition, evaluation)
 
 
-async def compute_signed_figures(store: EventStore, edition: ScaleEdition, evaluation: Evaluation) -> Figures:
+async def compute_signed_figures(store: EventStore, edition: ScoringRulesEdition, evaluation: Evaluation) -> Figures:
     """Compute the figures as the computation command does."""
-    async with read_snapshot(store.pool) as connection:
-        await require_up_to_date(connection, evaluation.evaluation)
-        result = await count_sheet(connection, edition, evaluation, MAX_SIGNED_ORGANISATIONS)
-        return result.to_figures(await hash_all_facts(connection, evaluation.evaluation))
+    async with open_read_snapshot(store.pool) as connection:
+        await require_read_model_up_to_date(connection, evaluation.evaluation)
+        result = await compute_sheet_from_read_model(connection, edition, evaluation, MAX_ORGANISATIONS_PER_SIGNED_ROW)
+        return result.to_signable_scores(await hash_all_facts(connection, evaluation.evaluation))
 
 
 async def time_awaitable(work: Awaitable[object]) -> float:
@@ -187,7 +193,9 @@ async def measure(scale: RunOptions) -> Report:
     lines += [Metric(PEAK_MEMORY_PREFIX + name, "MB") for name in (*datasets, FIGURES_METRIC)]
     with server() as postgres:
         store = await create_empty_store(postgres, "scoring")
-        await store.pool.execute(ORGANISATIONS.table_ddl.format(table="views.organisations", name="organisations"))
+        await store.pool.execute(
+            ORGANISATIONS_PROJECTION.table_ddl.format(table="views.organisations", name="organisations")
+        )
         bodies = {name: (make_evaluation(edition), count) for name, (count, _) in datasets.items()}
         for name, (evaluation, count) in bodies.items():
             await seed_organisations(store, evaluation.evaluation, count, datasets[name][1])
@@ -203,12 +211,12 @@ async def measure(scale: RunOptions) -> Report:
         lines,
         [
             f"Random facts gave {len({standings for standings, _ in samples}):,} different combinations of verdicts in the "
-            f"{len(edition.rows(PART))} rows of {PART}. The two extreme cases use state bodies with {fewer:,} "
+            f"{len(edition.get_scored_rows(PART))} rows of {PART}. The two extreme cases use state bodies with {fewer:,} "
             "organisations.",
         ],
     )
 
 
-def make_evaluation(edition: ScaleEdition) -> Evaluation:
-    kind = edition.part(PART).kind
+def make_evaluation(edition: ScoringRulesEdition) -> Evaluation:
+    kind = edition.get_sheet_part(PART).kind
     return Evaluation(uuid4(), uuid4(), "", PERIOD, PART, kind, edition.digest, datetime.now(UTC))

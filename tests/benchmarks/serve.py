@@ -28,20 +28,20 @@ from deploy.child import exit_with_parent
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.gateway.router import PrefixRouter
 from reglament.http_server import bind_socket, serve_app
-from reglament.interpreter import tune_after_startup
-from reglament.process_app import build_process_app
-from reglament.service_apps import NODE_BUILDERS, build_service_apps
+from reglament.interpreter import tune_interpreter_after_startup
+from reglament.process_app import build_health_and_demo_app
+from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
 from reglament.storage import stores
-from reglament.storage.home import Home
-from services.notification.queues.projections import QUEUE
+from reglament.storage.home import InstallationHome
+from services.notification.queues.projections import WORK_QUEUE_PROJECTION
 from shared.calendar.clock import SystemClock
-from shared.kernel.node import Node
-from shared.kernel.subscriptions.notify import exchange_notifications
+from shared.kernel.node import ServiceNode
+from shared.kernel.subscriptions.notify import exchange_commit_notifications
 from shared.telemetry.log import configure_logging
 from shared.transport.cluster import KafkaCluster
 from shared.transport.dead_letters import DeadLetterCipher
-from shared.transport.receiver import run_receiver
-from shared.transport.relay import run_relay
+from shared.transport.receiver import run_kafka_event_receiver
+from shared.transport.relay import run_outbox_relay
 from tests.benchmarks.postgres import BASELINE_INSERT_SQL
 from tests.benchmarks.town import ManualClock
 
@@ -89,34 +89,40 @@ async def serve_baseline_socket(payload: int) -> None:
 
 async def serve_api(service: str, home: str) -> None:
     """Serve one service's API, as its API process does."""
-    opened, postgres = Home(Path(home), demonstration=False), EmbeddedPostgres(Path(home))
+    opened, postgres = InstallationHome(Path(home), demonstration=False), EmbeddedPostgres(Path(home))
     async with _open_node(service, postgres) as node:
-        node.start_loops({"bells": partial(exchange_notifications, node.store)})
+        node.start_background_loops({"bells": partial(exchange_commit_notifications, node.store)})
         await _serve(
-            PrefixRouter(build_service_apps(node, opened), build_process_app(node.clock, opened, node.check_readiness))
+            PrefixRouter(
+                build_service_apps(node, opened), build_health_and_demo_app(node.clock, opened, node.check_readiness)
+            )
         )
 
 
 async def run_outbox_only(service: str, home: str, bootstrap: str) -> None:
     """Run only the outbox relay of a service."""
     async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
-        await _announce_and_run(run_relay(node.store, KafkaCluster(bootstrap)))
+        await _announce_and_run(run_outbox_relay(node.store, KafkaCluster(bootstrap)))
 
 
 async def run_consumer(service: str, home: str, bootstrap: str, reacting: bool) -> None:
     """Run only the Kafka consumer of a service and, if `reacting`, its reactions."""
     async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
         if reacting:
-            node.start_loops({"reactions": node.reactor.run})
-        await _announce_and_run(run_receiver(node.store, KafkaCluster(bootstrap), DeadLetterCipher(b"secret")))
+            node.start_background_loops({"reactions": node.reactor.run})
+        await _announce_and_run(
+            run_kafka_event_receiver(node.store, KafkaCluster(bootstrap), DeadLetterCipher(b"secret"))
+        )
 
 
 async def run_worker(service: str, home: str, bootstrap: str) -> None:
     """Run a service's complete worker, as its worker process does."""
     async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
-        node.loops["bells"] = partial(exchange_notifications, node.store)
-        node.loops["relay"] = partial(run_relay, node.store, KafkaCluster(bootstrap))
-        node.loops["receiver"] = partial(run_receiver, node.store, KafkaCluster(bootstrap), DeadLetterCipher(b"secret"))
+        node.loops["bells"] = partial(exchange_commit_notifications, node.store)
+        node.loops["relay"] = partial(run_outbox_relay, node.store, KafkaCluster(bootstrap))
+        node.loops["receiver"] = partial(
+            run_kafka_event_receiver, node.store, KafkaCluster(bootstrap), DeadLetterCipher(b"secret")
+        )
         await node.start()
         await _announce_and_run(asyncio.Event().wait())
 
@@ -124,28 +130,32 @@ async def run_worker(service: str, home: str, bootstrap: str) -> None:
 async def run_sweep(home: str, at: str) -> None:
     """Run only the queue projection and deadline sweep of the notification service, at a fixed legal time."""
     async with _open_node("notification", EmbeddedPostgres(Path(home))) as node:
-        node.clock, node.projections, node.reactions = ManualClock(datetime.fromisoformat(at)), (QUEUE,), {}
+        node.clock, node.projections, node.reactions = (
+            ManualClock(datetime.fromisoformat(at)),
+            (WORK_QUEUE_PROJECTION,),
+            {},
+        )
         node.loops = {"sweep": node.loops["sweep"]}
         await node.start()
         await _announce_and_run(asyncio.Event().wait())
 
 
 async def _announce_and_run(work: Awaitable[object]) -> None:
-    tune_after_startup()
+    tune_interpreter_after_startup()
     print(0, flush=True)
     await work
 
 
 @asynccontextmanager
-async def _open_node(service: str, postgres: EmbeddedPostgres) -> AsyncIterator[Node]:
+async def _open_node(service: str, postgres: EmbeddedPostgres) -> AsyncIterator[ServiceNode]:
     store, vault = await stores.open_event_store(postgres, service), await stores.open_vault(postgres, service)
-    node = NODE_BUILDERS[service](store, vault, SystemClock())
+    node = NODE_BUILDER_BY_SERVICE[service](store, vault, SystemClock())
     yield node
     await node.stop()
 
 
 async def _serve(app: Any) -> None:
-    tune_after_startup()
+    tune_interpreter_after_startup()
     with bind_socket("127.0.0.1", 0) as listener:
         async with serve_app(app, listener) as server:
             print(listener.getsockname()[1], flush=True)

@@ -11,10 +11,10 @@ from uuid import UUID
 import asyncpg
 from websockets.asyncio.client import connect
 
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from services.notification.cabinet import projections
-from services.notification.cabinet.projections import CABINET
-from services.notification.cabinet.schemas import render_state
+from services.notification.cabinet.projections import APPLICANT_CABINET_PROJECTION
+from services.notification.cabinet.schemas import render_application_state
 from shared.identity.roles import Role
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
@@ -83,7 +83,7 @@ async def measure(scale: RunOptions) -> Report:
                 _make_baseline_trigger(bare),
                 amount,
             )
-            path, dsn = "/api/cabinet/v1/live", postgres.dsn("reglament_notification")
+            path, dsn = "/api/cabinet/v1/live", postgres.build_database_dsn("reglament_notification")
             subject = SocketScenario(
                 await stack.enter_async_context(start_load_generator(api, path, hellos)),
                 _make_cabinet_trigger(dsn),
@@ -108,14 +108,14 @@ async def _seed_cabinets(system: InProcessSystem, amount: int) -> Path:
     """Seed applications of distinct accounts, and return the file with each client's first message."""
     application = await system.run_worked_case()
     await system.quiet()
-    store, dsn = system.get_store("notification"), system.postgres.dsn("reglament_notification")
+    store, dsn = system.get_store("notification"), system.postgres.build_database_dsn("reglament_notification")
     seed = await load_public_template(store, application, "ApplicationRegistered")
     account = '"account":"{}"'.format(json.loads(seed.rows[0].data)["applicant"]["account"])
     substitutions = {**seed.substitutions, account: f"""'"account":"' || {build_uuid_sql("account")} || '"'"""}
     await type(seed)(seed.rows, substitutions).insert_clones(dsn, 1, amount)
-    await rebuild_read_model(Projector(CABINET, store, system.vaults["notification"]))
+    await rebuild_read_model(Projector(APPLICANT_CABINET_PROJECTION, store, system.vaults["notification"]))
     await seed.vacuum_and_checkpoint(dsn)
-    system.keys.save_to(Home(system.postgres.home, demonstration=False))
+    system.keys.save_to(InstallationHome(system.postgres.home, demonstration=False))
     accounts = (UUID(derive_clone_id(n, "account")) for n in range(1, amount + 1))
     path, key = system.postgres.home / "hellos", system.keys.private_key
     path.write_text("".join(f'{{"token": "{make_access_token(key, a, Role.APPLICANT)}"}}\n' for a in accounts))
@@ -129,7 +129,7 @@ async def _measure_frame_bytes(system: InProcessSystem) -> int:
         store, await store.pool.fetchval("select max(subject)::uuid from views.cabinet")
     )
     assert cabinet
-    return len(render_state(cabinet, "kk", system.hands.at).encode())
+    return len(render_application_state(cabinet, "kk", system.hands.at).encode())
 
 
 def _make_cabinet_trigger(dsn: str) -> ChangeTrigger:

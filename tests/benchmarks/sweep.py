@@ -13,9 +13,9 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name
 from services.notification.cabinet.projections import load_projection_context
 from services.notification.deadline.rules import load_escalation_rules
-from services.notification.queues.projections import project_tasks
-from services.notification.queues.sweep import escalate_overdue
-from shared.kernel.node import Node
+from services.notification.queues.projections import build_task_read_model_rows
+from services.notification.queues.sweep import escalate_overdue_actions
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow, EventStore
 from tests.benchmarks.framework import Goal, Metric, Report, RunOptions
 from tests.benchmarks.postgres import server
@@ -59,7 +59,7 @@ class SeededDeadlines:
     due: int
 
     @property
-    def node(self) -> Node:
+    def node(self) -> ServiceNode:
         return self.system.nodes["notification"]
 
     @property
@@ -74,7 +74,7 @@ class SeededDeadlines:
         await system.quiet()
         deadlines = cls(postgres, system, total, due)
         seed = await load_public_template(deadlines.store, application, "ApplicationRegistered", owner="intake")
-        dsn = postgres.dsn(get_database_name("notification"))
+        dsn = postgres.build_database_dsn(get_database_name("notification"))
         await seed.insert_clones(dsn, 1, due)
         await CaseTemplate(seed.rows, {**seed.substitutions, REGISTRATION_DAY: f"'{NEXT_DAY}'"}).insert_clones(
             dsn, due + 1, total
@@ -98,8 +98,10 @@ class SeededDeadlines:
 
     async def _project_queue_row(self, case: int) -> str:
         subject = derive_clone_id(case, "application")
-        rows: Sequence[EventRow] = await self.store.read_subjects([subject])
-        [row] = project_tasks(subject, list(rows), await load_projection_context(self.store, self.node.vault, rows))
+        rows: Sequence[EventRow] = await self.store.read_integration_events_about([subject])
+        [row] = build_task_read_model_rows(
+            subject, list(rows), await load_projection_context(self.store, self.node.vault, rows)
+        )
         return to_json(row, fallback=str).decode()
 
     async def measure_idle_sweeps(self, at: datetime) -> list[float]:
@@ -108,7 +110,7 @@ class SeededDeadlines:
         elapsed = []
         for _ in range(IDLE_SWEEP_COUNT):
             started_at = time.perf_counter()
-            assert await escalate_overdue(self.node) == 0
+            assert await escalate_overdue_actions(self.node) == 0
             elapsed.append(1000 * (time.perf_counter() - started_at))
         return elapsed
 
@@ -130,7 +132,7 @@ class SeededDeadlines:
     async def count_errors(self) -> dict[str, int]:
         """Return how many deadlines were escalated early, missed or escalated more than once."""
         [(escalated, cases, early)] = await self.store.pool.fetch(
-            CHECK_ESCALATIONS_SQL, load_escalation_rules().grace, FIRST_DEADLINE
+            CHECK_ESCALATIONS_SQL, load_escalation_rules().grace_period, FIRST_DEADLINE
         )
         return {"early": early, "missed": self.due - cases, "doubled": escalated - cases}
 
@@ -148,7 +150,7 @@ async def measure(scale: RunOptions) -> Report:
         error_kind: Metric(error_kind, "deadlines", Goal(0, 0, lower_is_better=True))
         for error_kind in ("early", "missed", "doubled")
     }
-    grace = FIRST_DEADLINE + load_escalation_rules().grace
+    grace = FIRST_DEADLINE + load_escalation_rules().grace_period
     with server() as postgres:
         async with town(postgres) as system:
             deadlines = await SeededDeadlines.create(postgres, system, total, due)

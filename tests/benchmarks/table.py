@@ -133,7 +133,7 @@ async def state(id: UUID, by: Official, session: Session) -> dict[str, Any]:
 async def main() -> None:
     with server() as postgres:
         engine = create_async_engine(
-            postgres.dsn("postgres").replace("postgresql:", "postgresql+asyncpg:"), pool_size=16
+            postgres.build_database_dsn("postgres").replace("postgresql:", "postgresql+asyncpg:"), pool_size=16
         )
         async with engine.begin() as connection:
             await connection.run_sync(Base.metadata.create_all)

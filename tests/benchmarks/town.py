@@ -16,23 +16,23 @@ from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption,
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
-from reglament.demo.driver import CaseDriver
+from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import MEMBER_HANDLES, OFFICIALS
-from reglament.demo.seed_data import SEAT_BY_HANDLE
-from reglament.demo.worked_case import WorkedCase
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.example_case import ExampleCase
+from reglament.demo.example_case_loading import load_example_case
+from reglament.demo.people import COMMISSION_MEMBER_USERNAMES, DEMO_OFFICIALS
+from reglament.demo.seed_data import COMMISSION_SEAT_BY_USERNAME
 from reglament.gateway.router import PrefixRouter
-from reglament.service_apps import NODE_BUILDERS, build_service_apps
+from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
 from reglament.storage import stores
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from services.intake.main import publish_editions
 from shared.contracts.topics import READERS, SERVICES
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import Caller, issue_token
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from shared.procedure.editions import load_all_editions
 from shared.transport.copying import copy_events_forever, copy_watermarks_forever
 from shared.transport.dead_letters import DeadLetterCipher
@@ -60,7 +60,7 @@ class BenchmarkKeys:
     def public_key(self) -> Ed25519PublicKey:
         return self.private_key.public_key()
 
-    def save_to(self, home: Home) -> None:
+    def save_to(self, home: InstallationHome) -> None:
         """Write the keys into the data folder, where the installation's other processes read them."""
         pem = self.private_key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
         (home.path / "signing-key.pem").write_bytes(pem)
@@ -84,19 +84,19 @@ class InProcessSystem:
     postgres: EmbeddedPostgres
     hands: ManualClock
     keys: BenchmarkKeys
-    nodes: dict[str, Node]
-    vaults: dict[str, Vault]
+    nodes: dict[str, ServiceNode]
+    vaults: dict[str, KeyVault]
     http: httpx.AsyncClient
     stage: BenchmarkEnvironment
-    worked: WorkedCase
+    worked: ExampleCase
 
     def get_store(self, service: str) -> EventStore:
         return self.nodes[service].store
 
     async def run_worked_case(self) -> UUID:
         """Run one worked case through the APIs, from registration to the signed contract, and return its id."""
-        driver = CaseDriver(self.stage, self.worked)
-        await driver.play()
+        driver = ExampleCaseDriver(self.stage, self.worked)
+        await driver.play_all_actions()
         return UUID(driver.application)
 
     async def bodies(self, count: int) -> list[UUID]:
@@ -107,10 +107,10 @@ class InProcessSystem:
         path, day = "/api/commission/v1/bodies", self.hands.at - timedelta(days=365)
         kind = self.stage.published.edition.procedure.body.kind
         body = (await self.stage.operator.command(path, {"kind": kind, "provider": PROVIDER}))["id"]
-        for handle in (*MEMBER_HANDLES, "secretary"):
+        for handle in (*COMMISSION_MEMBER_USERNAMES, "secretary"):
             seat = {
                 "account": self.stage.accounts[handle],
-                "seat": SEAT_BY_HANDLE.get(handle, "member"),
+                "seat": COMMISSION_SEAT_BY_USERNAME.get(handle, "member"),
                 "name": handle,
             }
             await self.stage.operator.command(f"{path}/{body}/appointments", {**seat, "since": str(day.date())})
@@ -123,7 +123,7 @@ class InProcessSystem:
 
     def make_caller(self, handle: str) -> Caller:
         """Return a demo official as an authenticated caller."""
-        roles = next(p.roles for p in OFFICIALS if p.handle == handle)
+        roles = next(p.roles for p in DEMO_OFFICIALS if p.handle == handle)
         grants = tuple(Grant(role=role, provider=PROVIDER) for role in roles)
         return Caller(account=UUID(self.stage.accounts[handle]), grants=grants, language="kk", expires_at=self.hands.at)
 
@@ -131,12 +131,12 @@ class InProcessSystem:
 @asynccontextmanager
 async def town(postgres: EmbeddedPostgres) -> AsyncIterator[InProcessSystem]:
     """Start all services in this process without Kafka. The clock shows 25 November 2019, 09:00 in Karaganda."""
-    published, worked = load_worked_case(PROCEDURE, "granted")
+    published, worked = load_example_case(PROCEDURE, "granted")
     keys, hands = BenchmarkKeys(), ManualClock(datetime.fromisoformat("2019-11-25T09:00:00+06:00"))
     await stores.prepare_databases(postgres, demonstration=False)
     vaults = {service: await stores.open_vault(postgres, service) for service in SERVICES}
     logs = {service: await stores.open_event_store(postgres, service) for service in SERVICES}
-    nodes = {service: NODE_BUILDERS[service](logs[service], vaults[service], hands) for service in SERVICES}
+    nodes = {service: NODE_BUILDER_BY_SERVICE[service](logs[service], vaults[service], hands) for service in SERVICES}
     _add_copy_loops(nodes, DeadLetterCipher(keys.secret))
     for node in nodes.values():
         await node.start()
@@ -150,7 +150,7 @@ async def town(postgres: EmbeddedPostgres) -> AsyncIterator[InProcessSystem]:
             http, make_access_token(keys.private_key, UUID(int=1), Role.OPERATOR, Role.AUDITOR, provider=None)
         )
         stage = BenchmarkEnvironment(http, operator, published, hands=hands)
-        await stage.prepare(hands.at)
+        await stage.prepare_demo_data(hands.at)
         yield InProcessSystem(postgres, hands, keys, nodes, vaults, http, stage, worked)
     for node in nodes.values():
         await node.stop()
@@ -159,7 +159,7 @@ async def town(postgres: EmbeddedPostgres) -> AsyncIterator[InProcessSystem]:
         await vault.close()
 
 
-def _add_copy_loops(nodes: dict[str, Node], seal: DeadLetterCipher) -> None:
+def _add_copy_loops(nodes: dict[str, ServiceNode], seal: DeadLetterCipher) -> None:
     for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:
         logs = nodes[source].store, nodes[reader].store
         nodes[reader].loops[f"copy:{source}"] = partial(copy_events_forever, *logs, seal)

@@ -16,9 +16,9 @@ import jwt
 import yaml
 
 from reglament.client.client import Client
-from reglament.demo.people import OFFICIALS
+from reglament.demo.people import DEMO_OFFICIALS
 from reglament.demo.seed_data import create_accounts
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from shared.identity.roles import Role
 from tests.benchmarks import table
 from tests.benchmarks.costs import CONCURRENCY_LEVELS, build_cost_metrics, make_cpu_measurer, run_cases
@@ -73,12 +73,12 @@ def write_act(release: Path, folder: Path) -> None:
 class Installation:
     """The officials of a running installation, as clients that process whole cases."""
 
-    def __init__(self, http: httpx.AsyncClient, home: Home) -> None:
+    def __init__(self, http: httpx.AsyncClient, home: InstallationHome) -> None:
         self.http, self.home = http, home
-        self.operator = Client(http, home.operator_token())
+        self.operator = Client(http, home.issue_operator_token())
 
     async def prepare(self, bodies: int) -> "Installation":
-        self.accounts = await create_accounts(self.operator, OFFICIALS, [PROVIDER])
+        self.accounts = await create_accounts(self.operator, DEMO_OFFICIALS, [PROVIDER])
         self.bodies = cycle([await self._create_body() for _ in range(bodies)])
         self.clerk, self.executor = (
             self._make_official_client("clerk", Role.CHANCELLERY),
@@ -153,7 +153,7 @@ async def _start_installation(stack: AsyncExitStack, count: int, bodies: int, re
         await asyncio.sleep(0.05)
     url = json.loads(serving.read_text())["url"]
     http = await stack.enter_async_context(httpx.AsyncClient(base_url=url, timeout=60))
-    installation = await Installation(http, Home.open(folder / "home")).prepare(bodies)
+    installation = await Installation(http, InstallationHome.open(folder / "home")).prepare(bodies)
     return make_cpu_measurer(process.pid, partial(run_cases, installation.run_case), count)
 
 

@@ -41,7 +41,7 @@ class EventRoute:
 
     async def measure_throughput(self, cases: int) -> float:
         """Seed cases and return events per second, from their commit until all have arrived and been reacted to."""
-        dsn = self.town.postgres.dsn(f"reglament_{self.source}")
+        dsn = self.town.postgres.build_database_dsn(f"reglament_{self.source}")
         copies_before, own_before, position = (
             await self._count_copies(),
             await self._count_own_events(),

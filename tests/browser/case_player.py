@@ -4,23 +4,35 @@ from dataclasses import dataclass, field
 from itertools import chain, repeat
 from typing import Any
 
-from reglament.demo.driver import CaseDriver
+from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
+from reglament.demo.example_case import (
+    OUTCOME_BY_OPTIONAL_ACTION,
+    WAIT_FOR_ESCALATION_ACTION,
+    ExampleCase,
+    ScriptedCaseAction,
+)
 from reglament.demo.legal_clock import are_overdue_steps_escalated
-from reglament.demo.people import DEMO_PASSWORD, EXPERT_HANDLES, HANDLE_BY_ROLE, MEMBER_HANDLES, OFFICIALS, VOTING_ORDER
-from reglament.demo.worked_case import OUTCOME_BY_OPTIONAL_ACTION, OVERDUE, CaseAct, WorkedCase
-from shared.procedure.kinds import PARTY_ROLES
+from reglament.demo.people import (
+    COMMISSION_MEMBER_USERNAMES,
+    DEMO_OFFICIALS,
+    DEMO_PASSWORD,
+    DEMO_USERNAME_BY_ROLE,
+    EXPERT_USERNAMES,
+    VOTING_ORDER,
+)
+from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 from tests.browser.walker import PageWalker, WalkerStuck
 from tests.journeys.installation import Installation
 from tests.support.waiting import eventually
 
 ACTORS_BY_GROUP_STEP = {
-    "examine": ("institute-head", *EXPERT_HANDLES),
+    "examine": ("institute-head", *EXPERT_USERNAMES),
     "decide": (*VOTING_ORDER, "secretary"),
     "sign-protocol": (*VOTING_ORDER, "secretary"),
 }
 """The steps that several people perform, with those people in the order in which they act."""
-NAME_BY_HANDLE = {person.handle: person.name for person in OFFICIALS}
+NAME_BY_HANDLE = {person.handle: person.name for person in DEMO_OFFICIALS}
 
 
 @dataclass
@@ -29,12 +41,12 @@ class BrowserCasePlayer:
 
     installation: Installation
     stage: DemoEnvironment
-    worked: WorkedCase
+    worked: ExampleCase
     walker: PageWalker
-    driver: CaseDriver = field(init=False)
+    driver: ExampleCaseDriver = field(init=False)
 
     def __post_init__(self) -> None:
-        self.driver = CaseDriver(self.stage, self.worked)
+        self.driver = ExampleCaseDriver(self.stage, self.worked)
         applicant_data = self.driver.applicant.to_payload()
         self.walker.answers = {
             "numeric": applicant_data["number"],
@@ -56,28 +68,34 @@ class BrowserCasePlayer:
     def application(self) -> str:
         return self.walker.case.rsplit("/", 1)[-1]
 
-    def prepare_answers(self, act: CaseAct) -> None:
+    def prepare_answers(self, act: ScriptedCaseAction) -> None:
         """Tell the page walker what a user who has never read the procedure would know at this point."""
-        present_members = [NAME_BY_HANDLE[member] for member in MEMBER_HANDLES[: len(MEMBER_HANDLES) - act.absent]]
+        present_members = [
+            NAME_BY_HANDLE[member]
+            for member in COMMISSION_MEMBER_USERNAMES[: len(COMMISSION_MEMBER_USERNAMES) - act.absent]
+        ]
         self.walker.preferred_choices = tuple(filter(None, (act.ground, act.what, self.application, *present_members)))
         self.walker.is_backdated = act.stated is not None
         self.walker.answers["datetime-local"] = (act.receipt or act.sitting or act.stated or act.at).replace(" ", "T")
 
-    async def perform_act(self, act: CaseAct) -> None:
+    async def perform_act(self, act: ScriptedCaseAction) -> None:
         if act.do == "register":
             await self.register()
-        elif act.do == OVERDUE:
+        elif act.do == WAIT_FOR_ESCALATION_ACTION:
             await eventually(lambda: self.is_escalated(act))
         elif act.do in OUTCOME_BY_OPTIONAL_ACTION:
             await self.open_cabinet()
             await self.walker.run_named_command("applicant", act.do)
         elif act.party:
             await self.perform_step(
-                act, "clerk" if act.party == "applicant" else HANDLE_BY_ROLE[PARTY_ROLES[act.party]]
+                act,
+                "clerk"
+                if act.party == "applicant"
+                else DEMO_USERNAME_BY_ROLE[SIGNER_ROLE_BY_CONTRACT_PARTY[act.party]],
             )
         else:
             await self.perform_step(
-                act, *(ACTORS_BY_GROUP_STEP.get(act.do) or (self.driver.find_actor_handle(act.do),))
+                act, *(ACTORS_BY_GROUP_STEP.get(act.do) or (self.driver.find_username_for_step_kind(act.do),))
             )
 
     async def register(self) -> None:
@@ -89,7 +107,7 @@ class BrowserCasePlayer:
             self.walker.table = self.driver.applicant.build_beneficiary_csv()
             await self.walker.run_named_command("clerk", "propose-people")
 
-    async def perform_step(self, act: CaseAct, *people: str) -> None:
+    async def perform_step(self, act: ScriptedCaseAction, *people: str) -> None:
         """Let these people work on a step until none of them has anything left to do for it."""
         votes = chain(["for"] * act.in_favour, ["against"] * act.against, repeat("abstain"))
         if act.do == "pay":  # wait until the system has granted the benefit to everyone on the list
@@ -109,7 +127,7 @@ class BrowserCasePlayer:
                 return handle, url
         return None
 
-    async def is_escalated(self, act: CaseAct) -> bool:
+    async def is_escalated(self, act: ScriptedCaseAction) -> bool:
         return are_overdue_steps_escalated(await self.get_state(), self.driver.parse_local_time(act.at))
 
     async def open_cabinet(self) -> None:

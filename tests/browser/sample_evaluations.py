@@ -1,14 +1,14 @@
 """Sample evaluations for the page tests: one approved, one with an objection, and one that waits for facts."""
 
 from reglament.demo.evaluation import SCORING_API_PATH, EvaluationScenario, load_sample_evaluations
-from reglament.demo.people import DEMO_PASSWORD, make_valid_number
+from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from shared.identity.roles import Grant, Role
 from tests.journeys.installation import Installation
 
 EVALUATION_USERS = {
-    "evaluator": make_valid_number("70010130299"),
-    "evaluated": make_valid_number("70010130399"),
-    "reporter": make_valid_number("70010130499"),
+    "evaluator": make_valid_iin_or_bin("70010130299"),
+    "evaluated": make_valid_iin_or_bin("70010130399"),
+    "reporter": make_valid_iin_or_bin("70010130499"),
 }
 CLINIC_BIN = "050140000011"
 
@@ -21,7 +21,7 @@ async def create_sample_evaluations(installation: Installation) -> dict[str, str
     tables = load_sample_evaluations()
     story_result = await EvaluationScenario(
         installation.operator, tables["evaluation-2022/state-institutions"], lambda _: None
-    ).play()
+    ).run_evaluation()
     body = next(
         b["id"]
         for b in await installation.operator.get(f"{SCORING_API_PATH}/bodies")

@@ -5,12 +5,12 @@ from dataclasses import dataclass, replace
 
 from playwright.async_api import Page
 
-from reglament.demo.driver import CaseDriver
-from reglament.demo.environment import InventedApplicant
-from reglament.demo.online_filing import fill_draft
-from reglament.demo.people import DEMO_PASSWORD, make_valid_number
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.environment import FictionalApplicant
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
+from reglament.demo.online_filing import fill_draft_application
+from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from tests.browser.sample_evaluations import CLINIC_BIN, EVALUATION_USERS, create_sample_evaluations
 from tests.documents.pdf_text import extract_pdf_text as words_on
 from tests.journeys.conftest import PROCEDURE
@@ -19,8 +19,8 @@ from tests.journeys.installation import Installation
 REFUSAL_REASONS = "Сметада есеп жоқ: 3-бет."
 LIST_PROCEDURE = "sozak-2015/memorial-days"
 MARKUP_INPUT = '<b id=hurt>Нан</b> <img src="x" onerror="document.title = 1"> "&amp;" {{ 7 * 7 }}'
-OPERATOR_IIN = make_valid_number("70010130099")
-AUDITOR_IIN = make_valid_number("70010130199")
+OPERATOR_IIN = make_valid_iin_or_bin("70010130099")
+AUDITOR_IIN = make_valid_iin_or_bin("70010130199")
 
 
 @dataclass(frozen=True)
@@ -140,32 +140,34 @@ async def prepare_sample_pages(
         ]["account"],
         "body": installation.stage.body,
         "code": await _get_verification_code(installation, late),
-        "draft": await fill_draft(
-            await voted.get_applicant_client(), InventedApplicant.generate(user_text, published), published.edition
+        "draft": await fill_draft_application(
+            await voted.get_applicant_client(),
+            FictionalApplicant.generate_applicant(user_text, published),
+            published.edition,
         ),
     }
     return {page.name: replace(page, address=page.address.format_map(placeholders)) for page in SAMPLE_PAGES}
 
 
-async def _get_verification_code(installation: Installation, case: CaseDriver) -> str:
+async def _get_verification_code(installation: Installation, case: ExampleCaseDriver) -> str:
     """Return the verification code printed at the bottom of the case's receipt."""
     clerk = await installation.stage.get_client("clerk")
     _, pdf = await clerk.file(f"/api/intake/v1/applications/{case.application}/receipt/paper")
     return re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", words_on(pdf))[0]
 
 
-async def create_paid_list_case(installation: Installation) -> CaseDriver:
+async def create_paid_list_case(installation: Installation) -> ExampleCaseDriver:
     """Play a case for a list of people until it is paid, so that everyone on the list has a letter."""
-    published, worked = load_worked_case(LIST_PROCEDURE, "granted")
-    case = CaseDriver(
+    published, worked = load_example_case(LIST_PROCEDURE, "granted")
+    case = ExampleCaseDriver(
         await installation.get_stage(LIST_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)),
         worked,
     )
-    await case.play()
+    await case.play_all_actions()
     return case
 
 
-async def _create_returned_payment(list_case: CaseDriver) -> str:
+async def _create_returned_payment(list_case: ExampleCaseDriver) -> str:
     """Record that the first person's payment came back and that the second person has died.
 
     Return the first one's entitlement id.
@@ -179,13 +181,15 @@ async def _create_returned_payment(list_case: CaseDriver) -> str:
     return str(returned["id"])
 
 
-async def create_waiting_case(installation: Installation, user_text: str = "Наубайхана", acts: int = 1) -> CaseDriver:
+async def create_waiting_case(
+    installation: Installation, user_text: str = "Наубайхана", acts: int = 1
+) -> ExampleCaseDriver:
     """Play the first `acts` acts of the worked case. By default the case is registered and waits for its check."""
-    _, worked = load_worked_case(PROCEDURE, "granted")
-    case = CaseDriver(installation.stage, worked.model_copy(update={"acts": worked.acts[:acts]}))
+    _, worked = load_example_case(PROCEDURE, "granted")
+    case = ExampleCaseDriver(installation.stage, worked.model_copy(update={"acts": worked.acts[:acts]}))
     project = {**case.applicant.project, "title": user_text}
     case.applicant = replace(case.applicant, name=user_text, project=project)
-    await case.play()
+    await case.play_all_actions()
     return case
 
 

@@ -4,7 +4,7 @@ site.
 
 from playwright.async_api import Route
 
-from reglament.demo.driver import CaseDriver
+from reglament.demo.driver import ExampleCaseDriver
 from tests.browser.sample_pages import create_waiting_case, fill_refusal_form
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
@@ -13,7 +13,7 @@ CLICK_THREE_TIMES_JS = "button => { button.click(); button.click(); button.click
 READ_FORM_DATA_JS = "() => Object.fromEntries(new FormData(document.querySelector('main form')))"
 
 
-async def count_refusals(installation: Installation, case: CaseDriver) -> int:
+async def count_refusals(installation: Installation, case: ExampleCaseDriver) -> int:
     """Return how many refusal events the case has."""
     await installation.wait_until_consistent(case.application)
     state = await installation.get("executor", f"/api/notification/v1/applications/{case.application}")

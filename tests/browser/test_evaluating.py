@@ -3,13 +3,13 @@
 from playwright.async_api import Browser, Page, expect
 
 from reglament.demo.evaluation import SCORING_API_PATH, load_sample_evaluations
-from reglament.demo.people import DEMO_PASSWORD, make_valid_number
+from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.installation import Installation
 
 BODY_NAME = "Sports department"
-BIN = make_valid_number("99014000777")
-PEOPLE = {"evaluator": make_valid_number("70010130599"), "evaluated-body": make_valid_number("70010130699")}
+BIN = make_valid_iin_or_bin("99014000777")
+PEOPLE = {"evaluator": make_valid_iin_or_bin("70010130599"), "evaluated-body": make_valid_iin_or_bin("70010130699")}
 PHONE = DisplaySettings("en", 360)
 
 

@@ -4,9 +4,9 @@ from collections import Counter
 
 from playwright.async_api import Page, Route
 
-from reglament.demo.driver import CaseDriver
-from reglament.demo.environment import InventedApplicant
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.environment import FictionalApplicant
+from reglament.demo.example_case_loading import load_example_case
 from shared.documents.embedded_signatures import verify_embedded_signatures
 from tests.browser.input_methods import PointerInput
 from tests.browser.visitors import DisplaySettings, Visitors
@@ -47,7 +47,7 @@ async def sign_and_file(page: Page) -> str:
 
 
 async def test_application_is_signed_filed_and_updated_live(installation: Installation, visitors: Visitors) -> None:
-    number = InventedApplicant.generate("from home", installation.stage.published).number
+    number = FictionalApplicant.generate_applicant("from home", installation.stage.published).number
     async with visitors.page("", PHONE) as page:
         await log_in(page, number)
         await fill_draft(page, visitors, number)
@@ -138,7 +138,7 @@ async def test_applicant_with_a_counter_code_can_file_without_javascript(
 
 
 async def test_official_signs_a_refusal_with_their_certificate(installation: Installation, visitors: Visitors) -> None:
-    case = CaseDriver(installation.stage, load_worked_case(PROCEDURE, "portal-refused")[1])
+    case = ExampleCaseDriver(installation.stage, load_example_case(PROCEDURE, "portal-refused")[1])
     await case.wait_for_automatic_steps(await case.register(case.worked.acts[0]))
     async with visitors.page("executor", PHONE) as page:
         await page.goto(f"/cases/{case.application}/refuse")
@@ -164,7 +164,7 @@ async def test_portal_step_of_an_unconnected_system_explains_its_replacement(vis
 async def test_application_is_filed_once_although_every_first_response_is_lost(
     installation: Installation, visitors: Visitors
 ) -> None:
-    number, sent = InventedApplicant.generate("lost", installation.stage.published).number, Counter[str]()
+    number, sent = FictionalApplicant.generate_applicant("lost", installation.stage.published).number, Counter[str]()
 
     async def drop_first_response(route: Route) -> None:
         sent[route.request.url] += 1

@@ -7,15 +7,15 @@ from pathlib import Path
 
 from playwright.async_api import Browser, Page, expect
 
-from reglament.demo.people import DEMO_PASSWORD, make_valid_number
+from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from tests.browser.test_evaluating import PHONE, click_link, submit_command
 from tests.browser.visitors import Visitors
 from tests.faults.process import SystemProcess
 from tests.support.waiting import eventually
 
-OPERATOR_IIN = make_valid_number("64040430004")
-CLERK_IIN = make_valid_number("85031545001")
-APPLICANT_IIN = make_valid_number("90010140001")
+OPERATOR_IIN = make_valid_iin_or_bin("64040430004")
+CLERK_IIN = make_valid_iin_or_bin("85031545001")
+APPLICANT_IIN = make_valid_iin_or_bin("90010140001")
 ONE_TIME_CODE_PATTERN = re.compile(r"\w{5}-\w{5}-\w{3}")
 PROVIDER = "Department of Abai"
 SERVICE = "Grant for a new business idea"

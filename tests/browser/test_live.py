@@ -1,7 +1,7 @@
 """Browser tests that an open page updates when its case or sitting changes."""
 
-from reglament.demo.driver import MEMBER_HANDLES
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.driver import COMMISSION_MEMBER_USERNAMES
+from reglament.demo.example_case_loading import load_example_case
 from tests.browser.sample_pages import REFUSAL_REASONS, create_waiting_case
 from tests.browser.visitors import DisplaySettings, Visitors
 from tests.journeys.conftest import PROCEDURE
@@ -37,11 +37,13 @@ async def test_hidden_page_disconnects_and_catches_up_when_shown_again(installat
 
 
 async def test_ballot_appears_on_a_members_open_page_after_the_discussion(installation, visitors):
-    case, (_, worked) = await create_waiting_case(installation, acts=3), load_worked_case(PROCEDURE, "granted")
+    case, (_, worked) = await create_waiting_case(installation, acts=3), load_example_case(PROCEDURE, "granted")
     await installation.stage.move_clock(case.parse_local_time(worked.acts[3].at))
     sitting = f"/api/commission/v1/sittings/{case.sitting}"
     await case.send_command(
-        "secretary", f"{sitting}/roll-call", {"present": [installation.stage.accounts[m] for m in MEMBER_HANDLES]}
+        "secretary",
+        f"{sitting}/roll-call",
+        {"present": [installation.stage.accounts[m] for m in COMMISSION_MEMBER_USERNAMES]},
     )
     async with visitors.page("member-1", DisplaySettings("kk", 360)) as page:
         await page.goto(f"/sittings/{case.sitting}")

@@ -14,8 +14,8 @@ import pytest_asyncio
 import websockets
 from playwright.async_api import Browser, BrowserContext, Page
 
-from reglament.demo.certificate_authority import DemonstrationAuthority
-from reglament.demo.ncalayer import GREETING, handle_message
+from reglament.demo.certificate_authority import DemoCertificateAuthority
+from reglament.demo.ncalayer import NCALAYER_GREETING_MESSAGE, handle_ncalayer_message
 from reglament.demo.people import DEMO_USERS
 from services.portal.visit import NCALAYER_URL
 from tests.browser.chromium import launch_chromium
@@ -67,7 +67,7 @@ async def fake_ncalayer(public_site: PublicSite, handler: MessageHandler) -> Asy
     """Run a fake NCALayer server that answers each message with the handler's result."""
 
     async def serve_socket(socket: Any) -> None:
-        await socket.send(json.dumps(GREETING))
+        await socket.send(json.dumps(NCALAYER_GREETING_MESSAGE))
         async for message in socket:
             await socket.send(json.dumps(await handler(json.loads(message))))
 
@@ -79,10 +79,10 @@ async def test_user_logs_in_through_ncalayer_on_their_own_machine(
     installation: Installation, public_site: PublicSite
 ) -> None:
     clock = installation.system.nodes["intake"].clock
-    authority = DemonstrationAuthority(installation.home.secret, clock)
+    authority = DemoCertificateAuthority(installation.home.secret, clock)
 
     async def sign_message(message: Any) -> Any:
-        return handle_message(message, authority, await clock.now())
+        return handle_ncalayer_message(message, authority, await clock.now())
 
     async with (
         fake_ncalayer(public_site, sign_message),

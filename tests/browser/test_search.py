@@ -2,7 +2,7 @@
 
 from urllib.parse import unquote
 
-from reglament.demo.driver import CaseDriver
+from reglament.demo.driver import ExampleCaseDriver
 from tests.browser.sample_pages import create_waiting_case
 from tests.browser.test_every_kind_of_page import FIND_OVERFLOW_JS, find_accessibility_violations
 from tests.browser.visitors import DisplaySettings, Visitors
@@ -52,7 +52,7 @@ async def test_new_work_appears_on_the_open_page(installation: Installation, vis
         await page.locator(f'.work a[href="/cases/{case.application}"]').wait_for()
 
 
-async def wait_until_listed(installation: Installation, *cases: CaseDriver) -> None:
+async def wait_until_listed(installation: Installation, *cases: ExampleCaseDriver) -> None:
     """Wait until the register lists these cases."""
     for case in cases:
         await installation.wait_until_consistent(case.application)

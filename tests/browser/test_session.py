@@ -41,4 +41,4 @@ async def test_form_input_survives_logging_in_again_after_the_session_ends(
         assert await page.locator("[name=ground][value=incomplete-package]").is_checked()
         await page.locator("main form button").last.click()
         await page.locator("[role=status]").wait_for()
-    assert (await case.fetch_state(""))["status"]["code"] == "refused"
+    assert (await case.fetch_case_state(""))["status"]["code"] == "refused"

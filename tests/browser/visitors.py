@@ -8,7 +8,7 @@ from typing import Any
 
 from playwright.async_api import Browser, BrowserContext, Page
 
-from reglament.demo.people import DEMO_PASSWORD, OFFICIALS
+from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD
 from shared.texts.languages import Language
 
 VIEWPORT_HEIGHT_BY_WIDTH = {360: 740, 1280: 900}
@@ -38,7 +38,7 @@ class Visitors:
     browser: Browser
     url: str
     options: dict[str, Any] = field(default_factory=dict)
-    numbers: dict[str, str] = field(default_factory=lambda: {person.handle: person.number for person in OFFICIALS})
+    numbers: dict[str, str] = field(default_factory=lambda: {person.handle: person.number for person in DEMO_OFFICIALS})
     _contexts: dict[str, BrowserContext] = field(default_factory=dict)
 
     async def get_context(self, handle: str) -> BrowserContext:

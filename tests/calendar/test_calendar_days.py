@@ -5,16 +5,18 @@ from importlib.metadata import version
 
 import pytest
 
-from shared.calendar.calendar import Calendar, UnknownZone, get_calendar
-from shared.calendar.days import SUPPORTED_YEARS, UnknownYear, read_year
-from shared.calendar.reason import load_reason_texts
-from shared.calendar.rules import DayCorrection, UnknownCalendar, get_rules
+from shared.calendar.calendar import Calendar, UnknownTimeZone, get_calendar
+from shared.calendar.days import SUPPORTED_YEARS, UnsupportedCalendarYear, build_calendar_year
+from shared.calendar.reason import load_deadline_explanation_texts
+from shared.calendar.rules import CalendarDayCorrection, UnknownCalendar, get_calendar_rules
 
 ALMATY = get_calendar("Asia/Almaty")
 
 
 def weekday_holidays(year: int) -> list[str]:
-    return [f"{day:%m-%d}" for day in read_year(year, get_rules("kz-2015")).days_off if day.weekday() < 5]
+    return [
+        f"{day:%m-%d}" for day in build_calendar_year(year, get_calendar_rules("kz-2015")).days_off if day.weekday() < 5
+    ]
 
 
 class TestYear2019:
@@ -28,14 +30,14 @@ class TestYear2019:
     def test_transferred_saturday_is_a_working_day(self) -> None:
         saturday = date(2019, 5, 4)
         assert ALMATY.is_working_day(saturday)
-        assert ALMATY.day_off_reason(saturday) is None
-        worked = ALMATY.extra_working_day_reason(saturday)
+        assert ALMATY.get_day_off_reason(saturday) is None
+        worked = ALMATY.get_extra_working_day_reason(saturday)
         assert worked is not None
         assert worked.code == "worked-instead"
 
     def test_each_day_off_has_the_right_reason(self) -> None:
         def reason_for(month: int, day: int) -> tuple[str, str | None]:
-            reason = ALMATY.day_off_reason(date(2019, month, day))
+            reason = ALMATY.get_day_off_reason(date(2019, month, day))
             assert reason is not None
             return reason.code, reason.params.get("holiday") or reason.params.get("worked")
 
@@ -101,13 +103,13 @@ class TestDaysOffOfOtherYears:
 class TestWorkingTime:
     def test_working_hours_use_the_utc_offset_of_that_day(self) -> None:
         # +06 on 29 February 2024, +05 from 1 March 2024
-        before, after = ALMATY.working_time(date(2024, 2, 29)), ALMATY.working_time(date(2024, 3, 1))
+        before, after = ALMATY.get_working_intervals(date(2024, 2, 29)), ALMATY.get_working_intervals(date(2024, 3, 1))
         assert before[0] == (datetime(2024, 2, 29, 3, tzinfo=UTC), datetime(2024, 2, 29, 7, tzinfo=UTC))
         assert before[1] == (datetime(2024, 2, 29, 8, 30, tzinfo=UTC), datetime(2024, 2, 29, 12, 30, tzinfo=UTC))
         assert after[0] == (datetime(2024, 3, 1, 4, tzinfo=UTC), datetime(2024, 3, 1, 8, tzinfo=UTC))
 
     def test_holiday_has_no_working_time(self) -> None:
-        assert ALMATY.working_time(date(2019, 3, 22)) == ()
+        assert ALMATY.get_working_intervals(date(2019, 3, 22)) == ()
 
     def test_working_hours_and_counting_rules_are_marked_assumed(self) -> None:
         assert ALMATY.rules.working_time.assumed
@@ -118,15 +120,18 @@ class TestDayCorrection:
     CORRECTED_RULES = ALMATY.rules.model_copy(
         update={
             "corrections": (
-                DayCorrection(day=date(2019, 3, 22), working=True, source="no. 1"),
-                DayCorrection(day=date(2019, 3, 26), working=False, source="no. 2"),
+                CalendarDayCorrection(day=date(2019, 3, 22), working=True, source="no. 1"),
+                CalendarDayCorrection(day=date(2019, 3, 26), working=False, source="no. 2"),
             )
         }
     )
 
     def test_correction_overrides_the_holidays_library_and_cites_its_source(self) -> None:
         corrected = Calendar("test", ALMATY.zone, self.CORRECTED_RULES)
-        worked, off = corrected.extra_working_day_reason(date(2019, 3, 22)), corrected.day_off_reason(date(2019, 3, 26))
+        worked, off = (
+            corrected.get_extra_working_day_reason(date(2019, 3, 22)),
+            corrected.get_day_off_reason(date(2019, 3, 26)),
+        )
         assert corrected.is_working_day(date(2019, 3, 22))
         assert worked is not None
         assert worked.params["source"] == "no. 1"
@@ -143,14 +148,14 @@ class TestGetCalendar:
 
     def test_calendar_is_confirmed_from_2015_to_2026(self) -> None:
         first, last = date(2015, 1, 1), date(2026, 12, 31)
-        assert ALMATY.confirmed_period == (first, last)
-        assert ALMATY.is_confirmed(first, last)
-        assert not ALMATY.is_confirmed(date(2014, 12, 31), first)
-        assert not ALMATY.is_confirmed(last, date(2027, 1, 1))
+        assert ALMATY.officially_confirmed_period == (first, last)
+        assert ALMATY.is_period_officially_confirmed(first, last)
+        assert not ALMATY.is_period_officially_confirmed(date(2014, 12, 31), first)
+        assert not ALMATY.is_period_officially_confirmed(last, date(2027, 1, 1))
 
     @pytest.mark.parametrize("zone", ["Asia/Karaganda", "Asia", "", "../etc/passwd", "asia almaty"])
     def test_unknown_time_zone_is_rejected(self, zone: str) -> None:
-        with pytest.raises(UnknownZone, match="use a name of the tz database"):
+        with pytest.raises(UnknownTimeZone, match="use a name of the tz database"):
             get_calendar(zone)
 
     def test_unknown_calendar_error_lists_the_known_names(self) -> None:
@@ -158,14 +163,16 @@ class TestGetCalendar:
             get_calendar("Asia/Almaty", "kz-1015")
 
     def test_unsupported_year_is_rejected(self) -> None:
-        with pytest.raises(UnknownYear, match="2000 to 2099, not 1999"):
+        with pytest.raises(UnsupportedCalendarYear, match="2000 to 2099, not 1999"):
             ALMATY.is_working_day(date(1999, 1, 4))
 
 
 class TestEveryYear:
     def test_every_holiday_of_every_year_has_translations(self) -> None:
         reasons = [
-            reason for year in SUPPORTED_YEARS for reason in read_year(year, get_rules("kz-2015")).days_off.values()
+            reason
+            for year in SUPPORTED_YEARS
+            for reason in build_calendar_year(year, get_calendar_rules("kz-2015")).days_off.values()
         ]
         holiday_codes = {reason.params["holiday"] for reason in reasons if "holiday" in reason.params}
-        assert holiday_codes <= set(load_reason_texts()["holidays"])
+        assert holiday_codes <= set(load_deadline_explanation_texts()["holidays"])

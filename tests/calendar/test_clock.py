@@ -21,10 +21,10 @@ Pool: TypeAlias = "asyncpg.Pool[asyncpg.Record]"
 async def pool(postgres: EmbeddedPostgres) -> AsyncIterator[Pool]:
     """A connection pool for a new database that holds only the clock."""
     name = f"reglament_clock_{uuid4().hex}"
-    admin = await asyncpg.connect(postgres.dsn("postgres"))
+    admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
     await admin.execute(f"create database {name}")
     await admin.close()
-    async with asyncpg.create_pool(postgres.dsn(name), min_size=0, max_size=4) as pool:
+    async with asyncpg.create_pool(postgres.build_database_dsn(name), min_size=0, max_size=4) as pool:
         yield pool
 
 

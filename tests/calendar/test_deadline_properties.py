@@ -219,4 +219,6 @@ class TestProviderHoursInvariants:
     @given(MOMENTS, TERMS, PROVIDER_CALENDARS)
     def test_deadline_is_within_the_providers_working_hours(self, moment: datetime, term: Term, days: Calendar) -> None:
         deadline = compute_deadline(moment, term, days).at
-        assert any(begin < deadline <= end for begin, end in days.working_time(days.local_date(deadline - MINUTE)))
+        assert any(
+            begin < deadline <= end for begin, end in days.get_working_intervals(days.to_local_date(deadline - MINUTE))
+        )

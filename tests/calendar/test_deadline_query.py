@@ -3,8 +3,8 @@ from typing import Any
 import pytest
 
 from shared.calendar.calendar import Calendar, get_calendar
-from shared.calendar.deadline_query import InvalidQuery
-from shared.calendar.deadline_query import answer_query as answer_by
+from shared.calendar.deadline_query import InvalidDeadlineQuery
+from shared.calendar.deadline_query import answer_deadline_query as answer_by
 from shared.calendar.reason import Locale
 from shared.calendar.rules import InvalidCalendar
 
@@ -53,7 +53,7 @@ class TestUnreadableCalendar:
             raise InvalidCalendar("own.yaml: revision: must be above the built-in revision, 1")
 
         query = {"provider": "karaganda-region", "from": "2019-03-07T05:00Z", "term": {"working_days": 3}}
-        with pytest.raises(InvalidQuery) as refused:
+        with pytest.raises(InvalidDeadlineQuery) as refused:
             answer_by(query, raise_invalid_calendar)
         message = "the calendar can't be read: own.yaml: revision: must be above the built-in revision, 1"
         assert str(refused.value) == message
@@ -85,5 +85,5 @@ class TestInvalidQuery:
         ],
     )
     def test_invalid_query_error_names_the_field_and_the_fix(self, query: Any, message: str) -> None:
-        with pytest.raises(InvalidQuery, match=message):
+        with pytest.raises(InvalidDeadlineQuery, match=message):
             run_query(query)

@@ -7,7 +7,7 @@ import pytest
 
 from shared.calendar.calendar import Calendar, get_calendar
 from shared.calendar.deadline import Due, compute_deadline
-from shared.calendar.rules import InvalidCalendar, apply_overlay_file, load_all_rules
+from shared.calendar.rules import InvalidCalendar, apply_calendar_overlay_file, load_all_calendar_rules
 from shared.calendar.term import Term
 
 OVERLAY_2027 = """
@@ -27,7 +27,7 @@ def write_overlay(tmp_path: Path, text: str) -> Path:
 
 
 def calendar_with_overlay(tmp_path: Path, text: str) -> Calendar:
-    rules = apply_overlay_file(load_all_rules(), write_overlay(tmp_path, text))["kz-2015"]
+    rules = apply_calendar_overlay_file(load_all_calendar_rules(), write_overlay(tmp_path, text))["kz-2015"]
     return Calendar(f"kz-2015.{rules.revision}", get_calendar("Asia/Almaty").zone, rules)
 
 
@@ -77,7 +77,10 @@ class TestConfirmedAndCorrectedYear:
     def test_days_beyond_the_confirmed_part_of_the_year_stay_provisional(self, tmp_path: Path) -> None:
         half = OVERLAY_2027.replace("until: 2027-12-31", "until: 2027-06-10")
         assert three_day_deadline(calendar_with_overlay(tmp_path, half)).provisional
-        assert calendar_with_overlay(tmp_path, half).confirmed_period == (date(2015, 1, 1), date(2027, 6, 10))
+        assert calendar_with_overlay(tmp_path, half).officially_confirmed_period == (
+            date(2015, 1, 1),
+            date(2027, 6, 10),
+        )
 
     def test_later_of_two_corrections_of_a_day_applies(self, tmp_path: Path) -> None:
         twice = OVERLAY_2027 + "    - {day: 2027-06-09, working: true, source: resolution no. 2}\n"
@@ -104,9 +107,9 @@ class TestInvalidOverlay:
     def test_invalid_overlay_is_rejected_with_file_and_reason(self, tmp_path: Path, text: str, message: str) -> None:
         path = write_overlay(tmp_path, text)
         with pytest.raises(InvalidCalendar, match=message) as refused:
-            apply_overlay_file(load_all_rules(), path)
+            apply_calendar_overlay_file(load_all_calendar_rules(), path)
         assert str(path) in str(refused.value)
 
     def test_missing_overlay_file_is_an_error(self, tmp_path: Path) -> None:
         with pytest.raises(InvalidCalendar, match="No such file"):
-            apply_overlay_file(load_all_rules(), tmp_path / "calendar.yaml")
+            apply_calendar_overlay_file(load_all_calendar_rules(), tmp_path / "calendar.yaml")

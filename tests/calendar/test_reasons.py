@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from shared.calendar import explanation
-from shared.calendar.reason import Locale, Reason, ReasonCode, load_reason_texts
+from shared.calendar.reason import DeadlineReasonCode, Locale, Reason, load_deadline_explanation_texts
 
 ALMATY = ZoneInfo("Asia/Almaty")
 LANGUAGES = {"kk", "ru", "en"}
@@ -20,21 +20,21 @@ def render_plain(reason: Reason, locale: Locale) -> str:
 
 class TestReasonTexts:
     def test_reason_codes_and_sentences_match_exactly(self) -> None:
-        assert set(get_args(ReasonCode)) == set(load_reason_texts()["sentences"])
+        assert set(get_args(DeadlineReasonCode)) == set(load_deadline_explanation_texts()["sentences"])
 
     @pytest.mark.parametrize("part", ["sentences", "units", "holidays"])
     def test_reason_texts_exist_in_three_languages(self, part: str) -> None:
-        assert {name: set(words) for name, words in load_reason_texts()[part].items()} == dict.fromkeys(
-            load_reason_texts()[part], LANGUAGES
+        assert {name: set(words) for name, words in load_deadline_explanation_texts()[part].items()} == dict.fromkeys(
+            load_deadline_explanation_texts()[part], LANGUAGES
         )
 
     def test_reason_uses_the_same_placeholders_in_each_language(self) -> None:
-        for code, words in load_reason_texts()["sentences"].items():
+        for code, words in load_deadline_explanation_texts()["sentences"].items():
             fields = {frozenset((f, s) for _, f, s, _ in Formatter().parse(text) if f) for text in words.values()}
             assert len(fields) == 1, code
 
     def test_no_letter_is_attached_to_a_placeholder(self) -> None:
-        for words in load_reason_texts()["sentences"].values():
+        for words in load_deadline_explanation_texts()["sentences"].values():
             for text in words.values():
                 assert not re.search(r"\}[\w'’-]|[\w'’-]\{", text), text
 

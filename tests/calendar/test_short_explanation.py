@@ -7,7 +7,7 @@ import pytest
 
 from shared.calendar.calendar import get_calendar
 from shared.calendar.deadline import compute_deadline
-from shared.calendar.short_explanation import shorten_explanation
+from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.calendar.term import Term
 
 ALMATY = ZoneInfo("Asia/Almaty")
@@ -16,7 +16,8 @@ ALMATY = ZoneInfo("Asia/Almaty")
 def short_explanation(moment: str, term: Term) -> list[str]:
     deadline = compute_deadline(datetime.fromisoformat(moment), term, get_calendar("Asia/Almaty"))
     return [
-        reason.render("ru", ALMATY).replace("\u202f", " ") for reason in shorten_explanation(deadline.because, "§5.4")
+        reason.render("ru", ALMATY).replace("\u202f", " ")
+        for reason in shorten_deadline_explanation(deadline.because, "§5.4")
     ]
 
 

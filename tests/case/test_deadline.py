@@ -33,10 +33,10 @@ class TestTimeLimitForRefusalOnly:
         case = build_assigned_case()
         # assigned on Monday 7 January 2030, a holiday, which counts as the next working day, Tuesday the 8th; two working
         # days after it: Wednesday the 9th, Thursday the 10th
-        at = case.build_step_done("check", outcome="refused", at=case.events[UUID(int=2)].at).due
+        at = case.build_step_completion_data("check", outcome="refused", at=case.events[UUID(int=2)].at).due
         assert at
         assert case.format_local_time(at).startswith("2030-01-10")
 
     def test_admission_has_no_deadline(self) -> None:
         case = build_assigned_case()
-        assert case.build_step_done("check", outcome="admitted", at=case.events[UUID(int=2)].at).due is None
+        assert case.build_step_completion_data("check", outcome="admitted", at=case.events[UUID(int=2)].at).due is None

@@ -114,7 +114,7 @@ class TestPausedClock:
     def test_completion_event_states_the_deadline_including_the_pause(self) -> None:
         history, stopped = self.build_paused_case()
         history.start_clock(stopped, almaty_time(12, 10))
-        done = history.case.build_step_done("check", outcome="admitted", at=almaty_time(13, 9))
+        done = history.case.build_step_completion_data("check", outcome="admitted", at=almaty_time(13, 9))
         assert done.due == almaty_time(16, 18, 30)
         assert {"start": "2019-09-10T05:00:00Z", "end": "2019-09-12T04:00:00Z"} in [b.params for b in done.because]
 

@@ -11,22 +11,22 @@ from tests.case.test_deadline import build_assigned_case
 class TestLegalTimeAfterAssignment:
     def test_undo_dated_before_the_assignment_is_refused(self) -> None:
         case = build_assigned_case()
-        assignment = case.progress.get_completion("assign")
+        assignment = case.progress.get_step_completion("assign")
         assert assignment
         with pytest.raises(BeforeItsGround):
-            case.build_step_undone("assign", assignment.at - timedelta(seconds=1))
-        assert case.build_step_undone("assign", assignment.at).undone
+            case.build_step_undo_data("assign", assignment.at - timedelta(seconds=1))
+        assert case.build_step_undo_data("assign", assignment.at).undone
 
     def test_check_dated_before_the_assignment_is_refused(self) -> None:
         case = build_assigned_case()
-        assignment = case.progress.get_completion("assign")
+        assignment = case.progress.get_step_completion("assign")
         assert assignment
         with pytest.raises(BeforeItsGround):
             case.require_open_step("check", None, assignment.at - timedelta(seconds=1), assignment.at)
 
     def test_step_whose_start_is_in_the_future_is_refused_as_not_begun(self) -> None:
         case = build_assigned_case()
-        assignment = case.progress.get_completion("assign")
+        assignment = case.progress.get_step_completion("assign")
         assert assignment
         before = assignment.at - timedelta(seconds=1)
         with pytest.raises(NotBegunYet) as refused:

@@ -107,7 +107,7 @@ class TestStepWithParts:
         case.draw_protocol("a", "b")
         case.sign_protocol("b")
         case.sign_protocol("a")
-        signed = case.compute_progress().get_completion("sign-protocol")
+        signed = case.compute_progress().get_step_completion("sign-protocol")
         assert signed
         assert signed.outcome == "signed"
         assert signed.at == case.events[-1].at

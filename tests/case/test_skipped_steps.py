@@ -1,7 +1,7 @@
 """Steps that apply only to some cases. Other cases skip them and continue with the next step."""
 
-from shared.case.progress import Progress, calculate_progress
-from shared.case.timeline import is_unreachable
+from shared.case.progress import CaseProgress, calculate_progress
+from shared.case.timeline import is_step_unreachable
 from tests.procedure.builders import EventBuilder, build_action, build_procedure, done_and_open_codes
 
 FEE_STEP = {"code": "fee", "kind": "bring", "role": "applicant", "documents": ["receipt"]}
@@ -30,7 +30,7 @@ def build_reported_case(health: str, fire: str) -> tuple[EventBuilder, list[obje
     return case, reports
 
 
-def calculate_permit_progress(case: EventBuilder) -> Progress:
+def calculate_permit_progress(case: EventBuilder) -> CaseProgress:
     return calculate_progress(PERMIT_PROCEDURE, case.events)
 
 
@@ -77,7 +77,7 @@ class TestOneAuthorityObjects:
         registered = case.complete_step("intake", "register")
         case.complete_step("expertise", "health", "negative", [registered])
         unreachable_by_step = {
-            code: is_unreachable(PERMIT_PROCEDURE, step, calculate_permit_progress(case))
+            code: is_step_unreachable(PERMIT_PROCEDURE, step, calculate_permit_progress(case))
             for code, (_, step) in PERMIT_PROCEDURE.steps.items()
         }
         assert [code for code, is_excluded in unreachable_by_step.items() if is_excluded] == ["fee", "visit"]

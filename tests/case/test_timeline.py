@@ -2,7 +2,7 @@
 
 import pytest
 
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.example_case_loading import load_example_case
 from shared.case.timeline import build_action_timeline
 from tests.procedure.simulation import SimulatedCase
 
@@ -13,7 +13,7 @@ def build_worked_timeline(
     name: str, act_count: int | None = None, code: str = BUSINESS_IDEAS_PROCEDURE
 ) -> list[dict[str, object]]:
     """Return the timeline of a worked example after its first `act_count` acts, or after all of them."""
-    published, worked = load_worked_case(code, name)
+    published, worked = load_example_case(code, name)
     return build_action_timeline(
         SimulatedCase(published, worked.model_copy(update={"acts": worked.acts[:act_count]})).case
     )

@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 
 from openpyxl import load_workbook
 
-from reglament.demo.people import make_valid_number
+from reglament.demo.people import make_valid_iin_or_bin
 from shared.contracts import intake
 from shared.contracts.people import ListedPerson, PeopleListed, PeopleProposed, part_of
 from shared.contracts.personal import Personal
@@ -26,7 +26,7 @@ from tests.commission.lists import (
 )
 from tests.commission.office import EXECUTOR, HEAD, SECRET, CommissionDriver
 
-IINS = sorted({make_valid_number(f"900101{place:05d}") for place in range(40_000, 40_400)})
+IINS = sorted({make_valid_iin_or_bin(f"900101{place:05d}") for place in range(40_000, 40_400)})
 
 
 def _build_edition(provider: str, for_lists: bool, **gives: Any) -> PublishedEdition:

@@ -52,7 +52,7 @@ class PeopleList:
         intake_event = intake.EditionPublished(
             happened_at=RECEIVED_AT, procedure=MEMORIAL_DAYS_PROCEDURE, edition=published.text
         )
-        if not await office.store.read_subjects([published.digest]):
+        if not await office.store.read_integration_events_about([published.digest]):
             await office.deliver_event("intake", published.digest, intake_event)
         people = {name: uuid4() for name in names}
         for person in (application, *people.values()):
@@ -77,7 +77,7 @@ class PeopleList:
 
     async def admit(self, people: int) -> None:
         case = await self.office.load_case(self.application, "intake")
-        step = case.build_step_done("check", outcome="admitted", at=CHECKED_AT)
+        step = case.build_step_completion_data("check", outcome="admitted", at=CHECKED_AT)
         intake_event = intake.ApplicationAdmitted(happened_at=CHECKED_AT, step=step, people=people)
         await self.office.deliver_event("intake", str(self.application), intake_event)
 

@@ -21,12 +21,12 @@ from shared.contracts.notification import ApplicantNotified
 from shared.contracts.personal import Personal
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import issue_token
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore, NewEventRow
-from shared.kernel.store.vault import Vault, derive_provider_key_id
+from shared.kernel.store.vault import KeyVault, derive_provider_key_id
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from shared.procedure.editions import PublishedEdition, load_all_editions
-from shared.transport.inbox_insert import insert_copies
+from shared.transport.inbox_insert import insert_event_copies
 from tests.support.stores import FixedClock
 from tests.support.waiting import eventually
 
@@ -59,8 +59,8 @@ class CommissionDriver:
     """Drives the running commission service as its users. An applicant's account id equals the application id."""
 
     store: EventStore
-    vault: Vault
-    node: Node
+    vault: KeyVault
+    node: ServiceNode
     client: httpx.AsyncClient
     versions: dict[tuple[str, str], int] = field(default_factory=dict)
     body: str = ""
@@ -164,7 +164,7 @@ class CommissionDriver:
 
         def build_notified_event(case: Case) -> ApplicantNotified:
             at = self.clock.at
-            step = case.build_step_done("notify", outcome=outcome, at=at)
+            step = case.build_step_completion_data("notify", outcome=outcome, at=at)
             return ApplicantNotified(happened_at=at, step=step, notice=uuid4(), template=outcome, channel="cabinet")
 
         await self.deliver_case_event("notification", application, build_notified_event)
@@ -174,7 +174,7 @@ class CommissionDriver:
         await self.deliver_case_event("intake", application, lambda _: asked)
 
     async def load_case(self, application: UUID, service: str = "commission") -> Case:
-        rows = await self.store.read_subjects([str(application)])
+        rows = await self.store.read_integration_events_about([str(application)])
         keys = await self.vault.load_keys([application])
         return build_case(service, str(application), rows, keys, await load_editions_for_rows(self.store, rows))
 
@@ -223,7 +223,7 @@ class CommissionDriver:
             source,
         )
         async with self.store.pool.acquire() as connection, connection.transaction():
-            await insert_copies(connection, [row])
+            await insert_event_copies(connection, [row])
         self.store.notify_commit()
 
     # -- the steps of a case
@@ -319,4 +319,6 @@ def _build_registration(application: UUID, channel: str) -> intake.ApplicationRe
 
 def _build_admission(case: Case) -> intake.ApplicationAdmitted:
     at = RECEIVED_AT + timedelta(days=1)
-    return intake.ApplicationAdmitted(happened_at=at, step=case.build_step_done("check", outcome="admitted", at=at))
+    return intake.ApplicationAdmitted(
+        happened_at=at, step=case.build_step_completion_data("check", outcome="admitted", at=at)
+    )

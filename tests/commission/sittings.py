@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
 from services.commission.body.domain import Composition
-from services.commission.body.rules import SittingTerms
+from services.commission.body.rules import SittingRules
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaEntry
 from services.commission.sitting.voting import Choice
@@ -35,7 +35,7 @@ ABSTAIN = Choice.ABSTAIN
 FULL_COMPOSITION = Composition(members=MEMBERS, chair=ASEL, deputy=BOLAT, secretary=FARIDA)
 
 
-def build_terms(signers: str = "present", **rules: object) -> SittingTerms:
+def build_terms(signers: str = "present", **rules: object) -> SittingRules:
     default_rules = {
         "quorum": {"more_than": "0.5"},
         "recused_count_for_quorum": True,
@@ -45,7 +45,7 @@ def build_terms(signers: str = "present", **rules: object) -> SittingTerms:
         "acting_chair": "deputy",
         "assumed": True,
     }
-    return SittingTerms.model_validate({"rules": default_rules | rules, "signers": signers, "zone": "Asia/Almaty"})
+    return SittingRules.model_validate({"rules": default_rules | rules, "signers": signers, "zone": "Asia/Almaty"})
 
 
 def build_agenda_entry(application: UUID) -> AgendaEntry:
@@ -61,7 +61,7 @@ def member_text(member: UUID, text: str) -> Personal:
 
 
 def build_convened_sitting(
-    *applications: UUID, terms: SittingTerms | None = None, composition: Composition = FULL_COMPOSITION
+    *applications: UUID, terms: SittingRules | None = None, composition: Composition = FULL_COMPOSITION
 ) -> Sitting:
     agenda = tuple(build_agenda_entry(a) for a in applications or (BAKERY,))
     return Sitting(
@@ -70,19 +70,19 @@ def build_convened_sitting(
 
 
 def build_begun_sitting(
-    *applications: UUID, present: Iterable[UUID] = MEMBERS, terms: SittingTerms | None = None
+    *applications: UUID, present: Iterable[UUID] = MEMBERS, terms: SittingRules | None = None
 ) -> Sitting:
     sitting = build_convened_sitting(*applications, terms=terms)
-    sitting.call_roll(present, FULL_COMPOSITION, STARTS_AT)
+    sitting.take_roll_call(present, FULL_COMPOSITION, STARTS_AT)
     return sitting
 
 
 def build_discussed_sitting(
-    *applications: UUID, present: Iterable[UUID] = MEMBERS, terms: SittingTerms | None = None
+    *applications: UUID, present: Iterable[UUID] = MEMBERS, terms: SittingRules | None = None
 ) -> Sitting:
     sitting = build_begun_sitting(*applications, present=present, terms=terms)
-    for item in sitting.active_items:
-        sitting.discuss(item.application, applicant_text(item.application, "heard"), HELD_AT)
+    for item in sitting.active_agenda_items:
+        sitting.discuss_agenda_item(item.application, applicant_text(item.application, "heard"), HELD_AT)
     return sitting
 
 
@@ -90,13 +90,13 @@ def build_decided_sitting(
     *applications: UUID,
     votes: Iterable[Choice] = (FOR, FOR, FOR, AGAINST, ABSTAIN),
     present: tuple[UUID, ...] = MEMBERS,
-    terms: SittingTerms | None = None,
+    terms: SittingRules | None = None,
 ) -> Sitting:
     """Build a sitting with all items decided. `votes` follow the order of `present`; the default grants with 3 to 1."""
     sitting = build_discussed_sitting(*applications, present=present, terms=terms)
-    for item in sitting.active_items:
+    for item in sitting.active_agenda_items:
         for member, choice in zip(present, votes, strict=True):
-            sitting.vote(item.application, member, choice)
+            sitting.cast_vote(item.application, member, choice)
         sitting.close_vote(item.application, applicant_text(item.application, "feasible plan"), DECIDED_AT)
     return sitting
 
@@ -105,7 +105,7 @@ PROTOCOL_FILE_DIGESTS = {"protocol": "aa" * 32, str(BAKERY): "bb" * 32, str(SAWM
 
 
 def build_drafted_sitting(
-    *applications: UUID, present: tuple[UUID, ...] = MEMBERS, terms: SittingTerms | None = None
+    *applications: UUID, present: tuple[UUID, ...] = MEMBERS, terms: SittingRules | None = None
 ) -> Sitting:
     sitting = build_decided_sitting(*applications, votes=[FOR] * len(present), present=present, terms=terms)
     sitting.draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
@@ -115,13 +115,13 @@ def build_drafted_sitting(
 def build_signed_sitting(*applications: UUID) -> Sitting:
     sitting = build_drafted_sitting(*applications)
     for member in sitting.drafted_protocol.signers:
-        sitting.sign(member, sitting.drafted_protocol.digest, SIGNED_AT)
+        sitting.sign_protocol(member, sitting.drafted_protocol.digest, SIGNED_AT)
     return sitting
 
 
 def build_approved_sitting(*applications: UUID) -> Sitting:
     sitting = build_signed_sitting(*applications)
-    sitting.approve(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
+    sitting.approve_protocol(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
     sitting.collect_events()
     return sitting
 

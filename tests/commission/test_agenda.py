@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from services.commission.body.domain import Composition
-from services.commission.sitting.agenda import get_common_terms, validate_sitting_date
+from services.commission.sitting.agenda import get_common_sitting_rules, validate_sitting_date
 from services.commission.sitting.refusals import (
     BodyWithoutChair,
     ItemDecided,
@@ -55,143 +55,143 @@ class TestBeforeConvening:
 
     def test_applications_under_different_rules_need_sittings_of_their_own(self) -> None:
         with pytest.raises(RulesDiffer):
-            get_common_terms([build_terms(), build_terms(signers="all")])
+            get_common_sitting_rules([build_terms(), build_terms(signers="all")])
 
     def test_applications_under_the_same_rules_share_a_sitting(self) -> None:
-        assert get_common_terms([build_terms(), build_terms()]) == build_terms()
+        assert get_common_sitting_rules([build_terms(), build_terms()]) == build_terms()
 
 
 class TestConvenedSitting:
     def test_agenda_holds_several_applications(self) -> None:
-        assert [i.application for i in build_convened_sitting(BAKERY, SAWMILL).active_items] == [BAKERY, SAWMILL]
+        assert [i.application for i in build_convened_sitting(BAKERY, SAWMILL).active_agenda_items] == [BAKERY, SAWMILL]
 
     def test_secretary_is_not_invited_as_a_member(self) -> None:
         assert FARIDA not in build_convened_sitting().composition.members
 
     def test_another_application_can_be_added(self) -> None:
         sitting = build_convened_sitting(BAKERY)
-        sitting.add_item(build_agenda_entry(SAWMILL), build_terms(), CONVENED_AT)
-        assert [i.application for i in sitting.active_items] == [BAKERY, SAWMILL]
+        sitting.add_agenda_item(build_agenda_entry(SAWMILL), build_terms(), CONVENED_AT)
+        assert [i.application for i in sitting.active_agenda_items] == [BAKERY, SAWMILL]
 
     def test_application_under_other_rules_cannot_be_added(self) -> None:
         with pytest.raises(RulesDiffer):
-            build_convened_sitting(BAKERY).add_item(
+            build_convened_sitting(BAKERY).add_agenda_item(
                 build_agenda_entry(SAWMILL), build_terms(tie="against"), CONVENED_AT
             )
 
     def test_adding_an_application_again_changes_nothing(self) -> None:
         sitting = build_convened_sitting(BAKERY)
         sitting.collect_events()
-        sitting.add_item(build_agenda_entry(BAKERY), build_terms(), CONVENED_AT)
+        sitting.add_agenda_item(build_agenda_entry(BAKERY), build_terms(), CONVENED_AT)
         assert not collect_event_names(sitting)
 
     def test_removed_item_is_no_longer_on_the_agenda(self) -> None:
         sitting = build_convened_sitting(BAKERY, SAWMILL)
-        sitting.take_off(BAKERY, "taken-off", CONVENED_AT)
-        assert [i.application for i in sitting.active_items] == [SAWMILL]
+        sitting.remove_agenda_item(BAKERY, "taken-off", CONVENED_AT)
+        assert [i.application for i in sitting.active_agenda_items] == [SAWMILL]
         with pytest.raises(NotOnAgenda):
-            sitting.get_item(BAKERY)
+            sitting.get_agenda_item(BAKERY)
 
     def test_removing_an_item_again_changes_nothing(self) -> None:
         sitting = build_convened_sitting(BAKERY)
-        sitting.take_off(BAKERY, "taken-off", CONVENED_AT)
+        sitting.remove_agenda_item(BAKERY, "taken-off", CONVENED_AT)
         sitting.collect_events()
-        sitting.take_off(BAKERY, "taken-off", CONVENED_AT)
+        sitting.remove_agenda_item(BAKERY, "taken-off", CONVENED_AT)
         assert not collect_event_names(sitting)
 
     def test_removed_item_can_be_added_again(self) -> None:
         sitting = build_convened_sitting(BAKERY)
-        sitting.take_off(BAKERY, "taken-off", CONVENED_AT)
-        sitting.add_item(build_agenda_entry(BAKERY), build_terms(), CONVENED_AT)
-        assert [i.application for i in sitting.active_items] == [BAKERY]
+        sitting.remove_agenda_item(BAKERY, "taken-off", CONVENED_AT)
+        sitting.add_agenda_item(build_agenda_entry(BAKERY), build_terms(), CONVENED_AT)
+        assert [i.application for i in sitting.active_agenda_items] == [BAKERY]
 
     def test_item_that_is_not_on_the_agenda_cannot_be_removed(self) -> None:
         with pytest.raises(NotOnAgenda):
-            build_convened_sitting(BAKERY).take_off(SAWMILL, "taken-off", CONVENED_AT)
+            build_convened_sitting(BAKERY).remove_agenda_item(SAWMILL, "taken-off", CONVENED_AT)
 
 
 class TestPostponedSitting:
     def test_postponing_keeps_the_agenda_and_uses_the_new_days_members(self) -> None:
         sitting = build_convened_sitting(BAKERY)
-        sitting.postpone(LATER_START, SMALLER_COMPOSITION, "no heating", CONVENED_AT)
+        sitting.postpone_sitting(LATER_START, SMALLER_COMPOSITION, "no heating", CONVENED_AT)
         assert (sitting.starts_at, sitting.composition) == (LATER_START, SMALLER_COMPOSITION)
-        assert [i.application for i in sitting.active_items] == [BAKERY]
+        assert [i.application for i in sitting.active_agenda_items] == [BAKERY]
 
     def test_postponing_resets_all_convocations(self) -> None:
         sitting = build_convened_sitting(BAKERY)
-        sitting.mark_convocation_read(ASEL)
-        sitting.postpone(LATER_START, FULL_COMPOSITION, "no heating", CONVENED_AT)
+        sitting.mark_invitation_read(ASEL)
+        sitting.postpone_sitting(LATER_START, FULL_COMPOSITION, "no heating", CONVENED_AT)
         assert not sitting.delivered_to | sitting.read_by
 
     def test_postponing_to_the_same_date_changes_nothing(self) -> None:
         sitting = build_convened_sitting(BAKERY)
         sitting.collect_events()
-        sitting.postpone(STARTS_AT, FULL_COMPOSITION, "no heating", CONVENED_AT)
+        sitting.postpone_sitting(STARTS_AT, FULL_COMPOSITION, "no heating", CONVENED_AT)
         assert not collect_event_names(sitting)
 
     def test_postponing_without_a_date_empties_the_agenda(self) -> None:
         sitting = build_convened_sitting(BAKERY, SAWMILL)
-        sitting.postpone(None, FULL_COMPOSITION, "no heating", CONVENED_AT)
+        sitting.postpone_sitting(None, FULL_COMPOSITION, "no heating", CONVENED_AT)
         assert [i.removal_reason for i in sitting.items.values()] == ["postponed", "postponed"]
 
     def test_postponing_without_a_date_ends_the_sitting(self) -> None:
         sitting = build_convened_sitting(BAKERY)
-        sitting.postpone(None, FULL_COMPOSITION, "no heating", CONVENED_AT)
+        sitting.postpone_sitting(None, FULL_COMPOSITION, "no heating", CONVENED_AT)
         with pytest.raises(SittingOver):
-            sitting.call_roll((ASEL,), FULL_COMPOSITION, STARTS_AT)
+            sitting.take_roll_call((ASEL,), FULL_COMPOSITION, STARTS_AT)
 
     def test_postponing_to_a_past_date_is_refused(self) -> None:
         with pytest.raises(SittingNotAhead):
-            build_convened_sitting().postpone(CONVENED_AT, FULL_COMPOSITION, "no heating", CONVENED_AT)
+            build_convened_sitting().postpone_sitting(CONVENED_AT, FULL_COMPOSITION, "no heating", CONVENED_AT)
 
 
 class TestCancelledSitting:
     def test_cancelling_empties_the_agenda(self) -> None:
         sitting = build_convened_sitting(BAKERY)
-        sitting.cancel("quarantine", CONVENED_AT)
+        sitting.cancel_sitting("quarantine", CONVENED_AT)
         assert sitting.items[BAKERY].removal_reason == "cancelled"
 
     def test_cancelling_again_changes_nothing(self) -> None:
         sitting = build_convened_sitting(BAKERY)
-        sitting.cancel("quarantine", CONVENED_AT)
+        sitting.cancel_sitting("quarantine", CONVENED_AT)
         sitting.collect_events()
-        sitting.cancel("quarantine", CONVENED_AT)
+        sitting.cancel_sitting("quarantine", CONVENED_AT)
         assert not collect_event_names(sitting)
 
     def test_no_item_can_be_added_to_a_cancelled_sitting(self) -> None:
         sitting = build_convened_sitting(BAKERY)
-        sitting.cancel("quarantine", CONVENED_AT)
+        sitting.cancel_sitting("quarantine", CONVENED_AT)
         with pytest.raises(SittingOver):
-            sitting.add_item(build_agenda_entry(SAWMILL), build_terms(), CONVENED_AT)
+            sitting.add_agenda_item(build_agenda_entry(SAWMILL), build_terms(), CONVENED_AT)
 
 
 class TestConvocations:
     def test_convocation_delivery_is_recorded_once(self) -> None:
         sitting = build_convened_sitting()
         sitting.collect_events()
-        sitting.mark_convocation_delivered(ASEL)
-        sitting.mark_convocation_delivered(ASEL)
-        assert collect_event_names(sitting) == ["ConvocationDelivered"]
+        sitting.mark_invitation_delivered(ASEL)
+        sitting.mark_invitation_delivered(ASEL)
+        assert collect_event_names(sitting) == ["InvitationDelivered"]
 
     def test_reading_a_convocation_also_marks_it_delivered(self) -> None:
         sitting = build_convened_sitting()
         sitting.collect_events()
-        sitting.mark_convocation_read(ASEL)
-        assert collect_event_names(sitting) == ["ConvocationDelivered", "ConvocationOpened"]
+        sitting.mark_invitation_read(ASEL)
+        assert collect_event_names(sitting) == ["InvitationDelivered", "InvitationOpened"]
 
     def test_non_member_has_no_convocation(self) -> None:
         with pytest.raises(NotMember):
-            build_convened_sitting().mark_convocation_delivered(FARIDA)
+            build_convened_sitting().mark_invitation_delivered(FARIDA)
 
     def test_unread_convocations_do_not_block_the_sitting(self) -> None:
         sitting = build_convened_sitting()
-        sitting.call_roll((ASEL, BOLAT, CHINGIZ), FULL_COMPOSITION, STARTS_AT)
+        sitting.take_roll_call((ASEL, BOLAT, CHINGIZ), FULL_COMPOSITION, STARTS_AT)
         assert sitting.roll_call.quorum
 
     def test_a_member_who_joins_later_is_convened_at_once(self) -> None:
         sitting = build_convened_sitting()
         sitting.invite_new_member(FARIDA)
-        sitting.mark_convocation_delivered(FARIDA)
+        sitting.mark_invitation_delivered(FARIDA)
         assert FARIDA in sitting.delivered_to
 
     def test_joining_twice_changes_nothing(self) -> None:
@@ -204,23 +204,23 @@ class TestConvocations:
 class TestBegunSitting:
     def test_begun_sitting_cannot_be_postponed(self) -> None:
         with pytest.raises(RollCallHeld):
-            build_begun_sitting().postpone(LATER_START, FULL_COMPOSITION, "no heating", STARTS_AT)
+            build_begun_sitting().postpone_sitting(LATER_START, FULL_COMPOSITION, "no heating", STARTS_AT)
 
     def test_begun_sitting_cannot_be_cancelled(self) -> None:
         with pytest.raises(RollCallHeld):
-            build_begun_sitting().cancel("quarantine", STARTS_AT)
+            build_begun_sitting().cancel_sitting("quarantine", STARTS_AT)
 
     def test_no_item_can_be_added_to_a_begun_sitting(self) -> None:
         with pytest.raises(RollCallHeld):
-            build_begun_sitting(BAKERY).add_item(
+            build_begun_sitting(BAKERY).add_agenda_item(
                 AgendaEntry(application=SAWMILL, person=FARIDA), build_terms(), STARTS_AT
             )
 
     def test_an_undecided_item_can_still_go_to_another_sitting(self) -> None:
         sitting = build_begun_sitting(BAKERY)
-        sitting.take_off(BAKERY, "moved", STARTS_AT, moved_to=FARIDA)
-        assert not sitting.active_items
+        sitting.remove_agenda_item(BAKERY, "moved", STARTS_AT, moved_to=FARIDA)
+        assert not sitting.active_agenda_items
 
     def test_decided_item_cannot_be_removed(self) -> None:
         with pytest.raises(ItemDecided):
-            build_decided_sitting(BAKERY).take_off(BAKERY, "taken-off", STARTS_AT)
+            build_decided_sitting(BAKERY).remove_agenda_item(BAKERY, "taken-off", STARTS_AT)

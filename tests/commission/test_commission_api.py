@@ -13,8 +13,8 @@ from shared.case.loading import load_case
 from shared.contracts.case import WithdrawalDeclined
 from shared.contracts.intake import WithdrawalRequested
 from shared.identity.roles import Grant, Role
-from shared.web.access import routes_without_role
-from shared.web.idempotency import commands_without_key
+from shared.web.access import find_routes_without_access_rule
+from shared.web.idempotency import find_routes_without_idempotency_key
 from tests.commission.office import (
     AGENCY,
     ASEL,
@@ -39,8 +39,8 @@ from tests.commission.office import (
 class TestRoutes:
     async def test_every_route_requires_a_role_and_commands_an_idempotency_key(self, office: CommissionDriver) -> None:
         application = app(office.node, TOKEN_SIGNING_KEY.public_key(), SECRET)
-        assert routes_without_role(application) == []
-        assert commands_without_key(application) == []
+        assert find_routes_without_access_rule(application) == []
+        assert find_routes_without_idempotency_key(application) == []
 
 
 class TestConvening:
@@ -52,7 +52,7 @@ class TestConvening:
     async def test_convening_completes_the_step_with_its_deadline(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
         await office.convene_sitting(application)
-        done = (await office.load_case(application)).progress.get_completion("convene")
+        done = (await office.load_case(application)).progress.get_step_completion("convene")
         assert done is not None
         assert done.events[0].step is not None
         # admitted on Tuesday 26 November 2019; one working day after it: Wednesday the 27th, 18:30 at +06:00
@@ -123,7 +123,7 @@ class TestRescheduling:
         await office.post_ok(EXECUTOR, f"/sittings/{sitting}/postponement", reason="no heating")
         assert (await office.load_case(application)).progress.reopened == ("convene",)
         await office.convene_sitting(application)
-        assert (await office.load_case(application)).progress.get_completion("convene")
+        assert (await office.load_case(application)).progress.get_step_completion("convene")
 
     async def test_cancelling_reopens_the_convene_step(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
@@ -226,7 +226,7 @@ class TestSitting:
         sitting = await office.convene_sitting(application)
         await office.begin_sitting(sitting)
         await office.decide_item(sitting, application, "for", "against", "against", "against", "abstain")
-        done = (await office.load_case(application)).progress.get_completion("decide")
+        done = (await office.load_case(application)).progress.get_step_completion("decide")
         assert done is not None
         assert done.outcome == "refused"
 
@@ -263,7 +263,7 @@ class TestProtocol:
         await office.begin_sitting(sitting)
         await office.decide_item(sitting, application)
         await office.sign_and_approve_protocol(sitting)
-        done = (await office.load_case(application)).progress.get_completion("approve-protocol")
+        done = (await office.load_case(application)).progress.get_step_completion("approve-protocol")
         assert done is not None
         assert done.outcome == "granted"
         assert (await office.get_event_names(application))[-2:] == ["ProtocolApproved", "ContractDrawn"]
@@ -317,7 +317,7 @@ class TestProtocol:
         assert await office.post_refused(FARIDA, path, **correction) == "reasons-needed"
         await office.post_ok(FARIDA, path, reasons="not feasible", **correction)
         await office.sign_and_approve_protocol(sitting)
-        done = (await office.load_case(application)).progress.get_completion("approve-protocol")
+        done = (await office.load_case(application)).progress.get_step_completion("approve-protocol")
         assert done is not None
         assert done.outcome == "refused"
 
@@ -332,8 +332,8 @@ class TestProtocol:
             FARIDA, f"/sittings/{sitting}/corrections/roll-call", present=present, reason="Erlan had left"
         )
         state = (await office.load_case(application)).progress
-        assert state.get_completion("sit")
-        assert state.get_completion("decide")
+        assert state.get_step_completion("sit")
+        assert state.get_step_completion("decide")
         assert state.get_open_step("draw-protocol")
         digest = await office.draft_protocol(sitting)
         for member in (BOLAT, CHINGIZ, DANA):
@@ -344,7 +344,7 @@ class TestProtocol:
         )
         await office.post_ok(FARIDA, f"/sittings/{sitting}/protocol/refusals", member=ERLAN, reason="had left")
         await office.post_ok(ASEL, f"/sittings/{sitting}/protocol/approval", digest=digest)
-        assert (await office.load_case(application)).progress.get_completion("approve-protocol")
+        assert (await office.load_case(application)).progress.get_step_completion("approve-protocol")
 
     async def test_correction_that_removes_the_quorum_requires_a_new_sitting(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
@@ -367,14 +367,14 @@ class TestProtocol:
         await office.post_ok(FARIDA, f"/sittings/{sitting}/protocol/refusals", member=ERLAN, reason="ill")
         for member in (BOLAT, CHINGIZ, DANA):
             await office.post_ok(member, f"/sittings/{sitting}/protocol/signatures", digest=digest)
-        assert (await office.load_case(application)).progress.get_completion("sign-protocol")
+        assert (await office.load_case(application)).progress.get_step_completion("sign-protocol")
         signing = {"digest": digest, "dissent": "too dear"}
         path = f"/sittings/{sitting}/protocol/signatures"
         assert (
             await office.post_refused(ERLAN, path, at=STARTS_AT - timedelta(days=1), **signing) == "before-its-ground"
         )
         await office.post_ok(ERLAN, f"/sittings/{sitting}/protocol/signatures", **signing)
-        assert (await office.load_case(application)).progress.get_completion("sign-protocol")
+        assert (await office.load_case(application)).progress.get_step_completion("sign-protocol")
         signers = (await office.get_json(FARIDA, f"/sittings/{sitting}/protocol"))["signers"]
         assert {s["member"]: s["dissent"] for s in signers}[str(ERLAN)] == "too dear"
         await office.post_ok(ASEL, f"/sittings/{sitting}/protocol/approval", digest=digest)
@@ -628,7 +628,7 @@ class TestWithdrawal:
         sitting = await office.convene_sitting(application)
         await office.begin_sitting(sitting)
         await office.discuss_item(sitting, application)
-        work = await office.node.begin_work()
+        work = await office.node.begin_unit_of_work()
         asked = WithdrawalRequested(happened_at=office.clock.at, asked_through="cabinet")
         (await load_case(work, application)).add_event(uuid4(), 99, asked)
         path = f"/sittings/{sitting}/items/{application}/decision"

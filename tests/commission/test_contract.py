@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.commission.contract.domain import Contract, Terms
+from services.commission.contract.domain import GrantContract, Terms
 from services.commission.contract.refusals import (
     ContractInForce,
     ContractOver,
@@ -29,7 +29,7 @@ CLOSING_REASON = Personal(person=APPLICANT, text="unsigned")
 SIGNERS = {"provider": HEAD, "financial-agency": AGENCY, "applicant": APPLICANT}
 
 
-def build_contract(channel: str = "portal", parties: tuple[str, ...] = tuple(SIGNERS)) -> Contract:
+def build_contract(channel: str = "portal", parties: tuple[str, ...] = tuple(SIGNERS)) -> GrantContract:
     terms = Terms(
         application=UUID(int=7),
         number="KRG/2019/1",
@@ -39,21 +39,21 @@ def build_contract(channel: str = "portal", parties: tuple[str, ...] = tuple(SIG
         protocol_digest="a" * 64,
         edition="b" * 64,
     )
-    return Contract(terms, terms.text, digest_of(terms.text), channel, APPLICANT, NOW)  # type: ignore[arg-type]
+    return GrantContract(terms, terms.text_to_sign, digest_of(terms.text_to_sign), channel, APPLICANT, NOW)  # type: ignore[arg-type]
 
 
-def sign(contract: Contract, party: str) -> None:
-    contract.sign(party, SIGNERS[party], contract.digest, NOW)
+def sign(contract: GrantContract, party: str) -> None:
+    contract.sign_as_party(party, SIGNERS[party], contract.digest, NOW)
 
 
-def collect_event_names(contract: Contract) -> list[str]:
+def collect_event_names(contract: GrantContract) -> list[str]:
     return [type(e).__name__ for e in contract.collect_events()]
 
 
 class TestDraftedContract:
     def test_contract_keeps_its_original_text_if_the_format_changes(self) -> None:
         terms = build_contract().terms
-        contract = Contract(
+        contract = GrantContract(
             terms, "as it was worded then", digest_of("as it was worded then"), "portal", APPLICANT, NOW
         )
         assert contract.text == "as it was worded then"
@@ -66,16 +66,18 @@ class TestDraftedContract:
 
     def test_different_amount_gives_a_different_digest(self) -> None:
         terms = build_contract().terms
-        assert digest_of(terms.model_copy(update={"amount": "3000001.00"}).text) != digest_of(terms.text)
+        assert digest_of(terms.model_copy(update={"amount": "3000001.00"}).text_to_sign) != digest_of(
+            terms.text_to_sign
+        )
 
     def test_a_signature_over_another_text_is_refused(self) -> None:
         with pytest.raises(ContractTextChanged):
-            build_contract().sign("provider", HEAD, "0" * 64, NOW)
+            build_contract().sign_as_party("provider", HEAD, "0" * 64, NOW)
 
     def test_nobody_but_the_applicant_signs_for_the_applicant(self) -> None:
         contract = build_contract()
         with pytest.raises(SignsForAnother):
-            contract.sign("applicant", HEAD, contract.digest, NOW)
+            contract.sign_as_party("applicant", HEAD, contract.digest, NOW)
 
     def test_a_party_that_the_procedure_does_not_name_is_refused(self) -> None:
         contract = build_contract(parties=("provider", "applicant"))
@@ -84,7 +86,7 @@ class TestDraftedContract:
 
     def test_the_national_institute_signs_where_it_is_a_party(self) -> None:
         contract = build_contract(parties=("provider", "national-institute", "applicant"))
-        contract.sign("national-institute", AGENCY, contract.digest, NOW)
+        contract.sign_as_party("national-institute", AGENCY, contract.digest, NOW)
         assert set(contract.signatures) == {"national-institute"}
 
     def test_paper_signature_is_refused_for_a_portal_applicant(self) -> None:
@@ -110,7 +112,7 @@ class TestContractWithOneSignature:
         contract = build_contract()
         sign(contract, "provider")
         with pytest.raises(SignsForAnother):
-            contract.sign("financial-agency", HEAD, contract.digest, NOW)
+            contract.sign_as_party("financial-agency", HEAD, contract.digest, NOW)
 
 
 class TestHeadActingAsClerk:
@@ -133,56 +135,62 @@ class TestContractWithTwoSignatures:
         assert not contract.in_force
         sign(contract, order[2])
         assert contract.in_force
-        assert collect_event_names(contract) == ["Drafted", "Signed", "Signed", "Signed", "CameIntoForce"]
+        assert collect_event_names(contract) == [
+            "ContractDrafted",
+            "SignedByParty",
+            "SignedByParty",
+            "SignedByParty",
+            "ContractCameIntoForce",
+        ]
 
     def test_the_applicant_may_still_decline(self) -> None:
         contract = build_contract()
         sign(contract, "provider")
         sign(contract, "financial-agency")
-        contract.decline(APPLICANT, Personal(person=APPLICANT, text="found another investor"), NOW)
+        contract.decline_as_applicant(APPLICANT, Personal(person=APPLICANT, text="found another investor"), NOW)
         assert contract.end_state == "declined"
         with pytest.raises(ContractOver):
             sign(contract, "applicant")
 
     def test_the_chancellery_records_that_a_paper_applicant_declined(self) -> None:
         contract = build_contract("paper")
-        contract.record_decline(Personal(person=APPLICANT, text="found another investor"), NOW)
+        contract.record_decline_at_counter(Personal(person=APPLICANT, text="found another investor"), NOW)
         assert contract.end_state == "declined"
 
     def test_portal_applicant_cannot_decline_at_the_counter(self) -> None:
         with pytest.raises(NotOnPaper):
-            build_contract("portal").record_decline(None, NOW)
+            build_contract("portal").record_decline_at_counter(None, NOW)
 
     def test_only_the_applicant_can_decline(self) -> None:
         with pytest.raises(SignsForAnother):
-            build_contract().decline(HEAD, None, NOW)
+            build_contract().decline_as_applicant(HEAD, None, NOW)
 
     def test_declining_again_changes_nothing(self) -> None:
         contract = build_contract()
-        contract.decline(APPLICANT, None, NOW)
+        contract.decline_as_applicant(APPLICANT, None, NOW)
         contract.collect_events()
-        contract.decline(APPLICANT, None, NOW)
+        contract.decline_as_applicant(APPLICANT, None, NOW)
         assert not contract.collect_events()
 
 
 class TestContractInForce:
     @pytest.fixture
-    def contract(self) -> Contract:
+    def contract(self) -> GrantContract:
         contract = build_contract()
         for party in SIGNERS:
             sign(contract, party)
         contract.collect_events()
         return contract
 
-    def test_contract_in_force_cannot_be_declined(self, contract: Contract) -> None:
+    def test_contract_in_force_cannot_be_declined(self, contract: GrantContract) -> None:
         with pytest.raises(ContractInForce):
-            contract.decline(APPLICANT, None, NOW)
+            contract.decline_as_applicant(APPLICANT, None, NOW)
 
-    def test_contract_in_force_cannot_be_closed(self, contract: Contract) -> None:
+    def test_contract_in_force_cannot_be_closed(self, contract: GrantContract) -> None:
         with pytest.raises(ContractInForce):
-            contract.close(CLOSING_REASON, DUE, DUE + timedelta(seconds=1))
+            contract.close_unsigned_contract(CLOSING_REASON, DUE, DUE + timedelta(seconds=1))
 
-    def test_a_repeated_signature_changes_nothing(self, contract: Contract) -> None:
+    def test_a_repeated_signature_changes_nothing(self, contract: GrantContract) -> None:
         sign(contract, "applicant")
         assert not contract.collect_events()
 
@@ -190,24 +198,24 @@ class TestContractInForce:
 class TestContractUnsignedAtDeadline:
     def test_contract_cannot_be_closed_exactly_at_the_deadline(self) -> None:
         with pytest.raises(TermNotOver) as refused:
-            build_contract().close(CLOSING_REASON, DUE, DUE)
+            build_contract().close_unsigned_contract(CLOSING_REASON, DUE, DUE)
         assert refused.value.params["due"] == DUE
 
     def test_contract_can_be_closed_after_the_deadline(self) -> None:
         contract = build_contract()
-        contract.close(CLOSING_REASON, DUE, DUE + timedelta(seconds=1))
+        contract.close_unsigned_contract(CLOSING_REASON, DUE, DUE + timedelta(seconds=1))
         assert contract.end_state == "closed"
 
     def test_overdue_contract_can_be_signed_until_it_is_closed(self) -> None:
         contract = build_contract()
-        contract.sign("provider", HEAD, contract.digest, DUE + timedelta(days=3))
+        contract.sign_as_party("provider", HEAD, contract.digest, DUE + timedelta(days=3))
         assert set(contract.signatures) == {"provider"}
 
     def test_closed_contract_cannot_be_declined(self) -> None:
         contract = build_contract()
-        contract.close(CLOSING_REASON, DUE, DUE + timedelta(days=1))
+        contract.close_unsigned_contract(CLOSING_REASON, DUE, DUE + timedelta(days=1))
         with pytest.raises(ContractOver):
-            contract.decline(APPLICANT, None, DUE + timedelta(days=2))
+            contract.decline_as_applicant(APPLICANT, None, DUE + timedelta(days=2))
 
 
 @given(st.lists(st.sampled_from(tuple(SIGNERS)), max_size=8))
@@ -216,4 +224,4 @@ def test_contract_is_in_force_exactly_when_all_parties_have_signed(order: list[s
     for party in order:
         sign(contract, party)
     assert contract.in_force == (set(order) == set(SIGNERS))
-    assert collect_event_names(contract).count("Signed") == len(set(order))
+    assert collect_event_names(contract).count("SignedByParty") == len(set(order))

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.commission.body.rules import SittingTerms
+from services.commission.body.rules import SittingRules
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.refusals import ConclusionChanged, NotPresiding, ProtocolFinal
 from services.commission.sitting.state import AgendaEntry
@@ -41,22 +41,22 @@ class TestProtocolWithoutApproval:
         sitting = build_drafted_sitting(terms=COUNCIL_TERMS)
         assert sitting.drafted_protocol.approver is None
         with pytest.raises(NotPresiding):
-            sitting.approve(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
+            sitting.approve_protocol(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
 
     def test_last_signers_answer_makes_the_protocol_final(self) -> None:
         sitting = build_drafted_sitting(terms=COUNCIL_TERMS, present=(ASEL, BOLAT, CHINGIZ))
         for member in (ASEL, BOLAT, CHINGIZ):
-            sitting.sign(member, sitting.drafted_protocol.digest, SIGNED_AT)
+            sitting.sign_protocol(member, sitting.drafted_protocol.digest, SIGNED_AT)
         assert not sitting.drafted_protocol.is_final
-        sitting.record_not_signed(FARIDA, member_text(FARIDA, "ill"), SIGNED_AT)
+        sitting.record_member_did_not_sign(FARIDA, member_text(FARIDA, "ill"), SIGNED_AT)
         assert sitting.drafted_protocol.is_final
         with pytest.raises(ProtocolFinal):
-            sitting.correct_reasons(BAKERY, applicant_text(BAKERY, "other"), "a slip", SIGNED_AT)
+            sitting.correct_decision_reasons(BAKERY, applicant_text(BAKERY, "other"), "a slip", SIGNED_AT)
 
     def test_protocol_can_be_corrected_until_all_signers_have_answered(self) -> None:
         sitting = build_drafted_sitting(terms=COUNCIL_TERMS)
-        sitting.sign(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
-        sitting.correct_reasons(BAKERY, applicant_text(BAKERY, "other"), "a slip", SIGNED_AT)
+        sitting.sign_protocol(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
+        sitting.correct_decision_reasons(BAKERY, applicant_text(BAKERY, "other"), "a slip", SIGNED_AT)
         assert sitting.protocol is None
 
 
@@ -64,10 +64,10 @@ class TestSecretaryAsSigner:
     def test_secretary_who_is_also_a_member_signs_only_once(self) -> None:
         composition = FULL_COMPOSITION.model_copy(update={"secretary": CHINGIZ})
         sitting = build_convened_sitting(terms=COUNCIL_TERMS, composition=composition)
-        sitting.call_roll(MEMBERS, composition, STARTS_AT)
-        sitting.discuss(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
+        sitting.take_roll_call(MEMBERS, composition, STARTS_AT)
+        sitting.discuss_agenda_item(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
         for member in MEMBERS:
-            sitting.vote(BAKERY, member, FOR)
+            sitting.cast_vote(BAKERY, member, FOR)
         sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible plan"), DECIDED_AT)
         assert sitting.prepare_protocol("1/2019").signers == MEMBERS
 
@@ -75,28 +75,28 @@ class TestSecretaryAsSigner:
 class TestTermsStoredByOldReleases:
     def test_old_sitting_terms_default_to_an_approved_protocol(self) -> None:
         old_terms = build_terms().model_dump(mode="json", exclude={"approved", "secretary_signs"})
-        assert SittingTerms.model_validate(old_terms) == build_terms()
+        assert SittingRules.model_validate(old_terms) == build_terms()
 
 
 class TestExpertConclusionAtSitting:
     def test_agenda_item_records_the_conclusion_with_which_it_was_added(self) -> None:
         sitting = build_convened_sitting()
         entry = AgendaEntry(application=SAWMILL, person=OWNER_OF[SAWMILL], conclusion="c" * 64)
-        sitting.add_item(entry, build_terms(), DRAWN_AT)
-        assert sitting.get_item(SAWMILL).conclusion == "c" * 64
+        sitting.add_agenda_item(entry, build_terms(), DRAWN_AT)
+        assert sitting.get_agenda_item(SAWMILL).conclusion == "c" * 64
 
     def test_adding_an_item_again_keeps_its_original_conclusion(self) -> None:
         sitting = build_convened_sitting()
-        sitting.add_item(
+        sitting.add_agenda_item(
             AgendaEntry(application=BAKERY, person=OWNER_OF[BAKERY], conclusion="c" * 64), build_terms(), DRAWN_AT
         )
-        assert sitting.get_item(BAKERY).conclusion is None  # it was already on the agenda
+        assert sitting.get_agenda_item(BAKERY).conclusion is None  # it was already on the agenda
 
     def test_the_decision_and_the_protocol_name_the_version_that_was_seen(self) -> None:
         sitting = self.build_voted_sitting("c" * 64)
         sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible plan"), DECIDED_AT, latest_conclusion="c" * 64)
-        sitting.correct_reasons(BAKERY, applicant_text(BAKERY, "other"), "a slip", DECIDED_AT)
-        assert sitting.get_item(BAKERY).conclusion == "c" * 64
+        sitting.correct_decision_reasons(BAKERY, applicant_text(BAKERY, "other"), "a slip", DECIDED_AT)
+        assert sitting.get_agenda_item(BAKERY).conclusion == "c" * 64
 
     def test_vote_is_not_closed_if_the_conclusion_changed_after_discussion(self) -> None:
         sitting = self.build_voted_sitting("c" * 64)
@@ -118,11 +118,11 @@ class TestExpertConclusionAtSitting:
         sitting.close_vote(
             BAKERY, applicant_text(BAKERY, "feasible plan"), DECIDED_AT, latest_conclusion="d" * 64, conclusion="c" * 64
         )
-        assert sitting.get_item(BAKERY).conclusion == "c" * 64
+        assert sitting.get_agenda_item(BAKERY).conclusion == "c" * 64
 
     def build_voted_sitting(self, conclusion: str) -> Sitting:
         sitting = build_begun_sitting(BAKERY)
-        sitting.discuss(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT, conclusion)
+        sitting.discuss_agenda_item(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT, conclusion)
         for member in MEMBERS:
-            sitting.vote(BAKERY, member, FOR)
+            sitting.cast_vote(BAKERY, member, FOR)
         return sitting

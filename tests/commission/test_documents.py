@@ -4,8 +4,8 @@ import httpx
 
 from shared.contracts.intake import ActPapersPublished, OfficialNamed
 from shared.contracts.personal import Personal
-from shared.documents.codes import derive_document_code
-from shared.documents.published import act_subject
+from shared.documents.codes import derive_document_lookup_code
+from shared.documents.published import build_act_event_subject
 from shared.kernel.store.vault import derive_provider_key_id
 from tests.commission.office import (
     AGENCY,
@@ -113,7 +113,7 @@ class TestActWithOwnTemplates:
             templates={"papers/contract.typ": template},
             requisites={PROVIDER: signing},
         )
-        await office.deliver_event("intake", act_subject(PROCEDURE.partition("/")[0]), own)
+        await office.deliver_event("intake", build_act_event_subject(PROCEDURE.partition("/")[0]), own)
         application = await office.create_granted_application()
         pdf_text = extract_pdf_text((await office.get_ok(HEAD, f"/contracts/{application}/paper")).content)
         assert "ӨЗ ШАРТЫМЫЗ Гүлнар Омарова" in pdf_text
@@ -125,7 +125,7 @@ class TestVerificationCode:
     async def open_by_code(self, office: CommissionDriver, place: str, print_path: str) -> httpx.Response:
         """Print a document as an official, then request it anonymously by its verification code."""
         await office.get_ok(HEAD, print_path)
-        return await office.client.get(f"{PREFIX}/papers/codes/{derive_document_code(SECRET, place)}/file")
+        return await office.client.get(f"{PREFIX}/papers/codes/{derive_document_lookup_code(SECRET, place)}/file")
 
     async def test_a_contract_opens_once_all_parties_have_signed(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application()
@@ -163,7 +163,7 @@ class TestVerificationCode:
         await office.vault.delete_key(application)
         for (place, _), status in ((whole, 200), (annex, 404)):
             assert (
-                await office.client.get(f"{PREFIX}/papers/codes/{derive_document_code(SECRET, place)}/file")
+                await office.client.get(f"{PREFIX}/papers/codes/{derive_document_lookup_code(SECRET, place)}/file")
             ).status_code == status
 
 

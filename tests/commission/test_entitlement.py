@@ -10,11 +10,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 from pydantic import ValidationError
 
-from services.commission.entitlement.budget import Budget
+from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.calculation import (
     calculate_benefit,
     find_missed_application_deadline,
-    validate_proposal,
+    validate_benefit_proposal,
 )
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.refusals import (
@@ -50,7 +50,7 @@ def load_hardship_benefits() -> Gives:
 
 
 def calculate_hardship_benefit(what: str, count: str | None, applied: date, decided: date) -> Giving:
-    proposal = validate_proposal(load_hardship_benefits(), what, Decimal(count) if count else None)
+    proposal = validate_benefit_proposal(load_hardship_benefits(), what, Decimal(count) if count else None)
     return calculate_benefit(load_hardship_benefits(), proposal, applied, decided)
 
 
@@ -109,43 +109,43 @@ def build_monthly_entitlement() -> Entitlement:
 class TestPayments:
     def test_each_started_month_is_paid_exactly_once(self) -> None:
         entitlement = build_monthly_entitlement()
-        entitlement.pay(date(2016, 3, 1), OFFICIAL, NOW)
+        entitlement.pay_due_months(date(2016, 3, 1), OFFICIAL, NOW)
         assert entitlement.paid_months == (date(2016, 1, 1), date(2016, 2, 1), date(2016, 3, 1))
         with pytest.raises(NothingDue):
-            entitlement.pay(date(2016, 3, 31), OFFICIAL, NOW)
+            entitlement.pay_due_months(date(2016, 3, 31), OFFICIAL, NOW)
 
     def test_payments_stop_from_the_grounds_month_and_overpayment_is_repaid(self) -> None:
         """Paid until May. The recipient left on 17 April, which was learned on 20 May, so 2 × 46 449.90 was
         overpaid.
         """
         entitlement = build_monthly_entitlement()
-        entitlement.pay(date(2016, 5, 20), OFFICIAL, NOW)
-        entitlement.stop("moved-away", date(2016, 4, 17), OFFICIAL, NOW, UTC)
-        assert entitlement.overpaid == Decimal("92899.80")
+        entitlement.pay_due_months(date(2016, 5, 20), OFFICIAL, NOW)
+        entitlement.stop_benefit("moved-away", date(2016, 4, 17), OFFICIAL, NOW, UTC)
+        assert entitlement.overpaid_amount == Decimal("92899.80")
         assert entitlement.get_due_months(date(2016, 6, 30)) == ()
         entitlement.record_repayment(Decimal("50000.00"), OFFICIAL, NOW)
         with pytest.raises(ReturnedTooMuch) as refused:
             entitlement.record_repayment(Decimal("42899.81"), OFFICIAL, NOW)
         assert refused.value.params == {"owed": "42899.80"}
         entitlement.record_repayment(Decimal("42899.80"), OFFICIAL, NOW)
-        assert entitlement.overpaid == 0
+        assert entitlement.overpaid_amount == 0
 
     def test_payment_sent_back_by_the_bank_is_due_again(self) -> None:
         entitlement = build_monthly_entitlement()
-        entitlement.pay(date(2016, 2, 1), OFFICIAL, NOW)
-        entitlement.send_back(date(2016, 1, 1), REASON, OFFICIAL, NOW)
+        entitlement.pay_due_months(date(2016, 2, 1), OFFICIAL, NOW)
+        entitlement.record_payment_returned_by_bank(date(2016, 1, 1), REASON, OFFICIAL, NOW)
         assert entitlement.get_due_months(date(2016, 2, 29)) == (date(2016, 1, 1),)
 
     def test_payment_cannot_be_both_sent_back_and_repaid(self) -> None:
         """January and February were paid and February was stopped. Of the overpaid 46 449.90, 40 000 was repaid."""
         entitlement = build_monthly_entitlement()
-        entitlement.pay(date(2016, 2, 1), OFFICIAL, NOW)
-        entitlement.stop("death", date(2016, 2, 1), OFFICIAL, NOW, UTC)
+        entitlement.pay_due_months(date(2016, 2, 1), OFFICIAL, NOW)
+        entitlement.stop_benefit("death", date(2016, 2, 1), OFFICIAL, NOW, UTC)
         entitlement.record_repayment(Decimal("40000.00"), OFFICIAL, NOW)
         with pytest.raises(ReturnedTooMuch) as refused:
-            entitlement.send_back(date(2016, 2, 1), REASON, OFFICIAL, NOW)
+            entitlement.record_payment_returned_by_bank(date(2016, 2, 1), REASON, OFFICIAL, NOW)
         assert refused.value.params == {"owed": "6449.90"}
-        entitlement.send_back(date(2016, 1, 1), REASON, OFFICIAL, NOW)
+        entitlement.record_payment_returned_by_bank(date(2016, 1, 1), REASON, OFFICIAL, NOW)
 
     @given(st.lists(st.tuples(st.sampled_from(["pay", "stop", "back"]), st.integers(1, 12)), max_size=20))
     def test_no_month_is_paid_twice_or_after_a_known_stop(self, operations: list[tuple[str, int]]) -> None:
@@ -153,7 +153,7 @@ class TestPayments:
         for operation, month in operations:
             day, before = date(2016, month, 15), set(entitlement.paid_months)
             if operation == "pay" and entitlement.get_due_months(day):
-                entitlement.pay(day, OFFICIAL, NOW)
+                entitlement.pay_due_months(day, OFFICIAL, NOW)
                 assert (
                     not entitlement.stopped_since
                     or max({*entitlement.paid_months} - before) < entitlement.stopped_since
@@ -161,11 +161,11 @@ class TestPayments:
             elif operation == "stop" and not (
                 entitlement.stopped_since and entitlement.stopped_since <= day.replace(day=1)
             ):
-                entitlement.stop("death", day, OFFICIAL, NOW, UTC)
+                entitlement.stop_benefit("death", day, OFFICIAL, NOW, UTC)
             elif operation == "back" and entitlement.paid_months:
-                entitlement.send_back(entitlement.paid_months[0], REASON, OFFICIAL, NOW)
+                entitlement.record_payment_returned_by_bank(entitlement.paid_months[0], REASON, OFFICIAL, NOW)
             assert len(set(entitlement.paid_months)) == len(entitlement.paid_months)
-            assert entitlement.overpaid >= 0
+            assert entitlement.overpaid_amount >= 0
 
 
 def build_certificate_benefit(valid: dict[str, int], decided: date) -> Giving:
@@ -173,7 +173,7 @@ def build_certificate_benefit(valid: dict[str, int], decided: date) -> Giving:
     names = dict.fromkeys(("kk", "ru", "en"), "-")
     what = {"code": "certificate", "title": names, "assumed": True, "valid": valid, "renew": {"days": 30}}
     gives = Gives.model_validate({"what": [what]})
-    return calculate_benefit(gives, validate_proposal(gives, "certificate", None), decided, decided)
+    return calculate_benefit(gives, validate_benefit_proposal(gives, "certificate", None), decided, decided)
 
 
 class TestTimeLimitedRight:
@@ -198,11 +198,11 @@ class TestTimeLimitedRight:
     def test_right_is_never_paid_and_stops_on_the_exact_day(self) -> None:
         entitlement = Entitlement(uuid4(), build_certificate_benefit({"months": 36}, date(2024, 3, 26)), NOW)
         with pytest.raises(NothingDue):
-            entitlement.pay(date(2027, 3, 25), OFFICIAL, NOW)
+            entitlement.pay_due_months(date(2027, 3, 25), OFFICIAL, NOW)
         with pytest.raises(NothingToStop):
-            entitlement.stop("closed", date(2027, 3, 26), OFFICIAL, NOW, UTC)
-        entitlement.stop("closed", date(2025, 5, 20), OFFICIAL, NOW, UTC)
-        assert (entitlement.stopped_since, entitlement.overpaid) == (date(2025, 5, 20), Decimal(0))
+            entitlement.stop_benefit("closed", date(2027, 3, 26), OFFICIAL, NOW, UTC)
+        entitlement.stop_benefit("closed", date(2025, 5, 20), OFFICIAL, NOW, UTC)
+        assert (entitlement.stopped_since, entitlement.overpaid_amount) == (date(2025, 5, 20), Decimal(0))
 
     @pytest.mark.parametrize(
         ("fields", "why"),
@@ -256,18 +256,18 @@ class TestLateApplication:
 class TestBudget:
     def test_exhausted_budget_refuses_and_reports_the_remainder(self) -> None:
         """4 000 000: 33 × 118 920 = 3 924 360, which leaves 75 640."""
-        budget = Budget("sozak-social", 2015, "4000000.00", OFFICIAL, NOW)
+        budget = YearlyBudget("sozak-social", 2015, "4000000.00", OFFICIAL, NOW)
         for _ in range(33):
-            budget.reserve(uuid4(), Decimal("118920.00"))
+            budget.reserve_money(uuid4(), Decimal("118920.00"))
         with pytest.raises(BudgetSpent) as refused:
-            budget.reserve(uuid4(), Decimal("118920.00"))
+            budget.reserve_money(uuid4(), Decimal("118920.00"))
         assert refused.value.params == {"year": 2015, "left": "75640.00", "needed": "118920.00"}
-        budget.reserve(uuid4(), Decimal("75640.00"))
+        budget.reserve_money(uuid4(), Decimal("75640.00"))
 
     def test_budget_cannot_be_set_below_the_reserved_amount(self) -> None:
-        budget = Budget("sozak-social", 2015, "200000.00", OFFICIAL, NOW)
-        budget.reserve(uuid4(), Decimal("118920.00"))
+        budget = YearlyBudget("sozak-social", 2015, "200000.00", OFFICIAL, NOW)
+        budget.reserve_money(uuid4(), Decimal("118920.00"))
         with pytest.raises(LessThanReserved):
-            budget.change(Decimal("118919.99"), OFFICIAL, NOW)
-        budget.change(Decimal("118920.00"), OFFICIAL, NOW)
-        assert budget.remaining == 0
+            budget.change_budget_amount(Decimal("118919.99"), OFFICIAL, NOW)
+        budget.change_budget_amount(Decimal("118920.00"), OFFICIAL, NOW)
+        assert budget.remaining_amount == 0

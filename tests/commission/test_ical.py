@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from shared.texts.ical import Meeting, render_ical
+from shared.texts.ical import CalendarMeeting, render_ical
 from tests.commission.sittings import CONVENED_AT, SITTING, STARTS_AT
 
 # The sitting is on 10 December 2019, 10:00 in Karaganda, six hours ahead; the file is made on the 2nd, 11:00 there.
@@ -23,7 +23,7 @@ STATUS:CONFIRMED
 END:VEVENT
 END:VCALENDAR
 """
-MEETING = Meeting(SITTING, 1, STARTS_AT, "Karaganda, room 3", "Competition commission")
+MEETING = CalendarMeeting(SITTING, 1, STARTS_AT, "Karaganda, room 3", "Competition commission")
 
 
 class TestConvenedSittingCalendar:

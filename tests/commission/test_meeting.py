@@ -63,155 +63,157 @@ class TestRollCall:
 
     def test_without_a_quorum_nothing_can_be_decided(self) -> None:
         with pytest.raises(SittingOver):
-            build_begun_sitting(present=(ASEL,)).discuss(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
+            build_begun_sitting(present=(ASEL,)).discuss_agenda_item(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
 
     def test_quorum_counts_the_members_of_the_day_not_those_invited(self) -> None:
         sitting = build_convened_sitting()
-        sitting.call_roll((ASEL, BOLAT), Composition(members=(ASEL, BOLAT, FARIDA), chair=ASEL), STARTS_AT)
+        sitting.take_roll_call((ASEL, BOLAT), Composition(members=(ASEL, BOLAT, FARIDA), chair=ASEL), STARTS_AT)
         assert sitting.roll_call.quorum  # 2 of 3, though five had been convened
 
     def test_roll_cannot_be_called_before_the_start_time(self) -> None:
         with pytest.raises(SittingNotBegun) as refused:
-            build_convened_sitting().call_roll(MEMBERS, FULL_COMPOSITION, STARTS_AT - timedelta(minutes=1))
+            build_convened_sitting().take_roll_call(MEMBERS, FULL_COMPOSITION, STARTS_AT - timedelta(minutes=1))
         assert refused.value.params["starts_at"] == STARTS_AT
 
     def test_non_member_cannot_be_recorded_as_present(self) -> None:
         with pytest.raises(NotMember):
-            build_convened_sitting().call_roll((ASEL, FARIDA), FULL_COMPOSITION, STARTS_AT)
+            build_convened_sitting().take_roll_call((ASEL, FARIDA), FULL_COMPOSITION, STARTS_AT)
 
     def test_a_body_that_lost_its_chair_cannot_sit(self) -> None:
         with pytest.raises(BodyWithoutChair):
-            build_convened_sitting().call_roll((ASEL,), Composition(members=(ASEL,)), STARTS_AT)
+            build_convened_sitting().take_roll_call((ASEL,), Composition(members=(ASEL,)), STARTS_AT)
 
     def test_the_same_roll_call_again_changes_nothing_whatever_its_order(self) -> None:
         sitting = build_begun_sitting(present=(ASEL, BOLAT, CHINGIZ))
         sitting.collect_events()
-        sitting.call_roll((CHINGIZ, ASEL, BOLAT), FULL_COMPOSITION, STARTS_AT)
+        sitting.take_roll_call((CHINGIZ, ASEL, BOLAT), FULL_COMPOSITION, STARTS_AT)
         assert not collect_event_names(sitting)
 
     def test_second_different_roll_call_is_refused(self) -> None:
         with pytest.raises(RollCallHeld):
-            build_begun_sitting().call_roll((ASEL, BOLAT, CHINGIZ), FULL_COMPOSITION, STARTS_AT)
+            build_begun_sitting().take_roll_call((ASEL, BOLAT, CHINGIZ), FULL_COMPOSITION, STARTS_AT)
 
 
 class TestRecusal:
     def test_recused_member_cannot_vote_on_that_item(self) -> None:
         sitting = build_discussed_sitting(BAKERY)
-        sitting.recuse(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
+        sitting.recuse_member(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
         with pytest.raises(RecusedFromItem):
-            sitting.vote(BAKERY, DANA, FOR)
+            sitting.cast_vote(BAKERY, DANA, FOR)
 
     def test_recused_member_can_vote_on_other_items(self) -> None:
         sitting = build_discussed_sitting(BAKERY, SAWMILL)
-        sitting.recuse(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
-        sitting.vote(SAWMILL, DANA, FOR)
-        assert sitting.get_item(SAWMILL).votes == {DANA: FOR}
+        sitting.recuse_member(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
+        sitting.cast_vote(SAWMILL, DANA, FOR)
+        assert sitting.get_agenda_item(SAWMILL).votes == {DANA: FOR}
 
     def test_recusal_can_be_announced_before_the_sitting(self) -> None:
         sitting = build_convened_sitting()
-        sitting.recuse(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
-        assert DANA in sitting.get_item(BAKERY).recused
+        sitting.recuse_member(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
+        assert DANA in sitting.get_agenda_item(BAKERY).recused
 
     def test_member_cannot_recuse_after_voting(self) -> None:
         sitting = build_discussed_sitting()
-        sitting.vote(BAKERY, DANA, FOR)
+        sitting.cast_vote(BAKERY, DANA, FOR)
         with pytest.raises(VotedAlready):
-            sitting.recuse(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
+            sitting.recuse_member(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
 
     def test_member_cannot_recuse_after_the_decision(self) -> None:
         with pytest.raises(ItemDecided):
-            build_decided_sitting().recuse(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
+            build_decided_sitting().recuse_member(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
 
     def test_repeated_recusal_changes_nothing(self) -> None:
         sitting = build_convened_sitting()
-        sitting.recuse(BAKERY, DANA, member_text(DANA, "kinship"))
+        sitting.recuse_member(BAKERY, DANA, member_text(DANA, "kinship"))
         sitting.collect_events()
-        sitting.recuse(BAKERY, DANA, member_text(DANA, "kinship"))
+        sitting.recuse_member(BAKERY, DANA, member_text(DANA, "kinship"))
         assert not collect_event_names(sitting)
 
     def test_only_members_can_be_recused(self) -> None:
         with pytest.raises(NotMember):
-            build_convened_sitting().recuse(BAKERY, FARIDA, member_text(FARIDA, "kinship"))
+            build_convened_sitting().recuse_member(BAKERY, FARIDA, member_text(FARIDA, "kinship"))
 
     def test_recused_member_counts_for_the_quorum(self) -> None:
         # 3 of 5 present, one of them recused: still 3 > 2.5
         sitting = build_begun_sitting(present=(ASEL, BOLAT, CHINGIZ))
-        sitting.recuse(BAKERY, CHINGIZ, member_text(CHINGIZ, "kinship"))
-        sitting.discuss(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
-        assert sitting.get_item(BAKERY).note
+        sitting.recuse_member(BAKERY, CHINGIZ, member_text(CHINGIZ, "kinship"))
+        sitting.discuss_agenda_item(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
+        assert sitting.get_agenda_item(BAKERY).note
 
     def test_item_loses_its_quorum_if_the_rules_exclude_recused_members(self) -> None:
         # 3 present without the recused one are 2, and 2 isn't more than 2.5
         sitting = build_begun_sitting(present=(ASEL, BOLAT, CHINGIZ), terms=build_terms(recused_count_for_quorum=False))
-        sitting.recuse(BAKERY, CHINGIZ, member_text(CHINGIZ, "kinship"))
+        sitting.recuse_member(BAKERY, CHINGIZ, member_text(CHINGIZ, "kinship"))
         with pytest.raises(NoQuorum):
-            sitting.discuss(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
+            sitting.discuss_agenda_item(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
 
 
 class TestDiscussion:
     def test_discussion_needs_the_roll_call(self) -> None:
         with pytest.raises(NoRollCall):
-            build_convened_sitting().discuss(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
+            build_convened_sitting().discuss_agenda_item(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
 
     def test_discussion_cannot_be_dated_before_the_roll_call(self) -> None:
         with pytest.raises(BeforeRollCall):
-            build_begun_sitting().discuss(BAKERY, applicant_text(BAKERY, "heard"), STARTS_AT - timedelta(minutes=1))
+            build_begun_sitting().discuss_agenda_item(
+                BAKERY, applicant_text(BAKERY, "heard"), STARTS_AT - timedelta(minutes=1)
+            )
 
     def test_discussion_is_recorded_only_once(self) -> None:
         sitting = build_discussed_sitting()
         sitting.collect_events()
-        sitting.discuss(BAKERY, applicant_text(BAKERY, "heard again"), HELD_AT)
+        sitting.discuss_agenda_item(BAKERY, applicant_text(BAKERY, "heard again"), HELD_AT)
         assert not collect_event_names(sitting)
 
     def test_only_agenda_items_can_be_discussed(self) -> None:
         with pytest.raises(NotOnAgenda):
-            build_begun_sitting(BAKERY).discuss(SAWMILL, applicant_text(SAWMILL, "heard"), HELD_AT)
+            build_begun_sitting(BAKERY).discuss_agenda_item(SAWMILL, applicant_text(SAWMILL, "heard"), HELD_AT)
 
 
 class TestVote:
     def test_vote_needs_the_discussion(self) -> None:
         with pytest.raises(NotDiscussed):
-            build_begun_sitting().vote(BAKERY, ASEL, FOR)
+            build_begun_sitting().cast_vote(BAKERY, ASEL, FOR)
 
     def test_absent_member_cannot_vote(self) -> None:
         with pytest.raises(NotPresent):
-            build_discussed_sitting(present=(ASEL, BOLAT, CHINGIZ)).vote(BAKERY, ERLAN, FOR)
+            build_discussed_sitting(present=(ASEL, BOLAT, CHINGIZ)).cast_vote(BAKERY, ERLAN, FOR)
 
     def test_non_member_cannot_vote(self) -> None:
         with pytest.raises(NotMember):
-            build_discussed_sitting().vote(BAKERY, FARIDA, FOR)
+            build_discussed_sitting().cast_vote(BAKERY, FARIDA, FOR)
 
     def test_the_same_vote_again_changes_nothing(self) -> None:
         sitting = build_discussed_sitting()
-        sitting.vote(BAKERY, ASEL, FOR)
+        sitting.cast_vote(BAKERY, ASEL, FOR)
         sitting.collect_events()
-        sitting.vote(BAKERY, ASEL, FOR)
+        sitting.cast_vote(BAKERY, ASEL, FOR)
         assert not collect_event_names(sitting)
 
     def test_member_cannot_change_a_cast_vote(self) -> None:
         sitting = build_discussed_sitting()
-        sitting.vote(BAKERY, ASEL, FOR)
+        sitting.cast_vote(BAKERY, ASEL, FOR)
         with pytest.raises(VotedAlready):
-            sitting.vote(BAKERY, ASEL, AGAINST)
-        assert sitting.get_item(BAKERY).votes == {ASEL: FOR}
+            sitting.cast_vote(BAKERY, ASEL, AGAINST)
+        assert sitting.get_agenda_item(BAKERY).votes == {ASEL: FOR}
 
     def test_abstaining_is_refused_if_the_rules_forbid_it(self) -> None:
         with pytest.raises(AbstentionNotAllowed):
-            build_discussed_sitting(terms=build_terms(abstention=False)).vote(BAKERY, ASEL, ABSTAIN)
+            build_discussed_sitting(terms=build_terms(abstention=False)).cast_vote(BAKERY, ASEL, ABSTAIN)
 
     def test_nobody_can_vote_after_the_vote_is_closed(self) -> None:
         with pytest.raises(ItemDecided):
-            build_decided_sitting().vote(BAKERY, ASEL, FOR)
+            build_decided_sitting().cast_vote(BAKERY, ASEL, FOR)
 
 
 class TestClosingTheVote:
     def test_three_for_one_against_one_abstained_is_granted(self) -> None:
-        count = build_decided_sitting().get_item(BAKERY).vote_count
+        count = build_decided_sitting().get_agenda_item(BAKERY).vote_count
         assert count is not None
         assert (count.outcome, count.in_favour, count.against, count.abstained) == ("granted", 3, 1, 1)
 
     def test_two_for_three_against_is_refused(self) -> None:
-        count = build_decided_sitting(votes=(FOR, FOR, AGAINST, AGAINST, AGAINST)).get_item(BAKERY).vote_count
+        count = build_decided_sitting(votes=(FOR, FOR, AGAINST, AGAINST, AGAINST)).get_agenda_item(BAKERY).vote_count
         assert count is not None
         assert count.outcome == "refused"
 
@@ -221,16 +223,16 @@ class TestClosingTheVote:
 
     def test_closing_the_vote_waits_for_every_vote(self) -> None:
         sitting = build_discussed_sitting(present=(ASEL, BOLAT, CHINGIZ))
-        sitting.vote(BAKERY, ASEL, FOR)
+        sitting.cast_vote(BAKERY, ASEL, FOR)
         with pytest.raises(VotesMissing) as refused:
             sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible"), DECIDED_AT)
         assert refused.value.params == {"missing": 2}
 
     def test_members_listed_as_silent_count_as_abstaining(self) -> None:
         sitting = build_discussed_sitting(present=(ASEL, BOLAT, CHINGIZ))
-        sitting.vote(BAKERY, ASEL, FOR)
+        sitting.cast_vote(BAKERY, ASEL, FOR)
         sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible"), DECIDED_AT, silent=(BOLAT, CHINGIZ))
-        count = sitting.get_item(BAKERY).vote_count
+        count = sitting.get_agenda_item(BAKERY).vote_count
         assert count is not None
         assert (count.outcome, count.in_favour, count.abstained) == ("granted", 1, 2)
 
@@ -242,7 +244,7 @@ class TestClosingTheVote:
     def test_with_everybody_recused_there_is_no_decision(self) -> None:
         sitting = build_discussed_sitting(present=(ASEL, BOLAT, CHINGIZ))
         for member in (ASEL, BOLAT, CHINGIZ):
-            sitting.recuse(BAKERY, member, member_text(member, "kinship"))
+            sitting.recuse_member(BAKERY, member, member_text(member, "kinship"))
         with pytest.raises(NobodyMayVote):
             sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible"), DECIDED_AT)
 
@@ -255,7 +257,9 @@ class TestTiedVote:
     def test_tie_is_broken_by_the_chair(self) -> None:
         # the chair for, two against one: 2 to 2
         count = (
-            build_decided_sitting(votes=(FOR, AGAINST, FOR, AGAINST), present=MEMBERS[:4]).get_item(BAKERY).vote_count
+            build_decided_sitting(votes=(FOR, AGAINST, FOR, AGAINST), present=MEMBERS[:4])
+            .get_agenda_item(BAKERY)
+            .vote_count
         )
         assert count is not None
         assert (count.outcome, count.chair_broke_tie) == ("granted", True)
@@ -263,27 +267,29 @@ class TestTiedVote:
     def test_tie_is_broken_by_the_deputy_when_the_chair_is_absent(self) -> None:
         # Bolat, the deputy, is against; 2 to 2
         count = (
-            build_decided_sitting(votes=(AGAINST, FOR, FOR, AGAINST), present=MEMBERS[1:]).get_item(BAKERY).vote_count
+            build_decided_sitting(votes=(AGAINST, FOR, FOR, AGAINST), present=MEMBERS[1:])
+            .get_agenda_item(BAKERY)
+            .vote_count
         )
         assert count is not None
         assert (count.outcome, count.chair_broke_tie) == ("refused", True)
 
     def test_tie_is_broken_by_the_deputy_when_the_chair_is_recused(self) -> None:
         sitting = build_discussed_sitting()
-        sitting.recuse(BAKERY, ASEL, member_text(ASEL, "kinship"))
+        sitting.recuse_member(BAKERY, ASEL, member_text(ASEL, "kinship"))
         for member, choice in zip(MEMBERS[1:], (FOR, AGAINST, FOR, AGAINST), strict=True):
-            sitting.vote(BAKERY, member, choice)
+            sitting.cast_vote(BAKERY, member, choice)
         sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible"), DECIDED_AT)
-        count = sitting.get_item(BAKERY).vote_count
+        count = sitting.get_agenda_item(BAKERY).vote_count
         assert count is not None
         assert (count.outcome, count.chair_broke_tie) == ("granted", True)
 
     def test_tie_is_a_refusal_when_neither_chair_nor_deputy_takes_part(self) -> None:
         sitting = build_discussed_sitting(present=(ASEL, CHINGIZ, DANA))
-        sitting.recuse(BAKERY, ASEL, member_text(ASEL, "kinship"))
-        sitting.vote(BAKERY, CHINGIZ, FOR)
-        sitting.vote(BAKERY, DANA, AGAINST)
+        sitting.recuse_member(BAKERY, ASEL, member_text(ASEL, "kinship"))
+        sitting.cast_vote(BAKERY, CHINGIZ, FOR)
+        sitting.cast_vote(BAKERY, DANA, AGAINST)
         sitting.close_vote(BAKERY, applicant_text(BAKERY, "not feasible"), DECIDED_AT)
-        count = sitting.get_item(BAKERY).vote_count
+        count = sitting.get_agenda_item(BAKERY).vote_count
         assert count is not None
         assert (count.outcome, count.chair_broke_tie) == ("refused", False)

@@ -13,8 +13,8 @@ from uuid import uuid4
 import httpx
 import pytest
 
-from services.commission.access import PREFIX
-from services.commission.entitlement.recipient import Recipient
+from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.entitlement.recipient import BenefitRecipient
 from shared.identity.roles import Grant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from tests.commission.district import IINS, District
@@ -286,7 +286,7 @@ class TestNoMonthIsGrantedTwice:
     ) -> None:
         """April 2016 to January 2017 are ten months; the second grant begins in April 2018."""
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(Recipient, "include_in_household", lambda *_: None)
+            patch.setattr(BenefitRecipient, "include_in_household", lambda *_: None)
             await shared_office.post_ok(
                 HEAD, f"/determinations/{await district.create_application(0, 1)}/grant", what="long"
             )
@@ -356,7 +356,7 @@ class TestRegistryTable:
     ) -> httpx.Response:
         table = "\n".join(["ФИО;ИИН;Дата смерти", *rows]).encode("cp1251")
         headers = district.office._headers(EXECUTOR) | {"Idempotency-Key": key or str(uuid4())}
-        path = f"{PREFIX}{district.payments_path}/circumstances/tables"
+        path = f"{COMMISSION_API_PREFIX}{district.payments_path}/circumstances/tables"
         return await district.office.client.post(path, data={"ground": ground}, files={"table": table}, headers=headers)
 
     async def test_registry_table_stops_everybody_in_it_and_can_be_sent_again(self, district: District) -> None:

@@ -71,16 +71,16 @@ class TestProtocolDrafting:
 
     def test_removed_item_does_not_block_drafting(self) -> None:
         sitting = build_discussed_sitting(BAKERY, SAWMILL)
-        sitting.take_off(SAWMILL, "taken-off", HELD_AT)
+        sitting.remove_agenda_item(SAWMILL, "taken-off", HELD_AT)
         for member in MEMBERS:
-            sitting.vote(BAKERY, member, FOR)
+            sitting.cast_vote(BAKERY, member, FOR)
         sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible"), DECIDED_AT)
         sitting.draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
         assert json.loads(build_protocol_text(sitting, sitting.drafted_protocol))["taken_off"] == [str(SAWMILL)]
 
     def test_drafting_needs_at_least_one_decision(self) -> None:
         sitting = build_begun_sitting(BAKERY)
-        sitting.take_off(BAKERY, "taken-off", HELD_AT)
+        sitting.remove_agenda_item(BAKERY, "taken-off", HELD_AT)
         with pytest.raises(NothingDecided):
             sitting.draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
 
@@ -131,93 +131,97 @@ class TestProtocolDrafting:
 class TestProtocolSigning:
     def test_member_signs_the_protocol_by_its_digest(self) -> None:
         sitting = build_drafted_sitting()
-        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+        sitting.sign_protocol(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
         assert sitting.drafted_protocol.answers[BOLAT].signed
 
     def test_signature_of_another_digest_is_refused(self) -> None:
         with pytest.raises(ProtocolTextChanged):
-            build_drafted_sitting().sign(BOLAT, "0" * 64, SIGNED_AT)
+            build_drafted_sitting().sign_protocol(BOLAT, "0" * 64, SIGNED_AT)
 
     def test_signing_again_changes_nothing(self) -> None:
         sitting = build_drafted_sitting()
-        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+        sitting.sign_protocol(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
         sitting.collect_events()
-        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+        sitting.sign_protocol(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
         assert not collect_event_names(sitting)
 
     def test_absent_member_cannot_sign(self) -> None:
         sitting = build_drafted_sitting(present=(ASEL, BOLAT, CHINGIZ))
         with pytest.raises(NotSigner):
-            sitting.sign(DANA, sitting.drafted_protocol.digest, SIGNED_AT)
+            sitting.sign_protocol(DANA, sitting.drafted_protocol.digest, SIGNED_AT)
 
     def test_approver_is_not_a_signer(self) -> None:
         sitting = build_drafted_sitting()
         with pytest.raises(NotSigner):
-            sitting.sign(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
+            sitting.sign_protocol(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
 
     def test_signature_may_include_a_dissenting_opinion(self) -> None:
         sitting = build_drafted_sitting()
-        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT, member_text(BOLAT, "the market is too small"))
+        sitting.sign_protocol(
+            BOLAT, sitting.drafted_protocol.digest, SIGNED_AT, member_text(BOLAT, "the market is too small")
+        )
         assert sitting.drafted_protocol.answers[BOLAT].dissent == member_text(BOLAT, "the market is too small")
 
     def test_refusal_to_sign_is_recorded_with_its_reason(self) -> None:
         sitting = build_drafted_sitting()
-        sitting.record_not_signed(BOLAT, member_text(BOLAT, "on sick leave"), SIGNED_AT)
+        sitting.record_member_did_not_sign(BOLAT, member_text(BOLAT, "on sick leave"), SIGNED_AT)
         assert BOLAT not in sitting.drafted_protocol.pending_signers
         assert sitting.drafted_protocol.answers[BOLAT].reason == member_text(BOLAT, "on sick leave")
 
     def test_member_recorded_as_not_signing_can_still_sign(self) -> None:
         sitting = build_drafted_sitting()
-        sitting.record_not_signed(BOLAT, member_text(BOLAT, "on sick leave"), SIGNED_AT)
-        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+        sitting.record_member_did_not_sign(BOLAT, member_text(BOLAT, "on sick leave"), SIGNED_AT)
+        sitting.sign_protocol(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
         assert sitting.drafted_protocol.answers[BOLAT].signed
 
     def test_member_who_signed_cannot_be_recorded_as_refusing(self) -> None:
         sitting = build_drafted_sitting()
-        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+        sitting.sign_protocol(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
         with pytest.raises(SignedAlready):
-            sitting.record_not_signed(BOLAT, member_text(BOLAT, "on sick leave"), SIGNED_AT)
+            sitting.record_member_did_not_sign(BOLAT, member_text(BOLAT, "on sick leave"), SIGNED_AT)
 
     def test_the_chair_does_not_approve_before_everybody_has_answered(self) -> None:
         sitting = build_drafted_sitting(present=(ASEL, BOLAT, CHINGIZ))
-        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+        sitting.sign_protocol(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
         with pytest.raises(SignaturesMissing) as refused:
-            sitting.approve(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
+            sitting.approve_protocol(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
         assert refused.value.params == {"missing": 1}
 
 
 class TestProtocolApproval:
     def test_chair_approves_last(self) -> None:
         sitting = build_signed_sitting()
-        sitting.approve(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
-        assert sitting.drafted_protocol.approved
+        sitting.approve_protocol(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
+        assert sitting.drafted_protocol.is_approved
 
     def test_only_the_presiding_member_can_approve(self) -> None:
         sitting = build_signed_sitting()
         with pytest.raises(NotPresiding):
-            sitting.approve(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+            sitting.approve_protocol(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
 
     def test_approval_of_another_digest_is_refused(self) -> None:
         with pytest.raises(ProtocolTextChanged):
-            build_signed_sitting().approve(ASEL, "0" * 64, SIGNED_AT)
+            build_signed_sitting().approve_protocol(ASEL, "0" * 64, SIGNED_AT)
 
     def test_without_a_protocol_there_is_nothing_to_approve(self) -> None:
         with pytest.raises(NoProtocol):
-            build_decided_sitting().approve(ASEL, "0" * 64, SIGNED_AT)
+            build_decided_sitting().approve_protocol(ASEL, "0" * 64, SIGNED_AT)
 
     def test_recorded_refusal_to_sign_does_not_block_the_approval(self) -> None:
         sitting = build_drafted_sitting(present=(ASEL, BOLAT, CHINGIZ))
-        sitting.sign(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
-        sitting.record_not_signed(CHINGIZ, member_text(CHINGIZ, "refuses"), SIGNED_AT)
-        sitting.approve(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
-        assert sitting.drafted_protocol.approved
+        sitting.sign_protocol(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
+        sitting.record_member_did_not_sign(CHINGIZ, member_text(CHINGIZ, "refuses"), SIGNED_AT)
+        sitting.approve_protocol(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
+        assert sitting.drafted_protocol.is_approved
 
 
 CORRECTIONS = {
     "roll call": lambda s: s.correct_roll_call(MEMBERS[:4], "Erlan had left", SIGNED_AT),
-    "note": lambda s: s.correct_note(BAKERY, applicant_text(BAKERY, "heard the applicant"), "left out", SIGNED_AT),
+    "note": lambda s: s.correct_discussion_note(
+        BAKERY, applicant_text(BAKERY, "heard the applicant"), "left out", SIGNED_AT
+    ),
     "vote": lambda s: s.correct_vote(BAKERY, DANA, ABSTAIN, "misheard", SIGNED_AT),
-    "reasons": lambda s: s.correct_reasons(BAKERY, applicant_text(BAKERY, "sound plan"), "wording", SIGNED_AT),
+    "reasons": lambda s: s.correct_decision_reasons(BAKERY, applicant_text(BAKERY, "sound plan"), "wording", SIGNED_AT),
 }
 
 
@@ -229,7 +233,7 @@ class TestAnyCorrection:
         CORRECTIONS[correction](sitting)
         assert collect_event_names(sitting)[0] == "ProtocolReopened"
         with pytest.raises(NoProtocol):
-            sitting.sign(BOLAT, "0" * 64, SIGNED_AT)
+            sitting.sign_protocol(BOLAT, "0" * 64, SIGNED_AT)
 
     def test_everybody_must_sign_again_after_a_correction(self, correction: str) -> None:
         sitting = build_signed_sitting()
@@ -267,7 +271,7 @@ class TestVoteCorrection:
         sitting = build_decided_sitting()
         sitting.correct_vote(BAKERY, ERLAN, AGAINST, "misheard", SIGNED_AT)
         sitting.correct_vote(BAKERY, CHINGIZ, AGAINST, "misheard", SIGNED_AT, applicant_text(BAKERY, "not feasible"))
-        item = sitting.get_item(BAKERY)
+        item = sitting.get_agenda_item(BAKERY)
         assert item.vote_count is not None
         assert (item.vote_count.outcome, item.vote_count.in_favour, item.vote_count.against) == ("refused", 2, 3)
         assert item.reasons == applicant_text(BAKERY, "not feasible")
@@ -275,14 +279,14 @@ class TestVoteCorrection:
     def test_vote_correction_keeps_the_decision_time(self) -> None:
         sitting = build_decided_sitting()
         sitting.correct_vote(BAKERY, ERLAN, AGAINST, "misheard", SIGNED_AT)
-        assert sitting.get_item(BAKERY).decided_at == DECIDED_AT
+        assert sitting.get_agenda_item(BAKERY).decided_at == DECIDED_AT
 
     def test_vote_correction_before_closing_decides_nothing(self) -> None:
         sitting = build_discussed_sitting()
-        sitting.vote(BAKERY, ASEL, FOR)
+        sitting.cast_vote(BAKERY, ASEL, FOR)
         sitting.correct_vote(BAKERY, ASEL, AGAINST, "misheard", HELD_AT)
-        assert sitting.get_item(BAKERY).votes == {ASEL: AGAINST}
-        assert sitting.get_item(BAKERY).vote_count is None
+        assert sitting.get_agenda_item(BAKERY).votes == {ASEL: AGAINST}
+        assert sitting.get_agenda_item(BAKERY).vote_count is None
 
     def test_vote_of_an_absent_member_cannot_be_corrected(self) -> None:
         with pytest.raises(NotPresent):
@@ -300,7 +304,7 @@ class TestRollCallCorrection:
         # votes for: Asel, Bolat, Chingiz; against: Dana; abstained: Erlan. Without Bolat: 2 to 1
         sitting = build_decided_sitting()
         sitting.correct_roll_call((ASEL, CHINGIZ, DANA, ERLAN), "Bolat was ill", SIGNED_AT)
-        count = sitting.get_item(BAKERY).vote_count
+        count = sitting.get_agenda_item(BAKERY).vote_count
         assert count is not None
         assert (count.outcome, count.in_favour, count.against, count.abstained) == ("granted", 2, 1, 1)
 
@@ -313,7 +317,7 @@ class TestRollCallCorrection:
         sitting.correct_roll_call(
             attendees, "Asel was ill", SIGNED_AT, {BAKERY: applicant_text(BAKERY, "not feasible")}
         )
-        count = sitting.get_item(BAKERY).vote_count
+        count = sitting.get_agenda_item(BAKERY).vote_count
         assert count is not None
         assert count.outcome == "refused"
 
@@ -328,7 +332,7 @@ class TestRollCallCorrection:
         sitting = build_decided_sitting(present=MEMBERS[:3], votes=(FOR, FOR, AGAINST))
         sitting.correct_roll_call(MEMBERS[:4], "Dana came in time", SIGNED_AT)
         sitting.correct_vote(BAKERY, DANA, AGAINST, "Dana voted", SIGNED_AT)
-        count = sitting.get_item(BAKERY).vote_count
+        count = sitting.get_agenda_item(BAKERY).vote_count
         assert count is not None
         assert (count.outcome, count.chair_broke_tie) == ("granted", True)  # 2 to 2, Asel is for
 
@@ -336,7 +340,7 @@ class TestRollCallCorrection:
         # Asel and Bolat for, Chingiz against; Dana was there and is recorded with no vote: 2 to 1, one abstained
         sitting = build_decided_sitting(present=MEMBERS[:3], votes=(FOR, FOR, AGAINST))
         sitting.correct_roll_call(MEMBERS[:4], "Dana came in time", SIGNED_AT)
-        item = sitting.get_item(BAKERY)
+        item = sitting.get_agenda_item(BAKERY)
         assert item.vote_count is not None
         assert (item.vote_count.in_favour, item.vote_count.against, item.vote_count.abstained) == (2, 1, 1)
         assert item.votes[DANA] == ABSTAIN
@@ -346,7 +350,7 @@ class TestRollCallCorrection:
             present=MEMBERS[:3], votes=(FOR, FOR, AGAINST), terms=build_terms(abstention=False)
         )
         sitting.correct_roll_call(MEMBERS[:4], "Dana came in time", SIGNED_AT)
-        assert DANA not in sitting.get_item(BAKERY).votes
+        assert DANA not in sitting.get_agenda_item(BAKERY).votes
 
     def test_roll_call_correction_keeps_the_composition_and_time(self) -> None:
         sitting = build_decided_sitting()
@@ -358,15 +362,15 @@ class TestRollCallCorrection:
 class TestReasonsCorrection:
     def test_reasons_of_an_undecided_item_cannot_be_corrected(self) -> None:
         with pytest.raises(ItemsUndecided):
-            build_discussed_sitting().correct_reasons(
+            build_discussed_sitting().correct_decision_reasons(
                 BAKERY, applicant_text(BAKERY, "sound plan"), "wording", SIGNED_AT
             )
 
     def test_reasons_correction_keeps_the_vote_count(self) -> None:
         sitting = build_decided_sitting()
-        before = sitting.get_item(BAKERY).vote_count
-        sitting.correct_reasons(BAKERY, applicant_text(BAKERY, "sound plan"), "wording", SIGNED_AT)
-        assert sitting.get_item(BAKERY).vote_count == before
+        before = sitting.get_agenda_item(BAKERY).vote_count
+        sitting.correct_decision_reasons(BAKERY, applicant_text(BAKERY, "sound plan"), "wording", SIGNED_AT)
+        assert sitting.get_agenda_item(BAKERY).vote_count == before
 
 
 class TestReplay:
@@ -407,7 +411,7 @@ class TestProtocolFormat1:
 
     def test_event_without_a_format_number_means_format_1(self) -> None:
         # events had no format number before format 2 existed
-        assert ProtocolSigning.ProtocolDrawn.model_fields["form"].default == 1
+        assert ProtocolSigning.ProtocolDrafted.model_fields["form"].default == 1
 
 
 class TestProtocolFormat2:

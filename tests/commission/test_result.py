@@ -8,7 +8,7 @@ from uuid import UUID
 
 import pytest
 
-from services.commission.result.domain import Result
+from services.commission.result.domain import ResultDocuments
 from services.commission.result.refusals import PapersChanged
 from services.commission.result.signed_texts import ResultTerms, build_signed_texts, hash_texts, select_result_documents
 from shared.contracts.personal import Personal
@@ -35,9 +35,9 @@ def build_terms(*papers: str, **overrides: Any) -> ResultTerms:
     return ResultTerms.model_validate(defaults | overrides)
 
 
-def build_prepared_result() -> Result:
+def build_prepared_result() -> ResultDocuments:
     terms = build_terms()
-    return Result(terms, REASONS, hash_texts(build_signed_texts(terms, REASONS.text)), NOW, {})
+    return ResultDocuments(terms, REASONS, hash_texts(build_signed_texts(terms, REASONS.text)), NOW, {})
 
 
 class TestResultDocumentSelection:
@@ -94,17 +94,17 @@ class TestResultFormat2:
 class TestPreparedResult:
     def test_result_documents_are_signed_by_their_digests(self) -> None:
         result = build_prepared_result()
-        result.sign(HEAD, dict(result.digests), NOW)
+        result.sign_documents(HEAD, dict(result.digests), NOW)
         assert result.signed_by == HEAD
 
     def test_signature_of_other_digests_is_refused(self) -> None:
         with pytest.raises(PapersChanged):
-            build_prepared_result().sign(HEAD, {"extract": "0" * 64}, NOW)
+            build_prepared_result().sign_documents(HEAD, {"extract": "0" * 64}, NOW)
 
     def test_preparing_again_voids_signature_and_numbers(self) -> None:
         result = build_prepared_result()
-        result.sign(HEAD, dict(result.digests), NOW)
-        result.register({"extract": "KRG-1/2019"}, NOW)
+        result.sign_documents(HEAD, dict(result.digests), NOW)
+        result.register_documents({"extract": "KRG-1/2019"}, NOW)
         again = build_terms(protocol_digest="c" * 64)
-        result.prepare_anew(again, REASONS, hash_texts(build_signed_texts(again, REASONS.text)), NOW, {})
+        result.prepare_documents_again(again, REASONS, hash_texts(build_signed_texts(again, REASONS.text)), NOW, {})
         assert (result.signed_by, result.numbers, result.channel) == (None, {}, None)

@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
-from services.commission.body.domain import Body
-from services.commission.body.titles import collect_required_bodies
-from services.commission.body_available_commands import offer_form_body
+from services.commission.body.domain import DecidingBody
+from services.commission.body.titles import collect_required_deciding_bodies
+from services.commission.body_available_commands import offer_create_deciding_body_commands
 from shared.contracts.intake import OfficialNamed
 from shared.contracts.personal import Personal
 from shared.procedure.editions import load_all_editions
@@ -17,12 +17,13 @@ COUNCIL = "regional-coordination-council"
 
 
 def test_only_required_bodies_that_do_not_exist_are_offered() -> None:
-    karaganda = collect_required_bodies(
+    karaganda = collect_required_deciding_bodies(
         p.edition for code, p in load_all_editions().items() if code.startswith("karaganda-2019/")
     )
-    commission = Body(ASEL, COMMISSION, PROVIDER)
+    commission = DecidingBody(ASEL, COMMISSION, PROVIDER)
     assert [
-        [offer.preset_fields["kind"] for offer in offer_form_body(karaganda, formed)] for formed in ([], [commission])
+        [offer.preset_fields["kind"] for offer in offer_create_deciding_body_commands(karaganda, formed)]
+        for formed in ([], [commission])
     ] == [
         [COUNCIL, COMMISSION],
         [COUNCIL],

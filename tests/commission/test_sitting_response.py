@@ -3,7 +3,7 @@
 from typing import Any
 from uuid import UUID
 
-from services.commission.body.domain import Body
+from services.commission.body.domain import DecidingBody
 from services.commission.sitting.schemas import build_sitting_response
 from shared.contracts.commission import Proposed
 from tests.commission import sittings
@@ -24,7 +24,7 @@ async def get_item_state(office: CommissionDriver, sitting: str, application: UU
 def test_proposed_benefit_is_left_out_while_the_docket_is_rebuilt() -> None:
     sitting, body = (
         sittings.build_discussed_sitting(sittings.BAKERY),
-        Body(sittings.BODY, "special-commission", "sozak-district"),
+        DecidingBody(sittings.BODY, "special-commission", "sozak-district"),
     )
     body.set_sitting_date(sitting.sitting, sittings.STARTS_AT.date())
     sitting.propose_benefit(sittings.BAKERY, Proposed(what="fire", count="60"))

@@ -10,7 +10,7 @@ import pytest
 from pypdf import PdfReader
 
 from shared.documents import issuing
-from shared.documents.codes import derive_document_code
+from shared.documents.codes import derive_document_lookup_code
 from shared.kernel.checks.signed_documents import find_missing_documents
 from tests.commission.office import FARIDA, HEAD, MEMBERS, PREFIX, SECRET, CommissionDriver
 from tests.documents.pdf_text import extract_pdf_text
@@ -98,7 +98,7 @@ async def test_erasing_an_applicant_keeps_other_peoples_documents(office, sittin
 async def test_correction_replaces_the_document_and_its_old_code_says_so(office, sitting):
     old, at = (
         await office.draft_protocol(sitting.id),
-        f"{PREFIX}/papers/codes/{derive_document_code(SECRET, f'protocol/{sitting.id}')}",
+        f"{PREFIX}/papers/codes/{derive_document_lookup_code(SECRET, f'protocol/{sitting.id}')}",
     )
     for member in MEMBERS[1:3]:
         await office.post_ok(member, f"{sitting.path}/protocol/signatures", digest=old)

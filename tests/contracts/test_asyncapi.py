@@ -6,14 +6,14 @@ import pytest
 import yaml
 from faststream.specification.asyncapi.v3_0_0.schema import ApplicationSchema
 
-from reglament.published import ASYNCAPI
+from reglament.published import ASYNCAPI_FILE
 from shared.contracts.schema import HERE
 from shared.contracts.topics import TOPICS, Topic
 
 
 @pytest.fixture(scope="module")
 def document() -> dict[str, Any]:
-    parsed: dict[str, Any] = yaml.safe_load(ASYNCAPI.read_text())
+    parsed: dict[str, Any] = yaml.safe_load(ASYNCAPI_FILE.read_text())
     return parsed
 
 

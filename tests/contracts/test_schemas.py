@@ -10,13 +10,13 @@ import pytest
 from jsonschema import Draft202012Validator
 from jsonschema.exceptions import ValidationError
 
-from reglament.published import generate_files
+from reglament.published import generate_schema_files
 from shared.contracts.common import PublicFact
 from shared.contracts.schema import EXAMPLES, FACTS, SCHEMAS, file_name, schema
 from tests.contracts.compatibility import Schema, is_backward_compatible, is_forward_compatible
 
 Mutation = Callable[[Schema], object]
-GENERATED_FILES = generate_files()
+GENERATED_FILES = generate_schema_files()
 
 
 def load_committed_schema(event: type[PublicFact]) -> Schema:

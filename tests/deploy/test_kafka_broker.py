@@ -12,7 +12,7 @@ from aiokafka.admin import AIOKafkaAdminClient, NewTopic
 
 from deploy.kafka import broker as broker_module
 from deploy.kafka.addresses import find_free_ports
-from deploy.kafka.broker import Broker
+from deploy.kafka.broker import LocalKafkaBroker
 
 pytestmark = pytest.mark.server
 
@@ -57,7 +57,7 @@ class TestSharedBroker:
 
 class TestKilledBroker:
     async def test_acknowledged_record_survives_broker_kill(self, tmp_path: Path) -> None:
-        with Broker(tmp_path / "a root") as broker:
+        with LocalKafkaBroker(tmp_path / "a root") as broker:
             address = broker.bootstrap
             await make_topic(address, "kept")
             await send(address, "kept", b"one")
@@ -87,5 +87,5 @@ class TestPortAlreadyTaken:
             taken = int(other.getsockname()[1])
             offers = iter([[taken, free[1]], free])
             monkeypatch.setattr(broker_module, "find_free_ports", lambda _: next(offers))
-            with Broker(tmp_path / "root") as broker:
+            with LocalKafkaBroker(tmp_path / "root") as broker:
                 assert broker.bootstrap == f"127.0.0.1:{free[0]}"

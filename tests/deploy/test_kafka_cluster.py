@@ -53,7 +53,7 @@ class TestSingleBrokerRestart:
             assert await read_first_values(admin, "kept", 1) == [b"one"]
             restarted.kill(0)
             assert (restarted.is_running, restarted.pids) == (False, (None,))
-            restarted.restart_one(0)
+            restarted.restart_broker(0)
             assert await read_first_values(admin, "kept", 1) == [b"one"]
 
     async def test_wiped_cluster_gets_new_id_at_the_same_address(self, tmp_path: Path) -> None:
@@ -80,7 +80,7 @@ class TestLeaderFailure:
             brokers.kill(leader)
             await send(admin, "kept", b"two")
             assert await read_first_values(admin, "kept", 2) == [b"one", b"two"]
-            brokers.restart_one(leader)
+            brokers.restart_broker(leader)
             assert brokers.is_running
             brokers.kill((leader + 1) % 3)
             await send(admin, "kept", b"three")

@@ -95,7 +95,7 @@ def wait_until_gone(pid: int) -> None:
 
 
 async def run_sql(server: EmbeddedPostgres, sql: str) -> list[object]:
-    connection = await asyncpg.connect(server.dsn("postgres"))
+    connection = await asyncpg.connect(server.build_database_dsn("postgres"))
     try:
         return [row[0] for row in await connection.fetch(sql)]
     finally:
@@ -236,7 +236,7 @@ class TestNamelessUser:
         monkeypatch.setattr(server_user, "enter_namespace_as_nobody", raise_permission_error)
         monkeypatch.setattr(os, "geteuid", lambda: 54321)
         with pytest.raises(ServerStartFailed, match="54321 has no name"):
-            server_user.choose_user_switch()
+            server_user.choose_os_user_switch_function()
 
 
 class TestRootWithoutNamespaces:
@@ -246,13 +246,13 @@ class TestRootWithoutNamespaces:
     ) -> None:
         monkeypatch.setattr(server_user, "enter_namespace_as_nobody", raise_permission_error)
         (tmp_path / "file").touch()
-        assert server_user.choose_user_switch(tmp_path) is server_user.become_nobody
+        assert server_user.choose_os_user_switch_function(tmp_path) is server_user.switch_to_user_nobody
         assert (tmp_path / "file").owner() == "nobody"
 
 
 async def roles_and_databases(postgres: EmbeddedPostgres) -> set[tuple[str, str]]:
     """Return each role, role membership and database with its id and rights. One that is recreated gets a new id."""
-    admin = await asyncpg.connect(postgres.dsn("postgres"))
+    admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
     try:
         rows = await admin.fetch(
             "select rolname::text, entry::text from pg_authid entry"
@@ -279,17 +279,17 @@ class TestProvisionDatabases:
     async def test_a_service_reaches_no_database_but_its_own(self, services: EmbeddedPostgres) -> None:
         for database in ("reglament_far", "postgres"):
             with pytest.raises(asyncpg.InsufficientPrivilegeError):
-                await asyncpg.connect(services.dsn(database, "near"))
+                await asyncpg.connect(services.build_database_dsn(database, "near"))
 
     async def test_owner_role_cannot_reach_another_database(self, services: EmbeddedPostgres) -> None:
         with pytest.raises(asyncpg.InsufficientPrivilegeError):
-            await asyncpg.connect(services.dsn("reglament_far", "near_owner"))
+            await asyncpg.connect(services.build_database_dsn("reglament_far", "near_owner"))
 
     async def test_a_service_appends_but_changes_nothing_and_owns_nothing(self, services: EmbeddedPostgres) -> None:
-        owner = await asyncpg.connect(services.dsn("reglament_near", "near_owner"))
+        owner = await asyncpg.connect(services.build_database_dsn("reglament_near", "near_owner"))
         await owner.execute("create table if not exists events (id int); grant select, insert on events to near")
         await owner.close()
-        service = await asyncpg.connect(services.dsn("reglament_near", "near"))
+        service = await asyncpg.connect(services.build_database_dsn("reglament_near", "near"))
         await service.execute("insert into events values (1)")
         for refused in ("update events set id = 2", "delete from events", "truncate events", "create table own ()"):
             with pytest.raises(asyncpg.InsufficientPrivilegeError):
@@ -303,7 +303,7 @@ class TestProvisionDatabases:
 
 class TestSetPassword:
     async def test_password_does_not_appear_in_pg_stat_activity(self, postgres: EmbeddedPostgres) -> None:
-        admin = await asyncpg.connect(postgres.dsn("postgres"))
+        admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
         try:
             await admin.execute("drop role if exists guarded")
             await admin.execute("create role guarded login")

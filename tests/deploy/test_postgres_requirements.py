@@ -22,12 +22,12 @@ def postgres(embedded_postgres: EmbeddedPostgres) -> EmbeddedPostgres:
 class ServerAtPort:
     """The test server, reached through a TCP port and as a given user."""
 
-    prefix = ""
+    database_name_prefix = ""
 
     def __init__(self, port: int, user: str = "postgres") -> None:
         self.port, self.user = port, user
 
-    def dsn(self, database: str, user: str = "postgres") -> str:
+    def build_database_dsn(self, database: str, user: str = "postgres") -> str:
         return f"postgresql://{self.user}@127.0.0.1:{self.port}/{database}"
 
 
@@ -54,7 +54,7 @@ async def test_connection_pooler_is_detected(postgres: EmbeddedPostgres) -> None
 
 async def test_missing_administrator_rights_are_named(postgres: EmbeddedPostgres) -> None:
     await provision_databases(postgres, ["elsewhere"])
-    admin = await asyncpg.connect(postgres.dsn("postgres"))
+    admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
     await admin.execute("create role unfit login; grant connect on database postgres to unfit")
     try:
         async with run_proxy(PostgresProxy(postgres)) as port:
@@ -72,7 +72,9 @@ async def test_another_systems_open_transaction_is_named(
     postgres: EmbeddedPostgres, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(looked_at, "LONG_TRANSACTION_AGE", timedelta(0))
-    payroll = await asyncpg.connect(postgres.dsn("template1"), server_settings={"application_name": "payroll"})
+    payroll = await asyncpg.connect(
+        postgres.build_database_dsn("template1"), server_settings={"application_name": "payroll"}
+    )
     try:
         async with payroll.transaction():
             await payroll.execute("select pg_current_xact_id()")

@@ -7,12 +7,12 @@ from shutil import copytree
 
 import pytest
 
-from reglament.law.sample_document import render_sample
+from reglament.law.sample_document import render_sample_document
 from shared.documents.rendering import PdfDocument, render_pdf
-from shared.documents.requisites import Requisites, find_requisites
-from shared.documents.samples import build_sample, check_templates_render
-from shared.documents.templates import find_template
-from shared.procedure.editions import InvalidRegulation, load_act, load_all_editions
+from shared.documents.requisites import PartyOfficialDetails, find_party_official_details
+from shared.documents.samples import build_sample_document, check_templates_render
+from shared.documents.templates import find_document_template
+from shared.procedure.editions import InvalidRegulation, load_all_editions, load_editions_from_act_folder
 from tests.documents.pdf_text import extract_pdf_text
 
 REGIONAL_ACT_DIR = Path(__file__).parents[1] / "reglament" / "tobyl-2021"
@@ -29,8 +29,8 @@ def act(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def sample_contract(act: Path, day: date = date(2019, 12, 19)) -> PdfDocument:
-    [published, *_] = load_act(act)
-    document = build_sample(published.edition, "contract")
+    [published, *_] = load_editions_from_act_folder(act)
+    document = build_sample_document(published.edition, "contract")
     return PdfDocument(document.kind, document.edition, day, document.values)
 
 
@@ -45,7 +45,8 @@ class TestCustomTemplate:
         for folder in (act / "papers", act / "papers" / procedure):
             (folder / "contract.typ").write_text(CUSTOM_TEMPLATE)
         assert (
-            find_template(sample_contract(act).edition, "contract", date(2019, 1, 1), {}).path.parent.name == procedure
+            find_document_template(sample_contract(act).edition, "contract", date(2019, 1, 1), {}).path.parent.name
+            == procedure
         )
 
     def test_dated_template_applies_from_its_date(self, act: Path) -> None:
@@ -78,7 +79,9 @@ class TestCustomTemplate:
     def test_sample_for_a_procedure_file_uses_the_custom_template(self, act: Path, tmp_path: Path) -> None:
         (act / "papers" / "contract.typ").write_text(CUSTOM_TEMPLATE)
         file = act / f"{sample_contract(act).edition.procedure.code}.yaml"
-        assert "ӨЗ ШАРТЫМЫЗ" in extract_pdf_text(render_sample(str(file), "contract", tmp_path / "c.pdf").read_bytes())
+        assert "ӨЗ ШАРТЫМЫЗ" in extract_pdf_text(
+            render_sample_document(str(file), "contract", tmp_path / "c.pdf").read_bytes()
+        )
 
 
 class TestPublishedTemplate:
@@ -112,9 +115,9 @@ class TestRequisites:
             requisites_yaml("provider", "financial-agency", "national-institute", signatory="Operator")
         )
         monkeypatch.setenv("REGLAMENT_REQUISITES", str(operators))
-        published = {provider: {"provider": Requisites(signatory="Act")}}
+        published = {provider: {"provider": PartyOfficialDetails(signatory="Act")}}
         parties = ("provider", "financial-agency", "national-institute", "applicant")
-        signing = [find_requisites(edition, party, published).signatory for party in parties]
+        signing = [find_party_official_details(edition, party, published).signatory for party in parties]
         assert signing == ["Act", "Folder", "Operator", None]
 
     def test_requisites_for_an_unknown_provider_are_reported(self, act: Path) -> None:
@@ -129,8 +132,8 @@ class TestRequisites:
         file.write_text("providers: {karaganda-region: {provider: {signatory: Гүлнар Омарова}}}")
         monkeypatch.setenv("REGLAMENT_REQUISITES", str(file))
         edition = load_all_editions()["karaganda-2019/infrastructure"].edition
-        assert find_requisites(edition, "provider", {}).signatory == "Гүлнар Омарова"
-        assert find_requisites(edition, "financial-agency", {}).signatory is None
+        assert find_party_official_details(edition, "provider", {}).signatory == "Гүлнар Омарова"
+        assert find_party_official_details(edition, "financial-agency", {}).signatory is None
 
     def test_invalid_requisites_fail_the_startup_check(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         file = tmp_path / "requisites.yaml"

@@ -12,7 +12,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from shared.documents.rendering import render_pdf
-from shared.documents.samples import build_sample
+from shared.documents.samples import build_sample_document
 from shared.documents.templates import DOCUMENT_KINDS
 from shared.procedure.editions import load_all_editions
 from tests.documents.pdf_text import extract_pdf_text
@@ -32,7 +32,7 @@ print(*(sha256(render_pdf(build_sample(edition, kind))).hexdigest() for kind in 
 @pytest.mark.parametrize("kind", DOCUMENT_KINDS)
 class TestEachDocumentKind:
     def test_document_is_rendered_in_kazakh_and_russian(self, kind: str) -> None:
-        text = extract_pdf_text(render_pdf(build_sample(EDITION, kind)))
+        text = extract_pdf_text(render_pdf(build_sample_document(EDITION, kind)))
         assert "ҮЛГІ · ОБРАЗЕЦ" in text
         assert len(set("әіңғүұқөһ") & set(text)) > 3
         assert "ы" in text
@@ -40,7 +40,7 @@ class TestEachDocumentKind:
     def test_user_text_is_not_interpreted_as_markup(self, kind: str) -> None:
         """Text from an applicant or an official is printed exactly as written."""
         hostile = '#panic("x") *bold* $x$ @ref <label> \\ // "quoted"'
-        document = build_sample(EDITION, kind)
+        document = build_sample_document(EDITION, kind)
         values = {**document.values, "reasons": hostile, "note": hostile, "place": hostile, "project": hostile}
         text = extract_pdf_text(render_pdf(replace(document, values=values)))
         if any(name in document.values for name in ("reasons", "place", "project")):
@@ -49,7 +49,7 @@ class TestEachDocumentKind:
 
 def test_rendering_gives_the_same_bytes_in_another_environment() -> None:
     """Render in another process, with a different time zone and locale."""
-    local_digests = [sha256(render_pdf(build_sample(EDITION, kind))).hexdigest() for kind in DOCUMENT_KINDS]
+    local_digests = [sha256(render_pdf(build_sample_document(EDITION, kind))).hexdigest() for kind in DOCUMENT_KINDS]
     environment = {
         **os.environ,
         "TZ": "Asia/Tokyo",
@@ -67,19 +67,19 @@ def test_rendering_gives_the_same_bytes_in_another_environment() -> None:
 @example("\0")
 @settings(max_examples=25)
 def test_any_user_text_can_be_rendered(user_text):
-    document = build_sample(EDITION, "refusal")
+    document = build_sample_document(EDITION, "refusal")
     assert render_pdf(replace(document, values={**document.values, "reasons": user_text})).startswith(b"%PDF-")
 
 
 def test_every_unicode_character_can_be_rendered():
-    document = build_sample(EDITION, "refusal")
+    document = build_sample_document(EDITION, "refusal")
     letters = [chr(code) for code in range(0x20000) if not 0xD800 <= code < 0xE000]
     lines = ["".join(letters[first : first + 1000]) for first in range(0, len(letters), 1000)]
     assert render_pdf(replace(document, values={**document.values, "reasons": "\n".join(lines)})).startswith(b"%PDF-")
 
 
 def test_only_characters_missing_from_the_fonts_are_replaced():
-    document = build_sample(EDITION, "refusal")
+    document = build_sample_document(EDITION, "refusal")
     text = extract_pdf_text(
         render_pdf(replace(document, values={**document.values, "reasons": "3 000 000 ₸ 😀, й as й"}))
     )
@@ -88,7 +88,9 @@ def test_only_characters_missing_from_the_fonts_are_replaced():
 
 def test_sample_decision_shows_the_benefit_of_its_procedure() -> None:
     """The amount is 50 × 2 525 tenge, the monthly calculation index of 2019."""
-    text = extract_pdf_text(render_pdf(build_sample(load_all_editions()["sozak-2015/hardship"].edition, "decision")))
+    text = extract_pdf_text(
+        render_pdf(build_sample_document(load_all_editions()["sozak-2015/hardship"].edition, "decision"))
+    )
     assert "SZK/2019/000003" in text
     assert "126 250 тенге" in text
     assert "грант" not in text

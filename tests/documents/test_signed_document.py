@@ -15,9 +15,9 @@ from reglament.cli import app
 from shared.contracts.personal import Personal
 from shared.documents.issuing import append_signature_sheet
 from shared.documents.rendering import PdfDocument, render_pdf
-from shared.documents.samples import build_sample
-from shared.documents.seal import add_seal, public_key, verify_seal
-from shared.documents.values import merge_signature_proofs
+from shared.documents.samples import build_sample_document
+from shared.documents.seal import add_pdf_seal, derive_pdf_seal_public_key, verify_pdf_seal
+from shared.documents.values import add_certificates_to_signature_lines
 from shared.eds.proofs import SignatureProof
 from shared.identity.roles import Role
 from tests.documents.pdf_text import extract_pdf_text
@@ -33,7 +33,7 @@ FORGER_SECRET = b"a forger's own"
 
 
 def sample_contract(**changed: object) -> PdfDocument:
-    document = build_sample(EDITION, "contract")
+    document = build_sample_document(EDITION, "contract")
     return replace(document, values={**document.values, "signed": SIGNATURE_LINES, **changed})
 
 
@@ -67,8 +67,8 @@ def test_signed_pdf_keeps_its_pages_and_has_one_structure_tree():
 @pytest.mark.parametrize("amount", ["3 000 000", "9 000 000"])
 def test_fully_recreated_document_lacks_the_installations_seal(amount):
     _, issued = render_with_signatures(sample_contract(sum={"kk": amount, "ru": amount}))
-    assert verify_seal(add_seal(issued, INSTALLATION_SECRET)) == public_key(INSTALLATION_SECRET)
-    assert verify_seal(add_seal(issued, FORGER_SECRET)) != public_key(INSTALLATION_SECRET)
+    assert verify_pdf_seal(add_pdf_seal(issued, INSTALLATION_SECRET)) == derive_pdf_seal_public_key(INSTALLATION_SECRET)
+    assert verify_pdf_seal(add_pdf_seal(issued, FORGER_SECRET)) != derive_pdf_seal_public_key(INSTALLATION_SECRET)
 
 
 def test_unsigned_document_has_no_signature_sheet():
@@ -87,10 +87,12 @@ async def test_signature_copied_from_another_document_is_detected(tmp_path: Path
     )
     _, file = render_with_signatures(
         sample_contract(
-            signed=merge_signature_proofs(EDITION, (), [SignatureProof(by=None, role=Role.HEAD, at=NOW, kept=evidence)])
+            signed=add_certificates_to_signature_lines(
+                EDITION, (), [SignatureProof(by=None, role=Role.HEAD, at=NOW, kept=evidence)]
+            )
         ),
         text,
     )
-    (tmp_path / "a.pdf").write_bytes(add_seal(file, FORGER_SECRET))
+    (tmp_path / "a.pdf").write_bytes(add_pdf_seal(file, FORGER_SECRET))
     checked = CliRunner().invoke(app, ["paper", "check", str(tmp_path / "a.pdf")])
     assert (checked.exit_code, message in checked.output) == (code, True)

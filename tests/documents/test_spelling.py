@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from shared.documents.spelling import (
     MAX_SPELLED_NUMBER,
-    WORDS,
+    SPELLING_WORDS_BY_LANGUAGE,
     spell_amount,
     spell_date,
     spell_document_date,
@@ -71,4 +71,7 @@ class TestDate:
         assert spell_document_date(date(2019, 12, 25), "ru") == "от 25 декабря 2019 года"
 
     def test_each_form_has_twelve_month_names(self) -> None:
-        assert [len(set(WORDS[a][b])) for a, b in (("kk", "months"), ("kk", "of_months"), ("ru", "months"))] == [12] * 3
+        assert [
+            len(set(SPELLING_WORDS_BY_LANGUAGE[a][b]))
+            for a, b in (("kk", "months"), ("kk", "of_months"), ("ru", "months"))
+        ] == [12] * 3

@@ -10,7 +10,7 @@ from asn1crypto import core, keys
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import padding, rsa
 
-from reglament.demo.certificates import CertificateHolder, GostKey, SigningKey, create_root_authority
+from reglament.demo.certificates import CertificateWithKey, GostKey, SigningKey, create_root_certificate_authority
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
 IIN = "900101300017"
@@ -59,12 +59,12 @@ class FakeAuthority:
     name: str = "ҰКО"
 
     @cached_property
-    def root(self) -> CertificateHolder:
-        return create_root_authority("ҰКО", get_test_key(self.kind, self.name))
+    def root(self) -> CertificateWithKey:
+        return create_root_certificate_authority("ҰКО", get_test_key(self.kind, self.name))
 
-    def issue_person(self, iin: str = IIN, organisation: str | None = None, **options: Any) -> CertificateHolder:
+    def issue_person(self, iin: str = IIN, organisation: str | None = None, **options: Any) -> CertificateWithKey:
         """Issue a person's certificate. `organisation` is the BIN of their organisation, if any."""
         subject = {"common_name": "БЕЙСЕНОВ АСҚАР", "serial_number": f"IIN{iin}", "country_name": "KZ"}
         if organisation:
             subject |= {"organization_name": "«Тұмар» ЖШС", "organizational_unit_name": f"BIN{organisation}"}
-        return self.root.issue(subject, get_test_key(self.kind, iin), **options)
+        return self.root.issue_certificate(subject, get_test_key(self.kind, iin), **options)

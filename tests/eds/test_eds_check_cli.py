@@ -12,8 +12,8 @@ import pytest
 from typer.testing import CliRunner
 
 from reglament.cli import app
-from reglament.demo.certificate_authority import DemonstrationAuthority
-from reglament.demo.certificates import AUTHORITY_KEY_USAGE
+from reglament.demo.certificate_authority import DemoCertificateAuthority
+from reglament.demo.certificates import CERTIFICATE_AUTHORITY_KEY_USAGE
 from tests.eds.keys import OCSP_GOOD, FakeAuthority
 from tests.eds.test_trust import make_issuer, write_trust_file
 from tests.faults.process import REGLAMENT_EXECUTABLE
@@ -56,7 +56,7 @@ def test_eds_check_reports_success_for_a_valid_setup(tmp_path: Path, ocsp_url: s
         tmp_path / "a.cms",
     )
     signed.write_text("Сынақ")
-    signer = ISSUER.issue({"common_name": "ОМАРОВА ГҮЛНАР", "serial_number": "IIN900101300017"}, ISSUER.key)
+    signer = ISSUER.issue_certificate({"common_name": "ОМАРОВА ГҮЛНАР", "serial_number": "IIN900101300017"}, ISSUER.key)
     signature.write_bytes(signer.sign(signed.read_bytes(), datetime.now(UTC)))
     assert run_eds_check(file, "--signed", signed, "--signature", signature) == (
         0,
@@ -88,7 +88,9 @@ def test_eds_check_reports_a_missing_trust_file(tmp_path: Path) -> None:
 
 def test_eds_check_reports_an_expired_issuer_and_a_web_page_at_the_ocsp_url(tmp_path: Path, ocsp_url: str) -> None:
     validity = datetime(2015, 1, 1, tzinfo=UTC), datetime(2020, 1, 1, tzinfo=UTC)
-    old = AUTHORITY.root.issue({"common_name": "ЕСКІ"}, ISSUER.key, validity, AUTHORITY_KEY_USAGE)
+    old = AUTHORITY.root.issue_certificate(
+        {"common_name": "ЕСКІ"}, ISSUER.key, validity, CERTIFICATE_AUTHORITY_KEY_USAGE
+    )
     code, output = run_eds_check(write_trust_file(tmp_path, AUTHORITY.root, old, ocsp=f"{ocsp_url}home"))
     assert code == 1
     assert output[1:] == [
@@ -100,7 +102,9 @@ def test_eds_check_reports_an_expired_issuer_and_a_web_page_at_the_ocsp_url(tmp_
 
 def test_eds_check_reports_an_expired_root(tmp_path: Path, ocsp_url: str) -> None:
     validity = datetime(2010, 1, 1, tzinfo=UTC), datetime(2015, 1, 1, tzinfo=UTC)
-    root = AUTHORITY.root.issue({"common_name": "ЕСКІ"}, AUTHORITY.root.key, validity, AUTHORITY_KEY_USAGE)
+    root = AUTHORITY.root.issue_certificate(
+        {"common_name": "ЕСКІ"}, AUTHORITY.root.key, validity, CERTIFICATE_AUTHORITY_KEY_USAGE
+    )
     code, output = run_eds_check(write_trust_file(tmp_path, root, make_issuer(root), ocsp=ocsp_url))
     assert (code, output[1]) == (1, "✗ ЕСКІ: its certificate is valid only from 01.01.2010 to 01.01.2015")
 
@@ -113,7 +117,7 @@ def test_eds_check_reports_the_http_error_of_the_ocsp_url(tmp_path: Path, ocsp_u
 @pytest.mark.server
 @pytest.mark.parametrize("command", ["run", "stack"])
 def test_a_real_installation_doesnt_start_with_a_demonstrations_authority(tmp_path: Path, command: str) -> None:
-    demo_root = DemonstrationAuthority(b"somebody's", FixedClock()).root
+    demo_root = DemoCertificateAuthority(b"somebody's", FixedClock()).root
     settings = {
         "REGLAMENT_EDS": str(write_trust_file(tmp_path, demo_root, demo_root)),
         "REGLAMENT_HOME": str(tmp_path / "home"),

@@ -8,12 +8,12 @@ from datetime import timedelta
 
 import pytest
 
-from reglament.demo.certificates import CertificateHolder
+from reglament.demo.certificates import CertificateWithKey
 from shared.eds import notary
 from shared.eds.evidence import Evidence
 from shared.eds.notary import SignatureVerifier
 from shared.eds.refusals import CertificateRevoked, RevocationUnknown, SignatureBroken, SignatureNotTaken
-from shared.eds.trust import NO_TRUST, TrustConfig, ocsp_unavailable
+from shared.eds.trust import EMPTY_TRUST_CONFIG, TrustConfig, raise_ocsp_unavailable
 from tests.eds.keys import NOW, OCSP_GOOD, OCSP_REVOKED, FakeAuthority
 
 TEXT = "Шарт № 1"
@@ -28,10 +28,10 @@ def make_trust_config(authority: FakeAuthority, status=OCSP_GOOD) -> TrustConfig
 
 async def verify_and_collect_evidence(trust: TrustConfig, signature: str) -> Evidence:
     notary = SignatureVerifier(trust)
-    return await notary.collect_evidence(await notary.verify(TEXT, signature, NOW), NOW)
+    return await notary.collect_signature_evidence(await notary.verify_signature(TEXT, signature, NOW), NOW)
 
 
-def sign_as_pem(person: CertificateHolder) -> str:
+def sign_as_pem(person: CertificateWithKey) -> str:
     from asn1crypto import pem
 
     return pem.armor("CMS", person.sign(TEXT.encode(), NOW)).decode()
@@ -43,12 +43,12 @@ async def test_evidence_verifies_as_of_the_day_of_signing(kind: str) -> None:
     authority = FakeAuthority(kind)
     person = authority.issue_person(term=(NOW - timedelta(days=300), NOW + timedelta(days=30)))
     evidence = await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(person))
-    signed, at = evidence.verify_as_of_signing(TEXT)
+    signed, at = evidence.verify_at_signing_time(TEXT)
     assert (signed.holder.name, at) == ("БЕЙСЕНОВ АСҚАР", NOW)
     with pytest.raises(SignatureBroken):
-        evidence.verify_as_of_signing(TEXT + ".")
+        evidence.verify_at_signing_time(TEXT + ".")
     with pytest.raises(SignatureBroken):  # the signed cover text does not list the digest of the other text
-        evidence.model_copy(update={"text": TEXT}).verify_as_of_signing("Шарт № 2")
+        evidence.model_copy(update={"text": TEXT}).verify_at_signing_time("Шарт № 2")
 
 
 async def test_base64_signature_may_contain_line_breaks() -> None:
@@ -64,8 +64,10 @@ async def test_signature_is_valid_if_the_certificate_expired_before_the_ocsp_res
         authority.issue_person(term=(NOW - 99 * hour, NOW - hour)),
         SignatureVerifier(make_trust_config(authority)),
     )
-    evidence = await verifier.collect_evidence(await verifier.verify(TEXT, sign_as_pem(person), NOW - 2 * hour), NOW)
-    assert evidence.verify_as_of_signing(TEXT)[1] == NOW
+    evidence = await verifier.collect_signature_evidence(
+        await verifier.verify_signature(TEXT, sign_as_pem(person), NOW - 2 * hour), NOW
+    )
+    assert evidence.verify_at_signing_time(TEXT)[1] == NOW
 
 
 class TestUnconfirmedCertificate:
@@ -78,14 +80,14 @@ class TestUnconfirmedCertificate:
 
     async def test_unreachable_authority_gives_a_retryable_503(self) -> None:
         authority = FakeAuthority("gost")
-        silent = replace(make_trust_config(authority), query_ocsp=ocsp_unavailable)
+        silent = replace(make_trust_config(authority), query_ocsp=raise_ocsp_unavailable)
         with pytest.raises(RevocationUnknown) as unknown:
             await verify_and_collect_evidence(silent, sign_as_pem(authority.issue_person()))
         assert (unknown.value.status, unknown.value.retry_after) == (503, 10)
 
     async def test_installation_without_trusted_authorities_accepts_no_signature(self) -> None:
         with pytest.raises(SignatureNotTaken):
-            await verify_and_collect_evidence(NO_TRUST, sign_as_pem(FakeAuthority("gost").issue_person()))
+            await verify_and_collect_evidence(EMPTY_TRUST_CONFIG, sign_as_pem(FakeAuthority("gost").issue_person()))
 
 
 async def test_endless_verification_is_killed_and_the_next_one_works(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -100,7 +102,7 @@ async def test_endless_verification_is_killed_and_the_next_one_works(monkeypatch
 
 async def test_verification_is_retried_after_the_worker_process_was_killed() -> None:
     authority = FakeAuthority("gost")
-    os.kill(notary._shared_pool().submit(os.getpid).result(), signal.SIGKILL)
+    os.kill(notary._get_shared_worker_pool().submit(os.getpid).result(), signal.SIGKILL)
     assert await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(authority.issue_person()))
 
 

@@ -8,9 +8,9 @@ import pytest
 import yaml
 from asn1crypto import pem
 
-from reglament.demo.certificate_authority import DemonstrationAuthority
-from reglament.demo.certificates import AUTHORITY_KEY_USAGE, CertificateHolder
-from shared.eds.trust import NO_TRUST, load_trust_config, read_trust
+from reglament.demo.certificate_authority import DemoCertificateAuthority
+from reglament.demo.certificates import CERTIFICATE_AUTHORITY_KEY_USAGE, CertificateWithKey
+from shared.eds.trust import EMPTY_TRUST_CONFIG, load_trust_config, read_trust_config_file
 from shared.procedure.editions import InvalidRegulation
 from tests.eds.keys import FakeAuthority, get_test_key
 from tests.support.stores import FixedClock
@@ -18,7 +18,7 @@ from tests.support.stores import FixedClock
 VALID_CONFIG = {"signatures": "eds", "roots": ["root.cer"], "issuers": ["issuer.cer"], "ocsp": "http://127.0.0.1:1/"}
 
 
-def write_trust_file(folder: Path, root: CertificateHolder, issuer: CertificateHolder, **overrides: object) -> Path:
+def write_trust_file(folder: Path, root: CertificateWithKey, issuer: CertificateWithKey, **overrides: object) -> Path:
     (folder / "root.cer").write_bytes(root.certificate.der)
     (folder / "issuer.cer").write_bytes(pem.armor("CERTIFICATE", issuer.certificate.der))
     path = folder / "eds.yaml"
@@ -26,20 +26,22 @@ def write_trust_file(folder: Path, root: CertificateHolder, issuer: CertificateH
     return path
 
 
-def make_issuer(root: CertificateHolder) -> CertificateHolder:
+def make_issuer(root: CertificateWithKey) -> CertificateWithKey:
     subject = {"common_name": "ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ", "country_name": "KZ"}
-    return root.issue(subject, get_test_key("gost", "issuer"), usage=AUTHORITY_KEY_USAGE, purposes=())
+    return root.issue_certificate(
+        subject, get_test_key("gost", "issuer"), usage=CERTIFICATE_AUTHORITY_KEY_USAGE, purposes=()
+    )
 
 
 def trust_file_error(path: Path) -> str:
     with pytest.raises(InvalidRegulation) as error:
-        read_trust(path)
+        read_trust_config_file(path)
     return str(error.value)
 
 
 def test_trust_file_gives_the_issuers_and_the_signature_policy(tmp_path: Path) -> None:
     root = FakeAuthority("gost").root
-    config = read_trust(write_trust_file(tmp_path, root, make_issuer(root)))
+    config = read_trust_config_file(write_trust_file(tmp_path, root, make_issuer(root)))
     assert (config.signatures, [certificate.holder.name for certificate in config.issuers]) == (
         "eds",
         ["ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ"],
@@ -53,12 +55,14 @@ def test_certificates_are_read_from_pem_bundles_and_bare_base64(tmp_path: Path) 
         BOM_UTF8 + b"".join(pem.armor("CERTIFICATE", certificate.der) for certificate in both)
     )
     (tmp_path / "root.txt").write_bytes(encodebytes(root.certificate.der))
-    assert [*read_trust(write_trust_file(tmp_path, root, root, roots="root.txt", issuers=["both.pem"])).issuers] == both
+    assert [
+        *read_trust_config_file(write_trust_file(tmp_path, root, root, roots="root.txt", issuers=["both.pem"])).issuers
+    ] == both
 
 
 def test_no_authority_is_trusted_without_a_trust_file(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("REGLAMENT_EDS", raising=False)
-    assert load_trust_config() == NO_TRUST
+    assert load_trust_config() == EMPTY_TRUST_CONFIG
 
 
 def test_issuer_not_certified_by_a_root_is_refused(tmp_path: Path) -> None:
@@ -75,7 +79,7 @@ def test_personal_certificate_is_refused_as_an_issuer(tmp_path: Path) -> None:
 
 def test_a_demonstrations_authority_is_refused(tmp_path: Path) -> None:
     """A demonstration's emulator signs in any person's name."""
-    demo_root = DemonstrationAuthority(b"somebody's", FixedClock()).root
+    demo_root = DemoCertificateAuthority(b"somebody's", FixedClock()).root
     assert "belongs to a demonstration" in trust_file_error(write_trust_file(tmp_path, demo_root, demo_root))
 
 

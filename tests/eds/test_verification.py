@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from reglament.demo.certificates import SIGNER_KEY_USAGE, CertificateHolder
+from reglament.demo.certificates import SIGNER_KEY_USAGE, CertificateWithKey
 from shared.eds.refusals import (
     CertificateExpired,
     CertificateNotForSigning,
@@ -26,7 +26,7 @@ def authority(request: pytest.FixtureRequest) -> FakeAuthority:
     return FakeAuthority(request.param)
 
 
-def sign_and_verify(authority: FakeAuthority, person: CertificateHolder, text: bytes = TEXT, at=NOW):
+def sign_and_verify(authority: FakeAuthority, person: CertificateWithKey, text: bytes = TEXT, at=NOW):
     return verify_cms_signature(text, person.sign(TEXT, NOW), [authority.root.certificate], at)
 
 
@@ -112,8 +112,8 @@ class TestOcspResponse:
         self,
         authority: FakeAuthority,
         status,
-        responder: CertificateHolder | None = None,
-        subject: CertificateHolder | None = None,
+        responder: CertificateWithKey | None = None,
+        subject: CertificateWithKey | None = None,
         at=NOW,
     ):
         verified, queried = (

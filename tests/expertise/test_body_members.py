@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from services.expertise.projections import project_sitting_members
+from services.expertise.projections import build_invited_members_read_model_row
 from shared.contracts.schema import EXAMPLES
 
 SITTING = "5f0c7c1e-2d4a-4b57-9a60-0000000000e1"
@@ -25,5 +25,7 @@ def test_letter_events_do_not_change_a_sittings_members(letter: str) -> None:
         build_event_row("SittingScheduled", 1, place="first"),
         build_event_row("SittingScheduled", 2, members=[SITTING]),
     ]
-    [seats] = project_sitting_members(SITTING, [*scheduled, *(build_event_row(letter, n) for n in (1, 2, 3))], None)
+    [seats] = build_invited_members_read_model_row(
+        SITTING, [*scheduled, *(build_event_row(letter, n) for n in (1, 2, 3))], None
+    )
     assert [str(member) for member in seats["members"]] == [SITTING]

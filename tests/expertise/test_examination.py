@@ -46,7 +46,7 @@ def build_opened_examination() -> Examination:
 def build_examination_with_experts() -> Examination:
     """Build an examination that Laura leads, with Viktor as the second expert."""
     examination = build_opened_examination()
-    examination.name_experts((LAURA, VIKTOR), LAURA, NOW)
+    examination.assign_experts((LAURA, VIKTOR), LAURA, NOW)
     return examination
 
 
@@ -60,13 +60,13 @@ def build_examination_with_opinions() -> Examination:
 
 def build_examination_with_conflict() -> Examination:
     examination = build_examination_with_opinions()
-    examination.declare_conflict(VIKTOR, Personal(person=VIKTOR, text="a cousin"), NOW)
+    examination.declare_conflict_of_interest(VIKTOR, Personal(person=VIKTOR, text="a cousin"), NOW)
     return examination
 
 
 def build_concluded_examination() -> Examination:
     examination = build_examination_with_opinions()
-    examination.conclude(LAURA, build_findings(), NOW)
+    examination.file_conclusion(LAURA, build_findings(), NOW)
     return examination
 
 
@@ -81,23 +81,23 @@ class TestOpenedExamination:
 
     def test_lead_must_be_one_of_the_experts(self) -> None:
         with pytest.raises(LeadNotAmongThem):
-            build_opened_examination().name_experts((LAURA,), VIKTOR, NOW)
+            build_opened_examination().assign_experts((LAURA,), VIKTOR, NOW)
 
     def test_one_expert_may_examine_alone(self) -> None:
         examination = build_opened_examination()
-        examination.name_experts((LAURA,), LAURA, NOW)
+        examination.assign_experts((LAURA,), LAURA, NOW)
         assert (examination.experts, examination.lead) == ((LAURA,), LAURA)
 
 
 class TestAssignedExperts:
     def test_assigning_the_same_experts_again_changes_nothing(self) -> None:
         examination = build_examination_with_experts()
-        examination.name_experts((LAURA, VIKTOR), LAURA, NOW)
+        examination.assign_experts((LAURA, VIKTOR), LAURA, NOW)
         assert get_event_names(examination) == ["Opened", "ExpertsNamed"]
 
     def test_assigning_different_experts_is_refused(self) -> None:
         with pytest.raises(ExpertsNamedAlready):
-            build_examination_with_experts().name_experts((SAULE,), SAULE, NOW)
+            build_examination_with_experts().assign_experts((SAULE,), SAULE, NOW)
 
     def test_unassigned_expert_cannot_give_an_opinion(self) -> None:
         with pytest.raises(NotItsExpert):
@@ -123,12 +123,12 @@ class TestAssignedExperts:
         examination = build_examination_with_experts()
         examination.give_opinion(LAURA, build_findings(), NOW)
         with pytest.raises(OpinionsMissing) as refused:
-            examination.conclude(LAURA, build_findings(), NOW)
+            examination.file_conclusion(LAURA, build_findings(), NOW)
         assert refused.value.params == {"experts": [VIKTOR]}
 
     def test_only_the_lead_files_the_conclusion(self) -> None:
         with pytest.raises(NotItsLead):
-            build_examination_with_opinions().conclude(VIKTOR, build_findings(), NOW)
+            build_examination_with_opinions().file_conclusion(VIKTOR, build_findings(), NOW)
 
 
 class TestConflictOfInterest:
@@ -141,13 +141,13 @@ class TestConflictOfInterest:
 
     def test_conclusion_waits_until_a_conflicted_expert_is_replaced(self) -> None:
         with pytest.raises(ConflictsOpen):
-            build_examination_with_conflict().conclude(LAURA, build_findings(), NOW)
+            build_examination_with_conflict().file_conclusion(LAURA, build_findings(), NOW)
 
     def test_conflicted_expert_can_be_replaced(self) -> None:
         examination = build_examination_with_conflict()
         examination.replace_expert(VIKTOR, SAULE, build_reason(VIKTOR, "a conflict"), NOW)
         examination.give_opinion(SAULE, build_findings(), NOW)
-        examination.conclude(LAURA, build_findings(), NOW)
+        examination.file_conclusion(LAURA, build_findings(), NOW)
         assert examination.experts == (LAURA, SAULE)
         assert len(examination.conclusions) == 1
 
@@ -165,13 +165,13 @@ class TestConflictOfInterest:
 class TestFiledConclusion:
     def test_filing_the_same_conclusion_again_changes_nothing(self) -> None:
         examination = build_concluded_examination()
-        examination.conclude(LAURA, build_findings(), NOW)
+        examination.file_conclusion(LAURA, build_findings(), NOW)
         assert get_event_names(examination)[-1:] == ["Concluded"]
         assert len(examination.conclusions) == 1
 
     def test_filing_a_different_conclusion_is_refused(self) -> None:
         with pytest.raises(ConclusionFiled):
-            build_concluded_examination().conclude(LAURA, build_findings(recommended=False), NOW)
+            build_concluded_examination().file_conclusion(LAURA, build_findings(recommended=False), NOW)
 
     def test_opinions_and_experts_are_frozen_after_the_conclusion(self) -> None:
         with pytest.raises(ConclusionFiled):
@@ -179,25 +179,27 @@ class TestFiledConclusion:
         with pytest.raises(ConclusionFiled):
             build_concluded_examination().replace_expert(VIKTOR, SAULE, build_reason(VIKTOR, "too late"), NOW)
         with pytest.raises(ConclusionFiled):
-            build_concluded_examination().declare_conflict(VIKTOR, Personal(person=VIKTOR, text="too late"), NOW)
+            build_concluded_examination().declare_conflict_of_interest(
+                VIKTOR, Personal(person=VIKTOR, text="too late"), NOW
+            )
 
     def test_correction_is_a_new_version_that_refers_to_the_previous_one(self) -> None:
         examination = build_concluded_examination()
-        examination.correct(LAURA, build_findings(points={"novelty": 1}), "a sum was wrong", NOW)
+        examination.correct_conclusion(LAURA, build_findings(points={"novelty": 1}), "a sum was wrong", NOW)
         first, second = examination.conclusions
         assert (first.number, first.corrects, first.findings.points["novelty"]) == (1, None, 4)
         assert (second.number, second.corrects, second.reason) == (2, first.digest, "a sum was wrong")
 
     def test_correction_with_unchanged_findings_changes_nothing(self) -> None:
         examination = build_concluded_examination()
-        examination.correct(LAURA, build_findings(), "nothing was wrong", NOW)
+        examination.correct_conclusion(LAURA, build_findings(), "nothing was wrong", NOW)
         assert len(examination.conclusions) == 1
 
     def test_correction_leaves_the_first_versions_text_unchanged(self) -> None:
         examination = build_concluded_examination()
-        before = examination.build_text(examination.conclusions[0].findings)
-        examination.correct(LAURA, build_findings(points={"novelty": 1}), "a sum was wrong", NOW)
-        assert examination.build_text(examination.conclusions[0].findings) == before
+        before = examination.build_conclusion_json(examination.conclusions[0].findings)
+        examination.correct_conclusion(LAURA, build_findings(points={"novelty": 1}), "a sum was wrong", NOW)
+        assert examination.build_conclusion_json(examination.conclusions[0].findings) == before
 
 
 class TestExaminationLegalTime:
@@ -208,7 +210,7 @@ class TestExaminationLegalTime:
 
     def build_examination(self) -> Examination:
         examination = build_opened_examination()
-        examination.name_experts((LAURA, VIKTOR), LAURA, self.november(15))
+        examination.assign_experts((LAURA, VIKTOR), LAURA, self.november(15))
         examination.give_opinion(VIKTOR, build_findings(), self.november(20))
         examination.give_opinion(LAURA, build_findings(), self.november(18))
         return examination
@@ -229,24 +231,26 @@ class TestExaminationLegalTime:
 
     def test_after_filing_everything_must_be_dated_after_the_last_version(self) -> None:
         examination = self.build_examination()
-        examination.conclude(LAURA, build_findings(), self.november(22))
-        examination.correct(LAURA, build_findings(points={"novelty": 1}), "a sum was wrong", self.november(25))
+        examination.file_conclusion(LAURA, build_findings(), self.november(22))
+        examination.correct_conclusion(
+            LAURA, build_findings(points={"novelty": 1}), "a sum was wrong", self.november(25)
+        )
         assert examination.get_earliest_legal_time(after_all_activity=False) == self.november(25)
 
 
 class TestBeforeAnythingIsFiled:
     def test_correction_is_refused_before_a_conclusion_is_filed(self) -> None:
         with pytest.raises(NothingFiled):
-            build_examination_with_opinions().correct(LAURA, build_findings(), "early", NOW)
+            build_examination_with_opinions().correct_conclusion(LAURA, build_findings(), "early", NOW)
 
 
 class TestConclusionText:
     def test_conclusion_text_is_canonical_json(self) -> None:
         examination = build_opened_examination()
-        examination.name_experts((LAURA,), LAURA, NOW)
+        examination.assign_experts((LAURA,), LAURA, NOW)
         examination.give_opinion(LAURA, build_findings("good"), NOW)
         findings_json = '{"points":{"feasibility":2,"novelty":4},"recommended":true,"words":"good"}'
-        assert examination.build_text(build_findings("good")) == (
+        assert examination.build_conclusion_json(build_findings("good")) == (
             f'{{"application":"{APPLICATION}","conclusion":{findings_json},"corrects":null,'
             f'"materials":["{"a" * 64}"],"opinions":{{"{LAURA}":{findings_json}}},"reason":null}}'
         )

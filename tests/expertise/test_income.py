@@ -9,7 +9,13 @@ import pytest
 from services.expertise.report.income import assess_income, build_income_details
 from shared.contracts.personal import Personal
 from shared.procedure.benefits import Means
-from shared.procedure.figures import Figure, InvalidFigures, MissingFigure, get_figure, load_figures
+from shared.procedure.figures import (
+    InvalidReferenceAmountsFile,
+    MissingFigure,
+    ReferenceAmount,
+    get_reference_amount,
+    load_reference_amounts,
+)
 
 MEANS = Means.model_validate({"months": 3, "at_most": {"percent": 60, "of": "minimum"}, "assumed": True})
 DAY = date(2031, 3, 3)
@@ -33,11 +39,11 @@ def test_income_threshold_is_exact_to_the_tiyn() -> None:
     Both incomes round to 11 400.00 a head.
     """
     four = [Decimal(0)] * 4
-    assert assess_income(MEANS, [Decimal("171000.00"), *four], get_figure("minimum", DAY)) == (
+    assert assess_income(MEANS, [Decimal("171000.00"), *four], get_reference_amount("minimum", DAY)) == (
         "positive",
         Decimal("11400.00"),
     )
-    assert assess_income(MEANS, [Decimal("171000.01"), *four], get_figure("minimum", DAY)) == (
+    assert assess_income(MEANS, [Decimal("171000.01"), *four], get_reference_amount("minimum", DAY)) == (
         "negative",
         Decimal("11400.00"),
     )
@@ -46,7 +52,7 @@ def test_income_threshold_is_exact_to_the_tiyn() -> None:
 def test_income_details_include_the_threshold_and_its_source() -> None:
     person = "00000000-0000-0000-0000-000000000001"
     details = build_income_details(
-        MEANS, 5, Personal.model_validate({"person": person, "text": "11400.00"}), get_figure("minimum", DAY)
+        MEANS, 5, Personal.model_validate({"person": person, "text": "11400.00"}), get_reference_amount("minimum", DAY)
     )
     assert (details.at_most, details.percent, details.figure, details.source) == (
         "11400.00",
@@ -58,22 +64,22 @@ def test_income_details_include_the_threshold_and_its_source() -> None:
 
 def test_missing_figure_is_refused_with_its_title() -> None:
     with pytest.raises(MissingFigure) as refused:
-        get_figure("minimum", date(2030, 12, 31))
-    assert refused.value.params["figure"] == load_figures()["minimum"].title
+        get_reference_amount("minimum", date(2030, 12, 31))
+    assert refused.value.params["figure"] == load_reference_amounts()["minimum"].title
 
 
 def test_a_yearly_figure_ends_with_its_year_unless_the_next_is_entered() -> None:
     code, new_year = "minimum-south-kazakhstan", date(2019, 1, 1)
-    assert get_figure(code, date(2018, 12, 31)).tenge == 28284
+    assert get_reference_amount(code, date(2018, 12, 31)).tenge == 28284
     with pytest.raises(MissingFigure):
-        get_figure(code, new_year)
-    entered = {code: {new_year: Figure.model_validate({"tenge": "30000", "source": "statistics"})}}
-    assert [get_figure(code, day, entered).tenge for day in (date(2018, 12, 31), new_year)] == [28284, 30000]
+        get_reference_amount(code, new_year)
+    entered = {code: {new_year: ReferenceAmount.model_validate({"tenge": "30000", "source": "statistics"})}}
+    assert [get_reference_amount(code, day, entered).tenge for day in (date(2018, 12, 31), new_year)] == [28284, 30000]
 
 
 def test_invalid_figures_file_is_named_in_the_error(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     invalid_file = tmp_path / "wrong.yaml"
     invalid_file.write_text(FIGURES_YAML.replace('"19000"', '"-1"'))
     monkeypatch.setenv("REGLAMENT_FIGURES", str(invalid_file))
-    with pytest.raises(InvalidFigures, match=r"wrong\.yaml: minimum\.since"):
-        load_figures()
+    with pytest.raises(InvalidReferenceAmountsFile, match=r"wrong\.yaml: minimum\.since"):
+        load_reference_amounts()

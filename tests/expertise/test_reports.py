@@ -16,7 +16,7 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller, NotYourProvider
 from shared.kernel.commands.idempotency import CommandResult
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.procedure.act import Office
 from shared.web.commands import ActorContext
 from tests.notification.story import DOCUMENT_ISSUER, PROCEDURE, CaseStory, official_caller, utc
@@ -44,7 +44,7 @@ def build_actions_with_reports() -> dict[str, object]:
 
 
 @pytest.fixture
-async def node_and_story(postgres: EmbeddedPostgres) -> AsyncIterator[tuple[Node, CaseStory]]:
+async def node_and_story(postgres: EmbeddedPostgres) -> AsyncIterator[tuple[ServiceNode, CaseStory]]:
     store, vault = await open_empty_store(postgres, "expertise"), await open_empty_vault(postgres)
     node = build(store, vault, FixedClock(utc(11, 28, 4)))
     await node.start()
@@ -59,7 +59,7 @@ async def node_and_story(postgres: EmbeddedPostgres) -> AsyncIterator[tuple[Node
 
 
 async def file_test_report(
-    node: Node, story: CaseStory, by: Caller, step: str, outcome: str = "positive"
+    node: ServiceNode, story: CaseStory, by: Caller, step: str, outcome: str = "positive"
 ) -> CommandResult:
     command = FileReport.model_validate({"step": step, "outcome": outcome, "findings": "Үй-жай орнында қаралды."})
 
@@ -69,7 +69,7 @@ async def file_test_report(
     return await node.execute(filing, SYSTEM_ACTOR)
 
 
-async def test_each_official_files_the_report_of_their_role(node_and_story: tuple[Node, CaseStory]) -> None:
+async def test_each_official_files_the_report_of_their_role(node_and_story: tuple[ServiceNode, CaseStory]) -> None:
     node, story = node_and_story
     await story.admit()
     await file_test_report(node, story, official_caller(Role.CHANCELLERY), "income", "negative")
@@ -81,7 +81,7 @@ async def test_each_official_files_the_report_of_their_role(node_and_story: tupl
     ]
 
 
-async def test_findings_are_encrypted_with_the_applicants_key(node_and_story: tuple[Node, CaseStory]) -> None:
+async def test_findings_are_encrypted_with_the_applicants_key(node_and_story: tuple[ServiceNode, CaseStory]) -> None:
     node, story = node_and_story
     await story.admit()
     await file_test_report(node, story, official_caller(Role.EXECUTOR), "inspection")
@@ -91,7 +91,7 @@ async def test_findings_are_encrypted_with_the_applicants_key(node_and_story: tu
 
 
 async def test_report_is_refused_for_another_role_twice_or_before_the_check(
-    node_and_story: tuple[Node, CaseStory],
+    node_and_story: tuple[ServiceNode, CaseStory],
 ) -> None:
     node, story = node_and_story
     with pytest.raises(StepNotOpenYet):
@@ -106,7 +106,7 @@ async def test_report_is_refused_for_another_role_twice_or_before_the_check(
         await file_test_report(node, story, official_caller(Role.EXECUTOR), "inspection", "negative")
 
 
-async def test_only_an_offices_own_officials_file_its_report(node_and_story: tuple[Node, CaseStory]) -> None:
+async def test_only_an_offices_own_officials_file_its_report(node_and_story: tuple[ServiceNode, CaseStory]) -> None:
     node, story = node_and_story
     await story.admit()
     with pytest.raises(NotYourProvider):
@@ -116,7 +116,9 @@ async def test_only_an_offices_own_officials_file_its_report(node_and_story: tup
     await file_test_report(node, story, official_caller(Role.EXECUTOR, "fire-service"), "fire")
 
 
-async def test_office_can_read_the_case_once_its_report_step_opens(node_and_story: tuple[Node, CaseStory]) -> None:
+async def test_office_can_read_the_case_once_its_report_step_opens(
+    node_and_story: tuple[ServiceNode, CaseStory],
+) -> None:
     node, story = node_and_story
     inspector = official_caller(Role.EXECUTOR, "fire-service")
     with pytest.raises(NotYourProvider):

@@ -14,12 +14,12 @@ from uuid import UUID, uuid5
 from deploy.postgres.embedded import EmbeddedPostgres
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.kernel.store.vault import Vault
-from shared.telemetry.correlation import use_correlation
+from shared.kernel.store.vault import KeyVault
+from shared.telemetry.correlation import use_correlation_id
 from shared.transport.copying import copy_events_forever
 from tests.faults import damage
 from tests.faults.journal import SentCommand
@@ -49,7 +49,7 @@ class Crash(BaseException):
     """Simulates the sudden death of the process. It is a BaseException, so that error handlers do not catch it."""
 
 
-async def load_no_context(_: EventStore, __: Vault, ___: Sequence[EventRow]) -> None: ...
+async def load_no_context(_: EventStore, __: KeyVault, ___: Sequence[EventRow]) -> None: ...
 
 
 def fold_event_count(subject: str, rows: list[EventRow], _: Any) -> ReadModelRows:
@@ -67,10 +67,10 @@ class CrashableSystem:
     """
 
     stores: dict[str, EventStore]
-    vault: Vault
+    vault: KeyVault
     link: KafkaLink | None
     rng: random.Random = field(default_factory=random.Random)
-    nodes: dict[str, Node] = field(default_factory=dict)
+    nodes: dict[str, ServiceNode] = field(default_factory=dict)
     commands: list[SentCommand] = field(default_factory=list)
     armed_failpoint: str = ""
     crashed: asyncio.Event = field(default_factory=asyncio.Event)
@@ -80,8 +80,10 @@ class CrashableSystem:
         opened_stores = {
             name: await EventStore(name, store.dsn, pool_size=4).open() for name, store in self.stores.items()
         }
-        intake = Node(build_minimal_service("intake"), opened_stores["intake"], self.vault, FixedClock(), REACTIONS)
-        commission = Node(
+        intake = ServiceNode(
+            build_minimal_service("intake"), opened_stores["intake"], self.vault, FixedClock(), REACTIONS_BY_EVENT_NAME
+        )
+        commission = ServiceNode(
             build_minimal_service("commission"),
             opened_stores["commission"],
             self.vault,
@@ -138,7 +140,7 @@ class CrashableSystem:
         self.commands.append(SentCommand(str(key), "POST /admission", "body", *result))
 
     async def _perform(self, key: UUID, application: str) -> tuple[str, str]:
-        with use_correlation(key):
+        with use_correlation_id(key):
             request = build_admit_command(application), SYSTEM_ACTOR, IdempotencyKey("clerk", str(key), "body")
             command_result = await self.nodes["intake"].execute(*request)
         return command_result.result, command_result.token
@@ -175,7 +177,7 @@ def crash_if_armed(point: str) -> None:
         raise Crash(point)
 
 
-REACTIONS = {"ApplicationAdmitted": when_admitted_then_note}
+REACTIONS_BY_EVENT_NAME = {"ApplicationAdmitted": when_admitted_then_note}
 
 
 async def start_crashable_system(postgres: EmbeddedPostgres, link: KafkaLink | None) -> CrashableSystem:

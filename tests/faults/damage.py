@@ -12,7 +12,7 @@ from uuid import UUID
 
 from shared.contracts.topics import READERS
 from shared.kernel.checks.stream_integrity import find_stream_problems
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
 from shared.kernel.subscriptions import held_events
@@ -107,14 +107,14 @@ async def list_stuck(store: EventStore) -> list[str]:
     """Describe the events that subscriptions hold back, and the dead-lettered records."""
     held_lines = [
         f"{store.service}: {h.subscription} holds back {h.event_id}: {h.error or h.awaits}"
-        for h in await held_events.list_held(store, True)
+        for h in await held_events.list_held_back_events(store, True)
     ]
     return held_lines + [
         f"{store.service}: a record of {p.location.topic} is parked: {p.reason}" for p in await list_dead_letters(store)
     ]
 
 
-async def check_read_models(node: Node) -> list[str]:
+async def check_read_models(node: ServiceNode) -> list[str]:
     """Rebuild each read model, and report those whose rows changed."""
     problems = []
     for projector in node.projectors:
@@ -125,7 +125,7 @@ async def check_read_models(node: Node) -> list[str]:
     return problems
 
 
-async def list_lagging(nodes: Mapping[str, Node]) -> list[str]:
+async def list_lagging(nodes: Mapping[str, ServiceNode]) -> list[str]:
     """Report the copies, reactions and projections that have not caught up yet.
 
     The stores cannot be read at the same instant, so any write during the check also counts as lag. Otherwise a

@@ -10,7 +10,7 @@ from pathlib import Path
 import httpx
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.example_case_loading import load_example_case
 from tests.faults import damage
 from tests.faults.in_process import PROCEDURE, InProcessSystem, run_in_process_system
 from tests.faults.journal import Journal, RetryingTransport
@@ -31,9 +31,9 @@ class FaultRun:
     async def inject_while_cases_run(self, inject_fault: Callable[[], Awaitable[None]]) -> None:
         """Play one case of each kind concurrently, inject the fault while they run, and wait until all have ended."""
         stories = [
-            RealTimeDriver(self.in_process.stage, load_worked_case(PROCEDURE, name)[1]) for name in WORKED_CASE_NAMES
+            RealTimeDriver(self.in_process.stage, load_example_case(PROCEDURE, name)[1]) for name in WORKED_CASE_NAMES
         ]
-        playing = [asyncio.ensure_future(story.play()) for story in stories]
+        playing = [asyncio.ensure_future(story.play_all_actions()) for story in stories]
         await eventually(lambda: asyncio.sleep(0, any(story.application for story in stories)))
         await inject_fault()
         await asyncio.gather(*playing)

@@ -14,12 +14,12 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
-from reglament.demo.driver import CaseDriver
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
 from reglament.embedded.system import EmbeddedSystem
-from reglament.storage.home import Home
-from services.notification.reactions import REACTIONS
+from reglament.storage.home import InstallationHome
+from services.notification.reactions import REACTIONS_BY_EVENT_NAME
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.reactions import Reaction
@@ -41,9 +41,9 @@ class InProcessSystem:
     def operator(self) -> Client:
         return self.stage.operator
 
-    async def play_acts(self, *acts: str, driver: CaseDriver | None = None) -> CaseDriver:
+    async def play_acts(self, *acts: str, driver: ExampleCaseDriver | None = None) -> ExampleCaseDriver:
         """Play these acts of a granted case, on a new case or on `driver`'s. Do not wait for their effects."""
-        story = driver or RealTimeDriver(self.stage, load_worked_case(PROCEDURE, "granted")[1])
+        story = driver or RealTimeDriver(self.stage, load_example_case(PROCEDURE, "granted")[1])
         for act in (a for a in story.worked.acts if a.do in acts):
             now = (await self.stage.now()).astimezone(story.parse_local_time("2019-11-25").tzinfo).replace(tzinfo=None)
             await story.get_action_method(act.do)(act.model_copy(update={"at": now.isoformat(), "receipt": None}))
@@ -72,14 +72,16 @@ async def run_in_process_system(
 
     `wrap_transport` wraps the HTTP transport between the clients and the system.
     """
-    home = Home.open(postgres.home, demonstration=True)
+    home = InstallationHome.open(postgres.home, demonstration=True)
     cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
     system = EmbeddedSystem(home, postgres, cluster)
     try:
         transport = wrap_transport(httpx.ASGITransport(await system.start()))
         async with httpx.AsyncClient(base_url="http://house", transport=transport, timeout=60) as http:
-            stage = SharedStage(http, Client(http, home.operator_token()), load_worked_case(PROCEDURE, "granted")[0])
-            await stage.begin(parse_local_time("2019-11-25 09:00", stage.zone))
+            stage = SharedStage(
+                http, Client(http, home.issue_operator_token()), load_example_case(PROCEDURE, "granted")[0]
+            )
+            await stage.begin(parse_local_time("2019-11-25 09:00", stage.time_zone))
             yield InProcessSystem(system, stage)
     finally:
         await system.stop()
@@ -92,7 +94,9 @@ def make_reactions_fail(monkeypatch: pytest.MonkeyPatch, *names: str) -> set[str
     """
     subjects: set[str] = set()
     for name in names:
-        monkeypatch.setitem(REACTIONS, name, partial(_fail_for_subjects, subjects, REACTIONS[name]))
+        monkeypatch.setitem(
+            REACTIONS_BY_EVENT_NAME, name, partial(_fail_for_subjects, subjects, REACTIONS_BY_EVENT_NAME[name])
+        )
     return subjects
 
 

@@ -40,7 +40,7 @@ async def block_wal_growth(postgres: EmbeddedPostgres) -> None:
     """Fill the disk and then use up the current WAL file, so that PostgreSQL fails at once."""
     fill_disk(postgres.folder)
     with suppress(OSError, asyncpg.PostgresError, asyncpg.InterfaceError):
-        connection = await asyncpg.connect(postgres.dsn("postgres"))
+        connection = await asyncpg.connect(postgres.build_database_dsn("postgres"))
         for _ in range(20):
             await connection.execute("select pg_logical_emit_message(true, 'full', repeat('x', 4000000))")
     await eventually(lambda: asyncio.sleep(0, not postgres.is_running))

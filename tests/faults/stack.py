@@ -14,7 +14,7 @@ from typing import Any, Self
 import httpx
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.stack.control import ProcessRow, StackNotRunning, read_state
+from reglament.stack.control import ProcessStatus, StackNotRunning, read_stack_state
 from tests.faults.process import REGLAMENT_EXECUTABLE, ProcessIdentity, find_free_port
 from tests.faults.process import find_process_tree as family_of
 from tests.faults.process import identify_process as process_of
@@ -67,10 +67,10 @@ class StackProcess:
         overrides = {"REGLAMENT_HOME": str(self.home), "PORT": str(self.port), "OTEL_EXPORTER_OTLP_ENDPOINT": ""}
         return {name: value for name, value in os.environ.items() if name != "KAFKA_BOOTSTRAP"} | overrides
 
-    def list_processes(self) -> list[ProcessRow]:
+    def list_processes(self) -> list[ProcessStatus]:
         """Return the stack's long-running processes, as `reglament ps` lists them."""
         try:
-            return read_state(self.home).processes
+            return read_stack_state(self.home).processes
         except StackNotRunning:
             assert self.process.poll() is None, f"it ended by itself:\n{self._output_path.read_text()}"
             return []
@@ -88,7 +88,7 @@ class StackProcess:
             return (await http.get("/ready")).is_success
         return False
 
-    async def kill(self, row: ProcessRow) -> None:
+    async def kill(self, row: ProcessStatus) -> None:
         self.known_processes |= family_of(self.process.pid)
         if row.pid:
             with suppress(ProcessLookupError):
@@ -124,4 +124,4 @@ class AdministratorAccess:
         self._postgres = EmbeddedPostgres(home)
 
     def dsn(self, database: str, user: str = "postgres") -> str:
-        return self._postgres.dsn(database)
+        return self._postgres.build_database_dsn(database)

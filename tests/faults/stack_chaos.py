@@ -13,10 +13,10 @@ from unittest.mock import patch
 import httpx
 
 from reglament.client.client import Client
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import load_worked_case
-from reglament.stack.control import ProcessRow
-from reglament.storage.home import Home
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
+from reglament.stack.control import ProcessStatus
+from reglament.storage.home import InstallationHome
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from tests.faults import damage
 from tests.faults.in_process import PROCEDURE
@@ -64,8 +64,8 @@ class StackChaosRun:
     async def _run(self, kills: int, operations: tuple[Operation, ...]) -> None:
         transport = RetryingTransport(self.journal, self.rng)
         async with httpx.AsyncClient(base_url=self.stack.url, transport=transport, timeout=20) as http:
-            operator = Client(http, Home.open(self.stack.home).operator_token())
-            self.stage = SharedStage(http, operator, load_worked_case(PROCEDURE, "granted")[0])
+            operator = Client(http, InstallationHome.open(self.stack.home).issue_operator_token())
+            self.stage = SharedStage(http, operator, load_example_case(PROCEDURE, "granted")[0])
             await self.stage.begin(parse_local_time("2019-11-25 09:00", "Asia/Almaty"))
             clients = [asyncio.ensure_future(self._run_client(first)) for first in range(CLIENT_COUNT)]
             await self._kill_randomly(kills, operations)
@@ -74,7 +74,9 @@ class StackChaosRun:
                 _describe_stuck_client(outcome) for outcome in await cancel_and_wait(*clients) if outcome is not None
             ]
             if not self.unfinished:
-                self.states = [(name, story.application, await story.fetch_state("")) for name, story in self.cases]
+                self.states = [
+                    (name, story.application, await story.fetch_case_state("")) for name, story in self.cases
+                ]
 
     async def find_damage(self) -> list[str]:
         """Describe everything that was lost, duplicated, altered, reordered, stuck, projected wrongly or ended
@@ -101,9 +103,9 @@ class StackChaosRun:
         for name in islice(cycle(WORKED_CASE_NAMES), first, None):
             if self.finished.is_set():
                 return
-            story = RealTimeDriver(self.stage, load_worked_case(PROCEDURE, name)[1])
+            story = RealTimeDriver(self.stage, load_example_case(PROCEDURE, name)[1])
             self.cases.append((name, story))
-            await story.play()
+            await story.play_all_actions()
 
     async def _kill_randomly(self, kills: int, operations: tuple[Operation, ...]) -> None:
         async with asyncio.TaskGroup() as tasks:
@@ -123,7 +125,7 @@ class StackChaosRun:
         for operation in operations:
             await operation(self.stack)
 
-    async def _measure_recovery(self, victim: ProcessRow) -> None:
+    async def _measure_recovery(self, victim: ProcessStatus) -> None:
         """Record how long the victim takes to work again, or to be removed by scaling down."""
         started_at = time.monotonic()
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):

@@ -9,9 +9,9 @@ from zoneinfo import ZoneInfo
 import httpx
 
 from reglament.client.client import Answered, Client
-from reglament.demo.driver import CaseDriver
+from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.worked_case import CaseAct
+from reglament.demo.example_case import ScriptedCaseAction
 
 SITTING_LEAD_TIME = timedelta(minutes=10)
 """Legal time keeps running during outages, and a sitting must still be in the future when it is finally convened."""
@@ -27,7 +27,7 @@ class SharedStage(DemoEnvironment):
     async def begin(self, day: datetime) -> None:
         """Set the clock from today's date back to the cases' date. This is the only time that it moves back."""
         await super().move_clock(day)
-        await self.prepare(day)
+        await self.prepare_demo_data(day)
 
     async def move_clock(self, to: datetime) -> None:
         async with self.clock_lock:
@@ -42,12 +42,12 @@ class SharedStage(DemoEnvironment):
             return await super().get_client(handle)
 
 
-class RealTimeDriver(CaseDriver):
+class RealTimeDriver(ExampleCaseDriver):
     """Plays a worked case, dating each act at the current legal time instead of its scripted time."""
 
     stage: SharedStage
 
-    async def play(self) -> dict[str, Any]:
+    async def play_all_actions(self) -> dict[str, Any]:
         state: dict[str, Any] = {}
         for act in self.worked.acts:
             now = self._format_local_time(await self.stage.now())
@@ -56,23 +56,23 @@ class RealTimeDriver(CaseDriver):
             )
         return state
 
-    async def fetch_state(self, after: str) -> dict[str, Any]:
+    async def fetch_case_state(self, after: str) -> dict[str, Any]:
         while True:
             try:
-                return await super().fetch_state(after)
+                return await super().fetch_case_state(after)
             except Answered as answered:
                 if answered.status != httpx.codes.NOT_FOUND:
                     raise
             await asyncio.sleep(0.1)  # its registration has not arrived yet
 
-    async def convene(self, act: CaseAct) -> str:
+    async def convene(self, act: ScriptedCaseAction) -> str:
         async with self.stage.clock_lock:
             self.starts_at = await self.stage.now() + SITTING_LEAD_TIME
             return await super().convene(act.model_copy(update={"sitting": self._format_local_time(self.starts_at)}))
 
-    async def sit(self, act: CaseAct) -> str:
+    async def sit(self, act: ScriptedCaseAction) -> str:
         await self.stage.move_clock(self.starts_at)
         return await super().sit(act)
 
     def _format_local_time(self, at: datetime) -> str:
-        return at.astimezone(ZoneInfo(self.stage.zone)).replace(tzinfo=None).isoformat()
+        return at.astimezone(ZoneInfo(self.stage.time_zone)).replace(tzinfo=None).isoformat()

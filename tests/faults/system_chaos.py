@@ -17,14 +17,14 @@ import httpx
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import PostgresCluster
 from reglament.client.client import Client
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import load_worked_case
-from reglament.service_apps import NODE_BUILDERS
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
+from reglament.service_apps import NODE_BUILDER_BY_SERVICE
 from reglament.storage import stores
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from shared.calendar.clock import SystemClock
 from shared.contracts.topics import SERVICES
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from tests.faults import damage
 from tests.faults.in_process import PROCEDURE
 from tests.faults.journal import Journal, RetryingTransport
@@ -63,14 +63,14 @@ class SystemChaosRun:
         """
         transport = RetryingTransport(self.journal, self.rng)
         async with httpx.AsyncClient(base_url=self.system.url, transport=transport, timeout=20) as http:
-            operator = Client(http, Home.open(self.system.home).operator_token())
-            self.stage = SharedStage(http, operator, load_worked_case(PROCEDURE, "granted")[0])
+            operator = Client(http, InstallationHome.open(self.system.home).issue_operator_token())
+            self.stage = SharedStage(http, operator, load_example_case(PROCEDURE, "granted")[0])
             await self.stage.begin(parse_local_time("2019-11-25 09:00", "Asia/Almaty"))
             async with asyncio.TaskGroup() as tasks:
                 for first in range(CLIENT_COUNT):
                     tasks.create_task(self._run_client(first))
                 tasks.create_task(self._kill_randomly(seconds))
-            self.states = [(name, story.application, await story.fetch_state("")) for name, story in self.cases]
+            self.states = [(name, story.application, await story.fetch_case_state("")) for name, story in self.cases]
         await wait_until_caught_up_in_home(self.system.home)
 
     async def _run_client(self, first: int) -> None:
@@ -78,9 +78,9 @@ class SystemChaosRun:
         for name in islice(cycle(WORKED_CASE_NAMES), first, None):
             if self.finished.is_set():
                 return
-            story = RealTimeDriver(self.stage, load_worked_case(PROCEDURE, name)[1])
+            story = RealTimeDriver(self.stage, load_example_case(PROCEDURE, name)[1])
             self.cases.append((name, story))
-            await story.play()
+            await story.play_all_actions()
 
     async def _kill_randomly(self, seconds: float) -> None:
         deadline = time.monotonic() + seconds
@@ -107,11 +107,11 @@ class SystemChaosRun:
 
 
 @asynccontextmanager
-async def open_nodes(cluster: PostgresCluster) -> AsyncIterator[dict[str, Node]]:
+async def open_nodes(cluster: PostgresCluster) -> AsyncIterator[dict[str, ServiceNode]]:
     """Build the services on an installation's databases, without starting them."""
     event_stores = {s: await stores.open_event_store(cluster, s) for s in SERVICES}
     vaults = {s: await stores.open_vault(cluster, s) for s in SERVICES}
-    yield {s: NODE_BUILDERS[s](event_stores[s], vaults[s], SystemClock()) for s in SERVICES}
+    yield {s: NODE_BUILDER_BY_SERVICE[s](event_stores[s], vaults[s], SystemClock()) for s in SERVICES}
     for service in SERVICES:
         await event_stores[service].close()
         await vaults[service].close()

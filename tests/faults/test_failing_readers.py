@@ -4,9 +4,9 @@ from collections.abc import Awaitable, Callable
 
 import pytest
 
-from reglament.demo.driver import CaseDriver
+from reglament.demo.driver import ExampleCaseDriver
 from services.notification.cabinet import projections
-from services.notification.cabinet.state import JsonObject, build_state
+from services.notification.cabinet.state import JsonObject, build_application_state
 from shared.case.case import Case
 from tests.faults.in_process import InProcessSystem, make_reactions_fail
 from tests.support.waiting import eventually
@@ -56,7 +56,7 @@ class TestFailingProjectionForOneCase:
         unlucky = await embedded.play_acts("register")
         await eventually(build_open_step_check(unlucky, "check"))
         with monkeypatch.context() as bug:
-            bug.setattr(projections, "build_state", build_failing_renderer(unlucky.application))
+            bug.setattr(projections, "build_application_state", build_failing_renderer(unlucky.application))
             await embedded.play_acts("check", driver=unlucky)
             lucky = await embedded.play_acts("register", "check")
             await eventually(build_open_step_check(lucky, "convene"))
@@ -76,11 +76,11 @@ def build_notified_check(system: InProcessSystem, application: str) -> Callable[
     return is_notified
 
 
-def build_open_step_check(driver: CaseDriver, step: str) -> Callable[[], Awaitable[bool]]:
+def build_open_step_check(driver: ExampleCaseDriver, step: str) -> Callable[[], Awaitable[bool]]:
     """Return a check that the applicant's cabinet shows this step as the only open one."""
 
     async def is_only_open_step() -> bool:
-        return [s["step"] for s in (await driver.fetch_state(""))["open"]] == [step]
+        return [s["step"] for s in (await driver.fetch_case_state(""))["open"]] == [step]
 
     return is_only_open_step
 
@@ -89,6 +89,6 @@ def build_failing_renderer(application: str) -> Callable[[Case], JsonObject]:
     def faulty(case: Case) -> JsonObject:
         if case.subject == application:
             raise ZeroDivisionError
-        return build_state(case)
+        return build_application_state(case)
 
     return faulty

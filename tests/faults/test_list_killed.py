@@ -13,28 +13,28 @@ import pytest
 from openpyxl import load_workbook
 
 from reglament.client.client import Answered, Client
-from reglament.demo.driver import CaseDriver
+from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import make_valid_number
-from reglament.demo.worked_case import WorkedCase, parse_local_time
-from reglament.demo.worked_cases import load_worked_case
-from reglament.storage.home import Home
+from reglament.demo.example_case import ExampleCase, parse_local_time
+from reglament.demo.example_case_loading import load_example_case
+from reglament.demo.people import make_valid_iin_or_bin
+from reglament.storage.home import InstallationHome
 from tests.faults.process import SystemProcess
 from tests.support.variations import exhaustive_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.server
 
-IINS = sorted({make_valid_number(f"900101{path:05d}") for path in range(30_000, 31_500)})[:1204]
+IINS = sorted({make_valid_iin_or_bin(f"900101{path:05d}") for path in range(30_000, 31_500)})[:1204]
 """The list is processed in thirteen parts, and the last part has four people."""
 REMOVAL_GROUNDS = dict.fromkeys(IINS[100:103], "death") | {IINS[700]: "moved-away"}
 
 
 async def approve_list(
-    stage: DemoEnvironment, worked: WorkedCase, numbers: Sequence[str], struck: Mapping[str, str]
-) -> CaseDriver:
+    stage: DemoEnvironment, worked: ExampleCase, numbers: Sequence[str], struck: Mapping[str, str]
+) -> ExampleCaseDriver:
     """Play a list's case up to its approval, which starts the granting of the benefit."""
-    case = CaseDriver(stage, worked)
+    case = ExampleCaseDriver(stage, worked)
     case.applicant = replace(case.applicant, people=tuple((number, "Адам") for number in numbers))
     executor = await stage.get_client("executor")
     for act in worked.acts[:3]:
@@ -47,13 +47,13 @@ async def approve_list(
     return case
 
 
-async def pay_list(case: CaseDriver) -> list[str]:
+async def pay_list(case: ExampleCaseDriver) -> list[str]:
     """Pay the list once every person on it has been granted the benefit. Return the IINs in the bank's table."""
     executor, path = await case.stage.get_client("executor"), f"/api/commission/v1/lists/{case.application}"
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
         while True:
             with suppress(Answered):
-                await case.fetch_state((await executor.command(f"{path}/payment", {}))["after"])
+                await case.fetch_case_state((await executor.command(f"{path}/payment", {}))["after"])
                 break
             await asyncio.sleep(0.1)
     table = load_workbook(BytesIO((await executor.file(f"{path}/pay-list.xlsx"))[1]))
@@ -73,12 +73,12 @@ async def test_each_person_on_a_list_is_paid_once_despite_kills(mode: str, tmp_p
 
     The other 1 198 are paid 12 704 790 tenge in total.
     """
-    published, worked = load_worked_case("sozak-2015/memorial-days", "granted")
+    published, worked = load_example_case("sozak-2015/memorial-days", "granted")
     with SystemProcess(tmp_path / "home", mode) as system:
         await system.wait_until_ready()
         async with httpx.AsyncClient(base_url=system.url, timeout=60) as http:
-            operator = Client(http, Home.open(system.home).operator_token())
-            stage = await DemoEnvironment(http, operator, published).prepare(
+            operator = Client(http, InstallationHome.open(system.home).issue_operator_token())
+            stage = await DemoEnvironment(http, operator, published).prepare_demo_data(
                 parse_local_time(worked.acts[0].at, published.edition.act.zone)
             )
             assert await pay_list(await approve_list(stage, worked, IINS[200:202], {})) == IINS[200:202]
@@ -92,7 +92,7 @@ async def test_each_person_on_a_list_is_paid_once_despite_kills(mode: str, tmp_p
             assert await pay_list(case) == [
                 number for number in IINS if number not in (*REMOVAL_GROUNDS, *IINS[200:202])
             ]
-            people = (await case.fetch_state(""))["people"]
+            people = (await case.fetch_case_state(""))["people"]
             # 12 726 000 minus 21 210 for the two duplicates
             assert await read_reserved_amount(stage) - before == Decimal("12704790.00")
     totals = (people["proposed"], people["struck"], people["paid"], people["sum"])

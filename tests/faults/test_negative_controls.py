@@ -13,17 +13,17 @@ from aiokafka import AIOKafkaConsumer
 from deploy.postgres.embedded import EmbeddedPostgres
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import (
     CONNECTION_ERRORS,
-    OWN_PUBLIC_EVENTS_FILTER,
-    PUBLIC_EVENTS_FILTER,
+    INTEGRATION_EVENTS_FILTER,
+    OWN_INTEGRATION_EVENTS_FILTER,
     START_POSITION,
     EventStore,
 )
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions.subscription import MOVE_CHECKPOINT_SQL, get_or_create_checkpoint
-from shared.telemetry.correlation import use_correlation
+from shared.telemetry.correlation import use_correlation_id
 from shared.transport.cluster import KafkaCluster, create_topics
 from shared.transport.copying import copy_events_forever
 from tests.faults import damage
@@ -46,14 +46,14 @@ pytestmark = pytest.mark.alone
 class ServicePair:
     """Intake, the commission's store that receives its events, and the responses that the commands got."""
 
-    intake: Node
+    intake: ServiceNode
     commission: EventStore
     commands: list[SentCommand]
 
     async def admit(self, key: str | None = None) -> None:
         """Run a command that writes one more event about an application each time it takes effect."""
         command_key = key or str(uuid4())
-        with use_correlation(UUID(command_key)):
+        with use_correlation_id(UUID(command_key)):
             command_result = await self.intake.execute(
                 build_admit_command(command_key), SYSTEM_ACTOR, IdempotencyKey("clerk", command_key, "body")
             )
@@ -85,8 +85,8 @@ async def open_service_pair(postgres: EmbeddedPostgres) -> AsyncIterator[Service
         await pool.close()
 
 
-def build_node(store: EventStore, vault: Vault) -> Node:
-    return Node(
+def build_node(store: EventStore, vault: KeyVault) -> ServiceNode:
+    return ServiceNode(
         build_minimal_service(store.service),
         store,
         vault,
@@ -97,7 +97,7 @@ def build_node(store: EventStore, vault: Vault) -> Node:
 
 async def set_server_settings(postgres: EmbeddedPostgres, *settings: str) -> None:
     """Change the server's settings, with immediate effect for all sessions."""
-    connection = await asyncpg.connect(postgres.dsn("postgres"))
+    connection = await asyncpg.connect(postgres.build_database_dsn("postgres"))
     try:
         for setting in settings:
             await connection.execute(f"alter system set {setting}")
@@ -133,7 +133,7 @@ class TestCheckpointSavedBeforeEffect:
     async def test_checkpoint_saved_before_effect_loses_events(self, pair: ServicePair) -> None:
         await pair.admit()
         await pair.admit()
-        (_, last) = await pair.intake.store.read_after(START_POSITION, OWN_PUBLIC_EVENTS_FILTER)
+        (_, last) = await pair.intake.store.read_events_after(START_POSITION, OWN_INTEGRATION_EVENTS_FILTER)
         await get_or_create_checkpoint(pair.commission, "copy:intake")
         await pair.commission.pool.execute(
             MOVE_CHECKPOINT_SQL, "copy:intake", *START_POSITION, *last.global_position
@@ -148,8 +148,8 @@ class TestCheckpointSavedBeforeEffect:
 class TestCheckpointSavedAfterEffect:
     async def test_checkpoint_saved_separately_duplicates_a_reaction(self, pair: ServicePair) -> None:
         await pair.admit()
-        effect = await pair.intake.reactor.handle(
-            await pair.intake.store.read_after(START_POSITION, PUBLIC_EVENTS_FILTER)
+        effect = await pair.intake.reactor.handle_events(
+            await pair.intake.store.read_events_after(START_POSITION, INTEGRATION_EVENTS_FILTER)
         )
         assert effect
         async with pair.intake.store.pool.acquire() as connection, connection.transaction():
@@ -203,7 +203,7 @@ class TestWithoutIdempotencyRecord:
 
 class TestAcknowledgedBeforeCommit:
     async def test_acknowledging_before_commit_loses_the_event(self, pair: ServicePair) -> None:
-        work = await pair.intake.begin_work()
+        work = await pair.intake.begin_unit_of_work()
         result = await build_admit_command("abai")(work)
         pair.commands.append(
             SentCommand("key", "POST /admission", "body", result, work.build_consistency_token())
@@ -248,7 +248,7 @@ class TestTamperedEvents:
 
 
 async def _has_event_count(store: EventStore, number: int) -> bool:
-    return len(await store.read_after(START_POSITION, PUBLIC_EVENTS_FILTER)) >= number
+    return len(await store.read_events_after(START_POSITION, INTEGRATION_EVENTS_FILTER)) >= number
 
 
 async def _acknowledge(link: KafkaLink, records: int) -> None:

@@ -86,5 +86,5 @@ class TestPoisonInRunningSystem:
         assert dead_letter["reason"] == "no event type has this topic"
         await over_kafka.operator.command(f"{PARKED_RECORDS_URL}/{dead_letter['record']}/retry")
         assert await over_kafka.list_parked_records("commission") == []
-        (row,) = await store.read_subjects([(record.key or b"").decode()])
+        (row,) = await store.read_integration_events_about([(record.key or b"").decode()])
         assert (row.data.encode(), row.type, row.origin) == (record.value, "ApplicationAdmitted", "intake")

@@ -22,9 +22,9 @@ from deploy.postgres.provision import get_database_name
 from reglament.client.client import Answered, Client
 from reglament.client.stuck import stuck
 from reglament.client.verify import Verification
-from reglament.demo.worked_case import CaseAct, parse_local_time
-from reglament.demo.worked_cases import load_worked_case
-from reglament.storage.home import Home
+from reglament.demo.example_case import ScriptedCaseAction, parse_local_time
+from reglament.demo.example_case_loading import load_example_case
+from reglament.storage.home import InstallationHome
 from tests.faults.in_process import PROCEDURE
 from tests.faults.process import REGLAMENT_EXECUTABLE, SystemProcess
 from tests.faults.story import RealTimeDriver, SharedStage
@@ -41,13 +41,13 @@ class Installation:
 
     def __init__(self, system: SystemProcess, http: httpx.AsyncClient) -> None:
         self.system, self.http = system, http
-        self.published, self.worked = load_worked_case(PROCEDURE, "granted")
+        self.published, self.worked = load_example_case(PROCEDURE, "granted")
 
     async def begin(self) -> None:
         await self.system.wait_until_ready()
-        operator = Client(self.http, Home.open(self.system.home).operator_token())
+        operator = Client(self.http, InstallationHome.open(self.system.home).issue_operator_token())
         self.stage = SharedStage(self.http, operator, self.published)
-        await self.stage.begin(parse_local_time("2019-11-25 09:00", self.stage.zone))
+        await self.stage.begin(parse_local_time("2019-11-25 09:00", self.stage.time_zone))
         self.story = RealTimeDriver(self.stage, self.worked)
 
     async def play_acts(self, *acts: str) -> None:
@@ -60,7 +60,7 @@ class Installation:
         """Wait until all services have all events. `play_acts` waits only for the service that acts next."""
         assert await self.summarize_differences() == []
 
-    async def _date_act_now(self, act: CaseAct) -> CaseAct:
+    async def _date_act_now(self, act: ScriptedCaseAction) -> ScriptedCaseAction:
         return act.model_copy(update={"at": self.story._format_local_time(await self.stage.now()), "receipt": None})
 
     async def list_differences(self, timeout_seconds: float) -> list[dict[str, str]]:
@@ -72,7 +72,9 @@ class Installation:
 
     async def clear_restore_guard(self) -> None:
         """Delete the commission's record of its missing events, so that it accepts commands again."""
-        connection = await asyncpg.connect(EmbeddedPostgres(self.system.home).dsn(get_database_name("commission")))
+        connection = await asyncpg.connect(
+            EmbeddedPostgres(self.system.home).build_database_dsn(get_database_name("commission"))
+        )
         await connection.execute("delete from missing")
         await connection.close()
 
@@ -229,6 +231,6 @@ class TestRestoreWithWriteAheadLog:
         await installation.system.wait_until_ready()
 
         await installation.play_acts("draw-protocol", "sign-protocol", "approve-protocol", "notify", "sign-contract")
-        state = await installation.story.fetch_state("")
+        state = await installation.story.fetch_case_state("")
         assert state["result"]["outcome"] == "contract"
         assert await installation.summarize_differences() == []

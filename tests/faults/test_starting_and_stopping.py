@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from tests.faults.process import SystemProcess, find_free_port
 from tests.support.waiting import eventually
 
@@ -57,7 +57,7 @@ class TestPortTaken:
             assert await system.wait_for_exit() == 2
         assert system.read_output() == f"Port {port} is taken by another program; set PORT to another one.\n"
         assert not (system.home / "postgres").exists()
-        Home.open(system.home, demonstration=False)  # it can still become a real installation
+        InstallationHome.open(system.home, demonstration=False)  # it can still become a real installation
 
 
 class TestInterruptedStart:

@@ -10,14 +10,14 @@ from uuid import uuid4
 import httpx
 import pytest
 
-from deploy.kafka.broker import Broker
+from deploy.kafka.broker import LocalKafkaBroker
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
 from reglament.client.verify import Verification
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
 from reglament.embedded.system import EmbeddedSystem
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from shared.transport.cluster import KafkaCluster
 from tests.faults import damage
 from tests.faults.in_process import PROCEDURE, make_reactions_fail
@@ -41,7 +41,7 @@ class SwitchableTransport(httpx.AsyncBaseTransport):
 
     @asynccontextmanager
     async def run_system(self, cluster: KafkaCluster | None = None) -> AsyncIterator[EmbeddedSystem]:
-        system = EmbeddedSystem(Home.open(self.postgres.home, demonstration=True), self.postgres, cluster)
+        system = EmbeddedSystem(InstallationHome.open(self.postgres.home, demonstration=True), self.postgres, cluster)
         try:
             self.current = httpx.ASGITransport(await system.start())
             yield system
@@ -65,7 +65,7 @@ async def play_acts(story: RealTimeDriver, *acts: str) -> None:
 
 async def sign(story: RealTimeDriver, signers: slice) -> None:
     """Make this slice of the protocol's four signers respond."""
-    protocol = await story._fetch_protocol()
+    protocol = await story._fetch_sitting_protocol()
     for signer in protocol["signers"][signers]:
         await story.sign_or_record_absence(signer["member"], protocol["digest"])
 
@@ -89,13 +89,13 @@ class TestSwitchMidCase:
     async def test_dead_letter_half_signed_protocol_and_idempotency_key_survive_switch(
         self, own_postgres: EmbeddedPostgres, kafka: str, failing_subjects: set[str], tmp_path: Path
     ) -> None:
-        published, worked = load_worked_case(PROCEDURE, "granted")
+        published, worked = load_example_case(PROCEDURE, "granted")
         transport, key = SwitchableTransport(own_postgres), str(uuid4())
         async with httpx.AsyncClient(base_url="http://house", transport=transport, timeout=60) as http:
             async with transport.run_system():
-                operator = Client(http, Home.open(own_postgres.home).operator_token())
+                operator = Client(http, InstallationHome.open(own_postgres.home).issue_operator_token())
                 stage = SharedStage(http, operator, published)
-                await stage.begin(parse_local_time("2019-11-25 09:00", stage.zone))
+                await stage.begin(parse_local_time("2019-11-25 09:00", stage.time_zone))
                 signed, unlucky, fresh = (RealTimeDriver(stage, worked) for _ in range(3))
                 await play_acts(signed, *ACTS_UNTIL_PROTOCOL)
                 await sign(signed, slice(1))
@@ -113,14 +113,14 @@ class TestSwitchMidCase:
                 await play_acts(signed, "approve-protocol", "notify")
 
             failing_subjects.clear()
-            with Broker(tmp_path / "another") as another:
+            with LocalKafkaBroker(tmp_path / "another") as another:
                 async with transport.run_system(KafkaCluster(another.bootstrap)) as system:
                     assert await admit(http, fresh, key) == admitted
                     retry = f"/api/notification/v1/parked/notification-reactions/{unlucky.application}/retry"
                     await operator.command(retry)
                     assert await list_parked(operator) == []
                     await play_acts(signed, "sign-contract")
-                    assert (await signed.fetch_state(""))["result"]["outcome"] == "contract"
+                    assert (await signed.fetch_case_state(""))["result"]["outcome"] == "contract"
                     report = await Verification(operator, lambda _: None, patience=20).run()
                     assert report["differences"] == []
                     stores = {name: node.store for name, node in system.nodes.items()}

@@ -14,8 +14,8 @@ import pytest
 from deploy.postgres.provision import get_database_name
 from reglament.client import stuck, trace
 from reglament.client.verify import Verification
-from reglament.demo.driver import CaseDriver
-from services.notification.reactions import REACTIONS
+from reglament.demo.driver import ExampleCaseDriver
+from services.notification.reactions import REACTIONS_BY_EVENT_NAME
 from shared.kernel.checks import delays
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -39,7 +39,7 @@ async def list_differences(system: InProcessSystem) -> list[tuple[str, str, str,
 @asynccontextmanager
 async def connect_as_superuser(system: InProcessSystem, service: str) -> AsyncIterator[asyncpg.Connection]:
     """Connect to a service's database as the superuser, to make changes that the system itself cannot."""
-    connection = await asyncpg.connect(system.system.postgres.dsn(get_database_name(service)))
+    connection = await asyncpg.connect(system.system.postgres.build_database_dsn(get_database_name(service)))
     try:
         yield connection
     finally:
@@ -47,7 +47,7 @@ async def connect_as_superuser(system: InProcessSystem, service: str) -> AsyncIt
 
 
 @pytest.fixture
-async def case(embedded: InProcessSystem) -> CaseDriver:
+async def case(embedded: InProcessSystem) -> ExampleCaseDriver:
     """Return an admitted case whose events have reached every service."""
     driver = await embedded.play_acts("register", "check")
     await eventually(lambda: is_clean(embedded))
@@ -60,7 +60,7 @@ async def is_clean(system: InProcessSystem) -> bool:
 
 class TestVerifyHealthySystem:
     async def test_verify_compares_all_events_and_finds_nothing(
-        self, embedded: InProcessSystem, case: CaseDriver
+        self, embedded: InProcessSystem, case: ExampleCaseDriver
     ) -> None:
         report = await run_verify(embedded)
         assert report["differences"] == []
@@ -71,7 +71,7 @@ class TestVerifyHealthySystem:
 
 class TestVerifyAlteredEvent:
     async def test_altered_event_is_found_by_hash_chain_and_copies(
-        self, embedded: InProcessSystem, case: CaseDriver
+        self, embedded: InProcessSystem, case: ExampleCaseDriver
     ) -> None:
         async with connect_as_superuser(embedded, "intake") as intake:
             (event,) = await intake.fetch(SELECT_NEWEST_EVENT_SQL, case.application)
@@ -90,7 +90,7 @@ class TestVerifyAlteredEvent:
 
 class TestVerifyDeletedEvent:
     async def test_service_that_lacks_a_copy_is_named(
-        self, embedded: InProcessSystem, case: CaseDriver, monkeypatch: pytest.MonkeyPatch
+        self, embedded: InProcessSystem, case: ExampleCaseDriver, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         async with connect_as_superuser(embedded, "commission") as commission:
             stream = f"intake:{case.application}"
@@ -107,7 +107,7 @@ class TestVerifyDeletedEvent:
         await eventually(lambda: is_clean(embedded))
 
     async def test_event_deleted_at_its_owner_is_found_through_copies(
-        self, embedded: InProcessSystem, case: CaseDriver
+        self, embedded: InProcessSystem, case: ExampleCaseDriver
     ) -> None:
         async with connect_as_superuser(embedded, "intake") as intake:
             (event,) = await intake.fetch(SELECT_NEWEST_EVENT_SQL, case.application)
@@ -127,7 +127,7 @@ class TestVerifyDeletedEvent:
 
 
 class TestVerifyReadModels:
-    async def test_altered_read_model_row_is_named(self, embedded: InProcessSystem, case: CaseDriver) -> None:
+    async def test_altered_read_model_row_is_named(self, embedded: InProcessSystem, case: ExampleCaseDriver) -> None:
         async with connect_as_superuser(embedded, "notification") as store:
             await store.execute("update views.cabinet set version = version + 1 where subject = $1", case.application)
         expected = ("notification", "view", f"cabinet/{case.application}", "the read model does not match its events")
@@ -135,7 +135,9 @@ class TestVerifyReadModels:
         await embedded.operator.command("/api/notification/v1/views/cabinet/rebuild")
         assert await is_clean(embedded)
 
-    async def test_read_model_row_without_events_is_named(self, embedded: InProcessSystem, case: CaseDriver) -> None:
+    async def test_read_model_row_without_events_is_named(
+        self, embedded: InProcessSystem, case: ExampleCaseDriver
+    ) -> None:
         async with connect_as_superuser(embedded, "notification") as store:
             await store.execute("update views.queue set subject = 'zzz' where subject = $1", case.application)
         findings = await list_differences(embedded)
@@ -152,7 +154,7 @@ class TestVerifyMissingEffect:
 
         with monkeypatch.context() as asleep:
             for name in CASE_EVENTS:  # either reaction would send both notices
-                asleep.setitem(REACTIONS, name, idle)
+                asleep.setitem(REACTIONS_BY_EVENT_NAME, name, idle)
             case = await embedded.play_acts("register", "check")
             await eventually(lambda: has_handled_case(embedded, case))
         message = "its reaction has not yet written notice.sent, ApplicantNotified"
@@ -171,7 +173,9 @@ class TestVerifyMissingEffect:
 
 
 class TestVerifyDuplicateEffect:
-    async def test_cause_of_duplicate_reaction_is_named(self, embedded: InProcessSystem, case: CaseDriver) -> None:
+    async def test_cause_of_duplicate_reaction_is_named(
+        self, embedded: InProcessSystem, case: ExampleCaseDriver
+    ) -> None:
         async with connect_as_superuser(embedded, "notification") as store:
             (notice,) = await store.fetch(
                 "select id, tx, meta::jsonb ->> 'cause' as cause from events where type = 'ApplicantNotified'"
@@ -186,7 +190,7 @@ class TestVerifyDuplicateEffect:
 
 class TestStuckOpenTransaction:
     async def test_open_transaction_is_reported_with_its_process(
-        self, embedded: InProcessSystem, case: CaseDriver
+        self, embedded: InProcessSystem, case: ExampleCaseDriver
     ) -> None:
         async with connect_as_superuser(embedded, "commission") as holder, holder.transaction():
             await holder.execute("select pg_current_xact_id()")
@@ -197,7 +201,9 @@ class TestStuckOpenTransaction:
 
 
 class TestTraceCommand:
-    async def test_trace_shows_the_causal_chain_of_events(self, embedded: InProcessSystem, case: CaseDriver) -> None:
+    async def test_trace_shows_the_causal_chain_of_events(
+        self, embedded: InProcessSystem, case: ExampleCaseDriver
+    ) -> None:
         report = await trace.trace(embedded.operator, await fetch_application_number(embedded, case))
         (registered,) = report["facts"]
         # The admission depends on the registration, and the notice reports the admission.
@@ -213,15 +219,15 @@ class TestTraceCommand:
         assert notified["cause"] in (registered["id"], admitted["id"])
 
 
-async def fetch_application_number(system: InProcessSystem, case: CaseDriver) -> str:
+async def fetch_application_number(system: InProcessSystem, case: ExampleCaseDriver) -> str:
     events = await system.operator.get(f"/api/intake/v1/facts/{case.application}")
     return str(events[0]["data"]["number"])
 
 
-async def has_handled_case(system: InProcessSystem, case: CaseDriver) -> bool:
+async def has_handled_case(system: InProcessSystem, case: ExampleCaseDriver) -> bool:
     """Return True if notification has handled the registration and the admission, and has deferred neither."""
     store = system.system.nodes["notification"].store
-    events = [row for row in await store.read_subjects([case.application]) if row.type in CASE_EVENTS]
+    events = [row for row in await store.read_integration_events_about([case.application]) if row.type in CASE_EVENTS]
     checkpoint = await find_checkpoint(store, "notification-reactions")
     held_count = await store.pool.fetchval("select count(*) from held where subject = $1", case.application)
     return (

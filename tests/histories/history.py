@@ -12,7 +12,7 @@ from typing import Any
 from uuid import UUID
 
 from shared.case.events import CaseEvent
-from shared.case.progress import OpenStep, Progress
+from shared.case.progress import CaseProgress, OpenStep
 from shared.contracts.common import CaseFact
 from shared.procedure.act import Edition
 from shared.procedure.editions import PublishedEdition, load_all_editions
@@ -65,7 +65,7 @@ def _parse_event(data: dict[str, Any]) -> CaseEvent:
     return CaseEvent(UUID(data["id"]), data["source"], data["version"], data["name"], body)
 
 
-def progress_to_json(progress: Progress) -> dict[str, Any]:
+def progress_to_json(progress: CaseProgress) -> dict[str, Any]:
     """Convert a case's progress to the form that the history files use."""
     ended = progress.ended
     return {

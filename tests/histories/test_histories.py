@@ -13,7 +13,7 @@ from shared.calendar.calendar import get_calendar
 from shared.calendar.deadline import compute_deadline
 from shared.case.events import CaseEvent
 from shared.case.progress import calculate_progress
-from shared.procedure.kinds import NOTIFICATION
+from shared.procedure.kinds import NOTIFICATION_SERVICE_NAME
 from tests.histories.history import History, load_all_histories, load_editions, progress_to_json
 
 HISTORIES = load_all_histories()
@@ -118,4 +118,4 @@ class TestArrivalOrder:
         opened = {o.step.code for o in case_progress.open_steps}
         assert not opened & {c.step.code for c in case_progress.done}
         assert not (case_progress.ended and opened)
-        assert case_progress.custodian != NOTIFICATION
+        assert case_progress.custodian != NOTIFICATION_SERVICE_NAME

@@ -13,7 +13,7 @@ from shared.identity.number import (
     NumberWarning,
     WrongCheckDigit,
     compute_check_digit,
-    find_number_warning,
+    find_iin_or_bin_warning,
     parse_bin,
     parse_birth_date,
     parse_iin,
@@ -95,13 +95,13 @@ class TestCheckDigitProperties:
 class TestNumberWarning:
     @pytest.mark.parametrize("number", ["900101300017", "201240000010"])
     def test_number_of_the_applicants_kind_gives_no_warning(self, number: str) -> None:
-        assert find_number_warning(number, "entrepreneur" if number[4] == "0" else "legal-entity") is None
+        assert find_iin_or_bin_warning(number, "entrepreneur" if number[4] == "0" else "legal-entity") is None
 
     def test_iin_given_for_a_legal_entity_gives_a_warning(self) -> None:
-        assert find_number_warning("900101300017", "legal-entity") == NumberWarning.NOT_OF_A_LEGAL_ENTITY
+        assert find_iin_or_bin_warning("900101300017", "legal-entity") == NumberWarning.NOT_OF_A_LEGAL_ENTITY
 
     def test_bin_given_for_an_entrepreneur_gives_a_warning(self) -> None:
-        assert find_number_warning("201240000010", "entrepreneur") == NumberWarning.NOT_OF_AN_ENTREPRENEUR
+        assert find_iin_or_bin_warning("201240000010", "entrepreneur") == NumberWarning.NOT_OF_AN_ENTREPRENEUR
 
 
 class TestBirthDate:

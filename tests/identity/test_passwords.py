@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from shared.identity import passwords
-from shared.identity.digests import derive_one_time_code, is_same_code, keyed_digest
+from shared.identity.digests import derive_one_time_code, is_same_one_time_code, keyed_digest
 from shared.identity.passwords import hash_password, verify_password
 
 SECRET = b"a secret of this installation"
@@ -61,10 +61,10 @@ class TestOneTimeCode:
         assert not set(derive_one_time_code(SECRET, application)) & set("ILOU")
 
     def test_code_comparison_ignores_case_separators_and_look_alikes(self) -> None:
-        assert is_same_code(" 7k3q dmоxRt–9ав ", "7K3QD-M0XRT-9AB")  # with Cyrillic о, а, в
+        assert is_same_one_time_code(" 7k3q dmоxRt–9ав ", "7K3QD-M0XRT-9AB")  # with Cyrillic о, а, в
 
     def test_code_with_a_different_letter_does_not_match(self) -> None:
-        assert not is_same_code("7K3QD-M0XRT-9AC", "7K3QD-M0XRT-9AB")
+        assert not is_same_one_time_code("7K3QD-M0XRT-9AC", "7K3QD-M0XRT-9AB")
 
 
 class TestKeyedDigest:

@@ -6,11 +6,11 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from reglament.demo.certificate_authority import DemonstrationAuthority
+from reglament.demo.certificate_authority import DemoCertificateAuthority
 from services.intake.main import app, build, publish_editions
 from shared.eds.notary import SignatureVerifier
-from shared.kernel.node import Node
-from shared.kernel.store.vault import Vault
+from shared.kernel.node import ServiceNode
+from shared.kernel.store.vault import KeyVault
 from shared.procedure.editions import PublishedEdition, load_all_editions
 from tests.intake.intake_client import MONDAY, SECRET, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
@@ -23,7 +23,7 @@ def procedures() -> dict[str, PublishedEdition]:
 
 
 @pytest.fixture(scope="session")
-async def intake_vault(postgres: EmbeddedPostgres) -> AsyncIterator[Vault]:
+async def intake_vault(postgres: EmbeddedPostgres) -> AsyncIterator[KeyVault]:
     vault = await open_empty_vault(postgres)
     yield vault
     await vault.pool.close()
@@ -31,8 +31,8 @@ async def intake_vault(postgres: EmbeddedPostgres) -> AsyncIterator[Vault]:
 
 @pytest.fixture
 async def node(
-    postgres: EmbeddedPostgres, intake_vault: Vault, procedures: dict[str, PublishedEdition]
-) -> AsyncIterator[Node]:
+    postgres: EmbeddedPostgres, intake_vault: KeyVault, procedures: dict[str, PublishedEdition]
+) -> AsyncIterator[ServiceNode]:
     store = await open_empty_store(postgres, "intake")
     node = build(store, intake_vault, FixedClock(MONDAY))
     await publish_editions(node, procedures.values())
@@ -43,7 +43,7 @@ async def node(
 
 
 @pytest.fixture
-async def counter(node: Node) -> AsyncIterator[IntakeClient]:
+async def counter(node: ServiceNode) -> AsyncIterator[IntakeClient]:
     """A REST client for the intake service."""
     async with IntakeClient.connect(app(node, Ed25519PrivateKey.generate(), SECRET), node) as counter:
         yield counter
@@ -52,6 +52,6 @@ async def counter(node: Node) -> AsyncIterator[IntakeClient]:
 @pytest.fixture
 def visitor(counter: IntakeClient) -> OnlineApplicant:
     """An online applicant, with a demonstration certification authority that the service trusts."""
-    authority = DemonstrationAuthority(SECRET, counter.node.clock)
-    counter.app.state.notary = SignatureVerifier(authority.trust)
+    authority = DemoCertificateAuthority(SECRET, counter.node.clock)
+    counter.app.state.notary = SignatureVerifier(authority.trust_configuration)
     return OnlineApplicant(counter, authority)

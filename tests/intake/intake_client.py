@@ -14,9 +14,9 @@ from httpx import ASGITransport, AsyncClient, Response
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import issue_token
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import NewEventRow
-from shared.transport.inbox_insert import insert_copies
+from shared.transport.inbox_insert import insert_event_copies
 
 SECRET = b"a secret of the tests"
 PREFIX = "/api/intake/v1"
@@ -61,14 +61,14 @@ class IntakeClient:
     """A REST client for intake. Each call states the role in which it is made."""
 
     client: AsyncClient
-    node: Node
+    node: ServiceNode
     key: Ed25519PrivateKey
     app: FastAPI
     accounts: dict[Role, UUID] = field(default_factory=dict)
 
     @classmethod
     @asynccontextmanager
-    async def connect(cls, app: FastAPI, node: Node) -> AsyncIterator["IntakeClient"]:
+    async def connect(cls, app: FastAPI, node: ServiceNode) -> AsyncIterator["IntakeClient"]:
         async with AsyncClient(transport=ASGITransport(app), base_url="http://intake") as client:
             yield cls(client, node, app.state.authenticator.key, app)
 
@@ -141,7 +141,7 @@ class IntakeClient:
             for s, f in events.items()
         ]
         async with self.node.store.pool.acquire() as connection, connection.transaction():
-            await insert_copies(connection, rows)
+            await insert_event_copies(connection, rows)
 
     async def get_application(self, application: str) -> dict[str, Any]:
         response = await self.get(f"/applications/{application}")

@@ -9,7 +9,7 @@ from uuid import uuid4
 
 from httpx import Response
 
-from reglament.demo.certificate_authority import DemonstrationAuthority
+from reglament.demo.certificate_authority import DemoCertificateAuthority
 from shared.identity.tokens import Caller, verify_token
 from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, PREFIX, IntakeClient
 
@@ -29,7 +29,7 @@ class OnlineApplicant:
     """An applicant who uses intake's REST API from home. `draft` is the id of the draft being filled in."""
 
     counter: IntakeClient
-    authority: DemonstrationAuthority
+    authority: DemoCertificateAuthority
     token: str = ""
     draft: str = ""
 
@@ -54,7 +54,7 @@ class OnlineApplicant:
 
     async def sign(self, text: str, iin: str = IIN, bin_: str | None = None) -> str:
         now: datetime = await self.counter.node.clock.now()
-        return b64encode(self.authority.get_holder(iin, bin_).sign(text.encode(), now)).decode()
+        return b64encode(self.authority.get_certificate_and_key(iin, bin_).sign(text.encode(), now)).decode()
 
     # -- an application
 

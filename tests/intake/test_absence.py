@@ -5,7 +5,7 @@ from uuid import UUID
 
 import pytest
 
-from services.intake.absence.domain import Absences, validate_absence
+from services.intake.absence.domain import ExecutorAbsences, validate_absence
 from services.intake.absence.refusals import ActsForThemselves, AwayAlready, BackBeforeAway, NotAway
 
 ERLAN, DANA, SAULE = (UUID(int=n) for n in range(1, 4))
@@ -15,40 +15,40 @@ def december(day: int) -> date:
     return date(2019, 12, day)
 
 
-def make_absences() -> Absences:
+def make_absences() -> ExecutorAbsences:
     """Return Erlan's absence from 2 December until his return on 9 December, with Dana as deputy."""
-    return Absences(ERLAN, "karaganda-region", DANA, december(2), december(9))
+    return ExecutorAbsences(ERLAN, "karaganda-region", DANA, december(2), december(9))
 
 
 class TestWhileAnExecutorIsAway:
     def test_early_return_shortens_the_absence(self) -> None:
         absences = make_absences()
-        absences.end_early(december(5))
+        absences.end_absence_early(december(5))
         assert absences.periods == [(DANA, december(2), december(5))]
 
     def test_recording_the_same_return_twice_changes_nothing(self) -> None:
         absences = make_absences()
-        absences.end_early(december(5))
-        absences.end_early(december(5))
+        absences.end_absence_early(december(5))
+        absences.end_absence_early(december(5))
         assert len(absences.pending_events) == 2
 
     def test_next_absence_may_start_on_the_day_of_return(self) -> None:
         absences = make_absences()
-        absences.add(SAULE, december(9), december(12))
+        absences.add_absence(SAULE, december(9), december(12))
         assert absences.periods[-1] == (SAULE, december(9), december(12))
 
     def test_overlapping_absence_is_refused(self) -> None:
         with pytest.raises(AwayAlready):
-            make_absences().add(SAULE, december(8), december(12))
+            make_absences().add_absence(SAULE, december(8), december(12))
 
     def test_recording_the_same_absence_twice_changes_nothing(self) -> None:
         absences = make_absences()
-        absences.add(DANA, december(2), december(9))
+        absences.add_absence(DANA, december(2), december(9))
         assert len(absences.pending_events) == 1
 
     def test_return_is_refused_when_executor_is_not_absent(self) -> None:
         with pytest.raises(NotAway):
-            make_absences().end_early(december(10))
+            make_absences().end_absence_early(december(10))
 
 
 class TestInvalidAbsence:

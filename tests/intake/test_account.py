@@ -4,7 +4,7 @@ from uuid import uuid4
 
 import pytest
 
-from services.intake.account.domain import APPLICANT_GRANT, Account
+from services.intake.account.domain import APPLICANT_ROLE_GRANT, Account
 from services.intake.account.refusals import AccountErased, AlreadyClaimed, StillInOffice
 from shared.contracts.personal import Personal
 from shared.identity.roles import Grant, Role
@@ -24,17 +24,17 @@ class TestNewAccount:
         assert make_account().id == "account:digest"
 
     def test_new_account_has_no_grants(self) -> None:
-        assert make_account().token_grants == ()
+        assert make_account().access_token_grants == ()
 
     def test_granting_the_same_role_twice_records_one_event(self) -> None:
         account = make_account()
-        account.grant(EXECUTOR)
-        account.grant(EXECUTOR)
+        account.grant_role(EXECUTOR)
+        account.grant_role(EXECUTOR)
         assert len(account.collect_events()) == 1
 
     def test_revoking_a_role_never_granted_changes_nothing(self) -> None:
         account = make_account()
-        account.revoke(EXECUTOR)
+        account.revoke_role(EXECUTOR)
         assert list(account.collect_events()) == []
 
     def test_setting_the_same_name_again_changes_nothing(self) -> None:
@@ -47,49 +47,49 @@ class TestNewAccount:
 class TestOfficialAccount:
     def test_account_with_an_official_role_cannot_be_erased(self) -> None:
         account = make_account()
-        account.grant(EXECUTOR)
+        account.grant_role(EXECUTOR)
         with pytest.raises(StillInOffice):
-            account.erase()
+            account.mark_as_erased()
 
     def test_account_can_be_erased_after_its_role_is_revoked(self) -> None:
         account = make_account()
-        account.grant(EXECUTOR)
-        account.revoke(EXECUTOR)
-        account.erase()
+        account.grant_role(EXECUTOR)
+        account.revoke_role(EXECUTOR)
+        account.mark_as_erased()
         assert account.erased
 
 
 class TestClaimedAccount:
     def test_claiming_an_account_grants_the_applicant_role(self) -> None:
         account = make_account()
-        account.claim(uuid4())
-        assert account.token_grants == (APPLICANT_GRANT,)
+        account.claim_account(uuid4())
+        assert account.access_token_grants == (APPLICANT_ROLE_GRANT,)
 
     def test_account_cannot_be_claimed_twice(self) -> None:
         account = make_account()
-        account.claim(uuid4())
+        account.claim_account(uuid4())
         with pytest.raises(AlreadyClaimed):
-            account.claim(uuid4())
+            account.claim_account(uuid4())
 
 
 class TestErasedAccount:
     def test_erased_account_cannot_file_an_application(self) -> None:
         account = make_account()
-        account.erase()
+        account.mark_as_erased()
         with pytest.raises(AccountErased):
-            account.record_application(uuid4())
+            account.record_filed_application(uuid4())
 
     def test_erased_account_has_no_grants(self) -> None:
         account = make_account()
-        account.grant(APPLICANT_GRANT)
-        account.claim(uuid4())
-        account.erase()
-        assert account.token_grants == ()
+        account.grant_role(APPLICANT_ROLE_GRANT)
+        account.claim_account(uuid4())
+        account.mark_as_erased()
+        assert account.access_token_grants == ()
 
     def test_reopened_account_gets_a_new_person_id(self) -> None:
         account, person = make_account(), uuid4()
         before = account.account
-        account.erase()
-        account.reopen(person, Personal(person=person, text="900101300017"))
+        account.mark_as_erased()
+        account.reopen_erased_account(person, Personal(person=person, text="900101300017"))
         assert (account.account, account.applications) == (person, ())
         assert account.account != before

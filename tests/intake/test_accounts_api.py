@@ -12,16 +12,16 @@ from services.intake.account import handlers
 from services.intake.account.commands import SetPassword
 from services.intake.account.domain import Account
 from services.intake.account.handlers import set_password
-from services.intake.main import app, publish_missing_officials
+from services.intake.main import app, backfill_official_named_events
 from shared.contracts.intake import ContactGiven, Office, OfficialNamed
 from shared.identity.digests import derive_one_time_code
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import Caller, verify_token
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
-from shared.web.access import routes_without_role
+from shared.web.access import find_routes_without_access_rule
 from shared.web.commands import ActorContext
-from shared.web.idempotency import commands_without_key
+from shared.web.idempotency import find_routes_without_idempotency_key
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, PROVIDER, SECRET, IntakeClient
 
 PASSWORD = "қысқа емес құпиясөз"
@@ -181,14 +181,14 @@ class TestPublishingOfficialNames:
         self, counter: IntakeClient, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         async def publish_without_offices(work: UnitOfWork, account: Account) -> None:
-            await work.prepare_to_record(str(account.account))
+            await work.prepare_to_record_events(str(account.account))
             work.record(str(account.account), OfficialNamed(happened_at=work.now, called=account.name))  # type: ignore[arg-type]
 
         with monkeypatch.context() as earlier:
             earlier.setattr(handlers, "publish_official_name", publish_without_offices)
             account = await self.open_named_account(counter, "Ерлан Ахметов", EXECUTOR_GRANT)
         for _ in range(2):
-            await publish_missing_officials(counter.node)
+            await backfill_official_named_events(counter.node)
         assert await self.published_names(counter, account) == ["Ерлан Ахметов"] * 2
 
     async def test_startup_publishes_the_name_of_an_official_from_an_old_release(
@@ -200,7 +200,7 @@ class TestPublishingOfficialNames:
             earlier.setattr(handlers, "publish_official_name", publish_nothing)
             account = await self.open_named_account(counter, "Ерлан Ахметов", EXECUTOR_GRANT)
         for _ in range(2):
-            await publish_missing_officials(counter.node)
+            await backfill_official_named_events(counter.node)
         assert await self.published_names(counter, account) == ["Ерлан Ахметов"]
 
 
@@ -274,7 +274,7 @@ class TestUncommittedPasswordChange:
     async def test_old_password_still_works_if_the_change_is_not_committed(self, counter: IntakeClient) -> None:
         body = {"number": IIN, "name": "Ерлан Ахметов", "password": PASSWORD, "grants": [EXECUTOR_GRANT]}
         account = (await counter.post("/accounts", body, Role.OPERATOR, provider=None)).json()["id"]
-        never_committed = await counter.node.begin_work()
+        never_committed = await counter.node.begin_unit_of_work()
         operator = Caller(account=uuid4(), grants=(), language="kk", expires_at=datetime.now(UTC))
         await set_password(
             never_committed, ActorContext(operator), UUID(account), SetPassword(password="another good one")
@@ -375,8 +375,8 @@ class TestEveryRoute:
         self, counter: IntakeClient
     ) -> None:
         api = app(counter.node, counter.key, SECRET)
-        assert routes_without_role(api) == []
-        assert commands_without_key(api) == []
+        assert find_routes_without_access_rule(api) == []
+        assert find_routes_without_idempotency_key(api) == []
 
     async def test_every_route_has_an_openapi_summary(self, counter: IntakeClient) -> None:
         openapi_spec = (await counter.client.get(f"{PREFIX}/openapi.json")).json()

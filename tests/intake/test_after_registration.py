@@ -379,7 +379,7 @@ class TestWhenAPersonIsErased:
         application = await counter.register_application()
         await counter.post(f"/applications/{application}/withdrawal")
         account = (await counter.get_application(application))["applicant"]["account"]
-        with patch("services.intake.account.erasure.retention_years", lambda: 0):
+        with patch("services.intake.account.erasure.get_case_retention_years", lambda: 0):
             erased, filed = await asyncio.gather(
                 self._erase(counter, application, account), counter.post("/applications", package_body())
             )
@@ -390,7 +390,7 @@ class TestWhenAPersonIsErased:
         account = UUID((await counter.get_application(await counter.register_application()))["applicant"]["account"])
         await counter.node.vault.delete_key(account)
         with pytest.raises(Conflict):
-            await accounts.get_or_open(await counter.node.begin_work(), SECRET, IIN)
+            await accounts.get_or_open_account(await counter.node.begin_unit_of_work(), SECRET, IIN)
 
     async def test_applicant_returning_after_erasure_gets_a_new_account(self, counter: IntakeClient) -> None:
         application = await counter.register_application()

@@ -6,9 +6,14 @@ from uuid import UUID, uuid4
 import pytest
 
 from services.intake.application.domain import Application
-from services.intake.application.project import build_project, check_form
+from services.intake.application.project import build_stored_form_answers, check_form_answers
 from services.intake.application.refusals import NothingToCorrect
-from services.intake.application.registration import ApplicantFiled, DocumentFiled, ProjectFiled, Registration
+from services.intake.application.registration import (
+    Registration,
+    StoredApplicant,
+    StoredFiledDocument,
+    StoredFormAnswers,
+)
 from shared.contracts.personal import Personal
 from shared.procedure.editions import PublishedEdition
 
@@ -35,11 +40,14 @@ def make_application() -> Application:
             procedure="karaganda-2019/new-business-ideas",
             provider="karaganda-region",
             channel="paper",
-            applicant=ApplicantFiled(
+            applicant=StoredApplicant(
                 kind="entrepreneur", account=PERSON, person=PERSON, language="kk", **personal_fields
             ),
-            project=ProjectFiled(title="Наубайхана", kind_of_activity="Нан пісіру", amount="3000000.00"),
-            documents=(DocumentFiled(code="business-plan", digest="a" * 64), DocumentFiled(code="identity", sheets=1)),
+            project=StoredFormAnswers(title="Наубайхана", kind_of_activity="Нан пісіру", amount="3000000.00"),
+            documents=(
+                StoredFiledDocument(code="business-plan", digest="a" * 64),
+                StoredFiledDocument(code="identity", sheets=1),
+            ),
         ),
         consent=True,
     )
@@ -54,30 +62,30 @@ def collect_event_names(application: Application) -> list[str]:
 class TestRegisteredApplication:
     def test_admitting_records_an_admitted_event(self) -> None:
         application = make_application()
-        application.admit("check", EVENT_TIME, None)
+        application.admit_application("check", EVENT_TIME, None)
         assert collect_event_names(application) == ["Admitted"]
 
     def test_correction_records_the_old_and_new_value(self) -> None:
         application = make_application()
-        application.correct("applicant.name", "Асқар Бейсенов", "misspelt", EVENT_TIME)
+        application.correct_registration_field("applicant.name", "Асқар Бейсенов", "misspelt", EVENT_TIME)
         [corrected] = application.collect_events()
-        assert isinstance(corrected, Application.Corrected)
+        assert isinstance(corrected, Application.RegistrationFieldCorrected)
         assert (corrected.was.text, corrected.now.text) == ("Асқар", "Асқар Бейсенов")
         assert application.fields["applicant.name"] == "Асқар Бейсенов"
 
     def test_correcting_to_the_current_value_records_nothing(self) -> None:
         application = make_application()
-        application.correct("project.title", "Наубайхана", "misspelt", EVENT_TIME)
+        application.correct_registration_field("project.title", "Наубайхана", "misspelt", EVENT_TIME)
         assert collect_event_names(application) == []
 
     def test_absent_field_cannot_be_corrected(self) -> None:
         with pytest.raises(NothingToCorrect):
-            make_application().correct("representative.name", "Дана", "misspelt", EVENT_TIME)
+            make_application().correct_registration_field("representative.name", "Дана", "misspelt", EVENT_TIME)
 
     def test_second_withdrawal_request_is_ignored_while_the_first_is_pending(self) -> None:
         application = make_application()
-        application.ask_to_withdraw("cabinet", EVENT_TIME, already_pending=False)
-        application.ask_to_withdraw("cabinet", EVENT_TIME, already_pending=True)
+        application.request_withdrawal("cabinet", EVENT_TIME, already_pending=False)
+        application.request_withdrawal("cabinet", EVENT_TIME, already_pending=True)
         assert collect_event_names(application) == ["WithdrawalAsked"]
 
     def test_application_keeps_the_digests_of_its_scans(self) -> None:
@@ -88,18 +96,18 @@ class TestExecutorReassignment:
     def test_assigning_the_same_executor_again_changes_nothing(self) -> None:
         executor = uuid4()
         application = self._make_assigned_application(executor)
-        application.name_executor(executor, EVENT_TIME)
+        application.assign_executor(executor, EVENT_TIME)
         assert collect_event_names(application) == []
 
     def test_open_assignment_step_may_name_the_same_executor_again(self) -> None:
         executor = uuid4()
         application = self._make_assigned_application(executor)
-        application.name_executor(executor, EVENT_TIME, step_is_open=True)
+        application.assign_executor(executor, EVENT_TIME, step_is_open=True)
         assert collect_event_names(application) == ["ExecutorNamed"]
 
     def _make_assigned_application(self, executor: UUID) -> Application:
         application = make_application()
-        application.name_executor(executor, EVENT_TIME)
+        application.assign_executor(executor, EVENT_TIME)
         application.collect_events()
         return application
 
@@ -111,27 +119,27 @@ class TestProjectFormValidation:
         procedure = procedures["karaganda-2019/infrastructure"].edition.procedure
         open_to_all = procedure.form.model_copy(update={"project": {"required": ["title", "amount"]}})
         answers = {"title": "Наубайхана", "amount": "many"}
-        [refusal] = check_form(procedure.model_copy(update={"form": open_to_all}), answers)
+        [refusal] = check_form_answers(procedure.model_copy(update={"form": open_to_all}), answers)
         assert [(pointer, rule) for pointer, rule, _ in refusal.schema_violations] == [("/project/amount", "pattern")]
 
     def test_procedure_specific_form_fields_are_stored(self, procedures: dict[str, PublishedEdition]) -> None:
         procedure = procedures["karaganda-2019/infrastructure"].edition.procedure
         answers = {"title": "Су құбыры", "object": "Су құбыры, 3 км", "amount": "100.50"}
-        assert list(check_form(procedure, answers)) == []
-        project = build_project(answers)
+        assert list(check_form_answers(procedure, answers)) == []
+        project = build_stored_form_answers(answers)
         assert (project.kind_of_activity, project.other) == (None, {"object": "Су құбыры, 3 км"})
-        assert project.as_form() == answers
+        assert project.as_flat_form_answers() == answers
 
     @pytest.mark.parametrize("amount", ["0", "-1", "1.5", "a million", "1e6"])
     def test_an_amount_is_tenge_with_two_decimals_or_none(
         self, procedures: dict[str, PublishedEdition], amount: str
     ) -> None:
         procedure = procedures["karaganda-2019/new-business-ideas"].edition.procedure
-        [refusal] = check_form(procedure, {"title": "a", "kind_of_activity": "b", "amount": amount})
+        [refusal] = check_form_answers(procedure, {"title": "a", "kind_of_activity": "b", "amount": amount})
         assert [(pointer, rule) for pointer, rule, _ in refusal.schema_violations] == [("/project/amount", "pattern")]
 
     def test_form_error_lists_each_missing_field(self, procedures: dict[str, PublishedEdition]) -> None:
         procedure = procedures["karaganda-2019/new-business-ideas"].edition.procedure
-        [refusal] = check_form(procedure, {"title": "a"})
+        [refusal] = check_form_answers(procedure, {"title": "a"})
         missing = {(pointer, rule) for pointer, rule, _ in refusal.schema_violations}
         assert missing == {("/project/amount", "required"), ("/project/kind_of_activity", "required")}

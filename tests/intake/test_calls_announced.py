@@ -11,7 +11,7 @@ import pytest
 
 from services.intake.main import publish_editions
 from shared.identity.roles import Role
-from shared.procedure.editions import load_act, load_all_editions, to_published_edition
+from shared.procedure.editions import load_all_editions, load_editions_from_act_folder, to_published_edition
 from tests.intake.archives import copy_act, replace_in_file, zip_act
 from tests.intake.intake_client import IDEAS_PROCEDURE, PREFIX, IntakeClient, package_body
 from tests.intake.test_publishing_acts import upload_act
@@ -111,7 +111,7 @@ async def republish_and_get_calls(counter: IntakeClient, act: Path) -> list[tupl
 
 
 async def extend_february_call(counter: IntakeClient, act: Path) -> None:
-    [original_call] = load_act(act)[0].edition.procedure.calls.announced
+    [original_call] = load_editions_from_act_folder(act)[0].edition.procedure.calls.announced
     later = {"opens": "2020-02-03T09:00:00+06:00", "closes": "2020-02-14T18:00:00+06:00", "instead": original_call.code}
     assert await announce_call(counter, TOBYL_PROCEDURE, **later) == (200, "")
 

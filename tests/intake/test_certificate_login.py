@@ -6,7 +6,7 @@ import pytest
 
 from services.intake.account import certificate_login
 from shared.eds.notary import SignatureVerifier
-from shared.eds.trust import NO_TRUST
+from shared.eds.trust import EMPTY_TRUST_CONFIG
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import Caller
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient
@@ -103,7 +103,7 @@ class TestLoginChallenge:
 async def test_certificate_login_is_unavailable_without_a_trusted_authority(visitor: OnlineApplicant) -> None:
     text, ways = await visitor.get_challenge(), f"{PREFIX}/sessions/ways"
     assert (await visitor.counter.client.get(ways)).json() == ["password", "certificate"]
-    visitor.counter.app.state.notary = SignatureVerifier(NO_TRUST)
+    visitor.counter.app.state.notary = SignatureVerifier(EMPTY_TRUST_CONFIG)
     assert (await visitor.counter.client.get(ways)).json() == ["password"]
     response = await visitor.log_in(IIN, text=text)
     assert (response.status_code, response.json()["code"]) == (422, "signature-not-taken")

@@ -83,5 +83,5 @@ async def test_application_is_listed_once_for_its_counter_provider_and_auditor(
         == len(await search_titles(counter, "өрт", Role.AUDITOR))
         == 1
     )
-    both_offices_query = Filter().to_query(["akim/taukent", "sozak-social"], await counter.node.clock.now())
-    assert len(await projections.list_rows(counter.node.store, both_offices_query, 10)) == 1
+    both_offices_query = Filter().to_application_query(["akim/taukent", "sozak-social"], await counter.node.clock.now())
+    assert len(await projections.list_application_rows(counter.node.store, both_offices_query, 10)) == 1

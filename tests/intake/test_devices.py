@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.intake.account.devices import DEVICE_BY_PATTERN, parse_user_agent
+from services.intake.account.devices import DEVICE_BY_USER_AGENT_PATTERN, parse_user_agent
 from shared.texts.texts import load_display_names
 
 WEBKIT = "AppleWebKit/605.1.15 (KHTML, like Gecko)"
@@ -29,8 +29,8 @@ CHROME = "AppleWebKit/537.36 (KHTML, like Gecko) Chrome/131.0.0.0"
     ],
 )
 def test_user_agent_is_described_as_device_and_browser(header: str, expected: str) -> None:
-    assert parse_user_agent(header).describe("ru") == expected
+    assert parse_user_agent(header).describe_device("ru") == expected
 
 
 def test_every_device_has_a_name() -> None:
-    assert set(DEVICE_BY_PATTERN.values()) == set(load_display_names("devices"))
+    assert set(DEVICE_BY_USER_AGENT_PATTERN.values()) == set(load_display_names("devices"))

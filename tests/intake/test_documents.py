@@ -5,8 +5,8 @@ from uuid import UUID, uuid4
 
 import pytest
 
-from shared.documents.codes import derive_document_code
-from shared.documents.seal import verify_seal
+from shared.documents.codes import derive_document_lookup_code
+from shared.documents.seal import verify_pdf_seal
 from shared.identity.roles import Grant, Role
 from shared.web import documents as answers
 from tests.documents.pdf_text import extract_pdf_text
@@ -36,7 +36,7 @@ class TestReceiptDocument:
     async def test_receipt_is_signed_with_the_installations_public_key(self, counter: IntakeClient) -> None:
         response = await counter.get(f"/applications/{await counter.register_application()}/receipt/paper")
         key = (await counter.client.get(f"{PREFIX}/papers/key")).json()["key"]
-        assert verify_seal(response.content) == key
+        assert verify_pdf_seal(response.content) == key
 
     @pytest.mark.parametrize(
         ("header", "expected"), [(b"%PDF-1.7", "genuine"), (b"%PDF-1.6", "changed"), (b"", "changed")]
@@ -71,7 +71,7 @@ class TestReceiptDocument:
         assert cabinet_code not in again
 
     async def test_unknown_or_unissued_verification_code_returns_404(self, counter: IntakeClient) -> None:
-        unissued_code = derive_document_code(SECRET, f"receipt/{await counter.register_application()}")
+        unissued_code = derive_document_lookup_code(SECRET, f"receipt/{await counter.register_application()}")
         for code in (unissued_code, "00000-00000-000", "%20"):
             assert (await counter.client.get(f"{PREFIX}/papers/codes/{code}")).status_code == 404
 
@@ -123,7 +123,7 @@ class TestRefusalDocument:
         application = await counter.register_application()
         await counter.post(f"/applications/{application}/refusal", REFUSAL_BODY, Role.EXECUTOR)
         await counter.get(f"/applications/{application}/refusal/paper", Role.EXECUTOR)
-        code = derive_document_code(SECRET, f"refusal/{application}")
+        code = derive_document_lookup_code(SECRET, f"refusal/{application}")
         assert (await counter.client.get(f"{PREFIX}/papers/codes/{code}/file")).status_code == 200
         last = (await counter.get("/openings", Role.AUDITOR, provider=None)).json()["items"][-1]
         assert (last["subject"], last["account"]) == (application, str(UUID(int=0)))

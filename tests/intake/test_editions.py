@@ -7,7 +7,7 @@ import pytest
 
 from services.intake.main import publish_calendars, publish_editions
 from shared.calendar import rules
-from shared.calendar.calendar import calendar_release
+from shared.calendar.calendar import get_calendar_data_version
 from shared.procedure.editions import load_all_editions
 from tests.intake.intake_client import IDEAS_PROCEDURE, IntakeClient
 
@@ -64,7 +64,7 @@ class TestWhenCalendarsArePublished:
     async def test_calendar_release_is_published_once(self, counter: IntakeClient) -> None:
         [calendar_event] = await self.publish_and_read_events(counter)
         assert (calendar_event["release"], calendar_event["replaces"], calendar_event["corrected"]) == (
-            calendar_release("kz-2015"),
+            get_calendar_data_version("kz-2015"),
             None,
             {},
         )
@@ -79,12 +79,12 @@ class TestWhenCalendarsArePublished:
             "kz-2015: {revision: 2, confirmed: {2025: {until: 2025-12-31, source: no. 1}},"
             " corrections: [{day: 2025-01-03, working: false, source: no. 2}]}"
         )
-        changed = rules.apply_overlay_file(rules.load_all_rules(), overlay)
+        changed = rules.apply_calendar_overlay_file(rules.load_all_calendar_rules(), overlay)
         for module in ("services.intake.edition.calendars", "shared.calendar.calendar"):
             monkeypatch.setattr(f"{module}.get_rules", changed.__getitem__)
         _, calendar_event = await self.publish_and_read_events(counter)
         assert (calendar_event["release"], calendar_event["replaces"]) == (
-            calendar_release("kz-2015"),
+            get_calendar_data_version("kz-2015"),
             first["release"],
         )
         assert (calendar_event["confirmed"], calendar_event["corrected"]) == (

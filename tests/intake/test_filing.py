@@ -9,7 +9,7 @@ from io import BytesIO
 import pytest
 from pypdf import PdfReader
 
-from reglament.demo.certificates import CertificateHolder
+from reglament.demo.certificates import CertificateWithKey
 from services.intake.account import draft_store
 from services.intake.draft.filing import retry_pending_submissions
 from services.intake.draft.scan_cleanup import delete_orphaned_scans
@@ -18,7 +18,7 @@ from shared.documents.issuing import DocumentIssuer
 from shared.eds.command_signer import CommandSigner
 from shared.eds.evidence import Evidence
 from shared.eds.notary import SignatureVerifier
-from shared.eds.trust import TrustConfig, ocsp_unavailable
+from shared.eds.trust import TrustConfig, raise_ocsp_unavailable
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.intake_client import IIN, OTHER_IIN, SECRET, package_body
 from tests.intake.online_applicant import APPLICANT_DETAILS, PROJECT, REQUIRED_DOCUMENTS, OnlineApplicant
@@ -57,7 +57,7 @@ class TestDraft:
         await visitor.start_draft()
         pool = visitor.counter.node.store.pool
         await pool.execute("update drafts set saved = now() - $1::interval", timedelta(days=days))
-        await draft_store.delete_expired(pool)
+        await draft_store.delete_expired_drafts(pool)
         assert (await visitor.get("")).status_code == status
 
     @pytest.mark.parametrize(
@@ -197,7 +197,7 @@ class TestFiling:
         self, visitor: OnlineApplicant, signatures, status: int
     ) -> None:
         await (await visitor.start_draft()).fill_draft()
-        trust = replace(visitor.authority.trust, signatures=signatures)
+        trust = replace(visitor.authority.trust_configuration, signatures=signatures)
         visitor.counter.app.state.notary = SignatureVerifier(trust)
         assert (await visitor.file_draft(signer_iin=None)).status_code == status
 
@@ -221,7 +221,7 @@ class TestOnlineApplicationDocuments:
         assert printed.startswith(preview.content[: preview.content.index(b"startxref")])
         enclosed = {name: content for name, [content] in PdfReader(BytesIO(printed)).attachments.items()}
         proofs = {name: b64encode(enclosed[f"1.{e}"]) for name, e in EVIDENCE_FILE_EXTENSIONS.items()}
-        signed, _ = Evidence.model_validate(proofs).verify_as_of_signing(enclosed["text.json"].decode())
+        signed, _ = Evidence.model_validate(proofs).verify_at_signing_time(enclosed["text.json"].decode())
         assert signed.holder.iin == IIN
         form = next(d for d in filed["documents"] if d["code"] == "application-form")
         assert form["digest"] in enclosed["text.json"].decode()
@@ -251,7 +251,9 @@ async def test_filing_form_asks_for_a_signature_according_to_the_policy(
     visitor: OnlineApplicant, signatures, expected
 ) -> None:
     await (await visitor.start_draft()).fill_draft()
-    visitor.counter.app.state.notary = SignatureVerifier(replace(visitor.authority.trust, signatures=signatures))
+    visitor.counter.app.state.notary = SignatureVerifier(
+        replace(visitor.authority.trust_configuration, signatures=signatures)
+    )
     [filing] = [c for c in (await visitor.get("commands")).json() if c["name"] == "file-application"]
     assert ("signature" in filing["form"]["properties"]) is expected
     assert ("signature" in filing["form"]["required"]) is (signatures == "eds")
@@ -268,7 +270,7 @@ class TestFilingWhileOcspIsUnavailable:
         visitor.counter.node.clock.at = self.BEFORE_CLOSE
         await (await visitor.start_draft(PROCEDURE_WITH_CALLS)).fill_draft()
         visitor.counter.app.state.notary = SignatureVerifier(
-            replace(visitor.authority.trust, query_ocsp=ocsp_unavailable)
+            replace(visitor.authority.trust_configuration, query_ocsp=raise_ocsp_unavailable)
         )
         response = await visitor.file_draft()
         assert (response.status_code, response.json()["after"]) == (200, "")
@@ -279,7 +281,7 @@ class TestFilingWhileOcspIsUnavailable:
         clock.at = closes - timedelta(seconds=1)
         await (await visitor.start_draft(PROCEDURE_WITH_CALLS)).fill_draft()
         visitor.counter.app.state.notary = SignatureVerifier(
-            replace(visitor.authority.trust, query_ocsp=ocsp_unavailable)
+            replace(visitor.authority.trust_configuration, query_ocsp=raise_ocsp_unavailable)
         )
         body = {"digest": (await visitor.get_draft())["digest"], "consent": True}
         body["signature"] = await visitor.sign(
@@ -294,18 +296,18 @@ class TestFilingWhileOcspIsUnavailable:
     async def test_draft_changed_during_the_ocsp_request_is_not_submitted(self, visitor: OnlineApplicant) -> None:
         async def change_draft_then_fail(ocsp_request: bytes) -> bytes:
             await visitor.post_ok("project", {"project": PROJECT | {"title": "Дүкен"}})
-            return await ocsp_unavailable(ocsp_request)
+            return await raise_ocsp_unavailable(ocsp_request)
 
         await (await visitor.start_draft()).fill_draft()
         visitor.counter.app.state.notary = SignatureVerifier(
-            replace(visitor.authority.trust, query_ocsp=change_draft_then_fail)
+            replace(visitor.authority.trust_configuration, query_ocsp=change_draft_then_fail)
         )
         assert (await visitor.file_draft()).json()["code"] == "draft-changed"
 
     async def test_pending_submission_is_returned_to_the_applicant_after_a_day(
         self, pending_applicant: OnlineApplicant
     ) -> None:
-        silent = replace(pending_applicant.authority.trust, query_ocsp=ocsp_unavailable)
+        silent = replace(pending_applicant.authority.trust_configuration, query_ocsp=raise_ocsp_unavailable)
         await self.retry_pending(pending_applicant, silent, timedelta(hours=24))
         assert (await pending_applicant.get_draft())["handed_in"]
         await self.retry_pending(pending_applicant, silent, timedelta(hours=25))
@@ -321,7 +323,7 @@ class TestFilingWhileOcspIsUnavailable:
     async def test_pending_submission_is_registered_even_after_the_call_closed(
         self, pending_applicant: OnlineApplicant
     ) -> None:
-        await self.retry_pending(pending_applicant, pending_applicant.authority.trust)
+        await self.retry_pending(pending_applicant, pending_applicant.authority.trust_configuration)
         data = await pending_applicant.counter.get(
             f"/applications/{pending_applicant.draft}", provider="shymkent-entrepreneurship"
         )
@@ -335,7 +337,7 @@ class TestFilingWhileOcspIsUnavailable:
         """
         assert await announce_call(pending_applicant.counter) == (200, "")
         monkeypatch.setenv("ADDRESS", "https://grants.example.kz")
-        await self.retry_pending(pending_applicant, pending_applicant.authority.trust)
+        await self.retry_pending(pending_applicant, pending_applicant.authority.trust_configuration)
         paper = await pending_applicant.get(f"/applications/{pending_applicant.draft}/application/paper")
         attachments = verify_embedded_signatures(paper.content)
         assert (attachments.covers_pages, [signed.holder.iin for signed, _ in attachments.signatures]) == (True, [IIN])
@@ -343,14 +345,14 @@ class TestFilingWhileOcspIsUnavailable:
     async def test_pending_submission_is_returned_if_the_certificate_was_revoked(
         self, pending_applicant: OnlineApplicant
     ) -> None:
-        authority: CertificateHolder = pending_applicant.authority.root
+        authority: CertificateWithKey = pending_applicant.authority.root
 
         async def answer_revoked(ocsp_request: bytes) -> bytes:
             now = await pending_applicant.counter.node.clock.now()
             return authority.build_ocsp_response(ocsp_request, now, {"revoked": {"revocation_time": now}})
 
         await self.retry_pending(
-            pending_applicant, replace(pending_applicant.authority.trust, query_ocsp=answer_revoked)
+            pending_applicant, replace(pending_applicant.authority.trust_configuration, query_ocsp=answer_revoked)
         )
         data = await pending_applicant.get_draft()
         assert (data["handed_in"], data["complete"]) == (None, True)

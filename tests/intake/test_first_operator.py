@@ -7,14 +7,14 @@ from uuid import uuid4
 import pytest
 from httpx import Response
 
-from shared.identity.digests import derive_installation_code
-from shared.identity.guessable import is_guessable
+from shared.identity.digests import derive_first_operator_setup_code
+from shared.identity.guessable import is_password_guessable
 from shared.identity.roles import Grant, Role
 from tests.intake.intake_client import IIN, OTHER_IIN, PREFIX, SECRET, IntakeClient
 
 PASSWORD = "a long enough password"
 FIRST_OPERATOR_BODY = {
-    "code": derive_installation_code(SECRET),
+    "code": derive_first_operator_setup_code(SECRET),
     "number": IIN,
     "name": "Арман Тұрсынов",
     "password": PASSWORD,
@@ -78,11 +78,11 @@ class TestPasswordStrength:
         ],
     )
     def test_common_passwords_are_guessable(self, password: str) -> None:
-        assert is_guessable(password)
+        assert is_password_guessable(password)
 
     @pytest.mark.parametrize("password", [PASSWORD, "жусан иісі 77", "x7#Kp2mQv9", "қысқа емес құпиясөз"])
     def test_passphrases_and_random_passwords_are_not_guessable(self, password: str) -> None:
-        assert not is_guessable(password)
+        assert not is_password_guessable(password)
 
     async def test_guessable_password_is_refused_and_the_code_stays_valid(self, counter: IntakeClient) -> None:
         [wrong] = (await become_operator(counter, password="1234567890")).json()["errors"]

@@ -4,7 +4,7 @@ from httpx import Response
 
 from shared.identity.roles import Role
 from shared.kernel.store.event_store import START_POSITION
-from shared.kernel.subscriptions.held_events import HoldRequest, save_holds
+from shared.kernel.subscriptions.held_events import HoldRequest, save_held_back_events
 from shared.pagination import encode_cursor
 from shared.transport.dead_letters import DeadLetterCipher, RecordLocation, RejectedRecord, save_dead_letters
 from shared.transport.wire import WireRecord
@@ -56,9 +56,9 @@ class TestProjectionFailure:
         application = await counter.register_application()
         # otherwise the projection itself would release the entry inserted below
         await eventually(lambda: register_has_items(counter))
-        [event] = await counter.node.store.read_subjects([application])
+        [event] = await counter.node.store.read_integration_events_about([application])
         async with counter.node.store.pool.acquire() as connection:
-            await save_holds(
+            await save_held_back_events(
                 connection, "applications", [HoldRequest(application, START_POSITION, event.id, error="KeyError")]
             )
         [entry] = (await counter.get("/parked", Role.OPERATOR)).json()

@@ -6,7 +6,7 @@ import pytest
 
 from services.intake.account.attempt_limiter import AttemptLimiter
 from services.intake.application.commands import DocumentGiven
-from services.intake.application.package import Package, package_digest
+from services.intake.application.package import DocumentPackage, compute_document_package_digest
 from services.intake.application.refusals import SamePackage
 from shared.refusal import TooManyRequests
 
@@ -15,7 +15,7 @@ APPLICATION_FORM = DocumentGiven(code="application-form", sheets=2)
 
 
 def digest_of_package(*documents: DocumentGiven, number: str = "900101300017", procedure: str = "act/ideas") -> str:
-    return package_digest(b"secret", number, procedure, documents)
+    return compute_document_package_digest(b"secret", number, procedure, documents)
 
 
 class TestPackageDigest:
@@ -38,7 +38,7 @@ class TestPackageDigest:
 
     def test_package_digest_depends_on_the_benefit_of_a_list(self) -> None:
         lists = [
-            package_digest(b"secret", "120440000014", "act/days", [APPLICATION_FORM], benefit_code)
+            compute_document_package_digest(b"secret", "120440000014", "act/days", [APPLICATION_FORM], benefit_code)
             for benefit_code in (None, "war", "widowed")
         ]
         assert len(set(lists)) == 3
@@ -46,18 +46,20 @@ class TestPackageDigest:
 
 class TestPackageInUse:
     def test_package_in_use_is_refused_with_the_open_applications_number(self) -> None:
-        package = Package(package=digest_of_package(BUSINESS_PLAN), application=uuid4(), number="KRG/2019/000001")
+        package = DocumentPackage(
+            package=digest_of_package(BUSINESS_PLAN), application=uuid4(), number="KRG/2019/000001"
+        )
         with pytest.raises(SamePackage) as refused:
-            package.require_free(ended=False)
+            package.require_previous_case_ended(ended=False)
         assert refused.value.params == {"number": "KRG/2019/000001"}
 
     def test_package_can_be_reused_after_its_case_has_ended(self) -> None:
         package, second = (
-            Package(package=digest_of_package(BUSINESS_PLAN), application=uuid4(), number="KRG/2019/000001"),
+            DocumentPackage(package=digest_of_package(BUSINESS_PLAN), application=uuid4(), number="KRG/2019/000001"),
             uuid4(),
         )
-        package.require_free(ended=True)
-        package.take(second, "KRG/2019/000002")
+        package.require_previous_case_ended(ended=True)
+        package.assign_to_application(second, "KRG/2019/000002")
         assert (package.application, package.number) == (second, "KRG/2019/000002")
 
 

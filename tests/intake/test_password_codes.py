@@ -8,7 +8,7 @@ from uuid import uuid4
 import pytest
 from httpx import Response
 
-from services.intake.account.handlers import open_by_certificate
+from services.intake.account.handlers import open_account_by_certificate
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import verify_token
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
@@ -208,7 +208,7 @@ class TestNewcomerCode:
     async def test_newcomer_code_is_invalid_after_a_certificate_login(self, counter: IntakeClient) -> None:
         earlier = (await self.issue_newcomer_code(counter)).json()["code"]
         log_in_by_certificate = partial(
-            open_by_certificate, secret=SECRET, number=IIN, name="Асқар Бейсенов", language="kk"
+            open_account_by_certificate, secret=SECRET, number=IIN, name="Асқар Бейсенов", language="kk"
         )
         await counter.node.execute(log_in_by_certificate, SYSTEM_ACTOR)
         assert status_and_code(await choose_password(counter, earlier)) == CODE_NOT_ACCEPTED

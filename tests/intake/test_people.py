@@ -8,11 +8,11 @@ import pytest
 from openpyxl import Workbook, load_workbook
 from openpyxl.styles import Font
 
-from services.intake.people.check import check_people_table, read_checked_people
-from services.intake.people.rows import Person
-from services.intake.people.template import build_people_template
+from services.intake.people.check import check_people_table, read_validated_people
+from services.intake.people.rows import ImportedPersonRow
+from services.intake.people.template import build_recipient_xlsx_template
 from shared.tables.columns import normalize_heading
-from shared.tables.people import people_table
+from shared.tables.people import load_people_table_definition
 from shared.texts.languages import LANGUAGES
 from tests.tables.files import RowCells, write_csv, write_xlsx
 
@@ -43,9 +43,9 @@ class CheckedFile:
         return [(problem.cell, problem.code) for problem in self.checked.problems]
 
     @property
-    def people(self) -> list[Person]:
+    def people(self) -> list[ImportedPersonRow]:
         assert self.checked.problems == ()
-        return list(read_checked_people(self.output_path))
+        return list(read_validated_people(self.output_path))
 
 
 @pytest.fixture
@@ -53,7 +53,7 @@ def file(tmp_path: Path) -> Path:
     return tmp_path / "list.csv"
 
 
-def parse_csv_rows(file: Path, *rows: RowCells) -> list[Person]:
+def parse_csv_rows(file: Path, *rows: RowCells) -> list[ImportedPersonRow]:
     return CheckedFile(write_csv(file, rows)).people
 
 
@@ -71,7 +71,9 @@ def write_workbook(file: Path, **sheets: Sequence[Sequence[object]]) -> Path:
 class TestParsingAPerson:
     def test_row_is_parsed_into_iin_name_address_and_account(self, file: Path) -> None:
         [person] = parse_csv_rows(file, make_row())
-        assert person == Person(number=SERIK_IIN, name="Оразұлы Серік", address="Созақ", account=EXAMPLE_IBAN)
+        assert person == ImportedPersonRow(
+            number=SERIK_IIN, name="Оразұлы Серік", address="Созақ", account=EXAMPLE_IBAN
+        )
 
     def test_row_needs_only_iin_and_name(self, file: Path) -> None:
         [person] = parse_csv_rows(file, {"iin": SERIK_IIN, "name": "Оразұлы Серік"})
@@ -248,7 +250,7 @@ class TestInvalidPeopleTable:
 class TestPeopleTemplate:
     @pytest.mark.parametrize("language", LANGUAGES)
     def test_filled_template_is_accepted_with_its_help_sheet(self, tmp_path: Path, language: str) -> None:
-        (tmp_path / "list.xlsx").write_bytes(build_people_template(language))
+        (tmp_path / "list.xlsx").write_bytes(build_recipient_xlsx_template(language))
         filled = load_workbook(tmp_path / "list.xlsx")
         filled.worksheets[0].append(list(make_row().values()))
         filled.save(tmp_path / "list.xlsx")
@@ -257,6 +259,8 @@ class TestPeopleTemplate:
 
 
 def test_no_heading_belongs_to_two_columns() -> None:
-    columns = people_table().columns
-    wordings = [{normalize_heading(w) for w in (c.code, *c.heading.by_language.values(), *c.also)} for c in columns]
+    columns = load_people_table_definition().columns
+    wordings = [
+        {normalize_heading(w) for w in (c.code, *c.heading.text_by_language.values(), *c.also)} for c in columns
+    ]
     assert sum(map(len, wordings)) == len(set().union(*wordings))

@@ -246,7 +246,7 @@ class TestInvalidAct:
     async def test_yaml_alias_bomb_is_stopped_by_the_time_limit(
         self, counter: IntakeClient, act: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(parsing, "PARSING_LIMITS", ResourceLimits(1 << 30, 3))
+        monkeypatch.setattr(parsing, "ACT_PARSING_RESOURCE_LIMITS", ResourceLimits(1 << 30, 3))
         parts = "".join(f"    a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 40))
         replace_in_file(act / "startups.yaml", "    properties:\n", f"    a0: &a0 [x, x]\n{parts}    properties:\n")
         assert (await upload_act(counter, zip_act(act))).json()["code"] == "act-takes-too-much"

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from services.intake.access import PREFIX
-from services.intake.numbers import normalize_number
+from services.intake.access import INTAKE_API_PREFIX
+from services.intake.numbers import normalize_application_number
 from shared.identity.roles import Role
 from tests.intake.intake_client import (
     BIN,
@@ -57,7 +57,7 @@ INVALID_PACKAGES: dict[str, tuple[dict[str, Any], str]] = {
 @pytest.mark.parametrize("typed", ["krg/2019/000001", " KRG/2019/ 000001 ", "\u041aRG/2019/000001"])
 def test_typed_application_number_is_normalised(typed: str) -> None:
     """The last example starts with a Cyrillic letter."""
-    assert normalize_number(typed) == "KRG/2019/000001"
+    assert normalize_application_number(typed) == "KRG/2019/000001"
 
 
 class TestRegistration:
@@ -302,5 +302,5 @@ async def _wait_for_list_size(counter: IntakeClient, count: int) -> None:
 async def test_field_name_with_a_lone_surrogate_is_reported_on_that_field(counter: IntakeClient) -> None:
     fields = json.dumps(package_body(project={**package_body()["project"], "a\ud800": "x"}))
     headers = counter.auth_headers(Role.CHANCELLERY) | {"Idempotency-Key": "first", "Content-Type": "application/json"}
-    response = await counter.client.post(f"{PREFIX}/applications", content=fields, headers=headers)
+    response = await counter.client.post(f"{INTAKE_API_PREFIX}/applications", content=fields, headers=headers)
     assert (response.status_code, [error["pointer"] for error in response.json()["errors"]]) == (422, ["/project/a?"])

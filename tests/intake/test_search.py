@@ -135,7 +135,7 @@ class TestRegister:
         counter.node.clock.at = WEDNESDAY
         assert (await counter.get("/applications/counts")).json() == {"all": 3, "overdue": 0, "today": 1}
         assert (await counter.get("/applications/counts", state="withdrawn")).json()["all"] == 1
-        monkeypatch.setattr(projections, "MAX_COUNT", 2)
+        monkeypatch.setattr(projections, "MAX_COUNTED_APPLICATIONS", 2)
         assert (await counter.get("/applications/counts")).json()["all"] == 2
 
     async def test_register_is_scoped_by_provider_except_for_the_auditor(self, counter, sample_applications):

@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from services.intake.account import accounts
-from services.intake.staff.posts import list_required_posts
+from services.intake.staff.posts import list_required_staff_positions
 from shared.identity.roles import Grant, Role
 from shared.procedure.editions import load_all_editions
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient
@@ -41,18 +41,20 @@ class TestPosts:
         """Karaganda's grant for ideas needs the officials who receive and check it, the commission, and the contract's
         signers.
         """
-        required_posts = list_required_posts([load_all_editions()["karaganda-2019/new-business-ideas"].edition])
+        required_posts = list_required_staff_positions(
+            [load_all_editions()["karaganda-2019/new-business-ideas"].edition]
+        )
         assert {post.provider for post in required_posts} == {PROVIDER}
         roles = ["chancellery", "head", "executor", "secretary", "member", "chair", "financial-agency"]
         assert [post.role for post in required_posts] == roles
 
     def test_posts_include_a_chair_even_if_no_step_belongs_to_the_chair(self) -> None:
         assert Role.CHAIR in {
-            post.role for post in list_required_posts([load_all_editions()["sozak-2015/hardship"].edition])
+            post.role for post in list_required_staff_positions([load_all_editions()["sozak-2015/hardship"].edition])
         }
 
     def test_settlement_posts_exist_in_every_settlement(self) -> None:
-        required_posts = list_required_posts([load_all_editions()["sozak-2015/hardship"].edition])
+        required_posts = list_required_staff_positions([load_all_editions()["sozak-2015/hardship"].edition])
         assert Grant(role=Role.EXECUTOR, provider="site-commission/sozak") in required_posts
         assert len([post for post in required_posts if (post.provider or "").startswith("site-commission/")]) == 12
 
@@ -150,7 +152,7 @@ class TestOperatorAccountCommands:
         headers = counter.auth_headers(Role.OPERATOR, None) | {"Idempotency-Key": str(uuid4())}
         new_grants = {"grants": [{"role": "applicant"}, {"role": "representative"}, {"role": "auditor"}]}
         await counter.client.put(f"{PREFIX}/accounts/{account}/grants", json=new_grants, headers=headers)
-        current = (await accounts.load_by_id(await counter.node.begin_work(), UUID(account))).grants
+        current = (await accounts.load_account_by_id(await counter.node.begin_unit_of_work(), UUID(account))).grants
         assert [grant.role for grant in current] == [Role.AUDITOR]
 
     async def test_operator_cannot_revoke_their_own_operator_role(self, counter: IntakeClient) -> None:

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from uuid import uuid4
 
 from reglament.client.client import Answered, Client
-from reglament.demo.driver import CaseDriver
+from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import make_scan_pdf
 from shared.kernel.store.event_store import AppendBatch
 from tests.journeys.installation import Installation, Json
@@ -148,7 +148,7 @@ def discard_user_writes(installation: Installation) -> Iterator[list[AppendBatch
 
 
 @dataclass
-class CommandCheckingDriver(CaseDriver):
+class CommandCheckingDriver(ExampleCaseDriver):
     """Plays a worked case and checks that each act was an available command of its actor.
 
     After each act, people try the commands offered to them and those offered to others.

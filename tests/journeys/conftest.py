@@ -15,9 +15,9 @@ import pytest_asyncio
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.example_case_loading import load_example_case
 from reglament.http_server import bind_socket, serve_app
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.installation import Installation, parse_karaganda_time
 from tests.journeys.links import PartitionableSystem
@@ -53,14 +53,14 @@ async def run_installation(mode: str, bootstrap: str | None, folder: Path) -> As
     Its databases have fixed names, so it gets its own server.
     """
     with EmbeddedPostgres(folder) as postgres:
-        home = Home.open(postgres.home, demonstration=True)
+        home = InstallationHome.open(postgres.home, demonstration=True)
         cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
         system = PartitionableSystem(home, postgres, cluster)
         try:
             async with _serve_app(await system.start()) as url, httpx.AsyncClient(base_url=url, timeout=60) as http:
-                published, _ = load_worked_case(PROCEDURE, "granted")
-                stage = DemoEnvironment(http, Client(http, home.operator_token()), published)
-                await stage.prepare(parse_karaganda_time("2019-11-25 09:00"))
+                published, _ = load_example_case(PROCEDURE, "granted")
+                stage = DemoEnvironment(http, Client(http, home.issue_operator_token()), published)
+                await stage.prepare_demo_data(parse_karaganda_time("2019-11-25 09:00"))
                 yield Installation(mode, url, home, system, http, stage)
         finally:
             await system.stop()

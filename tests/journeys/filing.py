@@ -332,7 +332,7 @@ async def form_separate_body(installation: Installation, members: Iterable[str],
     kind = installation.stage.published.edition.procedure.body.kind
     body = (
         await installation.send_ok(
-            installation.operator, f"{COMMISSION}/bodies", {"kind": kind, "provider": installation.stage.provider}
+            installation.operator, f"{COMMISSION}/bodies", {"kind": kind, "provider": installation.stage.provider_code}
         )
     )["id"]
     seats = {chair: "chair", "deputy": "deputy", "secretary": "secretary"}

@@ -10,14 +10,14 @@ import httpx
 
 from reglament.client.client import Answered, Client
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import make_valid_number
-from reglament.storage.home import Home
+from reglament.demo.people import make_valid_iin_or_bin
+from reglament.storage.home import InstallationHome
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.topics import READERS
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import issue_token
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import Language
@@ -40,7 +40,7 @@ class Installation:
 
     mode: str
     url: str
-    home: Home
+    home: InstallationHome
     system: PartitionableSystem
     http: httpx.AsyncClient
     stage: DemoEnvironment
@@ -58,7 +58,7 @@ class Installation:
 
     def new_iin(self) -> str:
         """Return an IIN (personal identification number) that has not been used yet."""
-        number = make_valid_number(str(self._next_iin_base))
+        number = make_valid_iin_or_bin(str(self._next_iin_base))
         self._next_iin_base = int(number[:11]) + 1
         return number
 
@@ -144,13 +144,15 @@ class Installation:
     async def get_stage(self, code: str, day: datetime) -> DemoEnvironment:
         """Return the demo officials of this procedure, setting them up from this day on first use."""
         if code not in self.stages:
-            self.stages[code] = await DemoEnvironment(self.http, self.operator, load_all_editions()[code]).prepare(day)
+            self.stages[code] = await DemoEnvironment(
+                self.http, self.operator, load_all_editions()[code]
+            ).prepare_demo_data(day)
         return self.stages[code]
 
     # -- each service's own view of a case
 
     async def load_case(self, service: str, application: str) -> Case:
-        return await load_case(await self.system.nodes[service].begin_work(), application)
+        return await load_case(await self.system.nodes[service].begin_unit_of_work(), application)
 
     async def wait_until_consistent(self, subject: str) -> None:
         """Wait until all case services hold the same events about the subject and have reacted to them."""
@@ -162,7 +164,7 @@ class Installation:
             assert _loop_time() < deadline, "the events did not reach every service in time"
             await asyncio.sleep(0.005)
 
-    async def _get_processed_event_ids(self, node: Node, subject: str) -> tuple[UUID, ...]:
+    async def _get_processed_event_ids(self, node: ServiceNode, subject: str) -> tuple[UUID, ...]:
         """Return the ids of the service's events about the subject, once its reactions and projections have processed
         them.
 

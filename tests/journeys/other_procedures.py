@@ -5,8 +5,8 @@ The demo driver plays both from hand-written acts. A test stops at the act that 
 
 from typing import Any
 
-from reglament.demo.driver import CaseDriver
-from reglament.demo.worked_case import CaseAct, ExpectedCase, WorkedCase, parse_local_time
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.example_case import ExampleCase, ExpectedCaseResult, ScriptedCaseAction, parse_local_time
 from shared.procedure.editions import load_all_editions
 from shared.procedure.format import Names
 from tests.journeys.installation import Installation, Json
@@ -48,7 +48,7 @@ INNOVATION_ACTS = (
 )
 
 
-class StepwiseDriver(CaseDriver):
+class StepwiseDriver(ExampleCaseDriver):
     """Plays a case up to a chosen act, so that a test can inspect it and then continue."""
 
     async def play_until(self, act: str) -> Json:
@@ -56,7 +56,7 @@ class StepwiseDriver(CaseDriver):
         names = [a.do for a in self.worked.acts]
         played, original = self.worked.acts[: names.index(act) + 1], self.worked
         self.worked = original.model_copy(update={"acts": played})
-        state = await self.play()
+        state = await self.play_all_actions()
         self.worked = original.model_copy(update={"acts": original.acts[len(played) :]})
         return state
 
@@ -67,9 +67,9 @@ async def prepare_case(
     """Return a driver for a new application. `changed` overrides the details of acts by name, with `_` for `-`."""
     published = load_all_editions()[code]
     overrides = {name.replace("_", "-"): details for name, details in changed.items()}
-    case_acts = tuple(CaseAct.model_validate({**act, **overrides.get(act["do"], {})}) for act in acts)
-    worked = WorkedCase(
-        title=PLACEHOLDER_TITLE, channel="paper", acts=case_acts, expect=ExpectedCase(outcome="-", actions=())
+    case_acts = tuple(ScriptedCaseAction.model_validate({**act, **overrides.get(act["do"], {})}) for act in acts)
+    worked = ExampleCase(
+        title=PLACEHOLDER_TITLE, channel="paper", acts=case_acts, expect=ExpectedCaseResult(outcome="-", actions=())
     )
     stage = await installation.get_stage(
         code, parse_local_time(case_acts[0].receipt or case_acts[0].at, published.edition.act.zone)

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from reglament.demo.people import make_valid_number
+from reglament.demo.people import make_valid_iin_or_bin
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import (
     INTAKE,
@@ -72,13 +72,13 @@ class TestInvalidPackage:
         await installation.set_clock("2019-11-25 10:10")
 
     async def test_wrong_check_digit_is_refused_with_its_field(self, installation: Installation) -> None:
-        right = make_valid_number("81020330012")
+        right = make_valid_iin_or_bin("81020330012")
         wrong = right[:-1] + str((int(right[-1]) + 1) % 10)
         problem = await register_refused(installation, build_registration_request(wrong), "invalid-input")
         assert [e["pointer"] for e in problem["errors"]] == ["/applicant/number"]
 
     async def test_a_legal_entity_has_a_bin_with_its_check_digit(self, installation: Installation) -> None:
-        request = build_registration_request(make_valid_number("19024000001"))
+        request = build_registration_request(make_valid_iin_or_bin("19024000001"))
         request["applicant"] |= {"kind": "legal-entity", "name": "ЖШС «Наубайхана»"}
         done = await installation.send_ok("clerk", APPLICATIONS, request)
         assert (await installation.get("executor", f"{APPLICATIONS}/{done['id']}"))["applicant"][

@@ -104,7 +104,7 @@ def _to_ascii_headers(headers: dict[str, str]) -> dict[str, str]:
 
 
 def _client_with_all_roles(installation: Installation) -> Client:
-    provider = installation.stage.provider
+    provider = installation.stage.provider_code
     return installation.make_client(
         installation.get_account_id("head"), *[Grant(role=role, provider=provider) for role in Role]
     )

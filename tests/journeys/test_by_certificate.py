@@ -15,11 +15,11 @@ from typer.testing import CliRunner
 from reglament.cli import app
 from reglament.client.papers import SERVICES
 from reglament.demo import signing
-from reglament.demo.certificate_authority import DemonstrationAuthority
-from reglament.demo.driver import CaseDriver
-from reglament.demo.people import DEMO_USERS, EXPERT_HANDLES
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.certificate_authority import DemoCertificateAuthority
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
+from reglament.demo.people import DEMO_USERS, EXPERT_USERNAMES
 from reglament.embedded import running
 from shared.documents.embedded_signatures import verify_embedded_signatures
 from shared.eds.evidence import Evidence
@@ -28,7 +28,7 @@ from tests.documents.pdf_text import extract_pdf_text
 from tests.eds.keys import BIN
 from tests.journeys.conftest import PROCEDURE, run_installation
 from tests.journeys.installation import Installation
-from tests.journeys.test_worked_cases import PORTAL_CASES, play_and_compare
+from tests.journeys.test_example_cases import PORTAL_CASES, play_and_compare
 from tests.support.variations import variations
 
 pytestmark = pytest.mark.server
@@ -55,21 +55,21 @@ FROM_HOME_SAMPLE = [
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Installation]:
     def build_strict_notary(clock: Any, secret: bytes) -> SignatureVerifier:
-        return SignatureVerifier(replace(DemonstrationAuthority(secret, clock).trust, signatures="eds"))
+        return SignatureVerifier(replace(DemoCertificateAuthority(secret, clock).trust_configuration, signatures="eds"))
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("reglament.embedded.system.build_notary", build_strict_notary)
+        patch.setattr("reglament.embedded.system.build_signature_verifier", build_strict_notary)
         async with run_installation("embedded", None, tmp_path_factory.mktemp("certified")) as running:
             yield running
 
 
-async def prepare_worked_case(installation: Installation, code: str, name: str) -> CaseDriver:
-    published, worked = load_worked_case(code, name)
+async def prepare_worked_case(installation: Installation, code: str, name: str) -> ExampleCaseDriver:
+    published, worked = load_example_case(code, name)
     stage = await installation.get_stage(code, parse_local_time(worked.acts[0].at, published.edition.act.zone))
-    return CaseDriver(stage, worked, by_certificate=True)
+    return ExampleCaseDriver(stage, worked, by_certificate=True)
 
 
-async def download_signed_documents(case: CaseDriver) -> dict[str, bytes]:
+async def download_signed_documents(case: ExampleCaseDriver) -> dict[str, bytes]:
     """Download the latest document of each kind that people sign."""
     by_kind = {
         paper["kind"]: (client, paper["href"])
@@ -103,8 +103,8 @@ async def test_portal_case_matches_its_worked_example_and_its_result_is_signed(
     if any(act.do == "examine" for act in case.worked.acts):
         head = await case.stage.get_client("institute-head")
         [filed] = (await head.get(f"/api/expertise/v1/expertises/{case.application}"))["conclusions"]
-        signed, _ = Evidence.model_validate(filed["eds"]).verify_as_of_signing(filed["text"])
-        assert signed.holder.iin == DEMO_USERS[EXPERT_HANDLES[0]].number
+        signed, _ = Evidence.model_validate(filed["eds"]).verify_at_signing_time(filed["text"])
+        assert signed.holder.iin == DEMO_USERS[EXPERT_USERNAMES[0]].number
 
 
 @pytest.mark.parametrize(
@@ -115,27 +115,27 @@ async def test_reports_and_decisions_of_single_officials_are_signed(
     installation: Installation, code: str, signed: tuple[str, ...]
 ) -> None:
     case = await prepare_worked_case(installation, code, "granted")
-    await case.play()
+    await case.play_all_actions()
     assert count_valid_signatures(await download_signed_documents(case)).items() >= dict.fromkeys(signed, 1).items()
 
 
 async def test_first_demo_case_signs_with_certificates(installation: Installation) -> None:
     """This installation accepts no other signatures, so the demo case would be interrupted otherwise."""
     terminal = StringIO()
-    await running._show_first_case(installation.url, installation.home, Console(file=terminal))
+    await running._play_initial_example_case(installation.url, installation.home, Console(file=terminal))
     assert "interrupted" not in terminal.getvalue()
 
 
 async def test_counter_and_portal_give_the_same_events_cabinet_and_documents(installation: Installation) -> None:
     """The only difference is the application form, which we generate only if it was filled in on the portal."""
-    _, worked = load_worked_case(PROCEDURE, "portal-refused")
+    _, worked = load_example_case(PROCEDURE, "portal-refused")
     cases = [
-        CaseDriver(installation.stage, worked.model_copy(update={"channel": way}), by_certificate=True)
+        ExampleCaseDriver(installation.stage, worked.model_copy(update={"channel": way}), by_certificate=True)
         for way in ("paper", "portal")
     ]
     results = []
     for case in cases:
-        state = await case.play()
+        state = await case.play_all_actions()
         await installation.wait_until_consistent(case.application)
         loaded_case, papers = (
             await installation.load_case("intake", case.application),
@@ -160,7 +160,7 @@ async def test_signers_must_use_their_own_key_and_documents_show_signatures(
     installation: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     case = await prepare_worked_case(installation, PROCEDURE, "granted")
-    (tmp_path / "r.yaml").write_text(f"providers: {{{case.stage.provider}: {{provider: {{bin: '{BIN}'}}}}}}")
+    (tmp_path / "r.yaml").write_text(f"providers: {{{case.stage.provider_code}: {{provider: {{bin: '{BIN}'}}}}}}")
     monkeypatch.setenv("REGLAMENT_REQUISITES", str(tmp_path / "r.yaml"))
     for act in case.worked.acts:
         await installation.set_clock(act.at)
@@ -184,7 +184,7 @@ async def test_signers_must_use_their_own_key_and_documents_show_signatures(
     )
 
 
-async def _sign_protocol_with_dissent(installation: Installation, case: CaseDriver) -> None:
+async def _sign_protocol_with_dissent(installation: Installation, case: ExampleCaseDriver) -> None:
     at, deputy = f"/api/commission/v1/sittings/{case.sitting}/protocol", await case.stage.get_client("deputy")
     protocol, path = await deputy.get(at), f"{at}/signatures"
     request = {"digest": protocol["digest"]}
@@ -205,7 +205,7 @@ async def _sign_protocol_with_dissent(installation: Installation, case: CaseDriv
         await case.sign_or_record_absence(member, protocol["digest"])
 
 
-async def _check_head_cannot_use_personal_key(installation: Installation, case: CaseDriver) -> None:
+async def _check_head_cannot_use_personal_key(installation: Installation, case: ExampleCaseDriver) -> None:
     at, head = f"/api/commission/v1/contracts/{case.application}", await case.stage.get_client("head")
     contract = await head.get(at)
     signature = await signing.request_signature(installation.http, contract["text"], iin=DEMO_USERS["head"].number)

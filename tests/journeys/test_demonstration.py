@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from reglament.demo import playback
-from reglament.demo.people import APPLICANT
+from reglament.demo.people import DEMO_APPLICANT
 from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
 from tests.journeys.filing import CABINET, INTAKE, NOTIFICATION, create_registered_application
 from tests.journeys.installation import Installation, Json, parse_karaganda_time
@@ -79,7 +79,7 @@ class TestDemoClock:
 class TestDemoPlay:
     @pytest.fixture(autouse=True)
     def shorten_pauses(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setattr(playback, "PAUSE_SECONDS", 0.01)
+        monkeypatch.setattr(playback, "PAUSE_BETWEEN_ACTIONS_SECONDS", 0.01)
 
     async def start_play(self, installation: Installation, case: str, **more: Any) -> str:
         request = {"procedure": PROCEDURE, "case": case, **more}
@@ -105,7 +105,7 @@ class TestDemoPlay:
         details = await self.wait_for_act_states(installation, play, "done", "done")
         assert (details["title"], details["state"], details["problem"]) == ("Исполнитель отказал", "ended", None)
         own = await installation.http.get(
-            f"{CABINET}/applications", headers=await log_in_as(installation, APPLICANT.handle)
+            f"{CABINET}/applications", headers=await log_in_as(installation, DEMO_APPLICANT.handle)
         )
         assert details["application"] in {found["id"] for found in own.json()["items"]}
 

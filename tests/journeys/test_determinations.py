@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
-from reglament.demo.driver import CaseDriver
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
 from shared.identity.roles import Grant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.conftest import run_installation
@@ -36,14 +36,16 @@ async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterato
             yield running
 
 
-async def prepare_worked_case(installation: Installation, code: str, name: str = "granted") -> CaseDriver:
-    published, worked = load_worked_case(code, name)
-    return CaseDriver(
+async def prepare_worked_case(installation: Installation, code: str, name: str = "granted") -> ExampleCaseDriver:
+    published, worked = load_example_case(code, name)
+    return ExampleCaseDriver(
         await installation.get_stage(code, parse_local_time(worked.acts[0].at, published.edition.act.zone)), worked
     )
 
 
-async def play_until_before(installation: Installation, code: str, kind: str, name: str = "granted") -> CaseDriver:
+async def play_until_before(
+    installation: Installation, code: str, kind: str, name: str = "granted"
+) -> ExampleCaseDriver:
     """Play a worked case up to, but not including, its first act of this kind."""
     case = await prepare_worked_case(installation, code, name)
     for act in case.worked.acts[: [act.do for act in case.worked.acts].index(kind)]:
@@ -52,7 +54,7 @@ async def play_until_before(installation: Installation, code: str, kind: str, na
     return case
 
 
-async def get_available_commands(case: CaseDriver, handle: str, service: str) -> dict[str, Any]:
+async def get_available_commands(case: ExampleCaseDriver, handle: str, service: str) -> dict[str, Any]:
     commands = await (await case.stage.get_client(handle)).get(f"{service}/applications/{case.application}/commands")
     return {command["name"]: command for command in commands}
 
@@ -68,7 +70,7 @@ async def get_available_commands(case: CaseDriver, handle: str, service: str) ->
 )
 async def test_case_ends_as_in_its_worked_example(installation: Installation, code: str, given: str, name: str) -> None:
     case = await prepare_worked_case(installation, code, name)
-    state, expected = await case.play(), case.worked.expect
+    state, expected = await case.play_all_actions(), case.worked.expect
     assert state["result"]["outcome"] == expected.outcome
     assert [a["due_at"] for a in state["actions"]] == [
         f"{a.due_at}:00+05:00".replace(" ", "T") for a in expected.actions
@@ -91,7 +93,7 @@ async def test_receiving_service_centre_prints_and_hands_out_the_permit(installa
         installation.make_client(None, Grant(role=Role.CHANCELLERY, provider=at))
         for at in ("ertis-centre", "ertis-land")
     )
-    [step] = (await case.fetch_state(""))["open"]
+    [step] = (await case.fetch_case_state(""))["open"]
     assert step["role_name"] == "Service centre"
     assert "Working time of the office (§2): 09:00–20:00, break none" in step["because"]
     [permit] = await centre.get(f"{COMMISSION}/applications/{case.application}/papers")
@@ -99,30 +101,30 @@ async def test_receiving_service_centre_prints_and_hands_out_the_permit(installa
     notices = f"/api/notification/v1/applications/{case.application}/notices"
     await installation.send_refused(provider, notices, {"channel": "paper"}, code="not-your-provider", status=403)
     done = await installation.send_ok(centre, notices, {"channel": "paper"})
-    assert (await case.fetch_state(done["after"]))["result"]["outcome"] == "decision"
+    assert (await case.fetch_case_state(done["after"]))["result"]["outcome"] == "decision"
 
 
 class TestApplicantsTurn:
     async def test_applicant_is_asked_for_documents_after_the_last_consent(self, installation: Installation) -> None:
         case = await play_until_before(installation, GUEST_HOUSE, "bring")
-        message = (await case.fetch_state(""))["messages"][-1]
+        message = (await case.fetch_case_state(""))["messages"][-1]
         assert message["text"].startswith("What is needed: Receipt for the fee. Due: 28 March 2024, 18:30.")
         await case.perform_action(next(act for act in case.worked.acts if act.do == "bring"))
-        assert (await case.fetch_state(""))["messages"][-2] == message
+        assert (await case.fetch_case_state(""))["messages"][-2] == message
 
     async def test_applicant_is_not_asked_for_documents_if_the_step_is_skipped(
         self, installation: Installation
     ) -> None:
-        state = await (await prepare_worked_case(installation, GUEST_HOUSE, "refused")).play()
+        state = await (await prepare_worked_case(installation, GUEST_HOUSE, "refused")).play_all_actions()
         assert "papers-asked" not in [message["template"] for message in state["messages"]]
 
 
-async def read_verification_code(case: CaseDriver, paper: str) -> str:
+async def read_verification_code(case: ExampleCaseDriver, paper: str) -> str:
     [code] = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", await read_document_text(case, paper))
     return code
 
 
-async def read_document_text(case: CaseDriver, paper: str) -> str:
+async def read_document_text(case: ExampleCaseDriver, paper: str) -> str:
     return extract_pdf_text((await (await case.stage.get_client("head")).file(paper))[1])
 
 
@@ -138,7 +140,7 @@ class TestReportCorrection:
         at = f"{EXPERTISE}/applications/{case.application}/reports"
         old_code = await read_verification_code(case, f"{at}/inspection/paper")
         href = (await get_available_commands(case, "executor", EXPERTISE))["correct-report"]["href"]
-        state = await case.fetch_state(
+        state = await case.fetch_case_state(
             await case.send_command("executor", href, build_report_correction("inspection", "positive"))
         )
         assert [(r["outcome"], r["findings"]) for r in state["reports"]] == [("positive", "До водозабора 500 м.")]
@@ -154,7 +156,7 @@ class TestReportCorrection:
         case = await play_until_before(installation, HARDSHIP, "convene")
         href = (await get_available_commands(case, "executor", EXPERTISE))["correct-income"]["href"]
         request = {"incomes": {"0": "600000", "1": "0"}, "findings": "-", "reason": "Пропущен ноль."}
-        income = (await case.fetch_state(await case.send_command("executor", href, request)))["reports"][-1]
+        income = (await case.fetch_case_state(await case.send_command("executor", href, request)))["reports"][-1]
         assert (income["outcome"], income["income"]["per_head"]) == ("negative", "100000.00")
 
     @pytest.mark.parametrize(
@@ -177,9 +179,9 @@ class TestReportCorrection:
         await installation.send_refused(by, at, build_report_correction(step, "negative"), code=why, status=status)
 
 
-async def apply_again(first: CaseDriver, day: str) -> CaseDriver:
+async def apply_again(first: ExampleCaseDriver, day: str) -> ExampleCaseDriver:
     """File another application for the same person, and play all acts before the determination on this day."""
-    case = CaseDriver(first.stage, first.worked)
+    case = ExampleCaseDriver(first.stage, first.worked)
     case.applicant, case._cabinet = (
         replace(case.applicant, number=first.applicant.number),
         await first.get_applicant_client(),
@@ -189,18 +191,18 @@ async def apply_again(first: CaseDriver, day: str) -> CaseDriver:
     return case
 
 
-def determination_path(case: CaseDriver) -> str:
+def determination_path(case: ExampleCaseDriver) -> str:
     return f"{COMMISSION}/determinations/{case.application}"
 
 
-async def notify_applicant(installation: Installation, case: CaseDriver) -> dict[str, Any]:
+async def notify_applicant(installation: Installation, case: ExampleCaseDriver) -> dict[str, Any]:
     await installation.wait_until_consistent(case.application)
-    state = await case.fetch_state(await case.notify(case.worked.acts[-1]))
+    state = await case.fetch_case_state(await case.notify(case.worked.acts[-1]))
     await installation.wait_until_consistent(case.application)
     return state
 
 
-async def get_remaining_budget(case: CaseDriver) -> Decimal:
+async def get_remaining_budget(case: ExampleCaseDriver) -> Decimal:
     return Decimal((await (await case.stage.get_client("head")).get(f"{COMMISSION}/budgets/ertis-land/2025"))["left"])
 
 
@@ -233,7 +235,7 @@ class TestDeterminationCorrection:
             status=409,
         )
         paid = await case.send_command("executor", f"{COMMISSION}/entitlements/{case.application}/payments", {})
-        assert [payment["sum"] for payment in (await case.fetch_state(paid))["given"]["payments"]] == ["40000.00"]
+        assert [payment["sum"] for payment in (await case.fetch_case_state(paid))["given"]["payments"]] == ["40000.00"]
 
     async def test_correction_to_a_refusal_cancels_payments_and_frees_the_year(
         self, installation: Installation
@@ -280,7 +282,7 @@ async def test_payment_before_the_notice_arrives_is_refused_with_retry_after(ins
         early = await installation.send(executor, path, {})
     assert (early.status_code, early.json()["code"], early.headers["Retry-After"]) == (409, "not-told-yet", "1")
     paid = await case.send_command("executor", path, {})
-    assert [payment["sum"] for payment in (await case.fetch_state(paid))["given"]["payments"]] == ["400000.50"]
+    assert [payment["sum"] for payment in (await case.fetch_case_state(paid))["given"]["payments"]] == ["400000.50"]
 
 
 async def test_approver_of_a_list_sees_its_totals(installation: Installation) -> None:
@@ -305,7 +307,7 @@ async def test_renewed_permit_starts_when_the_old_one_ends_and_renews_it_once(in
     The renewal runs until 10 April 2027.
     """
     first = await prepare_worked_case(installation, WELL)
-    number, head = (await first.play())["number"], await first.stage.get_client("head")
+    number, head = (await first.play_all_actions())["number"], await first.stage.get_client("head")
     early, second, third = [await apply_again(first, f"2026-03-{day}") for day in (11, 12, 13)]
     renewing = {"what": "permit", "renews": number}
     unclear: dict[str, Any] = {"code": "which-right-is-renewed", "status": 422}

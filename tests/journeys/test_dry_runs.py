@@ -6,7 +6,7 @@ from uuid import uuid4
 
 from fastapi.routing import iter_route_contexts
 
-from reglament.demo.people import HANDLE_BY_ROLE
+from reglament.demo.people import DEMO_USERNAME_BY_ROLE
 from shared.identity.roles import Grant, Role
 from tests.architecture.test_services import APPS
 from tests.journeys.available_commands import fetch_available_commands
@@ -75,7 +75,7 @@ class TestDryRun:
     async def test_listing_available_commands_writes_nothing(self, installation: Installation) -> None:
         filing = await ApplicationDriver(installation, installation.new_iin()).register()
         await installation.wait_until_consistent(filing.id)
-        people = [await installation.stage.get_client(handle) for handle in HANDLE_BY_ROLE.values()]
+        people = [await installation.stage.get_client(handle) for handle in DEMO_USERNAME_BY_ROLE.values()]
         before = await hash_all_tables(installation)
         names = [c["name"] for person in people for c in await fetch_available_commands(person, filing.id)]
         assert "admit" in names
@@ -84,7 +84,7 @@ class TestDryRun:
     async def test_routes_with_side_effects_refuse_dry_runs(self, installation: Installation) -> None:
         """These include login (its failures are counted), erasing a person, uploads and dead letters."""
         all_roles_client = installation.make_client(
-            None, *(Grant(role=role, provider=installation.stage.provider) for role in Role)
+            None, *(Grant(role=role, provider=installation.stage.provider_code) for role in Role)
         )
         before = await hash_all_tables(installation)
         responses = {

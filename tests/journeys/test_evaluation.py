@@ -73,7 +73,9 @@ async def _create_and_log_in(installation: Installation, *grants: Json) -> Clien
 async def wait_for_copied_events(installation: Installation, evaluation: str) -> list[dict[str, Any]]:
     """Wait until intake has both integration events of the evaluation (sent and approved), and return them."""
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
-        while len(rows := await installation.system.nodes["intake"].store.read_subjects([evaluation])) < 2:
+        while (
+            len(rows := await installation.system.nodes["intake"].store.read_integration_events_about([evaluation])) < 2
+        ):
             await asyncio.sleep(0.02)
     rows = sorted(rows, key=lambda r: r.version)
     return [{"type": r.type, "origin": r.origin, "data": json.loads(r.data)} for r in rows]

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from reglament.demo.people import EXPERT_HANDLES
+from reglament.demo.people import EXPERT_USERNAMES
 from shared.identity.roles import Grant, Role
 from tests.journeys.installation import CASE_SERVICES, Installation, Json
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, StepwiseDriver, prepare_case
@@ -40,7 +40,7 @@ async def play_until_materials_sent(installation: Installation) -> StepwiseDrive
 async def play_until_experts_assigned(installation: Installation) -> StepwiseDriver:
     """Play a case until its experts are assigned, with the first as lead."""
     case = await play_until_materials_sent(installation)
-    experts = [case.stage.accounts[e] for e in EXPERT_HANDLES]
+    experts = [case.stage.accounts[e] for e in EXPERT_USERNAMES]
     head = await case.stage.get_client("institute-head")
     await installation.send_ok(head, expertise_path(case, "experts"), {"experts": experts, "lead": experts[0]})
     return case
@@ -69,7 +69,7 @@ class TestProcedureWithExamination:
     async def test_case_goes_from_counter_through_institute_to_signed_contract(
         self, installation: Installation
     ) -> None:
-        state = await (await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)).play()
+        state = await (await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)).play_all_actions()
         assert (state["status"]["code"], state["result"]["event"]) == ("contract", "ContractSigned")
         due_dates = {a["code"]: a["due_at"][:10] for a in state["actions"]}
         # 5 working days from the receipt, Monday 11 November: 12, 13, 14, 15, Monday 18
@@ -98,7 +98,7 @@ class TestMaterialsSent:
 
     async def test_expert_cannot_read_the_application_before_assignment(self, installation: Installation) -> None:
         case = await play_until_materials_sent(installation)
-        expert = await case.stage.get_client(EXPERT_HANDLES[0])
+        expert = await case.stage.get_client(EXPERT_USERNAMES[0])
         answer = await installation.send(expert, f"{INTAKE}/applications/{case.application}", method="GET")
         assert answer.status_code == 404
 
@@ -108,7 +108,7 @@ class TestMaterialsSent:
             await case.get_applicant_client(), f"{INTAKE}/applications/{case.application}/withdrawal", {}
         )
         await installation.wait_until_consistent(case.application)
-        state = await case.fetch_state("")
+        state = await case.fetch_case_state("")
         assert state["status"]["code"] == "withdrawn"
         by = (await installation.load_case("notification", case.application)).progress.ended
         assert by
@@ -149,7 +149,7 @@ class TestMaterialsSent:
         case = await play_until_materials_sent(installation)
         member = case.stage.accounts["member-1"]
         head = await case.stage.get_client("institute-head")
-        request = {"experts": [member, case.stage.accounts[EXPERT_HANDLES[0]]], "lead": member}
+        request = {"experts": [member, case.stage.accounts[EXPERT_USERNAMES[0]]], "lead": member}
         problem = await installation.send_refused(
             head, expertise_path(case, "experts"), request, code="decides-the-case", status=422
         )
@@ -162,12 +162,12 @@ class TestAssignedExperts:
         await installation.wait_until_consistent(case.application)
         digest = (await get_expertise(case))["materials"][0]
         at = f"{INTAKE}/applications/{case.application}/documents/{digest}"
-        answer = await installation.send(await case.stage.get_client(EXPERT_HANDLES[1]), at, method="GET")
+        answer = await installation.send(await case.stage.get_client(EXPERT_USERNAMES[1]), at, method="GET")
         assert (answer.status_code, answer.content[:5]) == (200, b"%PDF-")
 
     async def test_experts_cannot_be_assigned_a_second_time(self, installation: Installation) -> None:
         case = await play_until_experts_assigned(installation)
-        only = case.stage.accounts[EXPERT_HANDLES[1]]
+        only = case.stage.accounts[EXPERT_USERNAMES[1]]
         head = await case.stage.get_client("institute-head")
         request = {"experts": [only], "lead": only}
         await installation.send_refused(
@@ -176,17 +176,23 @@ class TestAssignedExperts:
 
     async def test_conclusion_waits_for_every_experts_opinion(self, installation: Installation) -> None:
         case = await play_until_experts_assigned(installation)
-        await give_opinion(installation, case, EXPERT_HANDLES[0])
-        lead, request = await case.stage.get_client(EXPERT_HANDLES[0]), {**POSITIVE_FINDINGS, **build_max_points(case)}
+        await give_opinion(installation, case, EXPERT_USERNAMES[0])
+        lead, request = (
+            await case.stage.get_client(EXPERT_USERNAMES[0]),
+            {**POSITIVE_FINDINGS, **build_max_points(case)},
+        )
         await installation.send_refused(
             lead, expertise_path(case, "conclusion"), request, code="opinions-missing", status=409
         )
 
     async def test_only_the_lead_files_the_conclusion(self, installation: Installation) -> None:
         case = await play_until_experts_assigned(installation)
-        for expert in EXPERT_HANDLES:
+        for expert in EXPERT_USERNAMES:
             await give_opinion(installation, case, expert)
-        other, request = await case.stage.get_client(EXPERT_HANDLES[1]), {**POSITIVE_FINDINGS, **build_max_points(case)}
+        other, request = (
+            await case.stage.get_client(EXPERT_USERNAMES[1]),
+            {**POSITIVE_FINDINGS, **build_max_points(case)},
+        )
         await installation.send_refused(
             other, expertise_path(case, "conclusion"), request, code="not-its-lead", status=403
         )
@@ -195,27 +201,27 @@ class TestAssignedExperts:
         self, installation: Installation
     ) -> None:
         case = await play_until_experts_assigned(installation)
-        for expert in EXPERT_HANDLES:
+        for expert in EXPERT_USERNAMES:
             await give_opinion(installation, case, expert)
         seen = {}
-        for handle in (*EXPERT_HANDLES, "institute-head", "executor"):
+        for handle in (*EXPERT_USERNAMES, "institute-head", "executor"):
             details = await (await case.stage.get_client(handle)).get(expertise_path(case))
             seen[handle] = [o["expert"] for o in details["opinions"]]
-        lead, other = (case.stage.accounts[e] for e in EXPERT_HANDLES)
+        lead, other = (case.stage.accounts[e] for e in EXPERT_USERNAMES)
         assert seen == {
-            EXPERT_HANDLES[0]: [lead, other],
-            EXPERT_HANDLES[1]: [other],
+            EXPERT_USERNAMES[0]: [lead, other],
+            EXPERT_USERNAMES[1]: [other],
             "institute-head": [lead, other],
             "executor": [],
         }
 
     async def test_conclusion_cannot_be_dated_before_the_opinions(self, installation: Installation) -> None:
         case = await play_until_experts_assigned(installation)
-        for expert in EXPERT_HANDLES:
+        for expert in EXPERT_USERNAMES:
             await give_opinion(installation, case, expert)
         # the materials were sent on 13 November 2019, 11:00; the experts were named and heard after that
         lead, request = (
-            await case.stage.get_client(EXPERT_HANDLES[0]),
+            await case.stage.get_client(EXPERT_USERNAMES[0]),
             {**POSITIVE_FINDINGS, **build_max_points(case), "at": "2019-11-13T11:00:00+06:00"},
         )
         await installation.send_refused(
@@ -225,7 +231,7 @@ class TestAssignedExperts:
     async def test_points_beyond_the_scale_are_refused(self, installation: Installation) -> None:
         case = await play_until_experts_assigned(installation)
         expert, request = (
-            await case.stage.get_client(EXPERT_HANDLES[0]),
+            await case.stage.get_client(EXPERT_USERNAMES[0]),
             {**POSITIVE_FINDINGS, "points": {"unheard-of": 1}},
         )
         await installation.send_refused(
@@ -239,12 +245,12 @@ class TestAssignedExperts:
         await installation.wait_until_consistent(case.application)
         for handle, state in (
             ("institute-head", "under-way"),
-            (EXPERT_HANDLES[1], "under-way"),
+            (EXPERT_USERNAMES[1], "under-way"),
             ("executor", "under-way"),
         ):
             details = await (await case.stage.get_client(handle)).get(f"{EXPERTISE}/expertises", limit=200)
             assert [line["state"] for line in details["items"] if line["id"] == case.application] == [state]
-        stranger = installation.make_client(None, Grant(role=Role.INSTITUTE_EXPERT, provider=case.stage.provider))
+        stranger = installation.make_client(None, Grant(role=Role.INSTITUTE_EXPERT, provider=case.stage.provider_code))
         assert (await stranger.get(f"{EXPERTISE}/expertises"))["items"] == []
         await installation.send_refused(stranger, expertise_path(case), code="not-its-expert", status=403, method="GET")
 
@@ -252,7 +258,7 @@ class TestAssignedExperts:
         case = await play_until_experts_assigned(installation)
         due = datetime.fromisoformat((await get_expertise(case))["due"])
         await case.stage.move_clock(due - timedelta(days=6))
-        expert, reminded = await case.stage.get_client(EXPERT_HANDLES[1]), False
+        expert, reminded = await case.stage.get_client(EXPERT_USERNAMES[1]), False
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while not reminded:
                 queue = await expert.get("/api/notification/v1/queues/institute-expert", limit=200)
@@ -264,18 +270,21 @@ class TestAssignedExperts:
 class TestConflictOfInterest:
     async def play_until_conflict(self, installation: Installation) -> StepwiseDriver:
         case = await play_until_experts_assigned(installation)
-        for expert in EXPERT_HANDLES:
+        for expert in EXPERT_USERNAMES:
             await give_opinion(installation, case, expert)
-        first = await case.stage.get_client(EXPERT_HANDLES[0])
+        first = await case.stage.get_client(EXPERT_USERNAMES[0])
         await installation.send_ok(first, expertise_path(case, "conflicts"), {"reason": "Жоба иесімен туыс."})
         return case
 
     async def test_conflict_drops_the_opinion_and_blocks_the_conclusion(self, installation: Installation) -> None:
         case = await self.play_until_conflict(installation)
         assert [o["expert"] for o in (await get_expertise(case))["opinions"]] == [
-            case.stage.accounts[EXPERT_HANDLES[1]]
+            case.stage.accounts[EXPERT_USERNAMES[1]]
         ]
-        lead, request = await case.stage.get_client(EXPERT_HANDLES[0]), {**POSITIVE_FINDINGS, **build_max_points(case)}
+        lead, request = (
+            await case.stage.get_client(EXPERT_USERNAMES[0]),
+            {**POSITIVE_FINDINGS, **build_max_points(case)},
+        )
         await installation.send_refused(
             lead, expertise_path(case, "conclusion"), request, code="conflicts-open", status=409
         )
@@ -284,16 +293,16 @@ class TestConflictOfInterest:
         self, installation: Installation
     ) -> None:
         case = await self.play_until_conflict(installation)
-        first = case.stage.accounts[EXPERT_HANDLES[0]]
+        first = case.stage.accounts[EXPERT_USERNAMES[0]]
         reason_by_reader = {}
-        for handle in (*EXPERT_HANDLES, "institute-head", "head"):
+        for handle in (*EXPERT_USERNAMES, "institute-head", "head"):
             reason_by_reader[handle] = (await (await case.stage.get_client(handle)).get(expertise_path(case)))[
                 "conflicts"
             ][first]
         reason = "Жоба иесімен туыс."
         assert reason_by_reader == {
-            EXPERT_HANDLES[0]: reason,
-            EXPERT_HANDLES[1]: None,
+            EXPERT_USERNAMES[0]: reason,
+            EXPERT_USERNAMES[1]: None,
             "institute-head": reason,
             "head": None,
         }
@@ -304,7 +313,7 @@ class TestConflictOfInterest:
 
     async def test_replacement_expert_takes_over_the_lead(self, installation: Installation) -> None:
         case = await self.play_until_conflict(installation)
-        replaced, new = case.stage.accounts[EXPERT_HANDLES[0]], case.stage.accounts["clerk"]
+        replaced, new = case.stage.accounts[EXPERT_USERNAMES[0]], case.stage.accounts["clerk"]
         head = await case.stage.get_client("institute-head")
         at = expertise_path(case, "experts", replaced, "replacement")
         await installation.send_ok(head, at, {"by": new, "reason": "Мүдделер қақтығысы."})
@@ -312,7 +321,7 @@ class TestConflictOfInterest:
         assert (details["experts"][0], details["lead"]) == (new, new)
         await installation.wait_until_consistent(case.application)
         answer = await installation.send(
-            await case.stage.get_client(EXPERT_HANDLES[0]), f"{INTAKE}/applications/{case.application}", method="GET"
+            await case.stage.get_client(EXPERT_USERNAMES[0]), f"{INTAKE}/applications/{case.application}", method="GET"
         )
         assert answer.status_code == 404
 
@@ -320,7 +329,10 @@ class TestConflictOfInterest:
 class TestFiledConclusion:
     async def test_filed_conclusion_and_opinions_cannot_be_changed(self, installation: Installation) -> None:
         case = await play_until_concluded(installation)
-        lead, request = await case.stage.get_client(EXPERT_HANDLES[0]), {**NEGATIVE_FINDINGS, **build_max_points(case)}
+        lead, request = (
+            await case.stage.get_client(EXPERT_USERNAMES[0]),
+            {**NEGATIVE_FINDINGS, **build_max_points(case)},
+        )
         await installation.send_refused(
             lead, expertise_path(case, "conclusion"), request, code="conclusion-filed", status=409
         )
@@ -345,7 +357,7 @@ class TestFiledConclusion:
     async def test_conclusion_opens_the_commissions_agenda_step(self, installation: Installation) -> None:
         case = await play_until_concluded(installation)
         await installation.wait_until_consistent(case.application)
-        assert [o["step"] for o in (await case.fetch_state(""))["open"]] == ["convene"]
+        assert [o["step"] for o in (await case.fetch_case_state(""))["open"]] == ["convene"]
 
     @pytest.mark.parametrize("decided", [False, True])
     async def test_corrected_conclusion_is_a_new_version_and_the_seen_one_stays_pinned(
@@ -353,7 +365,7 @@ class TestFiledConclusion:
     ) -> None:
         case = await play_until_concluded(installation)
         await case.play_until("decide" if decided else "convene")
-        lead = await case.stage.get_client(EXPERT_HANDLES[0])
+        lead = await case.stage.get_client(EXPERT_USERNAMES[0])
         request = {**NEGATIVE_FINDINGS, **build_max_points(case), "reason": "Есептеуде қате табылды."}
         await installation.send_ok(lead, expertise_path(case, "conclusion", "corrections"), request)
         await installation.wait_until_consistent(case.application)
@@ -363,7 +375,7 @@ class TestFiledConclusion:
         assert (first["seen"], first["later"], second["seen"], second["later"]) == (True, False, False, True)
         assert (second["recommended"], second["reason"]) == (False, "Есептеуде қате табылды.")
         loaded_case = await installation.load_case("notification", case.application)
-        done = loaded_case.progress.get_completion("decide" if decided else "convene")
+        done = loaded_case.progress.get_step_completion("decide" if decided else "convene")
         assert done
         assert done.events[0].step
         assert done.events[0].step.pins == (first["digest"],)

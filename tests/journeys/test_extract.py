@@ -24,7 +24,7 @@ def get_field_by_document(result: Json, key: str) -> dict[str, Any]:
 class TestGrantedByCouncil:
     async def test_the_applicant_is_given_an_extract_with_a_cover_letter(self, installation: Installation) -> None:
         case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
-        state = await case.play()
+        state = await case.play_all_actions()
         assert (state["status"]["code"], state["result"]["event"], state["open"]) == ("extract", "ResultIssued", [])
         assert state["messages"][-1]["template"] == "result-extract"
         numbers = state["result"]["papers"]
@@ -43,7 +43,7 @@ class TestGrantedByCouncil:
         assert letter["encloses"] == {"extract": get_field_by_document(result, "digest")["extract"]}
 
     async def test_result_actions_have_the_deadlines_of_the_act(self, installation: Installation) -> None:
-        state = await (await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)).play()
+        state = await (await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)).play_all_actions()
         times = {a["code"]: (a["due_at"][:16], a["completed_at"][:16]) for a in state["actions"]}
         # 2 working days from the decision, Thursday 28 November: Friday 29, (Monday 2 December off) Tuesday 3
         assert times["protocol"] == ("2019-12-03T18:30", "2019-11-29T16:00")
@@ -61,7 +61,7 @@ class TestGrantedByCouncil:
 class TestRefusedByCouncil:
     async def test_the_applicant_is_given_a_reasoned_refusal(self, installation: Installation) -> None:
         case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS, decide=ALL_VOTES_AGAINST)
-        state = await case.play()
+        state = await case.play_all_actions()
         assert (state["status"]["code"], state["messages"][-1]["template"]) == ("refused", "result-refusal")
         assert state["result"]["reasons"] == "Шарттарға сәйкестігі талқыланды."
         assert set(state["result"]["papers"]) == {"refusal", "cover-letter"}
@@ -88,7 +88,7 @@ class TestPreparedResult:
     async def test_secretary_of_another_body_cannot_read_the_result(self, installation: Installation) -> None:
         case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
         await case.play_until("prepare-result")
-        other = installation.make_client(None, Grant(role=Role.SECRETARY, provider=case.stage.provider))
+        other = installation.make_client(None, Grant(role=Role.SECRETARY, provider=case.stage.provider_code))
         path = f"{COMMISSION}/results/{case.application}"
         await installation.send_refused(other, path, code="not-your-body", status=403, method="GET")
         assert (await get_result(case, "secretary"))["outcome"] == "granted"

@@ -191,7 +191,7 @@ class TestInvalidRequests:
 
     async def test_the_wrong_role_is_refused_everywhere(self, installation: Installation) -> None:
         wrong_role_client = installation.make_client(
-            None, Grant(role=Role.REGISTRY_OFFICER, provider=installation.stage.provider)
+            None, Grant(role=Role.REGISTRY_OFFICER, provider=installation.stage.provider_code)
         )
         any_id = uuid4()
         for method, path in (

@@ -8,11 +8,11 @@ from typing import Any
 import pytest
 
 from reglament.client.client import Answered, Client
-from reglament.demo.driver import CaseDriver
-from reglament.demo.environment import InventedApplicant
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.environment import FictionalApplicant
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import DEMO_PASSWORD
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import load_worked_case
 from services.intake.people import handlers
 from services.intake.people.refusals import StruckAlready
 from tests.documents.pdf_text import extract_pdf_text
@@ -29,9 +29,9 @@ def build_table_upload(*people: tuple[str, str]) -> dict[str, Any]:
     return {"table": ("list.csv", "\n".join(["№;ЖСН;Аты-жөні", *rows]).encode(), "text/csv")}
 
 
-async def propose_list(installation: Installation, *people: tuple[str, str]) -> CaseDriver:
-    published, worked = load_worked_case(MEMORIAL_DAYS_PROCEDURE, "granted")
-    case = CaseDriver(
+async def propose_list(installation: Installation, *people: tuple[str, str]) -> ExampleCaseDriver:
+    published, worked = load_example_case(MEMORIAL_DAYS_PROCEDURE, "granted")
+    case = ExampleCaseDriver(
         await installation.get_stage(
             MEMORIAL_DAYS_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)
         ),
@@ -42,12 +42,12 @@ async def propose_list(installation: Installation, *people: tuple[str, str]) -> 
     return case
 
 
-async def approve_list(case: CaseDriver) -> None:
+async def approve_list(case: ExampleCaseDriver) -> None:
     for act in case.worked.acts[1:3]:
         await case.perform_action(act)
 
 
-async def pay_list(installation: Installation, case: CaseDriver) -> dict[str, Any]:
+async def pay_list(installation: Installation, case: ExampleCaseDriver) -> dict[str, Any]:
     """Pay the list and wait for all services. The cabinet may learn of it before intake, which shows the list."""
     state = await case.perform_action(case.worked.acts[3])
     for subject in (case.application, f"{case.application}:1"):
@@ -77,7 +77,7 @@ async def test_person_on_two_lists_is_paid_once_and_the_dead_are_not_paid(instal
         (2, 1, 1, "10605.00"),
     ]
     lines = (await executor.get(f"{INTAKE}/applications/{second.application}/people"))["lines"]
-    number = (await first.fetch_state(""))["number"]
+    number = (await first.fetch_case_state(""))["number"]
     assert [(line["name"], line["elsewhere"]) for line in lines] == [("Бекзат", number), ("Ерлан", None)]
     search_result = await executor.command(f"{INTAKE}/applications/searches", {"sought": aigul[0]})
     assert [line["number"] for line in search_result["items"]] == [number]
@@ -109,8 +109,8 @@ async def test_interrupted_list_import_is_offered_again_until_complete(
         offered = await clerk.get(f"{INTAKE}/applications/{case.application}/commands")
         return "propose-people" in [command["name"] for command in offered]
 
-    published, worked = load_worked_case(MEMORIAL_DAYS_PROCEDURE, "granted")
-    case = CaseDriver(
+    published, worked = load_example_case(MEMORIAL_DAYS_PROCEDURE, "granted")
+    case = ExampleCaseDriver(
         await installation.get_stage(
             MEMORIAL_DAYS_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)
         ),
@@ -121,7 +121,7 @@ async def test_interrupted_list_import_is_offered_again_until_complete(
         await case.stage.get_client("clerk"),
     )
     with monkeypatch.context() as patch:
-        patch.setattr(handlers, "import_part", fail_import)
+        patch.setattr(handlers, "import_recipient_batch", fail_import)
         with pytest.raises(Answered):
             await case.perform_action(worked.acts[0])
     assert await is_import_offered()
@@ -227,7 +227,7 @@ async def test_list_pages_and_letters_can_be_filtered_by_rural_district(
     """Sozak's 99 people come first, so Taukent's two fall into different parts of the list."""
     people = [("Айгүл", "Таукент"), *[("Бекзат", "Созақ")] * 99, ("Дана", "Таукент")]
     rows = ["ЖСН;Аты-жөні;Ауылдық округ", *(f"{installation.new_iin()};{name};{unit}" for name, unit in people)]
-    monkeypatch.setattr(InventedApplicant, "build_beneficiary_csv", lambda _: "\n".join(rows).encode())
+    monkeypatch.setattr(FictionalApplicant, "build_beneficiary_csv", lambda _: "\n".join(rows).encode())
     case = await propose_list(installation, ("", ""))
     await approve_list(case)
     await pay_list(installation, case)

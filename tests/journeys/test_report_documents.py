@@ -5,9 +5,9 @@ import re
 import pytest
 
 from reglament.client.client import Answered
-from reglament.demo.driver import CaseDriver
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
 from shared.identity.roles import Grant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.conftest import EMBEDDED_ONLY
@@ -17,10 +17,10 @@ HARDSHIP_PROCEDURE = "sozak-2015/hardship"
 EXPERTISE = "/api/expertise/v1"
 
 
-async def play_until_income_report(installation: Installation) -> CaseDriver:
+async def play_until_income_report(installation: Installation) -> ExampleCaseDriver:
     """Play the worked case up to and including the income report, which is below the threshold."""
-    published, worked = load_worked_case(HARDSHIP_PROCEDURE, "granted")
-    case = CaseDriver(
+    published, worked = load_example_case(HARDSHIP_PROCEDURE, "granted")
+    case = ExampleCaseDriver(
         await installation.get_stage(
             HARDSHIP_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)
         ),

@@ -47,7 +47,7 @@ async def test_representative_who_is_also_a_head_signs_in_the_applicant_role(ins
     filing, name = await take_granted_application(installation), "Марат Оспанов"
     details = {"name": name, "number": installation.new_iin(), "until": "2019-12-10", "signs": True}
     office = {
-        "grants": [{"role": "head", "provider": installation.stage.provider}, {"role": "applicant"}],
+        "grants": [{"role": "head", "provider": installation.stage.provider_code}, {"role": "applicant"}],
         "password": DEMO_PASSWORD,
     }
     await installation.send_ok(

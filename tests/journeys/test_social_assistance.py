@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from reglament.client.client import Answered
-from reglament.demo.driver import CaseDriver
-from reglament.demo.worked_case import WorkedCase, parse_local_time
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.example_case import ExampleCase, parse_local_time
+from reglament.demo.example_case_loading import load_example_case
 from shared.identity.roles import Grant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.conftest import EMBEDDED_ONLY
@@ -20,21 +20,21 @@ HARDSHIP_PROCEDURE = "sozak-2015/hardship"
 
 async def prepare_hardship_case(
     installation: Installation, what: str | None = None, count: str | None = None
-) -> CaseDriver:
+) -> ExampleCaseDriver:
     """Return a driver for the worked case `granted`, optionally proposing the benefit `what` instead of the original
     one.
     """
-    published, worked = load_worked_case(HARDSHIP_PROCEDURE, "granted")
+    published, worked = load_example_case(HARDSHIP_PROCEDURE, "granted")
     acts = [
         act.model_copy(update={"what": what, "count": count} if what and act.do == "sit" else {}) for act in worked.acts
     ]
     stage = await installation.get_stage(
         HARDSHIP_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)
     )
-    return CaseDriver(stage, WorkedCase(**{**dict(worked), "acts": tuple(acts)}))
+    return ExampleCaseDriver(stage, ExampleCase(**{**dict(worked), "acts": tuple(acts)}))
 
 
-async def play_acts(driver: CaseDriver, until: str | None = None) -> dict[str, Any]:
+async def play_acts(driver: ExampleCaseDriver, until: str | None = None) -> dict[str, Any]:
     """Play the worked case's acts, stopping before the first act named `until`, and return the last state."""
     state: dict[str, Any] = {}
     for act in driver.worked.acts:
@@ -59,12 +59,12 @@ class TestMonthlyBenefit:
         await executor.command(f"{path}/payments", {})
         await executor.command(f"{path}/stop", {"ground": "moved-away", "since": "2015-12-20"})
         done = await executor.command(f"{path}/returns", {"sum": "1000.00"})
-        given = (await case.fetch_state(done["after"]))["given"]
+        given = (await case.fetch_case_state(done["after"]))["given"]
         assert [p["sum"] for p in given["payments"]] == ["5946.00"]
         assert (given["stopped"]["since"], given["owed"]) == ("2015-12-01", "2964.00")
         assert (given["overpaid"], given["returned"], len(given["payments"][0]["months"])) == ("3964.00", "1000.00", 3)
         done = await executor.command(f"{path}/sent-back", {"month": "2016-01-01", "reason": "-"})
-        assert (await case.fetch_state(done["after"]))["given"]["owed"] == "982.00"
+        assert (await case.fetch_case_state(done["after"]))["given"]["owed"] == "982.00"
 
     async def test_benefit_resumes_after_a_mistaken_stop_and_blocks_erasure(self, installation: Installation) -> None:
         """November and December are paid on 7 December; January is still to come."""
@@ -75,9 +75,9 @@ class TestMonthlyBenefit:
         await executor.command(f"{path}/payments", {})
         request = {"number": case.applicant.number, "ground": "death", "since": "2015-12-05"}
         done = await executor.command("/api/commission/v1/payments/sozak-social/circumstances", request)
-        assert (await case.fetch_state(done["after"]))["given"]["owed"] == "1982.00"
+        assert (await case.fetch_case_state(done["after"]))["given"]["owed"] == "1982.00"
         done = await executor.command(f"{path}/resumption", {"ground": "death", "reason": "-"})
-        state = await case.fetch_state(done["after"])
+        state = await case.fetch_case_state(done["after"])
         assert (state["given"]["stopped"], state["messages"][-1]["title"]) == (
             None,
             "The payments were stopped by mistake",
@@ -171,7 +171,7 @@ class TestConcurrentHouseholdApplications:
         await husband.stage.move_clock(husband.parse_local_time("2015-12-04 10:00"))
         head, details = await husband.stage.get_client("head"), list[str]()
 
-        async def grant(entry: CaseDriver) -> str:
+        async def grant(entry: ExampleCaseDriver) -> str:
             try:
                 await head.command(f"/api/commission/v1/determinations/{entry.application}/grant", {})
             except Answered as refused:
@@ -181,6 +181,6 @@ class TestConcurrentHouseholdApplications:
 
         answers = await asyncio.gather(grant(husband), grant(wife))
         assert sorted(answers) == ["given-already", "granted"]
-        assert (await (husband, wife)[answers.index("granted")].fetch_state(""))["number"] in details[0]
+        assert (await (husband, wife)[answers.index("granted")].fetch_case_state(""))["number"] in details[0]
         await husband.stage.move_clock(husband.parse_local_time("2016-01-05 10:00"))
         assert await grant((husband, wife)[answers.index("given-already")]) == "granted"

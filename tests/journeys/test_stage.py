@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import MEMBER_HANDLES
+from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
 from shared.procedure.editions import load_all_editions
 from tests.journeys.conftest import EMBEDDED_ONLY, PROCEDURE
 from tests.journeys.installation import Installation, parse_karaganda_time
@@ -20,17 +20,19 @@ class TestDemoBodyAmongOthers:
         request = {"kind": procedure.body.kind, "provider": procedure.provider.code}
         empty = await installation.send_ok(installation.operator, "/api/commission/v1/bodies", request)
 
-        stage = await DemoEnvironment(installation.http, installation.operator, published).prepare(EARLIER)
+        stage = await DemoEnvironment(installation.http, installation.operator, published).prepare_demo_data(EARLIER)
 
         body = await installation.get(installation.operator, f"/api/commission/v1/bodies/{stage.body}")
         assert stage.body != empty["id"]
-        assert {seat["account"] for seat in body["seats"]} >= {stage.accounts[member] for member in MEMBER_HANDLES}
+        assert {seat["account"] for seat in body["seats"]} >= {
+            stage.accounts[member] for member in COMMISSION_MEMBER_USERNAMES
+        }
         assert {seat["since"] for seat in body["seats"]} == {(EARLIER - timedelta(days=365)).date().isoformat()}
 
     async def test_second_demo_setup_reuses_the_same_body(self, installation: Installation) -> None:
         published = load_all_editions()[PROCEDURE]
-        first = await DemoEnvironment(installation.http, installation.operator, published).prepare(EARLIER)
-        again = await DemoEnvironment(installation.http, installation.operator, published).prepare(
+        first = await DemoEnvironment(installation.http, installation.operator, published).prepare_demo_data(EARLIER)
+        again = await DemoEnvironment(installation.http, installation.operator, published).prepare_demo_data(
             EARLIER + timedelta(days=10)
         )
         assert again.body == first.body

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from reglament.demo.people import EXPERT_HANDLES
+from reglament.demo.people import EXPERT_USERNAMES
 from services.notification import main
 from services.notification.mail.deliver import send_pending_mail
 from services.notification.new_work import mails
-from services.notification.new_work.rules import load_new_work_rules
+from services.notification.new_work.rules import load_new_tasks_email_settings
 from services.notification.settings import MailSettings
 from tests.journeys.conftest import run_installation
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, prepare_case
@@ -33,10 +33,12 @@ def send_mail_only_on_demand(monkeypatch: pytest.MonkeyPatch) -> None:
 
     monkeypatch.setenv("SMTP_HOST", "127.0.0.1")
     monkeypatch.setattr(main, "run_mail_loop", lambda *_: asyncio.Event().wait())
-    monkeypatch.setattr(mails, "are_sources_caught_up", always_caught_up)
-    monkeypatch.setattr(mails, "PROPAGATION_DELAY", timedelta())
+    monkeypatch.setattr(mails, "have_other_services_events_arrived", always_caught_up)
+    monkeypatch.setattr(mails, "EVENT_PROPAGATION_DELAY", timedelta())
     monkeypatch.setattr(
-        mails, "load_new_work_rules", lambda: load_new_work_rules().model_copy(update={"day_hours": 24})
+        mails,
+        "load_new_tasks_email_settings",
+        lambda: load_new_tasks_email_settings().model_copy(update={"day_hours": 24}),
     )
 
 
@@ -61,11 +63,11 @@ async def test_each_official_is_emailed_in_turn_and_in_their_language(tmp_path: 
         for act, handle in (("register", "head"), ("assign", "executor"), ("send", "institute-head")):
             await case.play_until(act)
             assert await send_and_list_recipients() == {handle}
-        experts = [accounts[handle] for handle in EXPERT_HANDLES]
+        experts = [accounts[handle] for handle in EXPERT_USERNAMES]
         naming = f"/api/expertise/v1/expertises/{case.application}/experts"
         await installation.send_ok(
             await case.stage.get_client("institute-head"), naming, {"experts": experts, "lead": experts[0]}
         )
-        assert await send_and_list_recipients() == set(EXPERT_HANDLES)
+        assert await send_and_list_recipients() == set(EXPERT_USERNAMES)
         await case.play_until("notify")
         assert "agency" in await send_and_list_recipients()

@@ -12,8 +12,8 @@ from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore, NewEventRow
 from shared.transport.cluster import KafkaCluster
 from shared.transport.dead_letters import DeadLetter, DeadLetterCipher, list_dead_letters
-from shared.transport.receiver import run_receiver
-from shared.transport.relay import run_relay
+from shared.transport.receiver import run_kafka_event_receiver
+from shared.transport.relay import run_outbox_relay
 from shared.transport.wire import WireRecord
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
@@ -28,10 +28,10 @@ class KafkaLink:
     cipher: DeadLetterCipher
 
     def relay(self, store: EventStore, ack_timeout_seconds: float = 20.0) -> Coroutine[Any, Any, None]:
-        return run_relay(store, self.cluster, ack_timeout_seconds=ack_timeout_seconds)
+        return run_outbox_relay(store, self.cluster, ack_timeout_seconds=ack_timeout_seconds)
 
     def receive(self, store: EventStore) -> Coroutine[Any, Any, None]:
-        return run_receiver(store, self.cluster, self.cipher)
+        return run_kafka_event_receiver(store, self.cluster, self.cipher)
 
     async def send(self, *records: WireRecord, partition: int | None = None) -> None:
         """Send raw records directly, bypassing the relay."""
@@ -63,7 +63,7 @@ async def wait_for_copies(store: EventStore, count: int) -> list[EventRow]:
     results: list[EventRow] = []
 
     async def has_enough() -> bool:
-        results[:] = await store.read_after(START_POSITION, COPIED_EVENTS_FILTER, 10_000)
+        results[:] = await store.read_events_after(START_POSITION, COPIED_EVENTS_FILTER, 10_000)
         return len(results) >= count
 
     await wait_until(has_enough)

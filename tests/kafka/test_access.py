@@ -34,11 +34,11 @@ from confluent_kafka.admin import (
 from deploy.kafka.access import sync_users_and_acls
 from deploy.kafka.addresses import find_free_ports
 from deploy.kafka.admin_client import create_admin_client, wait_for_results
-from deploy.kafka.cluster import BrokerCluster, Ports
+from deploy.kafka.cluster import BrokerCluster, PortsPerBroker
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.kafka.requirements import check_connection, check_kafka_requirements
 from deploy.requirements import RequirementsNotMet
-from reglament.distributed.processes import topics
+from reglament.distributed.processes import create_kafka_topics
 from reglament.settings import Settings
 from shared.contracts.topics import SERVICES
 from shared.environment import ConfigurationError
@@ -78,8 +78,8 @@ class TlsBroker(BrokerCluster):
         self.certificate, _ = create_self_signed_certificate(folder)
         (folder / "keystore.pem").write_text((folder / "key.pem").read_text() + self.certificate.read_text())
 
-    def _configure(self, ports: Ports) -> None:
-        super()._configure(ports)
+    def _configure_brokers(self, ports: PortsPerBroker) -> None:
+        super()._configure_brokers(ports)
         ((port, cport),) = ports
         with (self.folder / "brokers" / "1" / "server.properties").open("a") as settings:
             settings.write(TLS_PROPERTIES.format(port=port, cport=cport, tls=self.tls, folder=self.folder))
@@ -331,7 +331,7 @@ class TestKafkaOverTls:
     ) -> None:
         tls_variables = {"KAFKA_BOOTSTRAP": f"127.0.0.1:{brokers.tls}", "KAFKA_CA": str(brokers.certificate)}
         settings = build_settings(admin, tmp_path, **tls_variables)
-        await topics(settings)
+        await create_kafka_topics(settings)
         intake_link, commission_link = (
             KafkaLink(settings.kafka_cluster(service), cipher) for service in ("intake", "commission")
         )
@@ -347,7 +347,9 @@ class TestKafkaOverTls:
         with pytest.raises(
             RequirementsNotMet, match=r"cannot log in as admin at .* over SASL_\w+; check .*, KAFKA_TLS and KAFKA_CA$"
         ):
-            await topics(build_settings(admin, tmp_path, KAFKA_BOOTSTRAP=f"127.0.0.1:{brokers.tls}", **extra_variables))
+            await create_kafka_topics(
+                build_settings(admin, tmp_path, KAFKA_BOOTSTRAP=f"127.0.0.1:{brokers.tls}", **extra_variables)
+            )
 
 
 async def test_connection_check_waits_for_starting_kafka() -> None:
@@ -376,7 +378,7 @@ class TestMisconfiguredTopics:
             "events would be lost in CaseClosed; set cleanup.policy=delete, max.message.bytes=540672, retention.ms=-1,"
             " or grant the administrator AlterConfigs"
         )
-        await topics(settings)
+        await create_kafka_topics(settings)
         assert await list_unmet_requirements(settings) == {}
 
 
@@ -394,13 +396,13 @@ class TestRestrictedAdministrator:
     async def test_restricted_administrator_accepts_existing_setup(
         self, restricted_admin: KafkaCluster, tmp_path: Path
     ) -> None:
-        await topics(build_settings(restricted_admin, tmp_path))
+        await create_kafka_topics(build_settings(restricted_admin, tmp_path))
 
     async def test_restricted_administrator_reports_what_is_missing(
         self, restricted_admin: KafkaCluster, tmp_path: Path
     ) -> None:
         with pytest.raises(RequirementsNotMet) as raised:
-            await topics(build_settings(restricted_admin, tmp_path, KAFKA_PREFIX="more."))
+            await create_kafka_topics(build_settings(restricted_admin, tmp_path, KAFKA_PREFIX="more."))
         about_topics, about_rights = str(raised.value).splitlines()
         assert about_topics.startswith(
             "Kafka, topics: payroll cannot see or create more.EditionPublished, more.CalendarPublished,"

@@ -159,7 +159,7 @@ async def _has_consumed_all(link: KafkaLink, store: EventStore) -> bool:
     """Return True if the receiver has consumed every record in the case's topics."""
     async with AIOKafkaConsumer(**link.cluster.client_options) as consumer:
         ends = await consumer.end_offsets(_list_partitions(link))
-    offsets = await ConsumerOffsets(store, await cluster_id(link.cluster)).load_all()
+    offsets = await ConsumerOffsets(store, await cluster_id(link.cluster)).load_all_offsets()
     return all(offsets.get(partition, 0) >= end for partition, end in ends.items())
 
 

@@ -11,7 +11,7 @@ from aiokafka.errors import CorruptRecordException
 
 from shared.contracts.watermark import watermark_topic
 from shared.kernel.store.event_store import EventStore
-from shared.telemetry.metrics import LOOP_FAILURES
+from shared.telemetry.metrics import BACKGROUND_LOOP_FAILURES_COUNTER
 from shared.transport.offsets import ConsumerOffsets, OffsetSeeker
 from shared.transport.wire import encode_event
 from tests.kafka.poison import build_valid_record
@@ -53,7 +53,7 @@ class TestPolling:
         self, commission: EventStore, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         getmany = AIOKafkaConsumer.getmany
-        failures = LOOP_FAILURES.labels("commission", "receiver")
+        failures = BACKGROUND_LOOP_FAILURES_COUNTER.labels("commission", "receiver")
 
         async def fail_once(consumer: AIOKafkaConsumer, **options: Any) -> Any:
             await getmany(consumer, **options)
@@ -98,7 +98,7 @@ class TestOffsetSeeker:
     @pytest.fixture
     async def seeker(self, commission: EventStore) -> OffsetSeeker:
         offsets = ConsumerOffsets(commission, "cluster")
-        await offsets.initialize({PARTITION: 7})
+        await offsets.initialize_offsets({PARTITION: 7})
         return OffsetSeeker(offsets)
 
     @pytest.fixture
@@ -122,6 +122,6 @@ class TestOffsetSeeker:
         await self.is_current(seeker, consumer)
         consumer.assignment.return_value = {PARTITION}
         assert not await self.is_current(seeker, consumer)
-        seeker.invalidate()
+        seeker.invalidate_consumer_position()
         assert not await self.is_current(seeker, consumer)
         assert consumer.seek.call_count == 3

@@ -18,7 +18,7 @@ from aiokafka import AIOKafkaConsumer
 from aiokafka.admin import AIOKafkaAdminClient
 from aiokafka.errors import KafkaError
 
-from deploy.kafka.broker import Broker
+from deploy.kafka.broker import LocalKafkaBroker
 from deploy.kafka.cluster import BrokerCluster
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.embedded import EmbeddedPostgres
@@ -42,9 +42,9 @@ CASE_EVENTS = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted
 
 
 @pytest.fixture(scope="module")
-def broker(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Broker]:
+def broker(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalKafkaBroker]:
     """Start a separate broker for this module, because its tests freeze, kill and wipe it."""
-    with_data = Broker(tmp_path_factory.mktemp("trouble"))
+    with_data = LocalKafkaBroker(tmp_path_factory.mktemp("trouble"))
     try:
         with_data.start()
     except KafkaUnavailable as reason:
@@ -54,7 +54,7 @@ def broker(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Broker]:
 
 
 @pytest.fixture
-async def own_link(broker: Broker, cipher: DeadLetterCipher) -> KafkaLink:
+async def own_link(broker: LocalKafkaBroker, cipher: DeadLetterCipher) -> KafkaLink:
     if not broker.is_running:  # a failed test left it stopped
         broker.start()
     link = KafkaLink(KafkaCluster(broker.bootstrap, prefix=f"{uuid4().hex[:8]}."), cipher)
@@ -76,7 +76,7 @@ class TestFrozenBroker:
         intake: EventStore,
         commission: EventStore,
         own_link: KafkaLink,
-        broker: Broker,
+        broker: LocalKafkaBroker,
         caplog: pytest.LogCaptureFixture,
     ) -> None:
         async def has_relay_failed() -> bool:
@@ -95,7 +95,7 @@ class TestFrozenBroker:
 
 class TestBrokerOutage:
     async def test_all_events_arrive_after_broker_outage(
-        self, intake: EventStore, commission: EventStore, own_link: KafkaLink, broker: Broker
+        self, intake: EventStore, commission: EventStore, own_link: KafkaLink, broker: LocalKafkaBroker
     ) -> None:
         async with run_loops(own_link.relay(intake), own_link.receive(commission)):
             rows = await append_sample_events(intake, *CASE_EVENTS)
@@ -112,7 +112,7 @@ class TestBrokerOutage:
 
 class TestWipedBroker:
     async def test_all_events_are_resent_to_wiped_broker_without_duplicates(
-        self, intake: EventStore, commission: EventStore, own_link: KafkaLink, broker: Broker
+        self, intake: EventStore, commission: EventStore, own_link: KafkaLink, broker: LocalKafkaBroker
     ) -> None:
         async with run_loops(own_link.relay(intake), own_link.receive(commission)):
             rows = await append_sample_events(intake, *CASE_EVENTS)
@@ -131,7 +131,7 @@ class TestWipedBroker:
         ]
 
     async def test_running_relay_resends_events_lost_with_the_broker(
-        self, intake: EventStore, commission: EventStore, own_link: KafkaLink, broker: Broker
+        self, intake: EventStore, commission: EventStore, own_link: KafkaLink, broker: LocalKafkaBroker
     ) -> None:
         async def has_relayed() -> bool:
             return bool(await intake.pool.fetchval("select max(position) from cursors where name like 'kafka:%'"))
@@ -243,7 +243,7 @@ class TestOneOfThreeBrokersDown:
             await create_topics(cluster, replication=3)
             await wait_until(has_two_replicas_in_sync)
         finally:
-            three_brokers.restart_one(2)
+            three_brokers.restart_broker(2)
         await wait_until(has_three_replicas_in_sync)
 
     async def test_topic_creation_retries_if_the_dead_broker_is_asked(
@@ -264,7 +264,7 @@ class TestOneOfThreeBrokersDown:
                 KafkaCluster(three_brokers.bootstrap, "admin", "password", prefix="asked."), partitions=1
             )
         finally:
-            three_brokers.restart_one(2)
+            three_brokers.restart_broker(2)
         assert len(sent_requests) > 1
 
 
@@ -284,7 +284,7 @@ class TestLeaderKilled:
                 three_brokers.kill(killed)
                 rows += await append_sample_events(intake, *CASE_EVENTS)
                 await wait_for_copies(commission, len(rows))
-                three_brokers.launch_one(killed)
+                three_brokers.launch_broker(killed)
             await assert_all_received(commission, rows)
         versions = [
             row.version for row in await wait_for_copies(commission, len(rows)) if row.subject == str(subject_id)
@@ -308,7 +308,9 @@ class Standby:
         return cls(postgres, store, events, [tuple(row) for row in cursors])
 
     async def take_over(self) -> None:
-        admin = await asyncpg.connect(self.postgres.dsn(await self.store.pool.fetchval("select current_database()")))
+        admin = await asyncpg.connect(
+            self.postgres.build_database_dsn(await self.store.pool.fetchval("select current_database()"))
+        )
         async with admin.transaction():
             await admin.execute("delete from events where id <> all($1)", self.events)
             await admin.execute("delete from cursors")
@@ -377,7 +379,7 @@ class TestReceiverDatabaseOutage:
             return [record.message for record in caplog.records].count("receiving-failed") >= 2
 
         role = await commission.pool.fetchval("select current_user")
-        admin = await asyncpg.connect(postgres.dsn("postgres"))
+        admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
         with caplog.at_level(logging.INFO, "reglament"):
             async with run_loops(own_link.relay(intake), own_link.receive(commission)):
                 rows = await append_sample_events(intake, *CASE_EVENTS)

@@ -53,8 +53,8 @@ def tracker(commission: EventStore) -> WatermarkTracker:
 async def advance_offsets(store: EventStore, next_offsets: dict[TopicPartition, int]) -> None:
     """Advance the stored offsets, as one of the service's processes would."""
     offsets = ConsumerOffsets(store, "cluster")
-    await offsets.initialize(dict.fromkeys(next_offsets, 0))
-    await offsets.advance(store.pool, next_offsets)
+    await offsets.initialize_offsets(dict.fromkeys(next_offsets, 0))
+    await offsets.advance_offsets(store.pool, next_offsets)
 
 
 async def read_watermark(store: EventStore) -> datetime | None:

@@ -9,7 +9,7 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name
 from shared.kernel.migrate import migrate
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from tests.support.stores import ScratchDatabase, create_scratch_database, open_empty_vault
 
 RESET_DATABASE_SQL = """
@@ -47,7 +47,7 @@ async def other_connection(scratch_databases: tuple[ScratchDatabase, ScratchData
 
 
 @pytest.fixture(scope="session")
-async def vault(postgres: EmbeddedPostgres) -> AsyncIterator[Vault]:
+async def vault(postgres: EmbeddedPostgres) -> AsyncIterator[KeyVault]:
     """Yield one vault for all tests. They do not interfere, because each test creates its own persons."""
     vault = await open_empty_vault(postgres)
     yield vault
@@ -55,7 +55,9 @@ async def vault(postgres: EmbeddedPostgres) -> AsyncIterator[Vault]:
 
 
 async def _reset_and_open(service: str, scratch_database: ScratchDatabase) -> EventStore:
-    admin = await asyncpg.connect(scratch_database.postgres.dsn(get_database_name(scratch_database.name)))
+    admin = await asyncpg.connect(
+        scratch_database.postgres.build_database_dsn(get_database_name(scratch_database.name))
+    )
     await admin.execute(RESET_DATABASE_SQL)
     await admin.close()
     return await EventStore(service, scratch_database.dsn).open()

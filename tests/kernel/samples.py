@@ -14,7 +14,7 @@ from shared.identity.roles import Role
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, EventActor, ServiceDefinition, UnitOfWork
 from shared.kernel.store.event_store import AppendBatch, EventRow, EventStore, GlobalPosition, NewEventRow
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from tests.support.stores import MARCH_2019, build_minimal_service
 
 COUNT_LISTENERS_SQL = "select count(*) from pg_stat_activity where application_name = $1 and query ilike 'listen%'"
@@ -58,7 +58,7 @@ class LoanRenewed(PublicFact):
     days: int
 
 
-STORED: dict[str, type[Any]] = {"loan.opened": Loan.Opened, "loan.renewed": Loan.Renewed}
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[Any]] = {"loan.opened": Loan.Opened, "loan.renewed": Loan.Renewed}
 
 
 def publish(event: DomainEvent, loan: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
@@ -70,10 +70,10 @@ def publish(event: DomainEvent, loan: Any, work: UnitOfWork) -> Iterable[tuple[s
 
 
 def build_loan_service(name: str = "archive") -> ServiceDefinition:
-    return build_minimal_service(name, STORED, publish)
+    return build_minimal_service(name, EVENT_CLASSES_BY_STORED_NAME, publish)
 
 
-def begin_loan_work(store: EventStore, vault: Vault, actor: EventActor = SYSTEM_ACTOR) -> UnitOfWork:
+def begin_loan_work(store: EventStore, vault: KeyVault, actor: EventActor = SYSTEM_ACTOR) -> UnitOfWork:
     return UnitOfWork(store, build_loan_service(store.service), vault, MARCH_2019, actor)
 
 
@@ -85,7 +85,7 @@ async def open_loan(work: UnitOfWork, title: str, borrower: Personal | None = No
 
 async def renew_loan(work: UnitOfWork, title: str, days: int = 7) -> str:
     loan = await work.load(Loan, f"loan:{title}")
-    await work.prepare_to_record(title)
+    await work.prepare_to_record_events(title)
     loan.renew(days)
     work.save(loan)
     return title

@@ -11,7 +11,7 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from shared.kernel.store.event_store import CONNECTION_ERRORS, Conflict, EventStore, OutcomeUnknown
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from tests.kernel.samples import append_rows, begin_loan_work, build_row, open_loan, read_all_events, renew_loan
 from tests.support.stores import exclude_from_reuse, open_empty_store
 from tests.support.waiting import eventually
@@ -76,7 +76,7 @@ class TestConcurrentAppends:
         await second_store.close()
         assert Counter(s for s, _ in await list_stream_versions(store)) == dict.fromkeys(forwards, 10)
 
-    async def test_each_stream_is_stored_in_version_order(self, store: EventStore, vault: Vault) -> None:
+    async def test_each_stream_is_stored_in_version_order(self, store: EventStore, vault: KeyVault) -> None:
         """Eight concurrent tasks renew three loans, retrying after each conflict."""
 
         async def renew_often(title: str) -> None:
@@ -129,7 +129,7 @@ class TestConnectionLossDuringAppend:
                 version += 1
 
         async def kill() -> None:
-            admin = await asyncpg.connect(postgres.dsn("postgres"))
+            admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
             kills = written = 0
             while kills < 10 or not unknown:
                 kills += await admin.fetchval(TERMINATE_SESSIONS_SQL, get_database_name(store))
@@ -165,7 +165,7 @@ class TestConnectionLossDuringAppend:
         assert [type(o) for o in outcomes] == [OutcomeUnknown, OutcomeUnknown]
 
     async def test_the_next_writer_gets_a_new_connection(self, store: EventStore, postgres: EmbeddedPostgres) -> None:
-        admin = await asyncpg.connect(postgres.dsn("postgres"))
+        admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
         await admin.fetchval(TERMINATE_SESSIONS_SQL, get_database_name(store))
         await admin.close()
         with suppress(OutcomeUnknown):
@@ -193,7 +193,7 @@ class TestWithoutPrimaryKey:
     async def test_without_primary_key_same_version_is_written_twice(self, postgres: EmbeddedPostgres) -> None:
         """This is the negative control. It uses its own database."""
         store = exclude_from_reuse(await open_empty_store(postgres, "archive"))
-        admin = await asyncpg.connect(postgres.dsn(get_database_name(store)))
+        admin = await asyncpg.connect(postgres.build_database_dsn(get_database_name(store)))
         await admin.execute("alter table events drop constraint events_pkey")
         await admin.close()
         await append_rows(store, build_row("a", 1))

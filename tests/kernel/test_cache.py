@@ -14,9 +14,9 @@ from shared.kernel.commands import cache
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.runner import run_projections
-from shared.kernel.store.event_store import NOTIFY_ERASURE, EventStore
-from shared.kernel.store.vault import KeyRing, Vault
-from shared.kernel.subscriptions.notify import exchange_notifications
+from shared.kernel.store.event_store import PERSON_ERASED_NOTIFY_PAYLOAD, EventStore
+from shared.kernel.store.vault import KeyRing, KeyVault
+from shared.kernel.subscriptions.notify import exchange_commit_notifications
 from tests.kernel.samples import (
     MARCH_2019,
     Loan,
@@ -37,7 +37,7 @@ KEYS = [{person: bytes([n]) * 32 for person in PERSONS} for n in range(2)]
 """Two key sets: the one that encrypts the events, and one that the same persons might get later."""
 
 
-async def lend_to_new_person(store: EventStore, vault: Vault) -> tuple[UUID, str]:
+async def lend_to_new_person(store: EventStore, vault: KeyVault) -> tuple[UUID, str]:
     """Lend a book to a new person with a unique name. Return the person's id and name."""
     person, name = uuid4(), f"Асан {uuid4()}"
     await vault.create_key(person)
@@ -60,7 +60,7 @@ def is_in_memory(name: str) -> bool:
     return any(isinstance(o, Personal) and o.text == name for o in gc.get_objects())
 
 
-async def test_second_read_returns_the_cached_event(store: EventStore, vault: Vault) -> None:
+async def test_second_read_returns_the_cached_event(store: EventStore, vault: KeyVault) -> None:
     await lend_to_new_person(store, vault)
     once, again = (
         await read_borrowers(begin_loan_work(store, vault)),
@@ -70,7 +70,7 @@ async def test_second_read_returns_the_cached_event(store: EventStore, vault: Va
     assert once[1] is again[1]
 
 
-async def test_bypassing_the_cache_stores_nothing(store: EventStore, vault: Vault) -> None:
+async def test_bypassing_the_cache_stores_nothing(store: EventStore, vault: KeyVault) -> None:
     _, name = await lend_to_new_person(store, vault)
     cache.clear_cache()
     token = cache.BYPASS_CACHE.set(True)
@@ -80,14 +80,14 @@ async def test_bypassing_the_cache_stores_nothing(store: EventStore, vault: Vaul
 
 
 class TestCacheAfterErasure:
-    async def test_erased_name_is_not_served_from_cache(self, store: EventStore, vault: Vault) -> None:
+    async def test_erased_name_is_not_served_from_cache(self, store: EventStore, vault: KeyVault) -> None:
         person, name = await lend_to_new_person(store, vault)
         assert [b and b.text for b in await read_borrowers(begin_loan_work(store, vault))] == [name, name]
         await vault.delete_key(person)
         assert [b and b.text for b in await read_borrowers(begin_loan_work(store, vault))] == [None, None]
         assert not is_in_memory(name)
 
-    async def test_erased_name_is_not_served_from_cached_aggregate(self, store: EventStore, vault: Vault) -> None:
+    async def test_erased_name_is_not_served_from_cached_aggregate(self, store: EventStore, vault: KeyVault) -> None:
         person, _ = await lend_to_new_person(store, vault)
         renewing = begin_loan_work(store, vault)
         await renew_loan(renewing, "abai")
@@ -96,7 +96,7 @@ class TestCacheAfterErasure:
         assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).borrower.text is None
 
     async def test_erased_name_is_not_served_after_in_flight_command_commits(
-        self, store: EventStore, vault: Vault
+        self, store: EventStore, vault: KeyVault
     ) -> None:
         person, _ = await lend_to_new_person(store, vault)
         renewing = begin_loan_work(store, vault)
@@ -107,7 +107,7 @@ class TestCacheAfterErasure:
         assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).borrower.text is None
 
     async def test_erasure_event_clears_cache_and_notifies_other_processes(
-        self, store: EventStore, vault: Vault
+        self, store: EventStore, vault: KeyVault
     ) -> None:
         person, name = await lend_to_new_person(store, vault)
         await read_borrowers(begin_loan_work(store, vault))
@@ -116,35 +116,39 @@ class TestCacheAfterErasure:
             await vault.delete_key(person)
             await append_rows(store, build_row(f"intake:{person}", 1, str(person), "ApplicantErased", origin="intake"))
             await eventually(lambda: _as_awaitable(not is_in_memory(name)))
-            await eventually(lambda: _as_awaitable(NOTIFY_ERASURE in store.pending_notifications))
+            await eventually(lambda: _as_awaitable(PERSON_ERASED_NOTIFY_PAYLOAD in store.pending_notifications))
 
     async def test_erasure_notification_clears_cache(
-        self, store: EventStore, vault: Vault, second_process_store: EventStore
+        self, store: EventStore, vault: KeyVault, second_process_store: EventStore
     ) -> None:
-        async with run_in_background(exchange_notifications(store), exchange_notifications(second_process_store)):
+        async with run_in_background(
+            exchange_commit_notifications(store), exchange_commit_notifications(second_process_store)
+        ):
             await eventually(lambda: are_both_listening(store))
             person, name = await lend_to_new_person(store, vault)
             await read_borrowers(begin_loan_work(store, vault))
             await vault.delete_key(person)
-            second_process_store.pending_notifications.add(NOTIFY_ERASURE)
+            second_process_store.pending_notifications.add(PERSON_ERASED_NOTIFY_PAYLOAD)
             second_process_store.notify_commit(has_new_events=False)
             await eventually(lambda: _as_awaitable(not is_in_memory(name)))
 
-    async def test_erased_name_expires_from_cache_without_notification(self, store: EventStore, vault: Vault) -> None:
+    async def test_erased_name_expires_from_cache_without_notification(
+        self, store: EventStore, vault: KeyVault
+    ) -> None:
         person, name = await lend_to_new_person(store, vault)
         await read_borrowers(begin_loan_work(store, vault))
         await vault.delete_key(person)
         assert is_in_memory(name)
-        cache.rotate_generations()
-        cache.rotate_generations()
+        cache.rotate_cache_generations()
+        cache.rotate_cache_generations()
         assert not is_in_memory(name)
 
 
 async def test_cache_entries_expire_automatically(
-    store: EventStore, vault: Vault, monkeypatch: pytest.MonkeyPatch
+    store: EventStore, vault: KeyVault, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(cache, "GENERATION_SECONDS", 0.001)
-    cache._start_rotation_thread.cache_clear()
+    monkeypatch.setattr(cache, "CACHE_GENERATION_SECONDS", 0.001)
+    cache._start_cache_rotation_thread.cache_clear()
     _, name = await lend_to_new_person(store, vault)
     await read_borrowers(begin_loan_work(store, vault))
     await eventually(lambda: _as_awaitable(not is_in_memory(name)))
@@ -173,7 +177,7 @@ def test_cache_returns_only_what_the_callers_keys_decrypt(readings: list[Any]) -
     rows = [build_encrypted_row(None), *map(build_encrypted_row, PERSONS)]
     for reading in readings:
         if reading is None:
-            cache.rotate_generations()
+            cache.rotate_cache_generations()
             continue
         row, caller_keys = rows[reading[0]], KeyRing({person: KEYS[n][person] for person, n in reading[1]})
 

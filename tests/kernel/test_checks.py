@@ -4,11 +4,11 @@ import pytest
 
 from shared.kernel.checks.event_copies import Fact, StreamVersion, read_event_range
 from shared.kernel.checks.finding import Wrong
-from shared.kernel.checks.stream_integrity import ChainLink, check_streams
+from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import Vault
-from shared.transport.copying import build_copy
-from shared.transport.inbox_insert import insert_copies
+from shared.kernel.store.vault import KeyVault
+from shared.transport.copying import build_event_copy
+from shared.transport.inbox_insert import insert_event_copies
 from tests.kernel.samples import (
     append_rows,
     begin_loan_work,
@@ -22,7 +22,7 @@ TITLES = ("abai", "auezov", "mukagali")
 
 
 @pytest.fixture
-async def store_with_loans(store: EventStore, vault: Vault) -> EventStore:
+async def store_with_loans(store: EventStore, vault: KeyVault) -> EventStore:
     """Store three renewed loans, each with two domain events and two integration events."""
     for title in TITLES:
         for command in (open_loan, renew_loan):
@@ -35,9 +35,9 @@ async def store_with_loans(store: EventStore, vault: Vault) -> EventStore:
 async def check_all_streams(store: EventStore, page_size: int) -> tuple[list[Wrong], int]:
     """Check all streams page by page. Return the problems and the number of pages."""
     problems: list[Wrong] = []
-    after, pages = ChainLink(), 0
+    after, pages = HashChainLink(), 0
     while True:
-        page_problems, next_cursor = await check_streams(store, after, page_size)
+        page_problems, next_cursor = await check_stream_integrity(store, after, page_size)
         problems, pages = problems + page_problems, pages + 1
         if next_cursor is None:
             return problems, pages
@@ -52,12 +52,12 @@ class TestStreamIntegrityCheck:
     async def test_copied_stream_may_have_gaps_but_not_altered_events(
         self, store_with_loans: EventStore, other_connection: EventStore
     ) -> None:
-        rows = [build_copy(r, "archive") for r in await read_all_events(store_with_loans) if r.subject == "abai"]
+        rows = [build_event_copy(r, "archive") for r in await read_all_events(store_with_loans) if r.subject == "abai"]
         async with other_connection.pool.acquire() as connection, connection.transaction():
-            await insert_copies(connection, rows[1:])
+            await insert_event_copies(connection, rows[1:])
         assert await check_all_streams(other_connection, 100) == ([], 1)
         async with other_connection.pool.acquire() as connection, connection.transaction():
-            await insert_copies(connection, [rows[0]._replace(data="{}")])
+            await insert_event_copies(connection, [rows[0]._replace(data="{}")])
         problems, _ = await check_all_streams(other_connection, 100)
         assert [d.subject for d in problems] == ["archive:abai@1"]
 
@@ -66,9 +66,9 @@ class TestEventCopiesCheck:
     async def test_events_and_their_copies_have_the_same_digest_per_page(
         self, store_with_loans: EventStore, other_connection: EventStore
     ) -> None:
-        rows = [build_copy(r, "archive") for r in await read_all_events(store_with_loans) if r.subject]
+        rows = [build_event_copy(r, "archive") for r in await read_all_events(store_with_loans) if r.subject]
         async with other_connection.pool.acquire() as connection, connection.transaction():
-            await insert_copies(connection, rows)
+            await insert_event_copies(connection, rows)
         await append_rows(
             other_connection, build_foreign_event("abai", 1, service="press")
         )  # another source's events are not included

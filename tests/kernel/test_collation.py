@@ -14,9 +14,9 @@ from shared.kernel import migrate as migrating
 from shared.kernel.checks.event_copies import StreamVersion, read_event_range
 from shared.kernel.migrate import migrate
 from shared.kernel.projections.projection import Projector
-from shared.kernel.projections.rebuild import ensure_built, is_built, rebuild_read_model
+from shared.kernel.projections.rebuild import ensure_read_model_built, is_read_model_built, rebuild_read_model
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from tests.kernel.samples import append_rows, build_foreign_event
 from tests.kernel.test_projections_of_domain_events import LOAN_STREAMS, open_or_renew_loan, read_event_counts
 from tests.support.stores import ScratchDatabase, create_scratch_database
@@ -39,7 +39,7 @@ async def legacy_database(
 ) -> ScratchDatabase:
     """Create a database that was migrated before collations were enforced."""
     place = await create_scratch_database(embedded_postgres)
-    name, admin = get_database_name(place.name), await asyncpg.connect(embedded_postgres.dsn("postgres"))
+    name, admin = get_database_name(place.name), await asyncpg.connect(embedded_postgres.build_database_dsn("postgres"))
     try:
         await admin.execute(f"drop database {name}")
         await admin.execute(
@@ -78,7 +78,7 @@ async def check_collation(legacy_database: ScratchDatabase) -> str:
 
 
 async def test_migration_fixes_collation_and_keeps_all_data(
-    legacy_database: ScratchDatabase, store: EventStore, vault: Vault
+    legacy_database: ScratchDatabase, store: EventStore, vault: KeyVault
 ) -> None:
     await open_or_renew_loan(store, vault, "abai")
     await append_rows(store, build_foreign_event("abai", 1))
@@ -87,7 +87,7 @@ async def test_migration_fixes_collation_and_keeps_all_data(
     await migrate(legacy_database.owner_dsn, legacy_database.name)
     assert await check_collation(legacy_database) == "sorted by their code points"
     projector = Projector(LOAN_STREAMS, store, vault)
-    assert not await is_built(projector)
-    await ensure_built(projector)
+    assert not await is_read_model_built(projector)
+    await ensure_read_model_built(projector)
     assert await read_event_counts(store) == {"loan:abai": 1}
     assert len((await read_event_range(store, "library", StreamVersion(), None, 10)).events) == 1

@@ -26,7 +26,7 @@ async def scratch_database(postgres: EmbeddedPostgres) -> ScratchDatabase:
 
 
 async def test_session_timeouts_override_the_servers_settings(scratch_database: ScratchDatabase) -> None:
-    admin = await asyncpg.connect(scratch_database.postgres.dsn("postgres"))
+    admin = await asyncpg.connect(scratch_database.postgres.build_database_dsn("postgres"))
     name = get_database_name(scratch_database.name)
     for setting, value in {
         "transaction_timeout": "0",

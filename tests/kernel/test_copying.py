@@ -10,14 +10,14 @@ import asyncpg
 import pytest
 
 from shared.kernel.store.event_store import EventRow, EventStore, NewEventRow
-from shared.kernel.store.vault import Vault
-from shared.transport.copying import build_copy, copy_events_forever
+from shared.kernel.store.vault import KeyVault
+from shared.transport.copying import build_event_copy, copy_events_forever
 from shared.transport.dead_letters import DeadLetterCipher, list_dead_letters
 from shared.transport.inbox_insert import (
-    COPY_LOCK_SQL,
-    INSERT_COPIES_SQL,
+    INSERT_EVENT_COPIES_SQL,
+    LOCK_EVENT_COPYING_SQL,
     HistoryDiverged,
-    insert_copies,
+    insert_event_copies,
     insert_valid_events,
 )
 from tests.kernel.samples import (
@@ -53,10 +53,10 @@ def get_event_columns(rows: Sequence[EventRow]) -> list[tuple[Any, ...]]:
 
 async def copy_in_transaction(store: EventStore, rows: Sequence[NewEventRow]) -> None:
     async with store.pool.acquire() as connection, connection.transaction():
-        await insert_copies(connection, rows)
+        await insert_event_copies(connection, rows)
 
 
-async def store_two_loans(store: EventStore, vault: Vault) -> list[EventRow]:
+async def store_two_loans(store: EventStore, vault: KeyVault) -> list[EventRow]:
     """Open two loans and renew one. Return the three integration events."""
     for command, title in ((open_loan, "abai"), (open_loan, "auezov"), (renew_loan, "abai")):
         work = begin_loan_work(store, vault)
@@ -67,7 +67,7 @@ async def store_two_loans(store: EventStore, vault: Vault) -> list[EventRow]:
 
 class TestCopyingBetweenStores:
     async def test_integration_events_are_copied_verbatim_with_their_origin(
-        self, store: EventStore, other_connection: EventStore, vault: Vault
+        self, store: EventStore, other_connection: EventStore, vault: KeyVault
     ) -> None:
         public = await store_two_loans(store, vault)
         async with run_in_background(copy_events_forever(store, other_connection, CIPHER)):
@@ -76,7 +76,7 @@ class TestCopyingBetweenStores:
         assert {r.origin for r in await read_all_events(other_connection)} == {"archive"}
 
     async def test_copying_all_events_again_changes_nothing(
-        self, store: EventStore, other_connection: EventStore, vault: Vault
+        self, store: EventStore, other_connection: EventStore, vault: KeyVault
     ) -> None:
         await store_two_loans(store, vault)
         async with run_in_background(copy_events_forever(store, other_connection, CIPHER)):
@@ -136,7 +136,7 @@ class TestConcurrentCopiers:
 
     async def test_concurrent_copiers_keep_stream_order(self, store: EventStore, second_connection: Connection) -> None:
         async with store.pool.acquire() as first, first.transaction():
-            await first.execute(COPY_LOCK_SQL)
+            await first.execute(LOCK_EVENT_COPYING_SQL)
             await first.execute(ASSIGN_TRANSACTION_ID_SQL)
             overtaking = asyncio.create_task(copy_on_connection(second_connection, EIGHT_EVENTS[:4]))
             await insert_valid_events(first, EIGHT_EVENTS)
@@ -149,8 +149,8 @@ class TestConcurrentCopiers:
         """This is the negative control."""
         async with store.pool.acquire() as first, first.transaction():
             await first.execute(ASSIGN_TRANSACTION_ID_SQL)
-            await second_connection.execute(INSERT_COPIES_SQL, *zip(*EIGHT_EVENTS[:4], strict=True))
-            await first.execute(INSERT_COPIES_SQL, *zip(*EIGHT_EVENTS, strict=True))
+            await second_connection.execute(INSERT_EVENT_COPIES_SQL, *zip(*EIGHT_EVENTS[:4], strict=True))
+            await first.execute(INSERT_EVENT_COPIES_SQL, *zip(*EIGHT_EVENTS, strict=True))
         assert not is_in_version_order(await read_all_events(store))
 
 
@@ -169,4 +169,4 @@ async def has_event_count(store: EventStore, count: int) -> bool:
 
 def test_a_copy_differs_only_in_its_origin() -> None:
     event: Any = build_foreign_event("abai", 3)._replace(id=uuid4(), origin=None)
-    assert build_copy(event, "library") == event._replace(origin="library")
+    assert build_event_copy(event, "library") == event._replace(origin="library")

@@ -7,16 +7,16 @@ from uuid import uuid4
 import pytest
 
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from tests.kernel.samples import build_loan_service, open_loan, read_all_events
 from tests.support.stores import FixedClock
 
 
 @pytest.fixture
-async def node(store: EventStore, vault: Vault) -> AsyncIterator[Node]:
-    node = Node(build_loan_service(), store, vault, FixedClock())
+async def node(store: EventStore, vault: KeyVault) -> AsyncIterator[ServiceNode]:
+    node = ServiceNode(build_loan_service(), store, vault, FixedClock())
     yield node
     await node.stop()
 

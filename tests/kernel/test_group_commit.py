@@ -6,10 +6,10 @@ from itertools import count
 import pytest
 
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
-from shared.kernel.node import MAX_ATTEMPTS, Node
+from shared.kernel.node import MAX_CONFLICT_ATTEMPTS, ServiceNode
 from shared.kernel.store import group_commit
 from shared.kernel.store.event_store import Conflict
-from shared.kernel.store.group_commit import BUSY_COMMAND_COUNT, MAX_GROUP_SIZE, GroupCommit
+from shared.kernel.store.group_commit import MAX_WRITES_PER_COMMIT, MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT, GroupCommit
 from shared.refusal import NotFound
 from tests.kernel.samples import append_rows, build_loan_service, build_row, open_loan, read_all_events, renew_loan
 from tests.support.stores import FixedClock
@@ -45,12 +45,12 @@ def unlimited_commit_wait(monkeypatch):
 @pytest.mark.usefixtures("unlimited_commit_wait")
 class TestGroupCommitWaiting:
     async def test_with_few_running_commands_each_write_commits_at_once(self):
-        store = FakeStore(BUSY_COMMAND_COUNT - 1)
+        store = FakeStore(MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT - 1)
         await store.write_in_sequence("a", "b")
         assert store.groups == [["a"], ["b"]]
 
     async def test_under_load_writes_share_a_commit_and_get_their_own_result(self):
-        store = FakeStore(BUSY_COMMAND_COUNT)
+        store = FakeStore(MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT)
         results = await store.write_in_sequence("a", "wrong", "c", "d")
         assert store.groups == [["a", "wrong", "c", "d"]]
         assert [type(item) for item in results] == [type(None), ValueError, type(None), type(None)]
@@ -60,7 +60,10 @@ class TestGroupCommitWaiting:
         assert await FakeStore(running_count=100).write_in_sequence("a") == [None]
 
     async def test_a_command_that_is_refused_is_waited_for_no_longer(self, store, vault):
-        node, barrier = Node(build_loan_service(), store, vault, FixedClock()), asyncio.Barrier(BUSY_COMMAND_COUNT + 1)
+        node, barrier = (
+            ServiceNode(build_loan_service(), store, vault, FixedClock()),
+            asyncio.Barrier(MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT + 1),
+        )
 
         async def command(act, title, pause):
             async def run_slowly(work):
@@ -70,7 +73,7 @@ class TestGroupCommitWaiting:
 
             return await node.execute(run_slowly, SYSTEM_ACTOR)
 
-        opening = [command(open_loan, f"book {n}", n / 100) for n in range(BUSY_COMMAND_COUNT)]
+        opening = [command(open_loan, f"book {n}", n / 100) for n in range(MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT)]
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             *_, refused = await asyncio.gather(*opening, command(renew_loan, "none", 0.1), return_exceptions=True)
         assert isinstance(refused, NotFound)
@@ -89,14 +92,14 @@ async def test_commit_waits_at_most_ten_milliseconds(monkeypatch):
 async def test_writes_beyond_max_group_size_go_into_the_next_commit():
     store = FakeStore(running_count=0)
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
-        await asyncio.gather(*map(store.commits.write, range(MAX_GROUP_SIZE + 1)))
-    assert [len(group) for group in store.groups] == [MAX_GROUP_SIZE, 1]
+        await asyncio.gather(*map(store.commits.write, range(MAX_WRITES_PER_COMMIT + 1)))
+    assert [len(group) for group in store.groups] == [MAX_WRITES_PER_COMMIT, 1]
 
 
 async def test_many_concurrent_writers_of_one_stream_take_turns(store, vault):
-    node = Node(build_loan_service(), store, vault, FixedClock())
+    node = ServiceNode(build_loan_service(), store, vault, FixedClock())
     await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
-    writer_count, attempts = MAX_ATTEMPTS + 20, count()
+    writer_count, attempts = MAX_CONFLICT_ATTEMPTS + 20, count()
 
     async def renew(work):
         next(attempts)
@@ -122,7 +125,7 @@ async def test_conflict_within_a_group_does_not_split_the_commit(store):
 
 
 async def test_cancelled_write_is_still_committed_before_shutdown():
-    store = FakeStore(BUSY_COMMAND_COUNT)
+    store = FakeStore(MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT)
     store.commits.write("a").cancel()
-    await store.commits.drain()
+    await store.commits.wait_for_queued_writes()
     assert store.groups == [["a"]]

@@ -12,7 +12,7 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from shared.kernel.checks.stream_integrity import find_stream_problems
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.hash_chain import compute_event_hash
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from tests.kernel.samples import CLERK, begin_loan_work, build_row, open_loan, renew_loan
 
 ALTERED_MESSAGE = "the event does not match its hash"
@@ -27,7 +27,7 @@ COLUMN_CHANGES = [
 ]
 
 
-async def store_twice_renewed_loan(store: EventStore, vault: Vault) -> None:
+async def store_twice_renewed_loan(store: EventStore, vault: KeyVault) -> None:
     for command in (open_loan, renew_loan, renew_loan):
         work = begin_loan_work(store, vault, CLERK)
         await command(work, "abai")
@@ -36,7 +36,7 @@ async def store_twice_renewed_loan(store: EventStore, vault: Vault) -> None:
 
 async def tamper_and_read(store: EventStore, postgres: EmbeddedPostgres, statement: str) -> list[EventRow]:
     """Run a statement as the superuser, and return the loan's stream afterwards."""
-    admin = await asyncpg.connect(postgres.dsn(store.dsn.split("/")[3].split("?")[0]))
+    admin = await asyncpg.connect(postgres.build_database_dsn(store.dsn.split("/")[3].split("?")[0]))
     await admin.execute(statement)
     await admin.close()
     return await store.read_stream("loan:abai")
@@ -47,20 +47,22 @@ def list_problems(rows: list[EventRow]) -> list[tuple[str, str]]:
 
 
 class TestHashChainVerification:
-    async def test_untouched_stream_has_no_problems(self, store: EventStore, vault: Vault) -> None:
+    async def test_untouched_stream_has_no_problems(self, store: EventStore, vault: KeyVault) -> None:
         await store_twice_renewed_loan(store, vault)
         assert list_problems(await store.read_stream("loan:abai")) == []
         assert list_problems(await store.read_stream("archive:abai")) == []
 
     @pytest.mark.parametrize(("column", "value"), COLUMN_CHANGES)
     async def test_altered_event_is_detected(
-        self, store: EventStore, vault: Vault, postgres: EmbeddedPostgres, column: str, value: str
+        self, store: EventStore, vault: KeyVault, postgres: EmbeddedPostgres, column: str, value: str
     ) -> None:
         await store_twice_renewed_loan(store, vault)
         change = f"update events set {column} = {value} where (stream, version) = ('loan:abai', 2)"
         assert list_problems(await tamper_and_read(store, postgres, change))[0] == ("loan:abai@2", ALTERED_MESSAGE)
 
-    async def test_deleted_event_is_detected(self, store: EventStore, vault: Vault, postgres: EmbeddedPostgres) -> None:
+    async def test_deleted_event_is_detected(
+        self, store: EventStore, vault: KeyVault, postgres: EmbeddedPostgres
+    ) -> None:
         await store_twice_renewed_loan(store, vault)
         cut = "delete from events where (stream, version) = ('loan:abai', 2)"
         assert list_problems(await tamper_and_read(store, postgres, cut)) == [
@@ -68,7 +70,7 @@ class TestHashChainVerification:
         ]
 
     async def test_swapped_event_data_is_detected(
-        self, store: EventStore, vault: Vault, postgres: EmbeddedPostgres
+        self, store: EventStore, vault: KeyVault, postgres: EmbeddedPostgres
     ) -> None:
         await store_twice_renewed_loan(store, vault)
         exchange = """with a as (select data from events where (stream, version) = ('loan:abai', 1))

@@ -85,7 +85,7 @@ class TestLongRunningMigration:
     async def test_migration_is_not_subject_to_transaction_timeout(
         self, scratch_database: ScratchDatabase, folder: Path
     ) -> None:
-        admin = await asyncpg.connect(scratch_database.postgres.dsn("postgres"))
+        admin = await asyncpg.connect(scratch_database.postgres.build_database_dsn("postgres"))
         await admin.execute(f"alter role {get_owner_role(scratch_database.name)} set transaction_timeout = '500ms'")
         await admin.close()
         (folder / "0002_slow.sql").write_text("select pg_sleep(0.6)")

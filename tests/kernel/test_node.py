@@ -17,7 +17,7 @@ from shared.kernel import node as nodes
 from shared.kernel.commands import idempotency
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, SubjectNotRead, UnitOfWork
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import (
     ALL_EVENTS_FILTER,
     START_POSITION,
@@ -27,11 +27,11 @@ from shared.kernel.store.event_store import (
     OutcomeUnknown,
 )
 from shared.kernel.store.read_sql import build_read_query
-from shared.kernel.store.restore_guard import RestoredBehind, RestoreGuard
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.restore_guard import IncompleteRestoreGuard, RestoredBehind
+from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import HoldRequest
-from shared.kernel.subscriptions.subscription import POLL_SQL, DependencyMissing
+from shared.kernel.subscriptions.subscription import POLL_EVENTS_SQL, DependencyMissing
 from shared.refusal import KeyReused, NotFound, NotOpenYet, Unavailable
 from tests.kernel.samples import (
     MARCH_2019,
@@ -56,8 +56,8 @@ INSERT_MANY_SQL = {
 
 
 @pytest.fixture
-async def node(store: EventStore, vault: Vault) -> AsyncIterator[Node]:
-    node = Node(build_loan_service(), store, vault, FixedClock())
+async def node(store: EventStore, vault: KeyVault) -> AsyncIterator[ServiceNode]:
+    node = ServiceNode(build_loan_service(), store, vault, FixedClock())
     yield node
     await node.stop()
 
@@ -79,7 +79,7 @@ async def count_loans(store: EventStore) -> int:
     return len([r for r in await read_all_events(store) if r.type == "loan.opened"])
 
 
-async def test_recording_without_reading_raises_instead_of_retrying(node: Node) -> None:
+async def test_recording_without_reading_raises_instead_of_retrying(node: ServiceNode) -> None:
     """Retrying the command forty times would give the same result."""
     run_count = 0
 
@@ -96,13 +96,13 @@ async def test_recording_without_reading_raises_instead_of_retrying(node: Node) 
 
 
 class TestIdempotentCommand:
-    async def test_repeated_command_returns_same_result_and_writes_nothing(self, node: Node) -> None:
+    async def test_repeated_command_returns_same_result_and_writes_nothing(self, node: ServiceNode) -> None:
         first = await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
         assert await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key()) == first
         assert first.token == f"archive:{first.result}@1"
         assert await count_loans(node.store) == 1
 
-    async def test_repeated_command_stops_at_its_first_read(self, node: Node) -> None:
+    async def test_repeated_command_stops_at_its_first_read(self, node: ServiceNode) -> None:
         run_count = 0
 
         async def renew_and_count(work: UnitOfWork) -> str:
@@ -117,7 +117,7 @@ class TestIdempotentCommand:
         )
         assert run_count == 1
 
-    async def test_repeated_command_returns_its_result_even_if_now_refusable(self, node: Node) -> None:
+    async def test_repeated_command_returns_its_result_even_if_now_refusable(self, node: ServiceNode) -> None:
         refusing = False
 
         async def open_unless_refusing(work: UnitOfWork) -> str:
@@ -129,17 +129,17 @@ class TestIdempotentCommand:
         refusing = True
         assert await node.execute(open_unless_refusing, SYSTEM_ACTOR, build_key()) == first
 
-    async def test_same_key_with_different_body_is_refused(self, node: Node) -> None:
+    async def test_same_key_with_different_body_is_refused(self, node: ServiceNode) -> None:
         await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
         with pytest.raises(KeyReused):
             await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(body="another"))
 
-    async def test_same_key_in_another_scope_is_a_new_command(self, node: Node) -> None:
+    async def test_same_key_in_another_scope_is_a_new_command(self, node: ServiceNode) -> None:
         await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
         await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(scope="somebody else POST /loans"))
         assert await count_loans(node.store) == 2
 
-    async def test_parallel_duplicates_run_once(self, node: Node) -> None:
+    async def test_parallel_duplicates_run_once(self, node: ServiceNode) -> None:
         run_count = 0
 
         async def open_slowly(work: UnitOfWork) -> str:
@@ -153,8 +153,10 @@ class TestIdempotentCommand:
         assert run_count == 1
         assert await count_loans(node.store) == 1
 
-    async def test_duplicate_sent_to_two_processes_takes_effect_once(self, node: Node, vault: Vault) -> None:
-        second = Node(build_loan_service(), await EventStore("archive", node.store.dsn).open(), vault, FixedClock())
+    async def test_duplicate_sent_to_two_processes_takes_effect_once(self, node: ServiceNode, vault: KeyVault) -> None:
+        second = ServiceNode(
+            build_loan_service(), await EventStore("archive", node.store.dsn).open(), vault, FixedClock()
+        )
         run_count, both = 0, asyncio.Event()
 
         async def open_when_both_started(work: UnitOfWork) -> str:
@@ -172,13 +174,13 @@ class TestIdempotentCommand:
         assert len(set(results)) == 1
         assert await count_loans(node.store) == 1
 
-    async def test_refused_command_can_be_sent_again_with_same_key(self, node: Node) -> None:
+    async def test_refused_command_can_be_sent_again_with_same_key(self, node: ServiceNode) -> None:
         with pytest.raises(NotFound):
             await node.execute(renew, SYSTEM_ACTOR, build_key())
         await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR, build_key("other"))
         assert (await node.execute(renew, SYSTEM_ACTOR, build_key())).result == "abai"
 
-    async def test_command_without_events_still_repeats_its_result(self, node: Node) -> None:
+    async def test_command_without_events_still_repeats_its_result(self, node: ServiceNode) -> None:
         async def write_nothing(_: UnitOfWork) -> str:
             return str(uuid4())
 
@@ -186,7 +188,7 @@ class TestIdempotentCommand:
             write_nothing, SYSTEM_ACTOR, build_key()
         )
 
-    async def test_idempotency_locks_are_released(self, node: Node) -> None:
+    async def test_idempotency_locks_are_released(self, node: ServiceNode) -> None:
         await asyncio.gather(*(node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(str(n % 3))) for n in range(9)))
         assert len(node._locks) == 0
 
@@ -198,7 +200,7 @@ class TestIdempotentCommand:
         ("answers", build_read_query([], {}, [("account", "0")])),
         ("answers", build_read_query(["abai"], {"0": 1}, [("account", "0")])),
         ("events", build_read_query(["abai"], {"0": 1}, [("account", "0")])),
-        ("events", (POLL_SQL % ALL_EVENTS_FILTER, *START_POSITION, 1)),
+        ("events", (POLL_EVENTS_SQL % ALL_EVENTS_FILTER, *START_POSITION, 1)),
     ],
 )
 async def test_plan_cached_for_small_table_does_not_scan_large_table(
@@ -220,7 +222,7 @@ async def test_plan_cached_for_small_table_does_not_scan_large_table(
 class TestConnectionLostDuringCommit:
     @pytest.mark.parametrize("when", ["before", "after"])
     async def test_a_command_with_a_key_takes_effect_once(
-        self, node: Node, when: str, monkeypatch: pytest.MonkeyPatch
+        self, node: ServiceNode, when: str, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         lose_connection_on_first_commit(node.store, when, monkeypatch)
         result = await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
@@ -229,7 +231,7 @@ class TestConnectionLostDuringCommit:
 
     @pytest.mark.parametrize(("when", "expected_loans"), [("before", 0), ("after", 1)])
     async def test_command_without_key_is_not_retried_after_connection_loss(
-        self, node: Node, when: str, expected_loans: int, monkeypatch: pytest.MonkeyPatch
+        self, node: ServiceNode, when: str, expected_loans: int, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         lose_connection_on_first_commit(node.store, when, monkeypatch)
         with pytest.raises(Unavailable):
@@ -237,7 +239,7 @@ class TestConnectionLostDuringCommit:
         assert await count_loans(node.store) == expected_loans
 
     async def test_commands_take_effect_once_despite_repeated_connection_loss(
-        self, node: Node, postgres: EmbeddedPostgres
+        self, node: ServiceNode, postgres: EmbeddedPostgres
     ) -> None:
         """Database sessions are terminated repeatedly while eight clients send commands."""
         done = asyncio.Event()
@@ -259,7 +261,7 @@ class TestConnectionLostDuringCommit:
                 yield n
 
         async def kill() -> None:
-            admin = await asyncpg.connect(postgres.dsn("postgres"))
+            admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
             for _ in range(8):
                 await admin.execute("select pg_terminate_backend(pid) from pg_stat_activity where datname = $1", name)
                 await asyncio.sleep(0.1)
@@ -276,15 +278,15 @@ class TestConnectionLostDuringCommit:
 
 
 class TestVersionConflict:
-    async def test_command_is_retried_after_version_conflict(self, node: Node) -> None:
+    async def test_command_is_retried_after_version_conflict(self, node: ServiceNode) -> None:
         await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
         await asyncio.gather(*(node.execute(renew, SYSTEM_ACTOR) for _ in range(10)))
         assert len([r for r in await read_all_events(node.store) if r.type == "loan.renewed"]) == 10
 
     async def test_command_that_always_conflicts_raises_unavailable(
-        self, node: Node, monkeypatch: pytest.MonkeyPatch
+        self, node: ServiceNode, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(nodes, "MAX_ATTEMPTS", 3)
+        monkeypatch.setattr(nodes, "MAX_CONFLICT_ATTEMPTS", 3)
         await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
 
         async def renew_with_conflict(work: UnitOfWork) -> str:
@@ -297,7 +299,7 @@ class TestVersionConflict:
 
 
 class TestMissingDependency:
-    async def test_missing_dependency_is_refused_with_retry_after(self, node: Node) -> None:
+    async def test_missing_dependency_is_refused_with_retry_after(self, node: ServiceNode) -> None:
         async def wait_for_edition(_: UnitOfWork) -> str:
             raise DependencyMissing("edition")
 
@@ -307,30 +309,34 @@ class TestMissingDependency:
 
 
 class TestStartedNode:
-    async def test_node_runs_its_reactions_and_projections(self, store: EventStore, vault: Vault) -> None:
-        node = Node(build_loan_service(), store, vault, FixedClock(), {"Noted": when_noted_then_open_loan}, (LOANS,))
+    async def test_node_runs_its_reactions_and_projections(self, store: EventStore, vault: KeyVault) -> None:
+        node = ServiceNode(
+            build_loan_service(), store, vault, FixedClock(), {"Noted": when_noted_then_open_loan}, (LOANS,)
+        )
         await node.start()
         await append_rows(store, build_foreign_event("abai", 1))
         await eventually(lambda: is_projected(store, "abai-1"))
         assert await node.check_readiness() == {}
         await node.stop()
 
-    async def test_discarding_dead_letter_processes_the_events_behind_it(self, store: EventStore, vault: Vault) -> None:
+    async def test_discarding_dead_letter_processes_the_events_behind_it(
+        self, store: EventStore, vault: KeyVault
+    ) -> None:
         async def fail(work: UnitOfWork, event: EventRow) -> None:
             raise ZeroDivisionError
 
         bad = build_foreign_event("abai", 1)
-        node = Node(build_loan_service(), store, vault, FixedClock(), {"Noted": fail})
+        node = ServiceNode(build_loan_service(), store, vault, FixedClock(), {"Noted": fail})
         await node.start()
         await append_rows(store, bad, build_foreign_event("abai", 2))
         await eventually(lambda: has_dead_letter_count(store, 1))
         await node.stop()
-        fixed_node = Node(build_loan_service(), store, vault, FixedClock(), {"Noted": when_noted_then_open_loan})
+        fixed_node = ServiceNode(build_loan_service(), store, vault, FixedClock(), {"Noted": when_noted_then_open_loan})
         await fixed_node.retry_held_events("archive-reactions", "abai", discard_event_id=bad.id)
         assert [r.stream for r in await read_all_events(store) if r.type == "loan.opened"] == ["loan:abai-2"]
         assert await has_dead_letter_count(store, 0)
 
-    async def test_failed_loop_is_restarted_and_reported_meanwhile(self, node: Node) -> None:
+    async def test_failed_loop_is_restarted_and_reported_meanwhile(self, node: ServiceNode) -> None:
         runs = 0
         restarted = asyncio.Event()
 
@@ -349,14 +355,14 @@ class TestStartedNode:
         await asyncio.wait_for(restarted.wait(), TEST_TIMEOUT_SECONDS)
         assert await node.check_readiness() == {}
 
-    async def test_idempotency_records_expire_after_a_day(self, node: Node) -> None:
+    async def test_idempotency_records_expire_after_a_day(self, node: ServiceNode) -> None:
         await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key("old"))
         await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key("new"))
         await node.store.pool.execute("update answers set at = now() - interval '25 hours' where key = 'old'")
         await node.start()
         await eventually(lambda: has_idempotency_keys(node.store, ["new"]))
 
-    async def test_node_is_not_ready_while_database_is_unavailable(self, node: Node) -> None:
+    async def test_node_is_not_ready_while_database_is_unavailable(self, node: ServiceNode) -> None:
         await node.store.close()
         assert list(await node.check_readiness()) == ["store"]
 
@@ -365,10 +371,10 @@ class TestReadOnlyDatabase:
     """The database is read-only, as when the server has become a standby or its disk is full."""
 
     async def test_read_only_database_is_reported_and_commands_are_unavailable(
-        self, store: EventStore, vault: Vault, monkeypatch: pytest.MonkeyPatch
+        self, store: EventStore, vault: KeyVault, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(nodes, "MAX_ATTEMPTS", 2)
-        node = Node(
+        monkeypatch.setattr(nodes, "MAX_CONFLICT_ATTEMPTS", 2)
+        node = ServiceNode(
             build_loan_service(),
             await EventStore("archive", store.dsn).open(default_transaction_read_only="on"),
             vault,
@@ -381,19 +387,19 @@ class TestReadOnlyDatabase:
 
 
 class TestRestoredNodeWithMissingEvents:
-    async def test_restored_node_repeats_old_results_but_refuses_new_commands(self, node: Node) -> None:
+    async def test_restored_node_repeats_old_results_but_refuses_new_commands(self, node: ServiceNode) -> None:
         first = await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
-        node.restore_guard = RestoreGuard(node.store, missing_count=2, _checked_at=inf)
+        node.restore_guard = IncompleteRestoreGuard(node.store, missing_count=2, _checked_at=inf)
         assert await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key()) == first
         with pytest.raises(RestoredBehind):
             await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(scope="somebody else POST /loans"))
-        node.restore_guard = RestoreGuard(node.store)
+        node.restore_guard = IncompleteRestoreGuard(node.store)
 
     async def test_restored_node_reports_missing_events_but_still_gets_traffic(
-        self, store: EventStore, vault: Vault
+        self, store: EventStore, vault: KeyVault
     ) -> None:
-        node = Node(build_loan_service(), store, vault, FixedClock(), projections=(LOANS,))
-        node.restore_guard = RestoreGuard(store, missing_count=2, _checked_at=inf)
+        node = ServiceNode(build_loan_service(), store, vault, FixedClock(), projections=(LOANS,))
+        node.restore_guard = IncompleteRestoreGuard(store, missing_count=2, _checked_at=inf)
         assert await node.check_readiness() == {"view:loans": "NotBuilt", "log": "RestoredBehind"}
         assert await find_readiness_problems(node) == {"view:loans": "NotBuilt"}
 
@@ -415,10 +421,10 @@ def lose_connection_on_first_commit(store: EventStore, when: str, monkeypatch: p
 
 
 async def has_dead_letter_count(store: EventStore, count: int) -> bool:
-    return len(await held_events.list_held(store)) == count
+    return len(await held_events.list_held_back_events(store)) == count
 
 
-async def is_failing(node: Node) -> bool:
+async def is_failing(node: ServiceNode) -> bool:
     return bool(node.failing_loops)
 
 
@@ -439,7 +445,7 @@ class TestRetryHeldEvents:
         [event] = await read_all_events(store)
         async with store.pool.acquire() as connection:
             for subscription in ("archive-reactions", "loans"):
-                await held_events.save_holds(
+                await held_events.save_held_back_events(
                     connection, subscription, [HoldRequest("abai", event.global_position, event.id, error="KeyError")]
                 )
         return event
@@ -448,14 +454,14 @@ class TestRetryHeldEvents:
         ("subscription", "subject"), [("nobody", "abai"), ("archive-reactions", "auezov"), ("loans", "auezov")]
     )
     async def test_retry_of_unknown_subscription_or_subject_raises_not_found(
-        self, store: EventStore, vault: Vault, held_event: EventRow, subscription: str, subject: str
+        self, store: EventStore, vault: KeyVault, held_event: EventRow, subscription: str, subject: str
     ) -> None:
         with pytest.raises(NotFound):
             await build_node_with_subscriptions(store, vault).retry_held_events(subscription, subject)
         assert await has_dead_letter_count(store, 2)
 
     async def test_discarding_an_event_that_is_not_held_raises_not_found(
-        self, store: EventStore, vault: Vault, held_event: EventRow
+        self, store: EventStore, vault: KeyVault, held_event: EventRow
     ) -> None:
         with pytest.raises(NotFound):
             await build_node_with_subscriptions(store, vault).retry_held_events(
@@ -464,7 +470,7 @@ class TestRetryHeldEvents:
         assert await has_dead_letter_count(store, 2)
 
     async def test_projection_cannot_discard_an_event(
-        self, store: EventStore, vault: Vault, held_event: EventRow
+        self, store: EventStore, vault: KeyVault, held_event: EventRow
     ) -> None:
         with pytest.raises(NotFound):
             await build_node_with_subscriptions(store, vault).retry_held_events(
@@ -473,5 +479,5 @@ class TestRetryHeldEvents:
         assert await has_dead_letter_count(store, 2)
 
 
-def build_node_with_subscriptions(store: EventStore, vault: Vault) -> Node:
-    return Node(build_loan_service(), store, vault, FixedClock(), {"Noted": when_noted_then_open_loan}, (LOANS,))
+def build_node_with_subscriptions(store: EventStore, vault: KeyVault) -> ServiceNode:
+    return ServiceNode(build_loan_service(), store, vault, FixedClock(), {"Noted": when_noted_then_open_loan}, (LOANS,))

@@ -20,14 +20,14 @@ TAKE_LOCK_SQL = "select pg_advisory_xact_lock(7)"
 @pytest.fixture
 async def pool(postgres: EmbeddedPostgres) -> AsyncIterator[Pool[Any]]:
     """Yield a pool with a single connection, so that a leak is noticed."""
-    pool = await open_pool(postgres.dsn("postgres"), 1, asyncpg.Record)
+    pool = await open_pool(postgres.build_database_dsn("postgres"), 1, asyncpg.Record)
     yield pool
     await pool.close()
 
 
 @pytest.fixture
 async def other_connection(postgres: EmbeddedPostgres) -> AsyncIterator[Any]:
-    connection = await asyncpg.connect(postgres.dsn("postgres"))
+    connection = await asyncpg.connect(postgres.build_database_dsn("postgres"))
     yield connection
     await connection.close()
 

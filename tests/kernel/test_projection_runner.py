@@ -9,13 +9,13 @@ from typing import Any
 import asyncpg
 
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.projections.projection import Projection, Projector, ReadModelRows
-from shared.kernel.projections.rebuild import ensure_built
-from shared.kernel.projections.runner import refold_subject, run_projections
+from shared.kernel.projections.rebuild import ensure_read_model_built
+from shared.kernel.projections.runner import recompute_read_model_rows, run_projections
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
-from shared.kernel.store.vault import Vault
-from shared.kernel.subscriptions.reactions import Reactor
+from shared.kernel.store.vault import KeyVault
+from shared.kernel.subscriptions.reactions import ReactionRunner
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from tests.kernel.samples import append_rows, begin_loan_work, build_foreign_event, build_loan_service, is_caught_up
 from tests.kernel.test_projections import LOANS, has_renewals, record_loan_opened, record_loan_renewed
@@ -40,12 +40,12 @@ async def read_parts(store: EventStore) -> list[tuple[str, int]]:
     return [tuple(r) for r in await store.pool.fetch("select subject, part from views.parts order by 1, 2")]
 
 
-async def test_failing_projection_is_isolated_and_reported(store: EventStore, vault: Vault) -> None:
+async def test_failing_projection_is_isolated_and_reported(store: EventStore, vault: KeyVault) -> None:
     async def fail(*_: Any) -> None:
         raise ZeroDivisionError
 
     broken_projection = replace(LOANS, name="worse", prepare=fail)
-    node = Node(
+    node = ServiceNode(
         build_loan_service(),
         store,
         vault,
@@ -64,20 +64,22 @@ async def test_failing_projection_is_isolated_and_reported(store: EventStore, va
     assert await get_or_create_checkpoint(store, "worse") == START_POSITION
 
 
-async def test_reaction_sees_read_model_updated_for_its_event(store: EventStore, vault: Vault) -> None:
+async def test_reaction_sees_read_model_updated_for_its_event(store: EventStore, vault: KeyVault) -> None:
     seen = list[list[tuple[str, int]]]()
 
     async def record_read_model(_: UnitOfWork, __: EventRow) -> None:
         seen.append(await read_parts(store))
 
-    reactor = Reactor("archive-reactions", store, partial(open_work, store, vault), {"LoanOpened": record_read_model})
+    reactor = ReactionRunner(
+        "archive-reactions", store, partial(open_work, store, vault), {"LoanOpened": record_read_model}
+    )
     async with run_in_background(run_projections([Projector(PARTS, store, vault)], reactor)):
         await record_loan_opened(store, vault, "abai")
         await eventually(lambda: is_caught_up(store, "archive-reactions"))
     assert seen == [[("abai", 1)]]
 
 
-async def test_only_the_reset_projection_replays_events(store: EventStore, vault: Vault) -> None:
+async def test_only_the_reset_projection_replays_events(store: EventStore, vault: KeyVault) -> None:
     folded = list[str]()
 
     def fold_and_count(subject: str, rows: list[EventRow], context: Any) -> ReadModelRows:
@@ -98,8 +100,8 @@ async def test_only_the_reset_projection_replays_events(store: EventStore, vault
     assert folded == ["abai", "abai"]
 
 
-async def test_lagging_reactor_skips_irrelevant_events(store: EventStore, vault: Vault) -> None:
-    reactor = Reactor("archive-reactions", store, partial(open_work, store, vault), {"Noted": do_nothing})
+async def test_lagging_reactor_skips_irrelevant_events(store: EventStore, vault: KeyVault) -> None:
+    reactor = ReactionRunner("archive-reactions", store, partial(open_work, store, vault), {"Noted": do_nothing})
     async with run_in_background(run_projections([Projector(PARTS, store, vault)], reactor)):
         await record_loan_opened(store, vault, "abai")
         await eventually(lambda: is_caught_up(store, reactor.name))
@@ -107,7 +109,7 @@ async def test_lagging_reactor_skips_irrelevant_events(store: EventStore, vault:
         await eventually(lambda: is_caught_up(store, reactor.name))
 
 
-async def test_concurrent_refold_leaves_no_stale_rows(store: EventStore, vault: Vault) -> None:
+async def test_concurrent_refold_leaves_no_stale_rows(store: EventStore, vault: KeyVault) -> None:
     """A retry commits only after the subscription has read the events and is blocked on the checkpoint."""
     retrying, tasks = await asyncpg.connect(store.dsn), list[asyncio.Task[None]]()
 
@@ -123,7 +125,7 @@ async def test_concurrent_refold_leaves_no_stale_rows(store: EventStore, vault: 
             await eventually(lambda: is_checkpoint_locked(store))
 
     target = Projector(replace(PARTS, prepare=start_concurrent_retry), store, vault)
-    await ensure_built(target)
+    await ensure_read_model_built(target)
     tasks.clear()
     await record_loan_opened(store, vault, "abai")
     async with run_in_background(run_projections([target])):
@@ -133,16 +135,16 @@ async def test_concurrent_refold_leaves_no_stale_rows(store: EventStore, vault: 
     assert await read_parts(store) == [("abai", 1)]
 
 
-async def test_a_subject_can_be_refolded(store: EventStore, vault: Vault) -> None:
+async def test_a_subject_can_be_refolded(store: EventStore, vault: KeyVault) -> None:
     target = Projector(PARTS, store, vault)
     await record_loan_opened(store, vault, "abai")
-    await ensure_built(target)
+    await ensure_read_model_built(target)
     await store.pool.execute("update views.parts set part = 77")
-    await refold_subject(target, "abai")
+    await recompute_read_model_rows(target, "abai")
     assert await read_parts(store) == [("abai", 1)]
 
 
-async def open_work(store: EventStore, vault: Vault) -> UnitOfWork:
+async def open_work(store: EventStore, vault: KeyVault) -> UnitOfWork:
     return begin_loan_work(store, vault)
 
 
@@ -154,5 +156,5 @@ async def is_any_session_blocked(store: EventStore) -> bool:
     return bool(await store.pool.fetchval("select exists(select from pg_locks where not granted)"))
 
 
-async def has_readiness(node: Node, expected: dict[str, str]) -> bool:
+async def has_readiness(node: ServiceNode, expected: dict[str, str]) -> bool:
     return await node.check_readiness() == expected

@@ -11,10 +11,10 @@ import pytest
 
 from shared.contracts.personal import Personal
 from shared.kernel.projections.projection import Projection, Projector, ReadModelRows
-from shared.kernel.projections.rebuild import ensure_built, rebuild_read_model
-from shared.kernel.projections.runner import refold_subject, run_projections
+from shared.kernel.projections.rebuild import ensure_read_model_built, rebuild_read_model
+from shared.kernel.projections.runner import recompute_read_model_rows, run_projections
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.kernel.store.vault import KeyRing, Vault
+from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.subscription import DependencyMissing
 from tests.kernel.samples import (
@@ -36,7 +36,7 @@ create index {name}_renewals on {table}(renewals)
 """
 
 
-async def read_keys(_: EventStore, vault: Vault, rows: Sequence[EventRow]) -> KeyRing:
+async def read_keys(_: EventStore, vault: KeyVault, rows: Sequence[EventRow]) -> KeyRing:
     return await vault.load_keys_for_texts(r.data for r in rows)
 
 
@@ -55,7 +55,7 @@ LOANS = Projection(
 )
 
 
-async def record_loan_opened(store: EventStore, vault: Vault, title: str, borrower: Personal | None = None) -> None:
+async def record_loan_opened(store: EventStore, vault: KeyVault, title: str, borrower: Personal | None = None) -> None:
     work = begin_loan_work(store, vault)
     if borrower:
         await work.load_person_keys([borrower.person])
@@ -63,9 +63,9 @@ async def record_loan_opened(store: EventStore, vault: Vault, title: str, borrow
     await work.commit()
 
 
-async def record_loan_renewed(store: EventStore, vault: Vault, title: str) -> None:
+async def record_loan_renewed(store: EventStore, vault: KeyVault, title: str) -> None:
     work = begin_loan_work(store, vault)
-    await work.prepare_to_record(title)
+    await work.prepare_to_record_events(title)
     work.record(title, LoanRenewed(happened_at=MARCH_2019, days=7))
     await work.commit()
 
@@ -78,45 +78,45 @@ async def read_all_loan_rows(store: EventStore) -> list[tuple[Any, ...]]:
     return [tuple(r) for r in await store.pool.fetch("select * from views.loans order by subject")]
 
 
-def build_projector(store: EventStore, vault: Vault, projection: Projection = LOANS) -> Projector:
+def build_projector(store: EventStore, vault: KeyVault, projection: Projection = LOANS) -> Projector:
     return Projector(projection, store, vault)
 
 
-async def project_until_caught_up(store: EventStore, vault: Vault, projection: Projection = LOANS) -> None:
+async def project_until_caught_up(store: EventStore, vault: KeyVault, projection: Projection = LOANS) -> None:
     async with run_in_background(run_projections([build_projector(store, vault, projection)])):
         await eventually(lambda: is_caught_up(store, projection.name))
 
 
 class TestLiveProjection:
-    async def test_read_model_reflects_new_events(self, store: EventStore, vault: Vault) -> None:
+    async def test_read_model_reflects_new_events(self, store: EventStore, vault: KeyVault) -> None:
         async with run_in_background(run_projections([build_projector(store, vault)])):
             await record_loan_opened(store, vault, "abai")
             await record_loan_opened(store, vault, "auezov")
             await record_loan_renewed(store, vault, "abai")
             await eventually(lambda: has_renewals(store, {"abai": 1, "auezov": 0}))
 
-    async def test_irrelevant_events_leave_read_model_unchanged(self, store: EventStore, vault: Vault) -> None:
+    async def test_irrelevant_events_leave_read_model_unchanged(self, store: EventStore, vault: KeyVault) -> None:
         await append_rows(store, build_foreign_event("sitting", 1))
         await record_loan_opened(store, vault, "abai")
         await project_until_caught_up(store, vault)
         assert await read_renewals(store) == {"abai": 0}
 
-    async def test_event_arrival_order_does_not_affect_read_model(self, store: EventStore, vault: Vault) -> None:
+    async def test_event_arrival_order_does_not_affect_read_model(self, store: EventStore, vault: KeyVault) -> None:
         """A renewal that arrives before its loan was opened is deferred, and is folded together with the opening."""
         data = LoanRenewed(happened_at=MARCH_2019, days=7).model_dump_json()
         await append_rows(store, build_foreign_event("abai", 2, "LoanRenewed", data=data))
         await project_until_caught_up(store, vault)
         assert await read_renewals(store) == {}
-        assert [(h.subject, h.awaits) for h in await held_events.list_held(store, include_deferred=True)] == [
-            ("abai", ("abai",))
-        ]
+        assert [
+            (h.subject, h.awaits) for h in await held_events.list_held_back_events(store, include_deferred=True)
+        ] == [("abai", ("abai",))]
         data = LoanOpened(happened_at=MARCH_2019, title="abai").model_dump_json()
         await append_rows(store, build_foreign_event("abai", 1, "LoanOpened", data=data))
         await project_until_caught_up(store, vault)
         assert await read_renewals(store) == {"abai": 1}
-        assert await held_events.list_held(store, include_deferred=True) == []
+        assert await held_events.list_held_back_events(store, include_deferred=True) == []
 
-    async def test_two_workers_produce_a_correct_read_model(self, store: EventStore, vault: Vault) -> None:
+    async def test_two_workers_produce_a_correct_read_model(self, store: EventStore, vault: KeyVault) -> None:
         second = await EventStore(store.service, store.dsn).open()
         async with run_in_background(
             run_projections([build_projector(store, vault)]), run_projections([build_projector(second, vault)])
@@ -129,26 +129,26 @@ class TestLiveProjection:
 
 
 class TestFailingFold:
-    async def test_failing_subject_keeps_old_rows_while_others_update(self, store: EventStore, vault: Vault) -> None:
+    async def test_failing_subject_keeps_old_rows_while_others_update(self, store: EventStore, vault: KeyVault) -> None:
         await record_loan_opened(store, vault, "abai")
         await project_until_caught_up(store, vault)
         await record_loan_renewed(store, vault, "abai")
         await record_loan_opened(store, vault, "auezov")
         await project_until_caught_up(store, vault, build_failing_projection("abai"))
         assert await read_renewals(store) == {"abai": 0, "auezov": 0}
-        [parked] = await held_events.list_held(store)
+        [parked] = await held_events.list_held_back_events(store)
         assert (parked.subscription, parked.subject) == ("loans", "abai")
 
-    async def test_retry_folds_dead_lettered_subject(self, store: EventStore, vault: Vault) -> None:
+    async def test_retry_folds_dead_lettered_subject(self, store: EventStore, vault: KeyVault) -> None:
         await record_loan_opened(store, vault, "abai")
         await project_until_caught_up(store, vault, build_failing_projection("abai"))
-        await refold_subject(build_projector(store, vault), "abai")
+        await recompute_read_model_rows(build_projector(store, vault), "abai")
         assert await read_renewals(store) == {"abai": 0}
-        assert await held_events.list_held(store) == []
+        assert await held_events.list_held_back_events(store) == []
 
     @pytest.mark.parametrize("unstorable_text", ["a\0b", "\ud800"])
     async def test_unstorable_text_dead_letters_only_its_subject(
-        self, store: EventStore, vault: Vault, unstorable_text: str
+        self, store: EventStore, vault: KeyVault, unstorable_text: str
     ) -> None:
         def fold(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
             name = unstorable_text if subject == "abai" else "\\u0000"  # six ordinary characters, not a NUL
@@ -158,18 +158,18 @@ class TestFailingFold:
         await record_loan_opened(store, vault, "auezov")
         await project_until_caught_up(store, vault, replace(LOANS, fold=fold))
         assert await read_all_loan_rows(store) == [("auezov", 0, "\\u0000", None)]
-        assert [h.subject for h in await held_events.list_held(store)] == ["abai"]
+        assert [h.subject for h in await held_events.list_held_back_events(store)] == ["abai"]
 
 
 @pytest.fixture
 def small_rebuild_chunks(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make a rebuild use small chunks, so that its reading, folding and writing overlap."""
-    monkeypatch.setattr("shared.kernel.projections.rebuild.SUBJECTS_PER_CHUNK", 7)
+    monkeypatch.setattr("shared.kernel.projections.rebuild.REBUILD_CHUNK_SIZE", 7)
 
 
 @pytest.mark.usefixtures("small_rebuild_chunks")
 class TestRebuild:
-    async def test_rebuild_gives_the_same_rows_as_live_projection(self, store: EventStore, vault: Vault) -> None:
+    async def test_rebuild_gives_the_same_rows_as_live_projection(self, store: EventStore, vault: KeyVault) -> None:
         await store_thirty_loans(store, vault)
         await project_until_caught_up(store, vault)
         live = await read_all_loan_rows(store)
@@ -177,12 +177,12 @@ class TestRebuild:
         assert await read_all_loan_rows(store) == live
         assert len(live) == 30
 
-    async def test_failed_rebuild_leaves_live_table_unchanged(self, store: EventStore, vault: Vault) -> None:
+    async def test_failed_rebuild_leaves_live_table_unchanged(self, store: EventStore, vault: KeyVault) -> None:
         await store_thirty_loans(store, vault)
         await project_until_caught_up(store, vault)
         chunks: list[int] = []
 
-        async def prepare(event_store: EventStore, keys: Vault, rows: Sequence[EventRow]) -> KeyRing:
+        async def prepare(event_store: EventStore, keys: KeyVault, rows: Sequence[EventRow]) -> KeyRing:
             chunks.append(len(rows))
             if len(chunks) == 3:
                 raise ConnectionError
@@ -196,13 +196,13 @@ class TestRebuild:
         assert await rebuild_read_model(failing) == 30
         assert set((await read_renewals(store)).values()) == {2}
 
-    async def test_rebuild_can_be_repeated(self, store: EventStore, vault: Vault) -> None:
+    async def test_rebuild_can_be_repeated(self, store: EventStore, vault: KeyVault) -> None:
         await store_thirty_loans(store, vault)
         for _ in range(3):
             await rebuild_read_model(build_projector(store, vault))
         assert len(await read_renewals(store)) == 30
 
-    async def test_rebuild_repairs_corrupted_rows(self, store: EventStore, vault: Vault) -> None:
+    async def test_rebuild_repairs_corrupted_rows(self, store: EventStore, vault: KeyVault) -> None:
         await store_thirty_loans(store, vault)
         await project_until_caught_up(store, vault)
         expected_rows = await read_all_loan_rows(store)
@@ -210,7 +210,7 @@ class TestRebuild:
         await rebuild_read_model(build_projector(store, vault))
         assert await read_all_loan_rows(store) == expected_rows
 
-    async def test_rebuild_loses_no_concurrent_events(self, store: EventStore, vault: Vault) -> None:
+    async def test_rebuild_loses_no_concurrent_events(self, store: EventStore, vault: KeyVault) -> None:
         """Nothing is written afterwards, so the subscription must replay the events that it handled during the
         rebuild.
         """
@@ -229,14 +229,14 @@ class TestRebuild:
         assert len(await read_renewals(store)) == 33
 
     async def test_rebuild_resumes_subject_whose_dependency_arrives_meanwhile(
-        self, store: EventStore, vault: Vault
+        self, store: EventStore, vault: KeyVault
     ) -> None:
         """The rebuild defers a subject, and the missing event arrives before the tables are swapped."""
         data = LoanRenewed(happened_at=MARCH_2019, days=7).model_dump_json()
         await append_rows(store, build_foreign_event("abai", 2, "LoanRenewed", data=data))
         slow = asyncio.Event()
 
-        async def prepare(event_store: EventStore, keys: Vault, rows: Sequence[EventRow]) -> KeyRing:
+        async def prepare(event_store: EventStore, keys: KeyVault, rows: Sequence[EventRow]) -> KeyRing:
             if rows and slow.is_set():
                 slow.clear()
                 await record_loan_opened(store, vault, "abai-other")
@@ -251,7 +251,7 @@ class TestRebuild:
             await rebuild_read_model(build_projector(store, vault, replace(LOANS, prepare=prepare)))
             await eventually(lambda: has_renewals(store, {"abai": 1, "abai-other": 0}))
 
-    async def test_readers_never_see_a_half_built_read_model(self, store: EventStore, vault: Vault) -> None:
+    async def test_readers_never_see_a_half_built_read_model(self, store: EventStore, vault: KeyVault) -> None:
         await store_thirty_loans(store, vault)
         await project_until_caught_up(store, vault)
         counts: set[int] = set()
@@ -268,64 +268,68 @@ class TestRebuild:
         await reading
         assert counts == {30}
 
-    async def test_concurrent_rebuilds_take_turns(self, store: EventStore, vault: Vault) -> None:
+    async def test_concurrent_rebuilds_take_turns(self, store: EventStore, vault: KeyVault) -> None:
         await store_thirty_loans(store, vault)
         view = build_projector(store, vault)
-        first, second, _ = await asyncio.gather(rebuild_read_model(view), rebuild_read_model(view), ensure_built(view))
+        first, second, _ = await asyncio.gather(
+            rebuild_read_model(view), rebuild_read_model(view), ensure_read_model_built(view)
+        )
         assert (first, second) == (30, 30)
         assert len(await read_renewals(store)) == 30
 
 
 class TestChangedProjection:
-    async def test_changed_table_definition_triggers_rebuild(self, store: EventStore, vault: Vault) -> None:
+    async def test_changed_table_definition_triggers_rebuild(self, store: EventStore, vault: KeyVault) -> None:
         await store_thirty_loans(store, vault)
         await project_until_caught_up(store, vault)
-        await ensure_built(build_projector(store, vault, build_projection_with_length()))
+        await ensure_read_model_built(build_projector(store, vault, build_projection_with_length()))
         lengths = await store.pool.fetch("select subject, length from views.loans where subject in ('t1', 't10')")
         assert {r["subject"]: r["length"] for r in lengths} == {"t1": 2, "t10": 3}
 
     async def test_changed_fold_triggers_rebuild_only_with_new_fold_version(
-        self, store: EventStore, vault: Vault
+        self, store: EventStore, vault: KeyVault
     ) -> None:
         def fold_total(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
             return [{**row, "renewals": row["renewals"] + 100} for row in fold_loan(subject, rows, keys)]
 
         await record_loan_opened(store, vault, "abai")
         await project_until_caught_up(store, vault)
-        await ensure_built(build_projector(store, vault, replace(LOANS, fold=fold_total)))
+        await ensure_read_model_built(build_projector(store, vault, replace(LOANS, fold=fold_total)))
         assert await read_renewals(store) == {"abai": 0}
-        await ensure_built(build_projector(store, vault, replace(LOANS, fold=fold_total, fold_version=2)))
+        await ensure_read_model_built(build_projector(store, vault, replace(LOANS, fold=fold_total, fold_version=2)))
         assert await read_renewals(store) == {"abai": 100}
 
-    async def test_changed_inputs_version_triggers_rebuild(self, store: EventStore, vault: Vault) -> None:
+    async def test_changed_inputs_version_triggers_rebuild(self, store: EventStore, vault: KeyVault) -> None:
         await record_loan_opened(store, vault, "abai")
         projection = replace(LOANS, inputs_version=lambda: "calendar 1")
-        await ensure_built(build_projector(store, vault, projection))
+        await ensure_read_model_built(build_projector(store, vault, projection))
         original_oid = await store.pool.fetchval("select 'views.loans'::regclass::oid")
-        await ensure_built(build_projector(store, vault, projection))
+        await ensure_read_model_built(build_projector(store, vault, projection))
         assert await store.pool.fetchval("select 'views.loans'::regclass::oid") == original_oid
-        await ensure_built(build_projector(store, vault, replace(projection, inputs_version=lambda: "calendar 2")))
+        await ensure_read_model_built(
+            build_projector(store, vault, replace(projection, inputs_version=lambda: "calendar 2"))
+        )
         assert await store.pool.fetchval("select 'views.loans'::regclass::oid") != original_oid
 
-    async def test_old_read_model_stays_if_new_one_cannot_be_built(self, store: EventStore, vault: Vault) -> None:
+    async def test_old_read_model_stays_if_new_one_cannot_be_built(self, store: EventStore, vault: KeyVault) -> None:
         await store_thirty_loans(store, vault)
         await project_until_caught_up(store, vault)
         with pytest.raises(asyncpg.UndefinedObjectError):
-            await ensure_built(
+            await ensure_read_model_built(
                 build_projector(store, vault, replace(LOANS, table_ddl="create table {table}(subject nonsense)"))
             )
         assert len(await read_renewals(store)) == 30
 
-    async def test_unchanged_projection_is_not_rebuilt(self, store: EventStore, vault: Vault) -> None:
+    async def test_unchanged_projection_is_not_rebuilt(self, store: EventStore, vault: KeyVault) -> None:
         await store_thirty_loans(store, vault)
         await project_until_caught_up(store, vault)
         before = await store.pool.fetchval("select 'views.loans'::regclass::oid")
-        await ensure_built(build_projector(store, vault))
+        await ensure_read_model_built(build_projector(store, vault))
         assert await store.pool.fetchval("select 'views.loans'::regclass::oid") == before
 
 
 class TestProjectionAfterErasure:
-    async def test_erased_persons_rows_are_refolded_without_the_name(self, store: EventStore, vault: Vault) -> None:
+    async def test_erased_persons_rows_are_refolded_without_the_name(self, store: EventStore, vault: KeyVault) -> None:
         asan, marat = (
             await lend_to_named_person(store, vault, "abai", "Асан"),
             await lend_to_named_person(store, vault, "auezov", "Марат"),
@@ -335,14 +339,16 @@ class TestProjectionAfterErasure:
         await project_until_caught_up(store, vault)
         assert await read_all_loan_rows(store) == [("abai", 0, None, asan), ("auezov", 0, "Марат", marat)]
 
-    async def test_erased_persons_row_is_deleted_if_refold_fails(self, store: EventStore, vault: Vault) -> None:
+    async def test_erased_persons_row_is_deleted_if_refold_fails(self, store: EventStore, vault: KeyVault) -> None:
         asan = await lend_to_named_person(store, vault, "abai", "Асан")
         await project_until_caught_up(store, vault)
         await erase_person(store, vault, asan)
         await project_until_caught_up(store, vault, build_failing_projection("abai"))
         assert await read_all_loan_rows(store) == []
 
-    async def test_erasure_with_invalid_person_id_does_not_block_others(self, store: EventStore, vault: Vault) -> None:
+    async def test_erasure_with_invalid_person_id_does_not_block_others(
+        self, store: EventStore, vault: KeyVault
+    ) -> None:
         asan = await lend_to_named_person(store, vault, "abai", "Асан")
         await project_until_caught_up(store, vault)
         await append_rows(store, build_row("intake:nobody", 1, "nobody", "ApplicantErased", origin="intake"))
@@ -350,11 +356,11 @@ class TestProjectionAfterErasure:
         await project_until_caught_up(store, vault)
         assert await read_all_loan_rows(store) == [("abai", 0, None, asan)]
 
-    async def test_erasure_during_rebuild_leaves_no_name(self, store: EventStore, vault: Vault) -> None:
+    async def test_erasure_during_rebuild_leaves_no_name(self, store: EventStore, vault: KeyVault) -> None:
         asan = await lend_to_named_person(store, vault, "abai", "Асан")
         pending_erasures = [asan]
 
-        async def prepare(event_store: EventStore, keys: Vault, rows: Sequence[EventRow]) -> KeyRing:
+        async def prepare(event_store: EventStore, keys: KeyVault, rows: Sequence[EventRow]) -> KeyRing:
             read = await read_keys(event_store, keys, rows)
             if pending_erasures:
                 await erase_person(store, vault, pending_erasures.pop())
@@ -366,7 +372,7 @@ class TestProjectionAfterErasure:
             await eventually(lambda: is_caught_up(store, "loans"))
             assert await read_all_loan_rows(store) == [("abai", 0, None, asan)]
 
-    async def test_rebuild_after_erasure_shows_no_name(self, store: EventStore, vault: Vault) -> None:
+    async def test_rebuild_after_erasure_shows_no_name(self, store: EventStore, vault: KeyVault) -> None:
         asan = await lend_to_named_person(store, vault, "abai", "Асан")
         await erase_person(store, vault, asan)
         await rebuild_read_model(build_projector(store, vault))
@@ -389,7 +395,7 @@ def build_projection_with_length() -> Projection:
     return replace(LOANS, table_ddl=TABLE_DDL.replace("borrower text", "borrower text, length int"), fold=fold)
 
 
-async def store_thirty_loans(store: EventStore, vault: Vault) -> None:
+async def store_thirty_loans(store: EventStore, vault: KeyVault) -> None:
     """Store thirty loans, each renewed twice."""
     for n in range(30):
         await record_loan_opened(store, vault, f"t{n}")
@@ -398,14 +404,14 @@ async def store_thirty_loans(store: EventStore, vault: Vault) -> None:
     assert len(await read_all_events(store)) == 90
 
 
-async def lend_to_named_person(store: EventStore, vault: Vault, title: str, name: str) -> UUID:
+async def lend_to_named_person(store: EventStore, vault: KeyVault, title: str, name: str) -> UUID:
     person = uuid4()
     await vault.create_key(person)
     await record_loan_opened(store, vault, title, Personal(person=person, text=name))
     return person
 
 
-async def erase_person(store: EventStore, vault: Vault, person: UUID) -> None:
+async def erase_person(store: EventStore, vault: KeyVault, person: UUID) -> None:
     """Delete the person's key, and then store the erasure event."""
     await vault.delete_key(person)
     await append_rows(store, build_row(f"intake:{person}", 1, str(person), "ApplicantErased", origin="intake"))

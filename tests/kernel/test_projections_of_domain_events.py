@@ -7,7 +7,7 @@ from shared.kernel.projections.projection import Projection, Projector, ReadMode
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.projections.runner import run_projections
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from tests.kernel.samples import Loan, begin_loan_work, is_caught_up
 from tests.support.waiting import eventually, run_in_background
 
@@ -25,9 +25,9 @@ def fold(subject: str, rows: list[Any], _: None) -> ReadModelRows:
 LOAN_STREAMS = Projection("lent", TABLE_DDL, lambda _: True, load_no_context, fold, stream_kind="loan")
 
 
-async def open_or_renew_loan(store: EventStore, vault: Vault, title: str) -> None:
+async def open_or_renew_loan(store: EventStore, vault: KeyVault, title: str) -> None:
     work = begin_loan_work(store, vault)
-    await work.prepare_to_record(title)
+    await work.prepare_to_record_events(title)
     loan = await work.find(Loan, Loan.create_id(title))
     if loan is None:
         loan = Loan(title)
@@ -42,7 +42,7 @@ async def read_event_counts(store: EventStore) -> dict[str, int]:
 
 
 class TestProjectionOfPrivateStreams:
-    async def test_projection_has_a_row_for_each_stream_of_its_kind(self, store: EventStore, vault: Vault) -> None:
+    async def test_projection_has_a_row_for_each_stream_of_its_kind(self, store: EventStore, vault: KeyVault) -> None:
         projector = Projector(LOAN_STREAMS, store, vault)
         async with run_in_background(run_projections([projector])):
             for title in ("abai", "auezov", "abai"):
@@ -50,14 +50,14 @@ class TestProjectionOfPrivateStreams:
             await eventually(lambda: is_caught_up(store, "lent", projector.projection.event_filter))
             assert await read_event_counts(store) == {"loan:abai": 2, "loan:auezov": 1}
 
-    async def test_projection_of_private_streams_can_be_rebuilt(self, store: EventStore, vault: Vault) -> None:
+    async def test_projection_of_private_streams_can_be_rebuilt(self, store: EventStore, vault: KeyVault) -> None:
         for title in ("abai", "auezov", "abai"):
             await open_or_renew_loan(store, vault, title)
         projector = Projector(LOAN_STREAMS, store, vault)
         assert await rebuild_read_model(projector) == 2
         assert await read_event_counts(store) == {"loan:abai": 2, "loan:auezov": 1}
 
-    async def test_check_finds_row_that_differs_from_its_events(self, store: EventStore, vault: Vault) -> None:
+    async def test_check_finds_row_that_differs_from_its_events(self, store: EventStore, vault: KeyVault) -> None:
         await open_or_renew_loan(store, vault, "abai")
         projector = Projector(LOAN_STREAMS, store, vault)
         await rebuild_read_model(projector)

@@ -9,17 +9,17 @@ import asyncpg
 import pytest
 
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.event_store import PUBLIC_EVENTS_FILTER, Conflict, EventRow, EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, Conflict, EventRow, EventStore
+from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import held_events
-from shared.kernel.subscriptions.reactions import Reaction, Reactor
+from shared.kernel.subscriptions.reactions import Reaction, ReactionRunner
 from shared.kernel.subscriptions.subscription import (
     CheckpointMoved,
     DependencyMissing,
-    Effect,
+    HandlerResultWriter,
     get_or_create_checkpoint,
 )
-from shared.transport.inbox_insert import insert_copies
+from shared.transport.inbox_insert import insert_event_copies
 from tests.kernel.samples import (
     MARCH_2019,
     Loan,
@@ -42,14 +42,14 @@ async def when_noted_then_open_loan(work: UnitOfWork, event: EventRow) -> None:
     await open_loan(work, f"{event.subject}-{event.version}")
 
 
-def build_reactor(store: EventStore, vault: Vault, reaction: Reaction = when_noted_then_open_loan) -> Reactor:
+def build_reactor(store: EventStore, vault: KeyVault, reaction: Reaction = when_noted_then_open_loan) -> ReactionRunner:
     async def open_work() -> UnitOfWork:
         return begin_loan_work(store, vault)
 
-    return Reactor(REACTOR_NAME, store, open_work, {"Noted": reaction})
+    return ReactionRunner(REACTOR_NAME, store, open_work, {"Noted": reaction})
 
 
-async def run_reactor(store: EventStore, vault: Vault, reaction: Reaction = when_noted_then_open_loan) -> None:
+async def run_reactor(store: EventStore, vault: KeyVault, reaction: Reaction = when_noted_then_open_loan) -> None:
     """Run the reactor until it has handled all stored events."""
     async with run_in_background(build_reactor(store, vault, reaction).run()):
         await eventually(lambda: is_caught_up(store, REACTOR_NAME))
@@ -60,25 +60,27 @@ async def count_loans(store: EventStore) -> Counter[str]:
 
 
 async def list_held_summary(store: EventStore) -> list[tuple[str, tuple[str, ...], str | None]]:
-    rows = sorted(await held_events.list_held(store, include_deferred=True), key=lambda h: h.global_position)
+    rows = sorted(
+        await held_events.list_held_back_events(store, include_deferred=True), key=lambda h: h.global_position
+    )
     return [(h.subject, h.awaits, h.error and h.error.split()[0]) for h in rows]
 
 
 class TestReactions:
-    async def test_each_event_is_reacted_to_once(self, store: EventStore, vault: Vault) -> None:
+    async def test_each_event_is_reacted_to_once(self, store: EventStore, vault: KeyVault) -> None:
         await append_rows(store, *(build_foreign_event(f"s{n}", 1) for n in range(50)))
         await run_reactor(store, vault)
         assert await count_loans(store) == {f"s{n}-1": 1 for n in range(50)}
 
-    async def test_redelivered_event_triggers_no_second_reaction(self, store: EventStore, vault: Vault) -> None:
+    async def test_redelivered_event_triggers_no_second_reaction(self, store: EventStore, vault: KeyVault) -> None:
         event = build_foreign_event("abai", 1)
         for _ in range(2):
             async with store.pool.acquire() as connection, connection.transaction():
-                await insert_copies(connection, [event])
+                await insert_event_copies(connection, [event])
             await run_reactor(store, vault)
         assert await count_loans(store) == {"abai-1": 1}
 
-    async def test_two_workers_on_one_checkpoint_react_once(self, store: EventStore, vault: Vault) -> None:
+    async def test_two_workers_on_one_checkpoint_react_once(self, store: EventStore, vault: KeyVault) -> None:
         second = await EventStore(store.service, store.dsn).open()
         async with run_in_background(build_reactor(store, vault).run(), build_reactor(second, vault).run()):
             for n in range(40):
@@ -87,14 +89,14 @@ class TestReactions:
         await second.close()
         assert await count_loans(store) == {f"s{n}-1": 1 for n in range(40)}
 
-    async def test_events_written_by_a_reaction_record_their_cause(self, store: EventStore, vault: Vault) -> None:
+    async def test_events_written_by_a_reaction_record_their_cause(self, store: EventStore, vault: KeyVault) -> None:
         event = build_foreign_event("abai", 1)
         await append_rows(store, event)
         await run_reactor(store, vault)
         caused_rows = [r for r in await read_all_events(store) if r.type == "loan.opened"]
         assert [json.loads(r.meta)["cause"] for r in caused_rows] == [str(event.id)]
 
-    async def test_events_in_one_batch_can_change_the_same_aggregate(self, store: EventStore, vault: Vault) -> None:
+    async def test_events_in_one_batch_can_change_the_same_aggregate(self, store: EventStore, vault: KeyVault) -> None:
         async def open_or_renew(work: UnitOfWork, event: EventRow) -> None:
             await (open_loan(work, "abai") if event.version == 1 else renew_loan(work, "abai"))
 
@@ -104,7 +106,7 @@ class TestReactions:
 
 
 class TestReactionsWithConcurrentCommands:
-    async def test_every_reaction_commits_once_despite_conflicts(self, store: EventStore, vault: Vault) -> None:
+    async def test_every_reaction_commits_once_despite_conflicts(self, store: EventStore, vault: KeyVault) -> None:
         """Four busy writers renew the loans that the reactions renew by one day each."""
         titles = [f"t{n}" for n in range(10)]
         for title in titles:
@@ -138,7 +140,7 @@ class TestReactionsWithConcurrentCommands:
 
 
 class TestFailingReaction:
-    async def test_failed_reaction_blocks_only_its_subject(self, store: EventStore, vault: Vault) -> None:
+    async def test_failed_reaction_blocks_only_its_subject(self, store: EventStore, vault: KeyVault) -> None:
         await append_rows(
             store,
             build_foreign_event("bad", 1),
@@ -150,7 +152,7 @@ class TestFailingReaction:
         assert await count_loans(store) == {"good-1": 1, "good-2": 1}
         assert await list_held_summary(store) == [("bad", (), "ZeroDivisionError"), ("bad", (), None)]
 
-    async def test_later_events_queue_behind_a_dead_letter(self, store: EventStore, vault: Vault) -> None:
+    async def test_later_events_queue_behind_a_dead_letter(self, store: EventStore, vault: KeyVault) -> None:
         await append_rows(store, build_foreign_event("bad", 1))
         await run_reactor(store, vault, build_failing_reaction("bad-1"))
         await append_rows(store, build_foreign_event("bad", 2), build_foreign_event("good", 1))
@@ -158,7 +160,7 @@ class TestFailingReaction:
         assert await count_loans(store) == {"good-1": 1}
         assert await list_held_summary(store) == [("bad", (), "ZeroDivisionError"), ("bad", (), None)]
 
-    async def test_retry_handles_held_events_in_order(self, store: EventStore, vault: Vault) -> None:
+    async def test_retry_handles_held_events_in_order(self, store: EventStore, vault: KeyVault) -> None:
         await append_rows(
             store, build_foreign_event("bad", 1), build_foreign_event("bad", 2), build_foreign_event("bad", 3)
         )
@@ -169,29 +171,29 @@ class TestFailingReaction:
             order.append(event.version)
             await when_noted_then_open_loan(work, event)
 
-        await build_reactor(store, vault, note_order).retry("bad")
+        await build_reactor(store, vault, note_order).retry_held_back_events("bad")
         assert order == [1, 2, 3]
         assert await count_loans(store) == {"bad-1": 1, "bad-2": 1, "bad-3": 1}
         assert await list_held_summary(store) == []
 
-    async def test_a_retry_stops_at_the_next_failure(self, store: EventStore, vault: Vault) -> None:
+    async def test_a_retry_stops_at_the_next_failure(self, store: EventStore, vault: KeyVault) -> None:
         await append_rows(
             store, build_foreign_event("bad", 1), build_foreign_event("bad", 2), build_foreign_event("bad", 3)
         )
         await run_reactor(store, vault, build_failing_reaction("bad-1"))
-        await build_reactor(store, vault, build_failing_reaction("bad-2")).retry("bad")
+        await build_reactor(store, vault, build_failing_reaction("bad-2")).retry_held_back_events("bad")
         assert await count_loans(store) == {"bad-1": 1}
         assert await list_held_summary(store) == [("bad", (), "ZeroDivisionError"), ("bad", (), None)]
 
-    async def test_discarding_dead_letter_releases_queued_events(self, store: EventStore, vault: Vault) -> None:
+    async def test_discarding_dead_letter_releases_queued_events(self, store: EventStore, vault: KeyVault) -> None:
         bad = build_foreign_event("bad", 1)
         await append_rows(store, bad, build_foreign_event("bad", 2))
         await run_reactor(store, vault, build_failing_reaction("bad-1"))
-        await build_reactor(store, vault).retry("bad", discard_event_id=bad.id)
+        await build_reactor(store, vault).retry_held_back_events("bad", discard_event_id=bad.id)
         assert await count_loans(store) == {"bad-2": 1}
         assert await list_held_summary(store) == []
 
-    async def test_failed_reaction_writes_nothing(self, store: EventStore, vault: Vault) -> None:
+    async def test_failed_reaction_writes_nothing(self, store: EventStore, vault: KeyVault) -> None:
         async def write_then_fail(work: UnitOfWork, event: EventRow) -> None:
             await when_noted_then_open_loan(work, event)
             if event.subject == "bad":
@@ -203,18 +205,18 @@ class TestFailingReaction:
         await run_reactor(store, vault, write_then_fail)
         assert await count_loans(store) == {"good-1": 1, "other-1": 1}
 
-    async def test_dead_letter_reason_omits_the_error_message(self, store: EventStore, vault: Vault) -> None:
+    async def test_dead_letter_reason_omits_the_error_message(self, store: EventStore, vault: KeyVault) -> None:
         async def fail_with_personal_data(work: UnitOfWork, event: EventRow) -> None:
             raise ValueError("Asan Usenov")
 
         await append_rows(store, build_foreign_event("bad", 1))
         await run_reactor(store, vault, fail_with_personal_data)
-        [parked] = await held_events.list_held(store)
+        [parked] = await held_events.list_held_back_events(store)
         assert parked.error is not None
         assert parked.error.startswith("ValueError at test_reactions.py:")
         assert "Asan" not in parked.error
 
-    async def test_transient_error_is_retried_and_not_dead_lettered(self, store: EventStore, vault: Vault) -> None:
+    async def test_transient_error_is_retried_and_not_dead_lettered(self, store: EventStore, vault: KeyVault) -> None:
         attempts = 0
 
         async def fail_twice(work: UnitOfWork, event: EventRow) -> None:
@@ -231,23 +233,27 @@ class TestFailingReaction:
 
 
 class TestEventArrivesDuringRetry:
-    async def test_new_event_is_not_queued_behind_a_released_dead_letter(self, store: EventStore, vault: Vault) -> None:
+    async def test_new_event_is_not_queued_behind_a_released_dead_letter(
+        self, store: EventStore, vault: KeyVault
+    ) -> None:
         """The subscription has seen the dead letter and is about to queue the new event behind it."""
         await append_rows(store, build_foreign_event("bad", 1))
         await run_reactor(store, vault, build_failing_reaction("bad-1"))
         await append_rows(store, build_foreign_event("bad", 2))
         node = build_reactor(store, vault)
-        effect = await node.handle(
-            await store.read_after(await get_or_create_checkpoint(store, REACTOR_NAME), PUBLIC_EVENTS_FILTER)
+        effect = await node.handle_events(
+            await store.read_events_after(
+                await get_or_create_checkpoint(store, REACTOR_NAME), INTEGRATION_EVENTS_FILTER
+            )
         )
         assert effect is not None
-        await node.retry("bad")
+        await node.retry_held_back_events("bad")
         with pytest.raises(CheckpointMoved):
             await commit_effect(store, effect)
         await run_reactor(store, vault)
         assert await count_loans(store) == {"bad-1": 1, "bad-2": 1}
 
-    async def test_retry_notices_event_queued_while_it_runs(self, store: EventStore, vault: Vault) -> None:
+    async def test_retry_notices_event_queued_while_it_runs(self, store: EventStore, vault: KeyVault) -> None:
         """The new event is queued while the retry is still running."""
         await append_rows(store, build_foreign_event("bad", 1))
         await run_reactor(store, vault, build_failing_reaction("bad-1"))
@@ -263,14 +269,14 @@ class TestEventArrivesDuringRetry:
 
         node = build_reactor(store, vault, react_concurrently)
         with pytest.raises(CheckpointMoved):
-            await node.retry("bad")
+            await node.retry_held_back_events("bad")
         assert await count_loans(store) == {}
-        await node.retry("bad")
+        await node.retry_held_back_events("bad")
         assert await count_loans(store) == {"bad-1": 1, "bad-2": 1}
 
 
 class TestDeferredEvent:
-    async def test_deferred_event_resumes_on_new_event_of_its_subject(self, store: EventStore, vault: Vault) -> None:
+    async def test_deferred_event_resumes_on_new_event_of_its_subject(self, store: EventStore, vault: KeyVault) -> None:
         await append_rows(store, build_foreign_event("abai", 1))
         await run_reactor(store, vault, build_waiting_reaction("abai@2"))
         assert await count_loans(store) == {}
@@ -279,7 +285,9 @@ class TestDeferredEvent:
         assert await count_loans(store) == {"abai-1": 1, "abai-2": 1}
         assert await list_held_summary(store) == []
 
-    async def test_deferred_event_resumes_when_awaited_subject_arrives(self, store: EventStore, vault: Vault) -> None:
+    async def test_deferred_event_resumes_when_awaited_subject_arrives(
+        self, store: EventStore, vault: KeyVault
+    ) -> None:
         """In production, every case waits in this way for its edition."""
         await append_rows(
             store, build_foreign_event("abai", 1), build_foreign_event("auezov", 1), build_foreign_event("abai", 2)
@@ -295,11 +303,13 @@ class TestDeferredEvent:
         assert await count_loans(store) == {"abai-1": 1, "auezov-1": 1, "abai-2": 1, "edition-1": 1}
         assert await list_held_summary(store) == []
 
-    async def test_deferred_event_resumes_when_awaited_event_id_arrives(self, store: EventStore, vault: Vault) -> None:
+    async def test_deferred_event_resumes_when_awaited_event_id_arrives(
+        self, store: EventStore, vault: KeyVault
+    ) -> None:
         awaited = build_foreign_event("auezov", 1)
 
         async def wait_for_event(work: UnitOfWork, event: EventRow) -> None:
-            if not await store.read_subjects(["auezov"]):
+            if not await store.read_integration_events_about(["auezov"]):
                 raise DependencyMissing(str(awaited.id))
             await when_noted_then_open_loan(work, event)
 
@@ -309,7 +319,7 @@ class TestDeferredEvent:
         await run_reactor(store, vault, wait_for_event)
         assert await count_loans(store) == {"abai-1": 1, "auezov-1": 1}
 
-    async def test_deferred_event_keeps_waiting_after_unrelated_event(self, store: EventStore, vault: Vault) -> None:
+    async def test_deferred_event_keeps_waiting_after_unrelated_event(self, store: EventStore, vault: KeyVault) -> None:
         await append_rows(store, build_foreign_event("abai", 1))
         await run_reactor(store, vault, build_waiting_reaction("edition@1"))
         await append_rows(store, build_foreign_event("abai", 2))
@@ -317,7 +327,7 @@ class TestDeferredEvent:
         assert await count_loans(store) == {}
         assert await list_held_summary(store) == [("abai", ("edition",), None), ("abai", (), None)]
 
-    async def test_deferred_reaction_writes_nothing(self, store: EventStore, vault: Vault) -> None:
+    async def test_deferred_reaction_writes_nothing(self, store: EventStore, vault: KeyVault) -> None:
         async def decides_then_waits(work: UnitOfWork, event: EventRow) -> None:
             await when_noted_then_open_loan(work, event)
             if event.subject == "early":
@@ -327,14 +337,16 @@ class TestDeferredEvent:
         await run_reactor(store, vault, decides_then_waits)
         assert await count_loans(store) == {"good-1": 1}
 
-    async def test_deferred_reactions_changes_do_not_leak_into_the_next(self, store: EventStore, vault: Vault) -> None:
+    async def test_deferred_reactions_changes_do_not_leak_into_the_next(
+        self, store: EventStore, vault: KeyVault
+    ) -> None:
         work = begin_loan_work(store, vault)
         await open_loan(work, "abai")
         await work.commit()
 
         async def changes_then_waits(work: UnitOfWork, event: EventRow) -> None:
             loan = await work.load(Loan, "loan:abai")
-            await work.prepare_to_record("abai")
+            await work.prepare_to_record_events("abai")
             loan.renew(1)
             if event.subject == "early":
                 raise DependencyMissing("edition")
@@ -345,7 +357,7 @@ class TestDeferredEvent:
         assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).days == 15  # 14, and one day, once
 
     async def test_reaction_that_records_without_reading_is_dead_lettered(
-        self, store: EventStore, vault: Vault
+        self, store: EventStore, vault: KeyVault
     ) -> None:
         async def record_without_reading(work: UnitOfWork, event: EventRow) -> None:
             work.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
@@ -357,7 +369,9 @@ class TestDeferredEvent:
         await run_reactor(store, vault, record_without_reading)
         assert await list_held_summary(store) == [("early", (), "SubjectNotRead")]
 
-    async def test_failing_event_behind_a_deferred_one_is_dead_lettered(self, store: EventStore, vault: Vault) -> None:
+    async def test_failing_event_behind_a_deferred_one_is_dead_lettered(
+        self, store: EventStore, vault: KeyVault
+    ) -> None:
         await append_rows(store, build_foreign_event("abai", 1))
         await run_reactor(store, vault, build_waiting_reaction("edition@1"))
         await append_rows(store, build_foreign_event("abai", 2), build_foreign_event("edition", 1))
@@ -380,7 +394,7 @@ def build_waiting_reaction(awaited_version: str) -> Reaction:
     subject, version = awaited_version.split("@")
 
     async def reaction(work: UnitOfWork, event: EventRow) -> None:
-        if int(version) not in [r.version for r in await work.store.read_subjects([subject])]:
+        if int(version) not in [r.version for r in await work.store.read_integration_events_about([subject])]:
             raise DependencyMissing(subject)
         await when_noted_then_open_loan(work, event)
 
@@ -391,6 +405,6 @@ async def has_count_at_least(store: EventStore, query: str, count: int) -> bool:
     return bool(await store.pool.fetchval(query) >= count)
 
 
-async def commit_effect(store: EventStore, effect: Effect) -> None:
+async def commit_effect(store: EventStore, effect: HandlerResultWriter) -> None:
     async with store.pool.acquire() as connection, connection.transaction():
         await effect(connection)

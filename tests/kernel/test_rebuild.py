@@ -11,7 +11,7 @@ from shared.contracts.personal import Keys
 from shared.kernel.projections.projection import ReadModelRows
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import held_events
 from tests.kernel.samples import append_rows, build_foreign_event
 from tests.kernel.test_projections import (
@@ -38,12 +38,12 @@ def fold_crashing_in_worker(subject: str, rows: Sequence[EventRow], keys: Keys) 
 @pytest.fixture(autouse=True)
 def on_two_cores(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("os.sched_getaffinity", lambda _: {0, 1})
-    monkeypatch.setattr("shared.kernel.projections.rebuild.SUBJECTS_PER_CHUNK", 4)
-    monkeypatch.setattr("shared.kernel.projections.rebuild.WORKER_THRESHOLD_ROWS", 3)
+    monkeypatch.setattr("shared.kernel.projections.rebuild.REBUILD_CHUNK_SIZE", 4)
+    monkeypatch.setattr("shared.kernel.projections.rebuild.MIN_ROWS_FOR_WORKER_PROCESSES", 3)
     monkeypatch.setenv("PARENT", str(os.getpid()))
 
 
-async def test_parallel_rebuild_gives_the_same_rows(store: EventStore, vault: Vault) -> None:
+async def test_parallel_rebuild_gives_the_same_rows(store: EventStore, vault: KeyVault) -> None:
     await store_thirty_loans(store, vault)
     asan = await lend_to_named_person(store, vault, "zhumabaev", "Асан")
     assert await rebuild_read_model(build_projector(store, vault)) == 31
@@ -52,23 +52,23 @@ async def test_parallel_rebuild_gives_the_same_rows(store: EventStore, vault: Va
     assert {renewals for _, renewals, *_ in projected_rows[:-1]} == {2}
 
 
-async def test_parallel_rebuild_folds_in_worker_processes(store: EventStore, vault: Vault) -> None:
+async def test_parallel_rebuild_folds_in_worker_processes(store: EventStore, vault: KeyVault) -> None:
     await store_thirty_loans(store, vault)
     await rebuild_read_model(build_projector(store, vault, replace(LOANS, fold=fold_recording_pid)))
     folded_by = {process for _, process, *_ in await read_all_loan_rows(store)}
     assert folded_by - {os.getpid()}
 
 
-async def test_parallel_rebuild_defers_subjects_with_missing_events(store: EventStore, vault: Vault) -> None:
+async def test_parallel_rebuild_defers_subjects_with_missing_events(store: EventStore, vault: KeyVault) -> None:
     await store_thirty_loans(store, vault)
     await append_rows(store, build_foreign_event("zhumabaev", 2, "LoanRenewed", data="{}"))
     await rebuild_read_model(build_projector(store, vault))
-    assert [(h.subject, h.awaits) for h in await held_events.list_held(store, include_deferred=True)] == [
+    assert [(h.subject, h.awaits) for h in await held_events.list_held_back_events(store, include_deferred=True)] == [
         ("zhumabaev", ("zhumabaev",))
     ]
 
 
-async def test_rebuild_raises_and_changes_nothing_if_a_worker_dies(store: EventStore, vault: Vault) -> None:
+async def test_rebuild_raises_and_changes_nothing_if_a_worker_dies(store: EventStore, vault: KeyVault) -> None:
     await store_thirty_loans(store, vault)
     await rebuild_read_model(build_projector(store, vault))
     before = await read_all_loan_rows(store)

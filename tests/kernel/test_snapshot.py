@@ -47,9 +47,9 @@ class TestCachedAggregate:
         assert versions == [3]
 
     async def test_cached_aggregate_includes_events_from_another_process(self, store, vault):
-        snapshot = cache.get_snapshot("loan:abai")
+        snapshot = cache.get_cached_snapshot("loan:abai")
         await run_command(store, vault, renew_loan, 1)
-        cache._put_entry("loan:abai", snapshot)
+        cache._put_cache_entry("loan:abai", snapshot)
         assert await load_loan_days(store, vault) == 22
 
     async def test_cache_ignores_command_that_had_a_conflict(self, store, vault):
@@ -85,7 +85,9 @@ class TestCachedAggregate:
         ids=["lacks the renewal", "has another"],
     )
     async def test_cached_aggregate_follows_a_restored_store(self, store, vault, postgres, change, expected):
-        admin = await asyncpg.connect(postgres.dsn(await store.pool.fetchval("select current_database()")))
+        admin = await asyncpg.connect(
+            postgres.build_database_dsn(await store.pool.fetchval("select current_database()"))
+        )
         await admin.execute(f"{change} where stream = 'loan:abai' and version = 2")
         await admin.close()
         assert await load_loan_days(store, vault) == expected

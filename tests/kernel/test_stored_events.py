@@ -7,11 +7,11 @@ import pytest
 from eventsourcing.domain import event
 from pydantic import ValidationError
 
-from shared.kernel.commands.aggregate import Aggregate, EventRegistry, build_envelope, replay_events
+from shared.kernel.commands.aggregate import Aggregate, EventRegistry, build_event_envelope, replay_events
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import KeyRing, Vault
-from tests.kernel.samples import STORED, Loan, append_rows, build_row
+from shared.kernel.store.vault import KeyRing, KeyVault
+from tests.kernel.samples import EVENT_CLASSES_BY_STORED_NAME, Loan, append_rows, build_row
 from tests.support.stores import MARCH_2019, build_minimal_service
 
 EVENT_TIME = datetime(2019, 3, 11, tzinfo=UTC)
@@ -49,9 +49,11 @@ class Shelf(Aggregate):
 def load_shelf(version: int, data: str) -> Shelf:
     registry, envelope_fields = (
         EventRegistry({"shelf.built": Shelf.Built}),
-        build_envelope(Shelf, "shelf:a", 1, EVENT_TIME),
+        build_event_envelope(Shelf, "shelf:a", 1, EVENT_TIME),
     )
-    shelf = replay_events(Shelf, [registry.load("shelf.built", version, data, envelope_fields, KeyRing({}))])
+    shelf = replay_events(
+        Shelf, [registry.deserialize_event("shelf.built", version, data, envelope_fields, KeyRing({}))]
+    )
     assert shelf is not None
     return shelf
 
@@ -69,7 +71,7 @@ class TestUpcasting:
         with pytest.raises(ValidationError):
             load_shelf(3, '{"label": "A", "width": 200, "colour": "red"}')
 
-    async def test_old_event_is_upcast_when_loaded_from_store(self, store: EventStore, vault: Vault) -> None:
+    async def test_old_event_is_upcast_when_loaded_from_store(self, store: EventStore, vault: KeyVault) -> None:
         await append_rows(store, build_row("shelf:a", 1, kind="shelf.built", data='{"name": "A", "width": 2}'))
         service = build_minimal_service("archive", {"shelf.built": Shelf.Built})
         shelf = await UnitOfWork(store, service, vault, MARCH_2019).load(Shelf, "shelf:a")
@@ -79,15 +81,17 @@ class TestUpcasting:
 class TestEventSerialization:
     def test_serialized_event_has_no_envelope_fields(self) -> None:
         opened, renewed = _build_loan_events()
-        registry = EventRegistry(STORED)
-        assert registry.dump(opened, KeyRing({})) == '{"title":"abai","borrower":null}'
-        assert registry.dump(renewed, KeyRing({})) == '{"days":7}'
+        registry = EventRegistry(EVENT_CLASSES_BY_STORED_NAME)
+        assert registry.serialize_event(opened, KeyRing({})) == '{"title":"abai","borrower":null}'
+        assert registry.serialize_event(renewed, KeyRing({})) == '{"days":7}'
 
     def test_serialized_events_replay_to_the_same_aggregate(self) -> None:
-        registry, keys = EventRegistry(STORED), KeyRing({})
-        stored = [(registry.names[type(e)], registry.dump(e, keys)) for e in _build_loan_events()]
+        registry, keys = EventRegistry(EVENT_CLASSES_BY_STORED_NAME), KeyRing({})
+        stored = [(registry.names[type(e)], registry.serialize_event(e, keys)) for e in _build_loan_events()]
         events = [
-            registry.load(name, 1, data, build_envelope(Loan, "loan:abai", version, EVENT_TIME), keys)
+            registry.deserialize_event(
+                name, 1, data, build_event_envelope(Loan, "loan:abai", version, EVENT_TIME), keys
+            )
             for version, (name, data) in enumerate(stored, 1)
         ]
         loan = replay_events(Loan, events)
@@ -96,8 +100,8 @@ class TestEventSerialization:
 
     def test_unknown_stored_event_name_raises(self) -> None:
         with pytest.raises(KeyError):
-            EventRegistry(STORED).load(
-                "loan.burnt", 1, "{}", build_envelope(Loan, "loan:abai", 2, EVENT_TIME), KeyRing({})
+            EventRegistry(EVENT_CLASSES_BY_STORED_NAME).deserialize_event(
+                "loan.burnt", 1, "{}", build_event_envelope(Loan, "loan:abai", 2, EVENT_TIME), KeyRing({})
             )
 
 

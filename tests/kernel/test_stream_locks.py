@@ -10,8 +10,8 @@ from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import Conflict, EventStore
 from shared.kernel.store.stream_locks import StreamLock, lock_and_check_versions
-from shared.kernel.store.vault import Vault
-from tests.kernel.samples import STORED, Loan
+from shared.kernel.store.vault import KeyVault
+from tests.kernel.samples import EVENT_CLASSES_BY_STORED_NAME, Loan
 from tests.support.stores import MARCH_2019, build_minimal_service, publish_nothing
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
@@ -43,18 +43,18 @@ class Shelf(Aggregate):
         self.open = False
 
 
-def begin_shelf_work(store: EventStore, vault: Vault) -> UnitOfWork:
-    stored: dict[str, type[Any]] = {**STORED, "shelf.put": Shelf.Put, "shelf.shut": Shelf.Shut}
+def begin_shelf_work(store: EventStore, vault: KeyVault) -> UnitOfWork:
+    stored: dict[str, type[Any]] = {**EVENT_CLASSES_BY_STORED_NAME, "shelf.put": Shelf.Put, "shelf.shut": Shelf.Shut}
     return UnitOfWork(store, build_minimal_service(store.service, stored, publish_nothing), vault, MARCH_2019)
 
 
-async def create_shelf(store: EventStore, vault: Vault) -> None:
+async def create_shelf(store: EventStore, vault: KeyVault) -> None:
     shelf_work = begin_shelf_work(store, vault)
     shelf_work.save(Shelf("poems"))
     await shelf_work.commit()
 
 
-async def prepare_loan(store: EventStore, vault: Vault, title: str) -> UnitOfWork:
+async def prepare_loan(store: EventStore, vault: KeyVault, title: str) -> UnitOfWork:
     """Return an uncommitted unit of work that opens a loan and depends on the shelf being open."""
     shelf_work = begin_shelf_work(store, vault)
     shelf = await shelf_work.load(Shelf, "shelf:poems")
@@ -64,7 +64,7 @@ async def prepare_loan(store: EventStore, vault: Vault, title: str) -> UnitOfWor
     return shelf_work
 
 
-async def prepare_shutting(store: EventStore, vault: Vault) -> UnitOfWork:
+async def prepare_shutting(store: EventStore, vault: KeyVault) -> UnitOfWork:
     shelf_work = begin_shelf_work(store, vault)
     shelf = await shelf_work.load(Shelf, "shelf:poems")
     shelf.shut()
@@ -73,13 +73,13 @@ async def prepare_shutting(store: EventStore, vault: Vault) -> UnitOfWork:
 
 
 class TestStreamLock:
-    async def test_command_commits_if_locked_stream_is_unchanged(self, store: EventStore, vault: Vault) -> None:
+    async def test_command_commits_if_locked_stream_is_unchanged(self, store: EventStore, vault: KeyVault) -> None:
         await create_shelf(store, vault)
         for title in ("abai", "auezov"):
             await (await prepare_loan(store, vault, title)).commit()
         assert [len(await store.read_stream(f"loan:{title}")) for title in ("abai", "auezov")] == [1, 1]
 
-    async def test_command_conflicts_if_locked_stream_has_changed(self, store: EventStore, vault: Vault) -> None:
+    async def test_command_conflicts_if_locked_stream_has_changed(self, store: EventStore, vault: KeyVault) -> None:
         await create_shelf(store, vault)
         loan = await prepare_loan(store, vault, "abai")
         await (await prepare_shutting(store, vault)).commit()
@@ -87,13 +87,15 @@ class TestStreamLock:
             await loan.commit()
         assert await store.read_stream("loan:abai") == []
 
-    async def test_many_commands_can_lock_the_same_stream(self, store: EventStore, vault: Vault) -> None:
+    async def test_many_commands_can_lock_the_same_stream(self, store: EventStore, vault: KeyVault) -> None:
         await create_shelf(store, vault)
         loans = [await prepare_loan(store, vault, f"t{n}") for n in range(20)]
         await asyncio.gather(*(loan.commit() for loan in loans))
         assert [len(await store.read_stream(f"loan:t{n}")) for n in range(20)] == [1] * 20
 
-    async def test_writer_waits_for_commands_that_hold_the_stream_lock(self, store: EventStore, vault: Vault) -> None:
+    async def test_writer_waits_for_commands_that_hold_the_stream_lock(
+        self, store: EventStore, vault: KeyVault
+    ) -> None:
         await create_shelf(store, vault)
         shut = await prepare_shutting(store, vault)
         async with store.pool.acquire() as other:
@@ -108,7 +110,7 @@ class TestStreamLock:
             await writing
         assert len(await store.read_stream("shelf:poems")) == 2
 
-    async def test_command_that_waited_for_a_writer_gets_conflict(self, store: EventStore, vault: Vault) -> None:
+    async def test_command_that_waited_for_a_writer_gets_conflict(self, store: EventStore, vault: KeyVault) -> None:
         await create_shelf(store, vault)
         loan = await prepare_loan(store, vault, "abai")
         async with store.pool.acquire() as other:
@@ -127,7 +129,7 @@ class TestStreamLock:
                 await lent
 
     async def test_concurrent_loans_commit_or_conflict_while_shelf_is_shut(
-        self, store: EventStore, vault: Vault
+        self, store: EventStore, vault: KeyVault
     ) -> None:
         """A loan either commits before the shelf is shut, or gets a conflict."""
         await create_shelf(store, vault)

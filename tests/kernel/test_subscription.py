@@ -14,7 +14,7 @@ from shared.kernel.store.event_store import Conflict, EventRow, EventStore, Glob
 from shared.kernel.subscriptions import subscription as following
 from shared.kernel.subscriptions.subscription import (
     MOVE_CHECKPOINT_SQL,
-    Effect,
+    HandlerResultWriter,
     SubscriptionBatch,
     run_subscription,
     run_subscriptions,
@@ -80,7 +80,7 @@ class TestSubscriptionWithConcurrentWriters:
 def build_counting_handler(store: EventStore) -> Any:
     """Return a handler whose effect writes one row per event, to a stream named after that event's stream."""
 
-    async def handler(rows: list[EventRow]) -> Effect:
+    async def handler(rows: list[EventRow]) -> HandlerResultWriter:
         effects = [build_row(f"effect:{r.stream}", r.version) for r in rows]
         return lambda connection: append_batches(connection, [OneBatch(tuple(effects))])
 
@@ -151,7 +151,7 @@ class TestEffectAndCheckpointAtomicity:
         expected = await store_hundred_events(store)
         attempts = 0
 
-        async def handler(rows: list[EventRow]) -> Effect:
+        async def handler(rows: list[EventRow]) -> HandlerResultWriter:
             whole_effect = await build_counting_handler(store)(rows)
 
             async def effect(connection: Any) -> None:
@@ -176,7 +176,7 @@ class TestEffectAndCheckpointAtomicity:
         expected = await store_hundred_events(store)
         losses = 0
 
-        async def handler(rows: list[EventRow]) -> Effect:
+        async def handler(rows: list[EventRow]) -> HandlerResultWriter:
             whole_effect = await build_counting_handler(store)(rows)
 
             async def effect(connection: Any) -> None:
@@ -184,7 +184,7 @@ class TestEffectAndCheckpointAtomicity:
                 await whole_effect(connection)
                 if losses < 3:
                     losses += 1
-                    admin = await asyncpg.connect(postgres.dsn("postgres"))
+                    admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
                     await admin.execute("select pg_terminate_backend($1)", connection.get_server_pid())
                     await admin.close()
 
@@ -212,7 +212,7 @@ class TestEffectAndCheckpointAtomicity:
     async def test_saving_checkpoint_before_effect_loses_events(self, store: EventStore) -> None:
         """This is the negative control. It simulates a crash between two separate commits."""
         expected = await store_hundred_events(store)
-        rows = await store.read_after(
+        rows = await store.read_events_after(
             await following.get_or_create_checkpoint(store, "reader"), "subject is not null", 30
         )
         move = "update cursors set tx = $1, position = $2 where name = 'reader'"
@@ -230,7 +230,7 @@ class TestRepeatedConflicts:
         await append_rows(store, *(build_row(f"s{n}", 1, f"s{n}") for n in range(40)))
         sizes: list[int] = []
 
-        async def handler(rows: list[EventRow]) -> Effect:
+        async def handler(rows: list[EventRow]) -> HandlerResultWriter:
             sizes.append(len(rows))
             versions = {r.stream: len(await store.read_stream(f"effect:{r.stream}")) + 1 for r in rows}
             if len(rows) > 1:  # a batch with several streams conflicts in one of them
@@ -249,7 +249,7 @@ class TestRepeatedConflicts:
     async def test_persistent_conflict_ends_the_subscription(self, store: EventStore) -> None:
         await append_rows(store, build_row("a", 1, "a"))
 
-        async def handler(_: list[EventRow]) -> Effect:
+        async def handler(_: list[EventRow]) -> HandlerResultWriter:
             raise Conflict
 
         with pytest.raises(Conflict):
@@ -284,7 +284,7 @@ class TestIdleSubscription:
 
         async def notify_constantly() -> None:
             while True:
-                store.wake_waiters()
+                store.wake_waiting_readers()
                 await asyncio.sleep(0.02)
 
         async def was_received_twice() -> bool:

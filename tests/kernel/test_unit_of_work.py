@@ -8,9 +8,9 @@ import pytest
 from shared.contracts.common import PublicFact
 from shared.kernel.commands.unit_of_work import SubjectNotRead
 from shared.kernel.store.event_store import Conflict, EventStore
-from shared.kernel.store.prefetch import MAX_PREFETCH_ITEMS, PrefetchHint
+from shared.kernel.store.prefetch import MAX_ENTRIES_PER_PREFETCH_HINT, PrefetchHint
 from shared.kernel.store.size_limit import MAX_EVENT_BYTES
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from shared.refusal import NotFound, TooLarge
 from tests.kernel.samples import (
     CLERK,
@@ -26,35 +26,35 @@ from tests.kernel.samples import (
 from tests.support.stores import MARCH_2019
 
 
-async def commit_new_loan(store: EventStore, vault: Vault, title: str = "abai") -> None:
+async def commit_new_loan(store: EventStore, vault: KeyVault, title: str = "abai") -> None:
     work = begin_loan_work(store, vault, CLERK)
     await open_loan(work, title)
     await work.commit()
 
 
 class TestUnitOfWorkCommit:
-    async def test_domain_and_integration_event_share_a_transaction(self, store: EventStore, vault: Vault) -> None:
+    async def test_domain_and_integration_event_share_a_transaction(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
         private, public = sorted(await read_all_events(store), key=lambda r: r.subject is not None)
         assert (private.stream, private.version, private.type, private.subject) == ("loan:abai", 1, "loan.opened", None)
         assert (public.stream, public.version, public.type, public.subject) == ("archive:abai", 1, "LoanOpened", "abai")
         assert private.tx == public.tx
 
-    async def test_actor_is_stored_with_each_event(self, store: EventStore, vault: Vault) -> None:
+    async def test_actor_is_stored_with_each_event(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
         for event in await read_all_events(store):
             meta = json.loads(event.meta)
             assert meta["account"] == str(UUID(int=7))
             assert (meta["role"], meta["provider"]) == ("chancellery", "karaganda")
 
-    async def test_next_unit_of_work_loads_the_committed_state(self, store: EventStore, vault: Vault) -> None:
+    async def test_next_unit_of_work_loads_the_committed_state(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
         work = begin_loan_work(store, vault)
         await renew_loan(work, "abai", 7)
         await work.commit()
         assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).days == 21  # 14 at first, and 7
 
-    async def test_second_commit_on_the_same_version_conflicts(self, store: EventStore, vault: Vault) -> None:
+    async def test_second_commit_on_the_same_version_conflicts(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
         first, second = begin_loan_work(store, vault), begin_loan_work(store, vault)
         await renew_loan(first, "abai")
@@ -63,7 +63,7 @@ class TestUnitOfWorkCommit:
         with pytest.raises(Conflict):
             await second.commit()
 
-    async def test_commit_between_two_reads_causes_a_conflict(self, store: EventStore, vault: Vault) -> None:
+    async def test_commit_between_two_reads_causes_a_conflict(self, store: EventStore, vault: KeyVault) -> None:
         """The decision may be based on the first read, so appending after the second would hide the missed event."""
         await commit_new_loan(store, vault)
         late, quick = begin_loan_work(store, vault), begin_loan_work(store, vault)
@@ -75,13 +75,13 @@ class TestUnitOfWorkCommit:
         with pytest.raises(Conflict):
             await late.commit()
 
-    async def test_consistency_token_names_the_last_integration_event(self, store: EventStore, vault: Vault) -> None:
+    async def test_consistency_token_names_the_last_integration_event(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
         work = begin_loan_work(store, vault)
         await renew_loan(work, "abai")
         assert work.build_consistency_token() == "archive:abai@2"
 
-    async def test_saving_unchanged_aggregate_writes_nothing(self, store: EventStore, vault: Vault) -> None:
+    async def test_saving_unchanged_aggregate_writes_nothing(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
         work = begin_loan_work(store, vault)
         work.save(await work.load(Loan, "loan:abai"))
@@ -91,33 +91,33 @@ class TestUnitOfWorkCommit:
 
 
 class TestEmptyStream:
-    async def test_aggregate_without_events_is_not_found(self, store: EventStore, vault: Vault) -> None:
+    async def test_aggregate_without_events_is_not_found(self, store: EventStore, vault: KeyVault) -> None:
         assert await begin_loan_work(store, vault).find(Loan, "loan:abai") is None
         with pytest.raises(NotFound):
             await begin_loan_work(store, vault).load(Loan, "loan:abai")
 
 
 class TestRecordIntegrationEvent:
-    async def test_event_about_new_subject_needs_no_prior_read(self, store: EventStore, vault: Vault) -> None:
+    async def test_event_about_new_subject_needs_no_prior_read(self, store: EventStore, vault: KeyVault) -> None:
         work = begin_loan_work(store, vault)
         work.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
         await work.commit()
         assert [r.version for r in await read_all_events(store)] == [1]
 
-    async def test_event_about_unread_existing_subject_is_detected(self, store: EventStore, vault: Vault) -> None:
+    async def test_event_about_unread_existing_subject_is_detected(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
         work = begin_loan_work(store, vault)
         work.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
         with pytest.raises(SubjectNotRead, match="archive:abai isn't new"):
-            await work.require_subjects_read()
+            await work.require_existing_events_read()
 
-    async def test_oversized_event_is_refused(self, store: EventStore, vault: Vault) -> None:
+    async def test_oversized_event_is_refused(self, store: EventStore, vault: KeyVault) -> None:
         with pytest.raises(TooLarge):
             begin_loan_work(store, vault).record(
                 "abai", LoanOpened(happened_at=MARCH_2019, title="a" * MAX_EVENT_BYTES)
             )
 
-    async def test_recorded_event_is_passed_to_the_loaded_subject(self, store: EventStore, vault: Vault) -> None:
+    async def test_recorded_event_is_passed_to_the_loaded_subject(self, store: EventStore, vault: KeyVault) -> None:
         """This lets a second decision in the same unit of work see the first."""
         observed: list[tuple[int, str]] = []
 
@@ -127,7 +127,7 @@ class TestRecordIntegrationEvent:
 
         await append_rows(store, build_row("archive:abai", 1, "abai"))
         work = begin_loan_work(store, vault)
-        await work.prepare_to_record("abai")
+        await work.prepare_to_record_events("abai")
         work.loaded_subjects["abai"] = Observer()
         work.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
         assert observed == [(2, "LoanOpened")]
@@ -135,7 +135,7 @@ class TestRecordIntegrationEvent:
 
 class TestPrefetch:
     async def test_prefetch_hint_reduces_reads_to_one_query(
-        self, store: EventStore, vault: Vault, monkeypatch: pytest.MonkeyPatch
+        self, store: EventStore, vault: KeyVault, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         await commit_new_loan(store, vault)
         query_counts, real_read = list[int](), store.read_for_command
@@ -154,7 +154,7 @@ class TestPrefetch:
         assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).days == 35
 
     async def test_command_that_needs_less_than_prefetched_writes_normally(
-        self, store: EventStore, vault: Vault
+        self, store: EventStore, vault: KeyVault
     ) -> None:
         await commit_new_loan(store, vault)
         both = begin_loan_work(store, vault)
@@ -166,11 +166,11 @@ class TestPrefetch:
         await work.commit()
         assert [r.version for r in await store.read_stream("archive:abai")] == [1, 2, 3]
 
-    async def test_oversized_prefetch_hint_is_dropped(self, store: EventStore, vault: Vault) -> None:
+    async def test_oversized_prefetch_hint_is_dropped(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
         work = begin_loan_work(store, vault)
         await renew_loan(work, "abai")
-        for n in range(MAX_PREFETCH_ITEMS):
-            await work.prepare_to_record(str(n))
+        for n in range(MAX_ENTRIES_PER_PREFETCH_HINT):
+            await work.prepare_to_record_events(str(n))
         await work.commit()
         assert store.prefetch_hints.get_hint("loan:abai") == PrefetchHint()

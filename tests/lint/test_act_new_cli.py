@@ -6,9 +6,9 @@ import pytest
 import yaml
 
 from services.intake.act.units import parse_settlements
-from services.intake.lint.notes import COPIED_MARKER
+from services.intake.lint.notes import COPIED_LINE_YAML_COMMENT
 from shared.procedure.display_names import get_display_names
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, load_act, load_all_editions
+from shared.procedure.editions import BUILT_IN_ACTS_DIR, load_all_editions, load_editions_from_act_folder
 from tests.faults.process import REGLAMENT_EXECUTABLE
 from tests.lint.test_lint_cli import run_cli
 from tests.support.terminal import run_in_terminal
@@ -47,13 +47,13 @@ def test_copy_of_any_procedure_passes_lint_once_its_markers_are_removed(source: 
     result = run_cli("lint", folder)
     assert (result.exit_code, "copied from another act" in result.stdout, result.stderr) == (1, True, "")
     for file in folder.rglob("*.yaml"):
-        file.write_text(file.read_text().replace(f" {COPIED_MARKER}", ""))
+        file.write_text(file.read_text().replace(f" {COPIED_LINE_YAML_COMMENT}", ""))
     assert run_cli("lint", folder).exit_code == 0
 
 
 def test_copy_has_the_given_details_and_its_demo_starts_on_a_working_day(tmp_path: Path) -> None:
     run_act_new(tmp_path / "abai-2027")
-    [published] = load_act(tmp_path / "abai-2027")
+    [published] = load_editions_from_act_folder(tmp_path / "abai-2027")
     act, procedure = published.edition.act, published.edition.procedure
     assert (published.edition.code, act.number, act.registered.number) == (
         "abai-2027/new-business-ideas",
@@ -75,10 +75,10 @@ def test_copy_keeps_the_wording_except_the_providers_name(tmp_path: Path, monkey
 
 def test_copy_shares_no_office_or_settlement_code_with_its_source(tmp_path: Path) -> None:
     run_act_new(tmp_path / "abai-2027", "sozak-2015/memorial-days")
-    [published] = load_act(tmp_path / "abai-2027")
-    offices = published.edition.act.office_scopes()
+    [published] = load_editions_from_act_folder(tmp_path / "abai-2027")
+    offices = published.edition.act.list_office_role_scopes()
     assert {"abai-akimat", "akim/abai-taukent"} < set(offices)
-    assert not set(offices) & set(load_all_editions()["sozak-2015/memorial-days"].edition.act.office_scopes())
+    assert not set(offices) & set(load_all_editions()["sozak-2015/memorial-days"].edition.act.list_office_role_scopes())
 
 
 def test_slash_in_an_abbreviation_does_not_separate_settlement_names() -> None:
@@ -90,7 +90,7 @@ def test_the_zone_is_asked_for_at_a_terminal(tmp_path: Path) -> None:
     options = [f"--{name}={value}" for name, value in DEFAULT_OPTIONS.items() if name != "zone"]
     command = [REGLAMENT_EXECUTABLE, "act", "new", tmp_path / "abai-2027", "--from", IDEAS, *options]
     run_in_terminal(command, {"Time zone": "Asia/Aqtobe"}, tmp_path / "home")
-    assert load_act(tmp_path / "abai-2027")[0].edition.act.zone == "Asia/Aqtobe"
+    assert load_editions_from_act_folder(tmp_path / "abai-2027")[0].edition.act.zone == "Asia/Aqtobe"
 
 
 def test_copy_has_no_announced_calls(tmp_path: Path) -> None:

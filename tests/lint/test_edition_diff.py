@@ -8,7 +8,7 @@ import pytest
 from pydantic import BaseModel
 
 from reglament.law.procedures.compare import compare_editions
-from reglament.law.procedures.wording import FIELD_PHRASES, SCALAR_MODELS
+from reglament.law.procedures.wording import DIFF_PHRASES_BY_MODEL_AND_FIELD, MODELS_COMPARED_AS_ONE_VALUE
 from shared.procedure.act import Act, Edition
 from shared.procedure.editions import load_all_editions
 from shared.procedure.format import Procedure
@@ -93,7 +93,11 @@ def _iter_nested_models(annotation: Any) -> Iterator[type[BaseModel]]:
     """Yield every pydantic model that a value of this type may contain."""
     for part in get_args(annotation):
         yield from _iter_nested_models(part)
-    if isinstance(annotation, type) and issubclass(annotation, BaseModel) and annotation not in SCALAR_MODELS:
+    if (
+        isinstance(annotation, type)
+        and issubclass(annotation, BaseModel)
+        and annotation not in MODELS_COMPARED_AS_ONE_VALUE
+    ):
         yield annotation
         for field in annotation.model_fields.values():
             yield from _iter_nested_models(field.annotation)
@@ -104,4 +108,4 @@ class TestDiffWording:
         "model", sorted(set(_iter_nested_models(Act | Procedure)), key=str), ids=lambda m: m.__name__
     )
     def test_diff_has_wording_for_every_model_field(self, model: type[BaseModel]) -> None:
-        assert FIELD_PHRASES[model].keys() == model.model_fields.keys()
+        assert DIFF_PHRASES_BY_MODEL_AND_FIELD[model].keys() == model.model_fields.keys()

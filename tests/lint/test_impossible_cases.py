@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 import yaml
 
-from reglament.demo.case_checks import find_faults
-from reglament.demo.worked_case import WorkedCase
+from reglament.demo.case_checks import find_example_case_errors
+from reglament.demo.example_case import ExampleCase
 from shared.procedure.act import InForce
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, load_file
+from shared.procedure.editions import BUILT_IN_ACTS_DIR, load_procedure_file
 from shared.procedure.format import Procedure
 
 Change = Callable[[dict[str, Any]], object]
@@ -21,14 +21,14 @@ IDEAS = "new-business-ideas"
 
 @cache
 def load_ideas_procedure(act: str) -> Procedure:
-    return load_file(BUILT_IN_ACTS_DIR / act / f"{IDEAS}.yaml").edition.procedure
+    return load_procedure_file(BUILT_IN_ACTS_DIR / act / f"{IDEAS}.yaml").edition.procedure
 
 
 def faults_after_change(act: str, name: str, change: Change) -> list[tuple[str, str]]:
     """Apply a change to a copy of a worked case and return the location and message of each fault."""
     case_data = yaml.safe_load((BUILT_IN_ACTS_DIR / act / "cases" / IDEAS / f"{name}.yaml").read_text())
     change(case_data)
-    case_faults = find_faults(WorkedCase.model_validate(case_data), load_ideas_procedure(act))
+    case_faults = find_example_case_errors(ExampleCase.model_validate(case_data), load_ideas_procedure(act))
     return [(".".join(map(str, fault.loc)), fault.message) for fault in case_faults]
 
 
@@ -134,7 +134,9 @@ class TestAWithdrawnCase:
 def test_case_that_starts_before_the_act_is_in_force_is_reported() -> None:
     case_data = yaml.safe_load((BUILT_IN_ACTS_DIR / "karaganda-2019/cases" / IDEAS / "refused.yaml").read_text())
     later = InForce(since=date(2020, 1, 1), until=date(2021, 1, 1))
-    [fault] = find_faults(WorkedCase.model_validate(case_data), load_ideas_procedure("karaganda-2019"), later)
+    [fault] = find_example_case_errors(
+        ExampleCase.model_validate(case_data), load_ideas_procedure("karaganda-2019"), later
+    )
     assert fault.message == "the act isn't in force on 2019-11-25; it applies from 2020-01-01 until 2021-01-01"
 
 
@@ -146,4 +148,7 @@ def test_skipped_step_does_not_need_to_be_performed() -> None:
     act = Path(__file__).parents[1] / "reglament/mysal-2023"
     text = (act / "guest-house.yaml").read_text().replace("after: [inspection]", "after: [fee]")
     refused = yaml.safe_load((act / "cases/guest-house/refused.yaml").read_text())
-    assert find_faults(WorkedCase.model_validate(refused), Procedure.model_validate(yaml.safe_load(text))) == []
+    assert (
+        find_example_case_errors(ExampleCase.model_validate(refused), Procedure.model_validate(yaml.safe_load(text)))
+        == []
+    )

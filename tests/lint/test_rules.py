@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from reglament.law.lint.formatting import format_report
-from services.intake.lint.finding import ProcedureText
+from reglament.law.lint.formatting import format_lint_report
+from services.intake.lint.finding import ProcedureLintInput
 from services.intake.lint.report import lint_procedure
 from shared.procedure.act import Act
 from shared.procedure.format import Procedure
@@ -60,7 +60,7 @@ class TestBuiltInProcedureFindings:
         assert finding_keys(built_in_procedures()[code]) == EXPECTED_FINDINGS[code]
 
     def test_every_finding_of_a_built_in_procedure_is_declared(self, code: str) -> None:
-        assert lint_procedure(built_in_procedures()[code]).undeclared == []
+        assert lint_procedure(built_in_procedures()[code]).unexplained_findings == []
 
     def test_declared_finding_keys_equal_the_actual_findings(self, code: str) -> None:
         text = built_in_procedures()[code]
@@ -76,7 +76,7 @@ class TestBuiltInProcedureFindings:
         )
 
 
-def _with_other_codes_and_paragraphs(text: ProcedureText) -> ProcedureText:
+def _with_other_codes_and_paragraphs(text: ProcedureLintInput) -> ProcedureLintInput:
     """Return a copy with every action renamed and every paragraph number increased by twenty."""
 
     def rename(data: Any) -> Any:
@@ -93,7 +93,7 @@ def _with_other_codes_and_paragraphs(text: ProcedureText) -> ProcedureText:
         return Procedure.model_validate(data)
 
     act = Act.model_validate(rename(text.act.model_dump(mode="json")))
-    return ProcedureText(act, apply(text.procedure), tuple(map(apply, text.siblings)))
+    return ProcedureLintInput(act, apply(text.procedure), tuple(map(apply, text.siblings)))
 
 
 def action(data: dict[str, Any], code: str) -> dict[str, Any]:
@@ -254,7 +254,7 @@ class TestFictionalProcedure:
         lint_report = lint_procedure(with_changes(consistent_procedure(), lambda p: p.update(total=total)))
         expected = "the total, 160 hours: the actions use other units, 11 working days, 1 hour, 20 minutes"
         assert (lint_report.findings, lint_report.not_compared) == ((), (expected,))
-        assert f"  not compared  {expected}" in format_report(lint_report)
+        assert f"  not compared  {expected}" in format_lint_report(lint_report)
         assert lint_procedure(consistent_procedure()).not_compared == ()
 
     @pytest.mark.parametrize(("key", "change"), INJECTED_CONTRADICTIONS, ids=[m[0] for m in INJECTED_CONTRADICTIONS])
@@ -263,7 +263,7 @@ class TestFictionalProcedure:
 
     def test_unsigned_result_is_found_if_a_sibling_procedure_has_a_signature(self) -> None:
         text = consistent_procedure()
-        with_sibling = ProcedureText(text.act, text.procedure, (built_in_procedures()[COUNCIL].procedure,))
+        with_sibling = ProcedureLintInput(text.act, text.procedure, (built_in_procedures()[COUNCIL].procedure,))
         assert "unsigned-result:issue" in finding_names(with_sibling)
 
     def test_time_limit_of_a_continuing_outcome_counts_in_the_total(self) -> None:
@@ -283,7 +283,7 @@ class TestFictionalProcedure:
         numbered = Section.model_validate(
             {"procedure": "support", "about": "actions", "paragraph": "annex 2 §8", "items": 7}
         )
-        counted = ProcedureText(text.act.model_copy(update={"sections": (numbered,)}), text.procedure)
+        counted = ProcedureLintInput(text.act.model_copy(update={"sections": (numbered,)}), text.procedure)
         assert finding_keys(counted) == {"fewer-actions:annex 2 §5=6/7", "fewer-actions:annex 2 §6=6/7"}
 
     def test_action_missing_from_one_of_two_full_lists_is_found(self) -> None:
@@ -328,9 +328,11 @@ class TestADeclaredContradiction:
             for mention in action(p, action_code).get("also", ()) if code == KARAGANDA else ():
                 mention["term"] = {"working_days": days}
 
-        assert key in {f.key for f in lint_procedure(with_changes(built_in_procedures()[code], misprint)).undeclared}
+        assert key in {
+            f.key for f in lint_procedure(with_changes(built_in_procedures()[code], misprint)).unexplained_findings
+        }
 
     def test_declaration_does_not_cover_a_different_total(self) -> None:
         other = {"term": {"working_days": 30}, "from": {"moment": "receipt"}, "paragraph": "§5"}
         text = with_changes(built_in_procedures()[KARAGANDA], lambda p: p.update(total=other))
-        assert [f.key for f in lint_procedure(text).undeclared] == ["sum:total=30/28/27"]
+        assert [f.key for f in lint_procedure(text).unexplained_findings] == ["sum:total=30/28/27"]

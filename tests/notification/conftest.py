@@ -13,14 +13,14 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.notification.cabinet import projections
-from services.notification.cabinet.schemas import render_state
+from services.notification.cabinet.schemas import render_application_state
 from services.notification.main import build
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.migrate import migrate
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from shared.texts.languages import Language
 from tests.notification.story import PROVIDER, CaseStory, utc
@@ -39,9 +39,9 @@ class NotificationHarness:
     """A running notification node. Its escalation and reminder loops are off, so that tests can run them explicitly."""
 
     store: EventStore
-    vault: Vault
+    vault: KeyVault
     clock: FixedClock
-    node: Node
+    node: ServiceNode
 
     async def new_story(self, account: UUID | None = None) -> CaseStory:
         return CaseStory(self.store, self.vault, uuid4(), account or uuid4())
@@ -81,7 +81,7 @@ class NotificationHarness:
         await self.wait_until_idle()
         row = await projections.find_application(self.store, story.application)
         assert row is not None
-        state: dict[str, Any] = json.loads(render_state(row, language, now or self.clock.at))
+        state: dict[str, Any] = json.loads(render_application_state(row, language, now or self.clock.at))
         return state
 
     async def published_events(self, story: CaseStory) -> list[EventRow]:
@@ -90,7 +90,7 @@ class NotificationHarness:
 
 
 @pytest.fixture(scope="session")
-async def vault(postgres: EmbeddedPostgres) -> AsyncIterator[Vault]:
+async def vault(postgres: EmbeddedPostgres) -> AsyncIterator[KeyVault]:
     new_vault = await open_empty_vault(postgres)
     yield new_vault
     await new_vault.pool.close()
@@ -105,7 +105,7 @@ async def database(postgres: EmbeddedPostgres) -> ScratchDatabase:
 
 
 @pytest.fixture
-async def harness(database: ScratchDatabase, vault: Vault) -> AsyncIterator[NotificationHarness]:
+async def harness(database: ScratchDatabase, vault: KeyVault) -> AsyncIterator[NotificationHarness]:
     await _truncate_database(database)
     store = await EventStore("notification", database.dsn).open()
     clock = FixedClock(utc(11, 26, 9, 5))

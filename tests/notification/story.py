@@ -15,13 +15,13 @@ from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.eds.command_signer import CommandSigner
 from shared.eds.notary import SignatureVerifier
-from shared.eds.trust import NO_TRUST
+from shared.eds.trust import EMPTY_TRUST_CONFIG
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import Caller
 from shared.kernel.store.event_store import EventStore, NewEventRow
-from shared.kernel.store.vault import KeyRing, Vault
+from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.procedure.editions import PublishedEdition, load_all_editions
-from shared.transport.inbox_insert import insert_copies
+from shared.transport.inbox_insert import insert_event_copies
 
 SET_WATERMARK_SQL = (
     "insert into watermarks(source, at) values($1, $2) on conflict (source) do update set at = excluded.at"
@@ -33,7 +33,7 @@ BODY = UUID(int=72)
 ASEL, BOLAT, DANA = (UUID(int=n) for n in (81, 82, 83))
 DIGEST = "0" * 64
 ON_PAPER = NoticeGiven(channel="paper")
-DOCUMENT_ISSUER = DocumentIssuer(CommandSigner(SignatureVerifier(NO_TRUST), b"secret of the tests"))
+DOCUMENT_ISSUER = DocumentIssuer(CommandSigner(SignatureVerifier(EMPTY_TRUST_CONFIG), b"secret of the tests"))
 
 
 def utc(month: int, day: int, hour: int, minute: int = 0, year: int = 2019) -> datetime:
@@ -48,7 +48,7 @@ def official_caller(role: Role = Role.CHANCELLERY, provider: str = PROVIDER) -> 
 class CaseStory:
     """Writes the events of one application. Default times are those of tests/histories/…/granted.json."""
 
-    def __init__(self, store: EventStore, vault: Vault, application: UUID, account: UUID) -> None:
+    def __init__(self, store: EventStore, vault: KeyVault, application: UUID, account: UUID) -> None:
         self.log, self.vault = store, vault
         self.application, self.account, self.person = application, account, uuid4()
         self.published: PublishedEdition = load_all_editions()[PROCEDURE]
@@ -79,7 +79,7 @@ class CaseStory:
 
     async def deliver(self, *rows: NewEventRow) -> None:
         async with self.log.pool.acquire() as connection, connection.transaction():
-            await insert_copies(connection, rows)
+            await insert_event_copies(connection, rows)
         self.log.notify_commit()
 
     def _build_row(self, source: str, subject: str, version: int, event: PublicFact, keys: KeyRing) -> NewEventRow:
@@ -89,7 +89,7 @@ class CaseStory:
 
     async def build_step_done(self, source: str, step: str, at: datetime, **more: Any) -> StepDone:
         """Build the `step` field of an event, as the service that performs the step would."""
-        return (await self.load_case(source)).build_step_done(step, at=at, **more)
+        return (await self.load_case(source)).build_step_completion_data(step, at=at, **more)
 
     async def load_case(self, source: str) -> Case:
         own_events = [parse_case_event(row, None) for row in await self.log.read_stream(f"notification:{self.subject}")]
@@ -167,7 +167,7 @@ class CaseStory:
         return await self.add_event("commission", event)
 
     async def unschedule(self, at: datetime) -> NewEventRow:
-        step = (await self.load_case("commission")).build_step_undone("convene", at)
+        step = (await self.load_case("commission")).build_step_undo_data("convene", at)
         event = commission.ApplicationUnscheduled(happened_at=at, step=step, sitting=SITTING, why="cancelled")
         return await self.add_event("commission", event)
 

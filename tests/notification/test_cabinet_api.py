@@ -8,14 +8,14 @@ from uuid import UUID, uuid4
 import httpx
 import pytest
 
-from services.notification.main import cabinet_app, notification_app
+from services.notification.main import create_applicant_cabinet_app, create_notification_app
 from shared.identity.roles import Role
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from shared.refusal import BadAfter
-from shared.web.access import routes_without_role
-from shared.web.idempotency import commands_without_key
-from shared.web.read_your_writes import wait_for_token
+from shared.web.access import find_routes_without_access_rule
+from shared.web.idempotency import find_routes_without_idempotency_key
+from shared.web.read_your_writes import wait_for_consistency_token
 from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import CaseStory
 from tests.support.waiting import eventually
@@ -25,7 +25,7 @@ ALIYA = UUID(int=101)
 
 @pytest.fixture
 async def cabinet_client(harness: NotificationHarness) -> AsyncIterator[httpx.AsyncClient]:
-    app = cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET)
+    app = create_applicant_cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET)
     async with httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://test/api/cabinet/v1") as client:
         client.headers["Authorization"] = f"Bearer {make_token(ALIYA, Role.APPLICANT)}"
         yield client
@@ -36,11 +36,11 @@ class TestRoutes:
         self, harness: NotificationHarness
     ) -> None:
         for app in (
-            cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET),
-            notification_app(harness.node, SIGNING_KEY.public_key(), SECRET),
+            create_applicant_cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET),
+            create_notification_app(harness.node, SIGNING_KEY.public_key(), SECRET),
         ):
-            assert routes_without_role(app) == []
-            assert commands_without_key(app) == []
+            assert find_routes_without_access_rule(app) == []
+            assert find_routes_without_idempotency_key(app) == []
             assert app.openapi()["openapi"] == "3.1.0"
 
 
@@ -123,9 +123,11 @@ class TestReadYourWrites:
         missing, newest = await story.admit(), await story.request_withdrawal(harness.clock.at)
         await story.deliver(newest)
         await harness.wait_until_idle()
-        assert not await wait_for_token(harness.store, "cabinet", f"intake:{story.subject}@3", timeout_seconds=0.01)
+        assert not await wait_for_consistency_token(
+            harness.store, "cabinet", f"intake:{story.subject}@3", timeout_seconds=0.01
+        )
         await story.deliver(missing)
-        assert await wait_for_token(harness.store, "cabinet", f"intake:{story.subject}@3")
+        assert await wait_for_consistency_token(harness.store, "cabinet", f"intake:{story.subject}@3")
 
     async def test_after_token_is_still_satisfied_after_a_rebuild(
         self, harness: NotificationHarness, story: CaseStory
@@ -133,14 +135,14 @@ class TestReadYourWrites:
         await story.register()
         await harness.wait_until_idle()
         await rebuild_read_model(harness.node.projectors[0])
-        assert await wait_for_token(harness.store, "cabinet", f"intake:{story.subject}@1")
+        assert await wait_for_consistency_token(harness.store, "cabinet", f"intake:{story.subject}@1")
 
     @pytest.mark.parametrize(
         "invalid_token", ["x", "intake:x@0", "intake:x@-1", "@1", "intake:x@1 ", "intake:x@9999999999"]
     )
     async def test_malformed_after_token_is_rejected(self, harness: NotificationHarness, invalid_token: str) -> None:
         with pytest.raises(BadAfter):
-            await wait_for_token(harness.store, "cabinet", invalid_token)
+            await wait_for_consistency_token(harness.store, "cabinet", invalid_token)
 
 
 async def _is_request_waiting(harness: NotificationHarness) -> bool:

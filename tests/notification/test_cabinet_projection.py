@@ -7,7 +7,7 @@ import random
 
 import pytest
 
-from services.notification.cabinet.projections import CABINET
+from services.notification.cabinet.projections import APPLICANT_CABINET_PROJECTION
 from services.notification.cabinet.schemas import State
 from services.notification.notice.handlers import notify_applicant
 from shared.contracts.intake import ApplicantErased
@@ -18,7 +18,7 @@ from shared.procedure.act import Edition
 from shared.procedure.basics import Names
 from shared.procedure.editions import to_published_edition
 from shared.procedure.messages import MessageText
-from shared.procedure.messages import built_in_messages as said_by_house
+from shared.procedure.messages import load_built_in_messages as said_by_house
 from shared.texts.languages import LANGUAGES, Language
 from shared.web.commands import ActorContext
 from tests.notification.conftest import NotificationHarness
@@ -130,7 +130,7 @@ class TestApprovedCase:
 
     async def test_rebuild_gives_the_same_row(self, harness: NotificationHarness, story: CaseStory) -> None:
         before = await harness.cabinet_row(story)
-        rebuilt = await rebuild_read_model(Projector(CABINET, harness.store, harness.vault))
+        rebuilt = await rebuild_read_model(Projector(APPLICANT_CABINET_PROJECTION, harness.store, harness.vault))
         assert rebuilt == 1
         assert dict(await harness.cabinet_row(story) or {}) == dict(before or {})
 

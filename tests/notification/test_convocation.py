@@ -10,9 +10,9 @@ import httpx
 import pytest
 
 from services.notification.mail.deliver import send_pending_mail
-from services.notification.mail.domain import Delivery
-from services.notification.mail.projections import MAIL
-from services.notification.main import MAIL_SOURCES, notification_app
+from services.notification.mail.domain import EmailDelivery
+from services.notification.mail.projections import PENDING_MAIL_PROJECTION
+from services.notification.main import MAIL_SOURCES, create_notification_app
 from shared.contracts.commission import SittingCancelled
 from shared.identity.roles import Role
 from shared.kernel.projections.projection import Projector
@@ -120,7 +120,7 @@ class TestMailRound:
         await scenario.give_address(scenario.asel, "asel@example.kz")
         await scenario.schedule_sitting()
         await scenario.harness.wait_until_idle()
-        await rebuild_read_model(Projector(MAIL, scenario.harness.store, scenario.harness.vault))
+        await rebuild_read_model(Projector(PENDING_MAIL_PROJECTION, scenario.harness.store, scenario.harness.vault))
         scenario.harness.clock.at = CONVENED_AT
         await send_pending_mail(scenario.harness.node, scenario.settings, MAIL_SOURCES, datetime.now(UTC))
         assert sorted(mail["To"] for mail in scenario.server.accepted) == ["aliya@example.kz", "asel@example.kz"]
@@ -165,7 +165,7 @@ class TestLettersApi:
         await scenario.harness.wait_until_idle()
 
     async def get_letters(self, office: SittingScenario, member: UUID, *roles: Role, **params: str) -> httpx.Response:
-        app = notification_app(office.harness.node, SIGNING_KEY.public_key(), SECRET)
+        app = create_notification_app(office.harness.node, SIGNING_KEY.public_key(), SECRET)
         headers = {"Authorization": f"Bearer {make_token(member, *(roles or (Role.MEMBER,)))}", "Accept-Language": "ru"}
         async with httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://test") as client:
             return await client.get("/api/notification/v1/letters", headers=headers, params=params)
@@ -205,5 +205,5 @@ class TestDeliveryUpcast:
             "application": str(UUID(int=2)),
             "at": "2019-12-01T00:00:00Z",
         }
-        Delivery.Attempted.upcast_v1_v2(data)
+        EmailDelivery.Attempted.upcast_v1_v2(data)
         assert (data["subject"], data["member"], "application" in data) == (str(UUID(int=2)), None, False)

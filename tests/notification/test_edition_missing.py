@@ -6,7 +6,7 @@ from uuid import uuid4
 import httpx
 import pytest
 
-from services.notification.main import notification_app
+from services.notification.main import create_notification_app
 from shared.identity.roles import Role
 from shared.procedure.act import Edition
 from shared.procedure.editions import to_published_edition
@@ -40,7 +40,7 @@ class TestMissingEdition:
     async def test_command_for_a_case_without_its_edition_gets_retry_after(
         self, harness: NotificationHarness, case_without_edition: CaseStory
     ) -> None:
-        app = notification_app(harness.node, SIGNING_KEY.public_key(), SECRET)
+        app = create_notification_app(harness.node, SIGNING_KEY.public_key(), SECRET)
         headers = {
             "Authorization": f"Bearer {make_token(uuid4(), Role.CHANCELLERY, provider=PROVIDER)}",
             "Idempotency-Key": str(uuid4()),

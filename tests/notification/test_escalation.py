@@ -8,7 +8,7 @@ import pytest
 
 from services.notification.deadline.rules import load_escalation_rules
 from services.notification.notice.handlers import notify_applicant
-from services.notification.queues.sweep import escalate_overdue
+from services.notification.queues.sweep import escalate_overdue_actions
 from shared.contracts.case import CaseSuspended
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.store.event_store import AppendBatch, EventRow
@@ -18,7 +18,7 @@ from tests.notification.story import DOCUMENT_ISSUER, ON_PAPER, CaseStory, advan
 
 # The check is due on Wednesday 27 November 18:30: 2 working days from Monday 10:10.
 DUE = utc(11, 27, 12, 30)
-AFTER_GRACE = DUE + load_escalation_rules().grace + timedelta(seconds=1)
+AFTER_GRACE = DUE + load_escalation_rules().grace_period + timedelta(seconds=1)
 
 
 async def escalation_events(harness: NotificationHarness, story: CaseStory) -> list[EventRow]:
@@ -36,62 +36,62 @@ class TestOverdueCheck:
     async def test_overdue_action_is_escalated_to_the_head_once(
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        assert await escalate_overdue(harness.node) == 1
-        assert await escalate_overdue(harness.node) == 0
+        assert await escalate_overdue_actions(harness.node) == 1
+        assert await escalate_overdue_actions(harness.node) == 0
         [row] = await escalation_events(harness, story)
         data = json.loads(row.data)
         assert (row.type, data["action"], data["escalated_step"]) == ("ActionEscalated", "check", "check")
         assert (data["due"], data["to"]) == ("2019-11-27T12:30:00Z", "head")
-        assert await escalate_overdue(harness.node) == 0
+        assert await escalate_overdue_actions(harness.node) == 0
 
     async def test_escalation_is_shown_in_cabinet_and_queue(
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        await escalate_overdue(harness.node)
+        await escalate_overdue_actions(harness.node)
         [opened] = (await harness.cabinet_state(story))["open"]
         assert opened["escalated"]
         assert await harness.store.pool.fetchval("select escalated from views.queue where subject = $1", story.subject)
 
     async def test_concurrent_rounds_escalate_once(self, harness: NotificationHarness, story: CaseStory) -> None:
-        await asyncio.gather(*(escalate_overdue(harness.node) for _ in range(4)))
+        await asyncio.gather(*(escalate_overdue_actions(harness.node) for _ in range(4)))
         assert len(await escalation_events(harness, story)) == 1
 
     async def test_no_escalation_within_the_grace_period(self, harness: NotificationHarness, story: CaseStory) -> None:
         harness.clock.at = AFTER_GRACE - timedelta(seconds=1)
-        assert await escalate_overdue(harness.node) == 0
+        assert await escalate_overdue_actions(harness.node) == 0
 
     async def test_no_escalation_while_another_services_events_are_delayed(
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        lagging = datetime.now(UTC) - load_escalation_rules().grace - timedelta(minutes=1)
+        lagging = datetime.now(UTC) - load_escalation_rules().grace_period - timedelta(minutes=1)
         await advance_watermarks(harness.store, lagging)
-        assert await escalate_overdue(harness.node) == 0
+        assert await escalate_overdue_actions(harness.node) == 0
         assert await escalation_events(harness, story) == []
 
     async def test_no_escalation_while_a_service_has_no_watermark(
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
         await harness.store.pool.execute("delete from watermarks where source = 'commission'")
-        assert await escalate_overdue(harness.node) == 0
+        assert await escalate_overdue_actions(harness.node) == 0
 
     async def test_unreadable_case_does_not_block_other_escalations(
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
         await insert_orphan_task(harness, DUE - timedelta(days=9))
-        assert await escalate_overdue(harness.node) == 1
+        assert await escalate_overdue_actions(harness.node) == 1
         assert len(await escalation_events(harness, story)) == 1
 
     async def test_timely_check_that_arrives_late_withdraws_the_escalation(
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        await escalate_overdue(harness.node)
+        await escalate_overdue_actions(harness.node)
         await harness.wait_until_idle()
         await story.admit(utc(11, 27, 12, 30))
         assert [f.type for f in await escalation_events(harness, story)] == ["ActionEscalated", "EscalationWithdrawn"]
         assert not (await harness.cabinet_state(story))["open"][0]["escalated"]
 
     async def test_late_check_keeps_the_escalation(self, harness: NotificationHarness, story: CaseStory) -> None:
-        await escalate_overdue(harness.node)
+        await escalate_overdue_actions(harness.node)
         await harness.wait_until_idle()
         await story.admit(utc(11, 27, 12, 31))
         assert [f.type for f in await escalation_events(harness, story)] == ["ActionEscalated"]
@@ -111,7 +111,7 @@ class TestMovedDeadline:
         await harness.wait_until_idle()
         harness.clock.at = AFTER_GRACE
         await advance_watermarks(harness.store)
-        await escalate_overdue(harness.node)
+        await escalate_overdue_actions(harness.node)
         await harness.wait_until_idle()
         until, reason = utc(11, 28, 12, 30), story.personal("Сот шешімі күтілуде.")
         await story.add_event("intake", CaseSuspended(happened_at=utc(11, 26, 4), until=until, reason=reason))
@@ -129,12 +129,12 @@ class TestMovedDeadline:
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
         await harness.wait_until_idle()
-        harness.clock.at = utc(12, 3, 12, 30) + load_escalation_rules().grace
-        assert await escalate_overdue(harness.node) == 0
+        harness.clock.at = utc(12, 3, 12, 30) + load_escalation_rules().grace_period
+        assert await escalate_overdue_actions(harness.node) == 0
         harness.clock.at += timedelta(seconds=1)
-        assert await escalate_overdue(harness.node) == 1
+        assert await escalate_overdue_actions(harness.node) == 1
         await harness.wait_until_idle()
-        assert await escalate_overdue(harness.node) == 0
+        assert await escalate_overdue_actions(harness.node) == 0
         assert [f.type for f in await escalation_events(harness, story)] == [
             "ActionEscalated", "EscalationWithdrawn", "ActionEscalated",
         ]  # fmt: skip
@@ -167,8 +167,8 @@ class TestManyOverdueCases:
         await insert_orphan_task(harness, DUE)
         harness.clock.at = AFTER_GRACE
         await advance_watermarks(harness.store)
-        await asyncio.gather(escalate_overdue(harness.node), escalate_overdue(harness.node))
-        await escalate_overdue(harness.node)
+        await asyncio.gather(escalate_overdue_actions(harness.node), escalate_overdue_actions(harness.node))
+        await escalate_overdue_actions(harness.node)
         assert [len(await escalation_events(harness, case_story)) for case_story in stories] == [1] * 5
 
 
@@ -191,7 +191,7 @@ class TestFailedWrite:
             await append(batch)
 
         monkeypatch.setattr(harness.store, "append", refuse_one)
-        assert await escalate_overdue(harness.node) == 2
+        assert await escalate_overdue_actions(harness.node) == 2
         assert [len(await escalation_events(harness, case_story)) for case_story in stories] == [1, 0, 1]
 
 
@@ -215,7 +215,7 @@ class TestCancelledSitting:
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
         await self.schedule_then_cancel(harness, story, utc(11, 27, 12, 30))
-        assert await escalate_overdue(harness.node) == 0
+        assert await escalate_overdue_actions(harness.node) == 0
         [opened] = (await harness.cabinet_state(story, "en", harness.clock.at))["open"]
         assert (opened["step"], opened["due"]) == ("convene", "2019-11-27T18:30:00+06:00")
         assert (opened["once_in_time"], opened["overdue"]) == (True, False)
@@ -224,7 +224,7 @@ class TestCancelledSitting:
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
         await self.schedule_then_cancel(harness, story, utc(11, 27, 12, 31))
-        assert await escalate_overdue(harness.node) == 1
+        assert await escalate_overdue_actions(harness.node) == 1
         [opened] = (await harness.cabinet_state(story, "en", harness.clock.at))["open"]
         assert (opened["once_in_time"], opened["overdue"]) == (False, True)
 
@@ -233,7 +233,7 @@ class TestCancelledSitting:
     ) -> None:
         harness.clock.at = utc(12, 3, 5)
         await advance_watermarks(harness.store)
-        assert await escalate_overdue(harness.node) == 1
+        assert await escalate_overdue_actions(harness.node) == 1
         story.hold_back_events = True
         convening, cancelling = await story.schedule(), await story.unschedule(utc(12, 3, 4))
         await story.deliver(convening, cancelling)
@@ -257,6 +257,6 @@ class TestPartlySignedContract:
         # 10 working days from Monday 9 December; 16 and 17 were holidays: Wednesday 25 December
         harness.clock.at = utc(12, 25, 12, 36)
         await advance_watermarks(harness.store)
-        assert await escalate_overdue(harness.node) == 1
+        assert await escalate_overdue_actions(harness.node) == 1
         [opened] = (await harness.cabinet_state(story))["open"]
         assert (opened["missing"], opened["once_in_time"]) == (["financial-agency", "applicant"], False)

@@ -5,8 +5,12 @@ from uuid import UUID
 
 import pytest
 
-from services.notification.convocation.letters import Letter, SittingEvent, derive_letters
-from services.notification.convocation.rules import load_convocation_rules
+from services.notification.convocation.letters import (
+    LetterToCommissionMember,
+    SittingEvent,
+    derive_letters_about_sitting,
+)
+from services.notification.convocation.rules import load_sitting_reminder_settings
 from shared.contracts.commission import SittingCancelled, SittingScheduled
 from tests.notification.story import ASEL, BODY, BOLAT, DANA, utc
 
@@ -28,11 +32,11 @@ def cancelled_event(at: datetime) -> SittingCancelled:
     return SittingCancelled(happened_at=at, reason="Жылу жоқ.")
 
 
-def letters_for(*bodies: SittingScheduled | SittingCancelled) -> list[Letter]:
-    return derive_letters([SittingEvent(UUID(int=n), n, body) for n, body in enumerate(bodies, 1)], DAY)
+def letters_for(*bodies: SittingScheduled | SittingCancelled) -> list[LetterToCommissionMember]:
+    return derive_letters_about_sitting([SittingEvent(UUID(int=n), n, body) for n, body in enumerate(bodies, 1)], DAY)
 
 
-def summarise(derived: list[Letter]) -> list[tuple[UUID, str, datetime]]:
+def summarise(derived: list[LetterToCommissionMember]) -> list[tuple[UUID, str, datetime]]:
     """Return (member, template, time) for each letter, in order of time."""
     return sorted(((x.member, x.template, x.goes_at) for x in derived), key=lambda s: (s[2], s[0].int, s[1]))
 
@@ -157,10 +161,10 @@ class TestVersionGap:
             SittingEvent(UUID(int=1), 1, scheduled_event(CONVENED_AT, ASEL)),
             SittingEvent(UUID(int=3), 3, cancelled_event(utc(12, 3, 4))),
         )
-        assert derive_letters([first, third], DAY) == derive_letters([first], DAY)
-        assert derive_letters([third], DAY) == []
+        assert derive_letters_about_sitting([first, third], DAY) == derive_letters_about_sitting([first], DAY)
+        assert derive_letters_about_sitting([third], DAY) == []
 
 
 def test_reminder_lead_is_one_day_and_marked_assumed() -> None:
-    assert load_convocation_rules().assumed
-    assert load_convocation_rules().reminder_lead == DAY
+    assert load_sitting_reminder_settings().assumed
+    assert load_sitting_reminder_settings().reminder_lead_time == DAY

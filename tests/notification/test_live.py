@@ -16,10 +16,10 @@ from httpx import AsyncClient
 from websockets.asyncio.client import ClientConnection, connect
 
 from services.notification.cabinet import live, projections
-from services.notification.cabinet.dispatch import Dispatcher
-from services.notification.cabinet.projections import CabinetRow
-from services.notification.cabinet.schemas import State, render_state
-from services.notification.main import cabinet_app
+from services.notification.cabinet.dispatch import ApplicationUpdatesDispatcher
+from services.notification.cabinet.projections import ApplicationStateRow
+from services.notification.cabinet.schemas import State, render_application_state
+from services.notification.main import create_applicant_cabinet_app
 from shared.identity.roles import Role
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.store.event_store import EventStore, GlobalPosition
@@ -41,7 +41,7 @@ class CabinetServer:
     """The cabinet app running on a local port, with its dispatcher exposed for inspection."""
 
     port: int
-    dispatcher: Dispatcher
+    dispatcher: ApplicationUpdatesDispatcher
 
     @asynccontextmanager
     async def open_socket(self, **hello: str) -> AsyncIterator[ClientConnection]:
@@ -53,7 +53,7 @@ class CabinetServer:
 
 @asynccontextmanager
 async def serve_cabinet(harness: NotificationHarness, settings: LiveSettings) -> AsyncIterator[CabinetServer]:
-    app = cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET)
+    app = create_applicant_cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET)
     app.state.sockets = settings
     listener = socket.create_server(("127.0.0.1", 0))
     server = uvicorn.Server(uvicorn.Config(app, log_config=None, lifespan="off", timeout_graceful_shutdown=5))
@@ -112,13 +112,13 @@ class TestLiveCabinet:
     ) -> None:
         rendered_versions: list[int] = []
 
-        def counting_render(row: CabinetRow, language: Language, now: datetime) -> str:
+        def counting_render(row: ApplicationStateRow, language: Language, now: datetime) -> str:
             rendered_versions.append(row.version)
-            return render_state(row, language, now)
+            return render_application_state(row, language, now)
 
         async with server.open_socket() as first, server.open_socket() as other:
             assert await receive_frame(first) == await receive_frame(other)
-            monkeypatch.setattr(live, "render_state", counting_render)
+            monkeypatch.setattr(live, "render_application_state", counting_render)
             await story.admit()
             newest = [await read_until_version(ws, version=3) for ws in (first, other)]
         assert newest[0] == newest[1]
@@ -181,11 +181,11 @@ class TestLiveCabinet:
     async def test_dispatcher_survives_a_read_error(
         self, server: CabinetServer, story: CaseStory, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        real_fetch, failed = projections.fetch_changes, 0
+        real_fetch, failed = projections.fetch_changed_applications, 0
 
         async def fail_once(
             store: EventStore, after: GlobalPosition, now: datetime
-        ) -> tuple[list[CabinetRow], GlobalPosition]:
+        ) -> tuple[list[ApplicationStateRow], GlobalPosition]:
             nonlocal failed
             failed += 1
             if failed == 1:
@@ -194,7 +194,7 @@ class TestLiveCabinet:
 
         async with server.open_socket() as ws:
             await receive_frame(ws)
-            monkeypatch.setattr(projections, "fetch_changes", fail_once)
+            monkeypatch.setattr(projections, "fetch_changed_applications", fail_once)
             await story.admit()
             assert (await receive_frame(ws))["version"] > 1
         assert failed > 1

@@ -5,7 +5,7 @@ from uuid import UUID
 
 import pytest
 
-from services.notification.main import notification_app
+from services.notification.main import create_notification_app
 from services.notification.queues import live, my_work
 from shared.identity.roles import Role
 from shared.web.live_socket import LiveSettings
@@ -20,7 +20,7 @@ SOCKET_PATH = "/api/notification/v1/work/live"
 @pytest.fixture
 def app(harness, monkeypatch):
     monkeypatch.setattr(live, "MIN_UPDATE_INTERVAL_SECONDS", 0.01)
-    app_under_test = notification_app(harness.node, SIGNING_KEY.public_key(), SECRET)
+    app_under_test = create_notification_app(harness.node, SIGNING_KEY.public_key(), SECRET)
     app_under_test.state.sockets = LiveSettings(heartbeat_seconds=0.2)
     return app_under_test
 

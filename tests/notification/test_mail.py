@@ -10,9 +10,9 @@ from uuid import UUID, uuid4
 import pytest
 
 from services.notification.mail.deliver import send_pending_mail
-from services.notification.mail.domain import Delivery
-from services.notification.mail.projections import MAIL
-from services.notification.mail.rules import load_mail_rules
+from services.notification.mail.domain import EmailDelivery
+from services.notification.mail.projections import PENDING_MAIL_PROJECTION
+from services.notification.mail.rules import load_mail_retry_settings
 from services.notification.mail.smtp import MailServerUnavailable
 from services.notification.main import MAIL_SOURCES
 from services.notification.settings import MailSettings
@@ -42,7 +42,7 @@ async def run_mail_round(
 ) -> int:
     """Run one round of the mail loop, `after` from now, and return the number of attempts."""
     await harness.wait_until_idle()
-    await rebuild_read_model(Projector(MAIL, harness.store, harness.vault))
+    await rebuild_read_model(Projector(PENDING_MAIL_PROJECTION, harness.store, harness.vault))
     settings = MailSettings(host="127.0.0.1", port=smtp.port, sender="cabinet@reglament.example")
     return await send_pending_mail(harness.node, settings, MAIL_SOURCES, datetime.now(UTC) + after, not_before)
 
@@ -232,23 +232,25 @@ class TestApplicantEmail:
 class TestDeliveryAggregate:
     """The retry delays are 15, 30, 60, 240 and 720 minutes."""
 
-    def new_delivery(self) -> Delivery:
-        return Delivery(UUID(int=1), UUID(int=2), None, FIRST_ATTEMPT_AT)
+    def new_delivery(self) -> EmailDelivery:
+        return EmailDelivery(UUID(int=1), UUID(int=2), None, FIRST_ATTEMPT_AT)
 
     def test_attempt_without_an_outcome_is_counted_and_retried(self) -> None:
         delivery = self.new_delivery()
-        assert not delivery.attempt(FIRST_ATTEMPT_AT + timedelta(minutes=14, seconds=59), load_mail_rules())
-        assert delivery.attempt(FIRST_ATTEMPT_AT + timedelta(minutes=15), load_mail_rules())
+        assert not delivery.start_delivery_attempt(
+            FIRST_ATTEMPT_AT + timedelta(minutes=14, seconds=59), load_mail_retry_settings()
+        )
+        assert delivery.start_delivery_attempt(FIRST_ATTEMPT_AT + timedelta(minutes=15), load_mail_retry_settings())
         assert delivery.attempts == 2
 
     def test_delivery_is_given_up_after_the_sixth_attempt(self) -> None:
         delivery, at = self.new_delivery(), FIRST_ATTEMPT_AT
         for minutes in (15, 30, 60, 240, 720):
-            delivery.fail("refused-451", at, load_mail_rules(), permanent=False)
+            delivery.record_failed_attempt("refused-451", at, load_mail_retry_settings(), permanent=False)
             assert not delivery.over
             at += timedelta(minutes=minutes)
-            assert delivery.attempt(at, load_mail_rules())
-        delivery.fail("refused-451", at, load_mail_rules(), permanent=False)
+            assert delivery.start_delivery_attempt(at, load_mail_retry_settings())
+        delivery.record_failed_attempt("refused-451", at, load_mail_retry_settings(), permanent=False)
         assert delivery.over
         assert delivery.reason == "refused-451"
 
@@ -256,16 +258,16 @@ class TestDeliveryAggregate:
         delivery, at = self.new_delivery(), FIRST_ATTEMPT_AT
         for minutes in (15, 30, 60, 240, 720):
             at += timedelta(minutes=minutes)
-            assert delivery.attempt(at, load_mail_rules())
-        assert not delivery.attempt(at + timedelta(minutes=719), load_mail_rules())
+            assert delivery.start_delivery_attempt(at, load_mail_retry_settings())
+        assert not delivery.start_delivery_attempt(at + timedelta(minutes=719), load_mail_retry_settings())
         assert not delivery.over
-        assert not delivery.attempt(at + timedelta(minutes=720), load_mail_rules())
+        assert not delivery.start_delivery_attempt(at + timedelta(minutes=720), load_mail_retry_settings())
         assert (delivery.outcome, delivery.reason, delivery.attempts) == ("given-up", "no-outcome", 6)
 
     def test_delivered_email_ignores_a_later_failure(self) -> None:
         delivery = self.new_delivery()
-        delivery.deliver(FIRST_ATTEMPT_AT)
-        delivery.fail("late", FIRST_ATTEMPT_AT, load_mail_rules(), permanent=True)
+        delivery.mark_delivered(FIRST_ATTEMPT_AT)
+        delivery.record_failed_attempt("late", FIRST_ATTEMPT_AT, load_mail_retry_settings(), permanent=True)
         assert delivery.reason is None
 
 

@@ -8,13 +8,13 @@ import pytest
 from shared.procedure.basics import Names
 from shared.procedure.editions import load_all_editions
 from shared.procedure.kinds import STEP_KINDS
-from shared.procedure.messages import BuiltInMessageText, built_in_messages, check_message_text
+from shared.procedure.messages import BuiltInMessageText, check_message_text, load_built_in_messages
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import load_display_names
 
 SENTENCES = [
     pytest.param(text, id=f"{code}-{part}")
-    for code, message in built_in_messages().items()
+    for code, message in load_built_in_messages().items()
     for part, text in (("title", message.title), ("text", message.text))
 ]
 
@@ -35,7 +35,7 @@ class TestMessageText:
         assert not any(re.search(r"\}[\w’'-]|\w\{", getattr(text, language)) for language in LANGUAGES)
 
 
-@pytest.mark.parametrize(("code", "message"), built_in_messages().items(), ids=list(built_in_messages()))
+@pytest.mark.parametrize(("code", "message"), load_built_in_messages().items(), ids=list(load_built_in_messages()))
 class TestBuiltInMessage:
     def test_built_in_message_uses_only_its_declared_placeholders(self, code: str, message: BuiltInMessageText) -> None:
         assert list(check_message_text(code, message)) == []
@@ -59,4 +59,4 @@ class TestNoticeTemplates:
                 [after.outcome] if after.outcome else STEP_KINDS[procedure.steps[after.step][1].kind].outcomes
             )
         }
-        assert templates <= built_in_messages().keys()
+        assert templates <= load_built_in_messages().keys()

@@ -6,9 +6,9 @@ from uuid import UUID
 import httpx
 import pytest
 
-from services.notification.main import notification_app
+from services.notification.main import create_notification_app
 from services.notification.queues import projections
-from services.notification.queues.sweep import escalate_overdue
+from services.notification.queues.sweep import escalate_overdue_actions
 from shared.contracts.intake import Absence, AbsencesRecorded, ExecutorAssigned, OfficialNamed
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
@@ -22,7 +22,7 @@ CHECK_TITLE = "Checking the documents"
 @pytest.fixture
 async def get_work(harness):
     """A function that fetches the task list of an account with the given roles."""
-    transport = httpx.ASGITransport(notification_app(harness.node, SIGNING_KEY.public_key(), SECRET))
+    transport = httpx.ASGITransport(create_notification_app(harness.node, SIGNING_KEY.public_key(), SECRET))
     async with httpx.AsyncClient(transport=transport, base_url="http://test") as http:
 
         async def read(account, *roles, provider=PROVIDER, **params):
@@ -75,14 +75,14 @@ async def test_today_filter_uses_the_local_date_not_utc(harness, get_work, two_o
 async def test_tasks_of_several_roles_form_one_list(harness, get_work, two_open_checks):
     harness.clock.at = utc(11, 27, 12, 36)
     await advance_watermarks(harness.store)
-    await escalate_overdue(harness.node)
+    await escalate_overdue_actions(harness.node)
     await harness.wait_until_idle()
     assert due_days(await get_work(ERLAN, Role.HEAD)) == ["27"]
     assert due_days(await get_work(ERLAN, Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY)) == ["27", "28"]
 
 
 async def test_task_count_is_capped(get_work, two_open_checks, monkeypatch):
-    monkeypatch.setattr(projections, "MAX_COUNT", 1)
+    monkeypatch.setattr(projections, "MAX_TASKS_TO_COUNT", 1)
     assert (await get_work(ERLAN, Role.EXECUTOR))["counts"]["all"] == 1
 
 
@@ -121,7 +121,7 @@ class TestAbsentExecutor:
     async def test_head_sees_the_assignee_of_an_escalated_task(self, harness, get_work):
         harness.clock.at = utc(11, 28, 12, 36)
         await advance_watermarks(harness.store)
-        await escalate_overdue(harness.node)
+        await escalate_overdue_actions(harness.node)
         await harness.wait_until_idle()
         holders = [item["holder"] for item in (await get_work(GULNAR, Role.HEAD))["items"]]
         assert holders == [{"account": str(ERLAN), "name": "Ерлан Сағатов"}, None]

@@ -7,11 +7,11 @@ import pytest
 
 from services.notification.mail.deliver import send_pending_mail
 from services.notification.new_work import mails, projections
-from services.notification.new_work.projections import CORRESPONDENTS
-from services.notification.new_work.rules import load_new_work_rules
-from services.notification.queues.sweep import escalate_overdue
+from services.notification.new_work.projections import EMAIL_RECIPIENTS_PROJECTION
+from services.notification.new_work.rules import load_new_tasks_email_settings
+from services.notification.queues.sweep import escalate_overdue_actions
 from services.notification.settings import MailSettings
-from shared.calendar.today import DEFAULT_ZONE
+from shared.calendar.today import DEFAULT_TIME_ZONE
 from shared.contracts.intake import Absence, AbsencesRecorded, ContactGiven, ExecutorAssigned, Office, OfficialNamed
 from shared.contracts.personal import Personal
 from shared.kernel.projections.projection import Projector
@@ -25,11 +25,13 @@ ONE_DAY = timedelta(days=1)
 
 @pytest.fixture(autouse=True)
 def midday_without_propagation_delay(monkeypatch):
-    monkeypatch.setattr(mails, "PROPAGATION_DELAY", timedelta())
-    begins = (datetime.now(DEFAULT_ZONE).hour + 12) % 24
+    monkeypatch.setattr(mails, "EVENT_PROPAGATION_DELAY", timedelta())
+    begins = (datetime.now(DEFAULT_TIME_ZONE).hour + 12) % 24
     for module in (mails, projections):
         monkeypatch.setattr(
-            module, "load_new_work_rules", lambda: load_new_work_rules().model_copy(update={"day_begins": begins})
+            module,
+            "load_new_tasks_email_settings",
+            lambda: load_new_tasks_email_settings().model_copy(update={"day_begins": begins}),
         )
 
 
@@ -67,7 +69,7 @@ async def run_mail_round(harness, smtp):
     async def run(after=timedelta()):
         await harness.wait_until_idle()
         await advance_watermarks(harness.store, datetime.now(UTC) + ONE_DAY * 3)
-        await rebuild_read_model(Projector(CORRESPONDENTS, harness.store, harness.vault))
+        await rebuild_read_model(Projector(EMAIL_RECIPIENTS_PROJECTION, harness.store, harness.vault))
         settings, seen = MailSettings(host="127.0.0.1", port=smtp.port), len(smtp.accepted)
         await send_pending_mail(harness.node, settings, (mails.iter_pending_mail,), datetime.now(UTC) + after)
         return [(mail["To"], mail["Subject"]) for mail in smtp.accepted[seen:]]
@@ -113,8 +115,8 @@ async def test_task_that_arrives_at_night_is_emailed_in_the_morning(story, add_o
 
 
 async def test_email_lists_only_the_most_urgent_tasks(harness, add_official, run_mail_round, smtp, story, monkeypatch):
-    few = mails.load_new_work_rules().model_copy(update={"named": 1})
-    monkeypatch.setattr(mails, "load_new_work_rules", lambda: few)
+    few = mails.load_new_tasks_email_settings().model_copy(update={"named": 1})
+    monkeypatch.setattr(mails, "load_new_tasks_email_settings", lambda: few)
     await add_official(ERLAN, "executor", "en")
     await story.register()
     await (await harness.new_story()).register(shift=timedelta(days=1))
@@ -143,7 +145,7 @@ async def test_head_is_emailed_about_escalated_tasks(harness, story, add_officia
     await story.register()
     assert await run_mail_round() == []
     harness.clock.at = utc(11, 27, 12, 36)
-    await escalate_overdue(harness.node)
+    await escalate_overdue_actions(harness.node)
     assert await run_mail_round() == [("head@example.kz", "Вас ждёт новая работа: 1")]
     assert "18:30. Просрочено." in smtp.accepted[0].get_content()
 
@@ -155,7 +157,7 @@ async def test_head_is_emailed_again_when_their_own_task_is_escalated(
     await story.register()
     assert len(await run_mail_round()) == 1
     harness.clock.at = utc(11, 27, 12, 36)
-    await escalate_overdue(harness.node)
+    await escalate_overdue_actions(harness.node)
     assert len(await run_mail_round(ONE_DAY)) == 1
     assert "Просрочено." in smtp.accepted[1].get_content()
 
@@ -194,11 +196,11 @@ async def test_no_new_work_email_while_another_services_events_are_delayed(
     async def never_caught_up(*_):
         return False
 
-    monkeypatch.setattr(mails, "are_sources_caught_up", never_caught_up)
+    monkeypatch.setattr(mails, "have_other_services_events_arrived", never_caught_up)
     assert await run_mail_round() == []
 
 
 @pytest.mark.parametrize(("hour", "day"), [(7, 1), (8, 2), (23, 2)])
 def test_mailing_day_starts_at_eight_in_the_morning(hour, day):
-    now = datetime(2030, 1, 2, hour, 30, tzinfo=DEFAULT_ZONE)
-    assert load_new_work_rules().mailing_day_start(now) == datetime(2030, 1, day, 8, tzinfo=DEFAULT_ZONE)
+    now = datetime(2030, 1, 2, hour, 30, tzinfo=DEFAULT_TIME_ZONE)
+    assert load_new_tasks_email_settings().mailing_day_start(now) == datetime(2030, 1, day, 8, tzinfo=DEFAULT_TIME_ZONE)

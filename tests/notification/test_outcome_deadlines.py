@@ -8,7 +8,7 @@ from uuid import UUID
 
 import pytest
 
-from services.notification.deadline.domain import find_new_escalations, find_wrong_escalations
+from services.notification.deadline.domain import find_escalations_to_withdraw, find_new_escalations
 from services.notification.deadline.rules import load_escalation_rules
 from shared.case.case import Case
 from shared.case.events import CaseEvent
@@ -55,7 +55,7 @@ class AssignedCase:
         self.events.append(CaseEvent(UUID(int=len(self.events) + 1), source, version, body.name(), body))
 
     def complete_step(self, step: str, when: datetime, outcome: str = "done") -> StepDone:
-        done = self.case.build_step_done(step, at=when, outcome=outcome)
+        done = self.case.build_step_completion_data(step, at=when, outcome=outcome)
         self.add_event(CaseFact(happened_at=when, step=done))
         return done
 
@@ -77,7 +77,7 @@ class TestEarlierRefusalDeadline:
         assert AssignedCase(procedure).outcome_deadlines() == [("отказ", "06 18:30")]
 
     def test_expired_refusal_deadline_is_escalated_once(self, procedure: str) -> None:
-        case, over = AssignedCase(procedure), november_time(6, 18, 30) + load_escalation_rules().grace
+        case, over = AssignedCase(procedure), november_time(6, 18, 30) + load_escalation_rules().grace_period
         assert case.escalate(over) == []
         [escalated] = case.escalate(over + timedelta(seconds=1))
         assert (escalated.action, escalated.outcome, escalated.due, escalated.to) == (
@@ -92,13 +92,13 @@ class TestEarlierRefusalDeadline:
         case = AssignedCase(procedure)
         case.escalate(november_time(7, 10))
         case.complete_step("check", november_time(7, 11), "admitted")
-        assert list(find_wrong_escalations(case.case, november_time(7, 12))) == []
+        assert list(find_escalations_to_withdraw(case.case, november_time(7, 12))) == []
 
     def test_timely_refusal_recorded_late_withdraws_the_escalation(self, procedure: str) -> None:
         case = AssignedCase(procedure)
         case.escalate(november_time(7, 10))
         case.complete_step("check", november_time(6, 18, 30), "refused")
-        [withdrawn] = find_wrong_escalations(case.case, november_time(7, 12))
+        [withdrawn] = find_escalations_to_withdraw(case.case, november_time(7, 12))
         assert (withdrawn.why, withdrawn.outcome) == ("done-in-time", "refused")
 
 

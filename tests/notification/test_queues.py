@@ -7,10 +7,10 @@ from uuid import UUID, uuid4
 import httpx
 import pytest
 
-from services.notification.main import notification_app
+from services.notification.main import create_notification_app
 from services.notification.notice.handlers import notify_applicant
-from services.notification.queues.projections import queue_role
-from services.notification.queues.sweep import escalate_overdue
+from services.notification.queues.projections import get_role_responsible_for_task
+from services.notification.queues.sweep import escalate_overdue_actions
 from shared.contracts.intake import Absence, AbsencesRecorded, ContactGiven, ExecutorAssigned
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
@@ -34,7 +34,7 @@ EXECUTOR = UUID(int=92)
 
 @pytest.fixture
 async def api_client(harness: NotificationHarness) -> AsyncIterator[httpx.AsyncClient]:
-    app = notification_app(harness.node, SIGNING_KEY.public_key(), SECRET)
+    app = create_notification_app(harness.node, SIGNING_KEY.public_key(), SECRET)
     async with httpx.AsyncClient(
         transport=httpx.ASGITransport(app), base_url="http://test/api/notification/v1"
     ) as client:
@@ -126,7 +126,7 @@ class TestEscalatedTask:
         self, api_client: httpx.AsyncClient, harness: NotificationHarness
     ) -> None:
         assert await self.list_queue(api_client, Role.HEAD) == []
-        await escalate_overdue(harness.node)
+        await escalate_overdue_actions(harness.node)
         await harness.wait_until_idle()
         assert await self.list_queue(api_client, Role.HEAD) == [("check", "executor")]
         assert await self.list_queue(api_client, Role.EXECUTOR) == [("check", "executor")]
@@ -134,7 +134,7 @@ class TestEscalatedTask:
     async def test_escalated_task_is_hidden_from_other_roles_and_providers(
         self, api_client: httpx.AsyncClient, harness: NotificationHarness
     ) -> None:
-        await escalate_overdue(harness.node)
+        await escalate_overdue_actions(harness.node)
         await harness.wait_until_idle()
         assert await self.list_queue(api_client, Role.SECRETARY) == []
         assert await self.list_queue(api_client, Role.HEAD, "elsewhere") == []
@@ -166,8 +166,8 @@ class TestReopenedTask:
 class TestQueueRole:
     def test_examination_goes_to_the_institutes_head_until_experts_are_named(self) -> None:
         step = Step.model_validate({"kind": "examine", "role": "institute-expert", "after": ["send"]})
-        assert queue_role(step, "", "paper") == Role.INSTITUTE_HEAD
-        assert queue_role(step, str(ASEL), "paper") == Role.INSTITUTE_EXPERT
+        assert get_role_responsible_for_task(step, "", "paper") == Role.INSTITUTE_HEAD
+        assert get_role_responsible_for_task(step, str(ASEL), "paper") == Role.INSTITUTE_EXPERT
 
     @pytest.mark.parametrize(
         ("part", "channel", "role"),
@@ -185,7 +185,7 @@ class TestQueueRole:
         self, part: str, channel: str, role: Role
     ) -> None:
         step = Step.model_validate({"kind": "sign-contract", "role": "secretary", "after": ["notify"]})
-        assert queue_role(step, part, channel) == role
+        assert get_role_responsible_for_task(step, part, channel) == role
 
 
 class TestProtocolSigningTasks:

@@ -7,15 +7,15 @@ from uuid import UUID, uuid4
 import httpx
 import pytest
 
-from services.notification.main import cabinet_app
-from services.notification.received.projections import fetch_benefits
+from services.notification.main import create_applicant_cabinet_app
+from services.notification.received.projections import fetch_benefits_of_person
 from shared.contracts.commission import Giving
 from shared.contracts.common import PublicFact
 from shared.contracts.people import ListedPerson, PeopleGranted, PeopleListed, part_of
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.store.event_store import NewEventRow
-from shared.transport.inbox_insert import insert_copies
+from shared.transport.inbox_insert import insert_event_copies
 from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
 
 EVENT_TIME = datetime(2016, 4, 20, 5, tzinfo=UTC)
@@ -53,7 +53,7 @@ class BeneficiaryListPart:
             uuid4(), f"{source}:{subject}", 1, subject, event.name(), data, "{}", datetime.now(UTC), source
         )
         async with self.harness.store.pool.acquire() as connection, connection.transaction():
-            await insert_copies(connection, [row])
+            await insert_event_copies(connection, [row])
         self.harness.store.notify_commit()
         await self.harness.wait_until_idle()
 
@@ -69,15 +69,15 @@ async def test_benefit_appears_when_the_list_arrives_after_its_approval(
     harness: NotificationHarness, list_part: BeneficiaryListPart
 ) -> None:
     await list_part.publish_grant()
-    assert await fetch_benefits(harness.store, list_part.person) == []
+    assert await fetch_benefits_of_person(harness.store, list_part.person) == []
     await list_part.publish_list()
-    [row] = await fetch_benefits(harness.store, list_part.person)
+    [row] = await fetch_benefits_of_person(harness.store, list_part.person)
     assert row["day"] == date(2016, 5, 9)
 
 
 @pytest.fixture
 async def cabinet_client(harness: NotificationHarness) -> AsyncIterator[httpx.AsyncClient]:
-    app = cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET)
+    app = create_applicant_cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET)
     async with httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://test/api/cabinet/v1") as client:
         yield client
 

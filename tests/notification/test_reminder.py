@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 from typing import cast
 from uuid import UUID
 
-from services.notification.deadline.reminders import find_due_reminders, reminder_time
+from services.notification.deadline.reminders import find_due_reminders, get_step_reminder_time
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.contracts.intake import ApplicationRegistered
@@ -69,4 +69,4 @@ class TestShortTimeLimit:
         published = load_all_editions()["karaganda-2019/new-business-ideas"]
         case = Case("notification", str(UUID(int=1)), builder.events, cast("ApplicationRegistered", None), published)
         [opened] = case.progress.open_steps
-        assert reminder_time(case, opened) is None
+        assert get_step_reminder_time(case, opened) is None

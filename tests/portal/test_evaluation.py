@@ -4,8 +4,8 @@ import httpx
 import pytest
 from starlette.responses import JSONResponse
 
-from services.portal.evaluation.comparison import ComparisonRow, build_body_rows, build_criterion_rows
-from services.portal.evaluation.evaluations import group_by_body
+from services.portal.evaluation.comparison import ScoreComparisonRow, build_criterion_rows, build_state_body_score_rows
+from services.portal.evaluation.evaluations import group_evaluations_by_state_body
 from services.portal.form_signing import FormSigner
 from services.portal.table_errors import TableError, group_table_errors
 from tests.portal.test_pages import fake_token, portal_browser, stub_api
@@ -59,7 +59,8 @@ def test_evaluations_are_grouped_by_body_and_filtered_by_what_they_await(awaits,
     bodies = [{"id": "h", "name": HEALTH}, {"id": "c", "name": CULTURE}]
     evaluations = [{"body": "h", "part": "shares", "awaits": "facts"}, {"body": "h", "part": "llp", "awaits": "answer"}]
     assert [
-        (body["id"], list(by_part)) for body, by_part in group_by_body(bodies, evaluations, awaits, "en")
+        (body["id"], list(by_part))
+        for body, by_part in group_evaluations_by_state_body(bodies, evaluations, awaits, "en")
     ] == expected
 
 
@@ -79,9 +80,9 @@ async def test_evaluations_of_many_bodies_are_paginated():
 def test_bodies_are_compared_by_year_with_their_latest_rank():
     ranked = [("a", HEALTH, 2023, 7, 1), ("b", CULTURE, 2022, 10, 1), ("a", HEALTH, 2022, 9, 2)]
     ranking = [dict(zip(("body", "name", "period", "total", "place"), item, strict=True), max=10) for item in ranked]
-    assert build_body_rows(ranking, "en") == [
-        ComparisonRow("Health", {2023: (7, 10), 2022: (9, 10)}, "a", 1),
-        ComparisonRow("Culture", {2022: (10, 10)}, "b", None),
+    assert build_state_body_score_rows(ranking, "en") == [
+        ScoreComparisonRow("Health", {2023: (7, 10), 2022: (9, 10)}, "a", 1),
+        ScoreComparisonRow("Culture", {2022: (10, 10)}, "b", None),
     ]
 
 
@@ -91,8 +92,8 @@ def test_one_body_is_compared_by_total_and_by_criterion():
         {"period": y, "total": 5 + n, "max": 10, "rows": [{**row, "points": n}]} for y, n in ((2022, 0), (2023, 2))
     ]
     assert build_criterion_rows(periods, "en", {"Keeping the norms for areas": "Areas"}, "Total") == [
-        ComparisonRow("Total", {2022: (5, 10), 2023: (7, 10)}),
-        ComparisonRow("3.1. Areas", {2022: (0, 2), 2023: (2, 2)}),
+        ScoreComparisonRow("Total", {2022: (5, 10), 2023: (7, 10)}),
+        ScoreComparisonRow("3.1. Areas", {2022: (0, 2), 2023: (2, 2)}),
     ]
 
 

@@ -3,7 +3,13 @@
 import pytest
 
 from services.portal.api_client import ApiError
-from services.portal.forms import attach_errors, build_fields, build_request_body, field_kind, restore_input
+from services.portal.forms import (
+    attach_errors_to_fields,
+    build_form_fields,
+    build_request_body,
+    get_form_field_kind,
+    restore_submitted_values,
+)
 
 SCHEMA = {
     "type": "object",
@@ -54,7 +60,7 @@ async def fake_upload(scan, url):
 
 
 async def body_for(**submitted):
-    fields = await build_fields(SCHEMA, no_options)
+    fields = await build_form_fields(SCHEMA, no_options)
     values = {
         name.replace("__", "."): value if isinstance(value, list) else [value] for name, value in submitted.items()
     }
@@ -62,7 +68,7 @@ async def body_for(**submitted):
 
 
 async def test_required_fields_come_first_and_constants_are_hidden():
-    fields = await build_fields(SCHEMA, no_options)
+    fields = await build_form_fields(SCHEMA, no_options)
     assert [f.name for f in fields] == ["starts_at", "project", "representative", "documents"]
 
 
@@ -84,7 +90,7 @@ async def test_amount_accepts_spaces_commas_and_currency_signs(submitted):
 
 def test_date_field_with_options_is_a_choice():
     months = [{"const": "2015-11-01", "title": "11.2015"}]
-    assert [field_kind({"type": "string", "format": "date", **more}) for more in ({"oneOf": months}, {})] == [
+    assert [get_form_field_kind({"type": "string", "format": "date", **more}) for more in ({"oneOf": months}, {})] == [
         "choice",
         "day",
     ]
@@ -106,7 +112,7 @@ async def test_choice_is_sent_with_its_schema_type():
             "fact": {"type": "object", "oneOf": [{"const": {"amount": "1.00"}, "title": "1"}]},
         }
     }
-    year, fact_field = await build_fields(schema, no_options)
+    year, fact_field = await build_form_fields(schema, no_options)
     assert year.value == year.options[0]["const"] == "2022"
     submitted = {"year": ["2022"], "fact": [fact_field.options[0]["const"]]}
     assert await build_request_body(schema, [year, fact_field], submitted, None, fake_upload) == {
@@ -125,18 +131,20 @@ async def test_document_is_sent_as_a_scan_or_a_sheet_count():
 
 
 async def test_submitted_values_are_restored_in_the_form():
-    fields = await build_fields(SCHEMA, no_options)
-    restore_input(fields, {"project.title": ["Наубайхана"], "documents.identity.sheets": ["2"]})
-    value_by_name = {f.name: f.value for top in fields for f in top.with_descendants}
+    fields = await build_form_fields(SCHEMA, no_options)
+    restore_submitted_values(fields, {"project.title": ["Наубайхана"], "documents.identity.sheets": ["2"]})
+    value_by_name = {f.name: f.value for top in fields for f in top.self_and_nested_fields}
     assert value_by_name["project.title"] == "Наубайхана"
     assert value_by_name["documents"] == {"identity.sheets": "2"}
 
 
 async def test_error_is_attached_to_its_field_and_listed_in_the_summary():
-    fields = await build_fields(SCHEMA, no_options)
-    summary = attach_errors(fields, {"errors": [{"pointer": "/project/amount", "what": "Напишите сумму цифрами"}]})
+    fields = await build_form_fields(SCHEMA, no_options)
+    summary = attach_errors_to_fields(
+        fields, {"errors": [{"pointer": "/project/amount", "what": "Напишите сумму цифрами"}]}
+    )
     assert summary == [("project.amount", "Сумма: Напишите сумму цифрами.")]
-    assert {f.name for top in fields for f in top.with_descendants if f.wrong} == {"project.amount"}
+    assert {f.name for top in fields for f in top.self_and_nested_fields if f.wrong} == {"project.amount"}
 
 
 @pytest.mark.parametrize(
@@ -158,16 +166,16 @@ async def test_rejected_scan_error_names_the_document_or_the_applicants_number(d
 
     number = {"title": "Кто подаёт", "properties": {"number": {"type": "string", "title": "ИИН"}}}
     schema = {"properties": {"applicant": number, "documents": SCHEMA["properties"]["documents"]}}
-    fields = await build_fields(schema, no_options)
+    fields = await build_form_fields(schema, no_options)
     with pytest.raises(ApiError) as problem:
         await build_request_body(schema, fields, {"documents.plan.scan": [FakeScan()]}, None, reject_upload)
-    assert attach_errors(fields, problem.value.details) == expected_summary
+    assert attach_errors_to_fields(fields, problem.value.details) == expected_summary
 
 
 async def test_fields_with_the_same_title_are_prefixed_with_their_group():
     names = {"type": "object", "properties": {"kk": {"type": "string", "title": "На казахском"}}}
     schema = {"properties": {"name": names | {"title": "Отдел"}, "akimat": names | {"title": "Акимат"}}}
     api_problem = {"errors": [{"pointer": "/akimat/kk", "what": "Пусто"}]}
-    assert attach_errors(await build_fields(schema, no_options), api_problem) == [
+    assert attach_errors_to_fields(await build_form_fields(schema, no_options), api_problem) == [
         ("akimat.kk", "Акимат. На казахском: Пусто.")
     ]

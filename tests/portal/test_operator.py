@@ -6,9 +6,9 @@ import httpx
 import pytest
 
 from services.portal.form_signing import FormSigner
-from services.portal.operator.bodies import find_incomplete_bodies
-from services.portal.operator.causes import group_by_cause
-from services.portal.operator.people import find_vacant_posts
+from services.portal.operator.bodies import find_understaffed_commissions
+from services.portal.operator.causes import group_events_by_cause
+from services.portal.operator.people import find_unfilled_roles
 from services.portal.operator.trace import build_causal_chain
 from tests.portal.test_pages import fake_token, portal_browser, stub_api
 
@@ -33,7 +33,7 @@ def outline(line):
 
 
 def build_chains(*events):
-    children = group_by_cause({f["id"]: f for f in events})
+    children = group_events_by_cause({f["id"]: f for f in events})
     return [build_causal_chain(f, children) for f in children[None]]
 
 
@@ -67,13 +67,13 @@ def test_vacant_role_links_to_the_form_that_grants_it():
         {"role": "head", "role_name": "басшы", "provider": "town", "place": "Әкімдік", "people": 0},
         {"role": "executor", "role_name": "орындаушы", "provider": "town", "place": "Әкімдік", "people": 2},
     ]
-    assert find_vacant_posts(posts) == [("Әкімдік", {"басшы": '{"provider": "town", "role": "head"}'})]
+    assert find_unfilled_roles(posts) == [("Әкімдік", {"басшы": '{"provider": "town", "role": "head"}'})]
 
 
 def test_body_is_incomplete_without_a_chair_a_secretary_or_members():
     complete = {"chair": "a", "secretary": "b", "members": ["a"]}
     bodies = [{"today": complete | gap} for gap in ({}, {"chair": None}, {"secretary": None}, {"members": []})]
-    assert find_incomplete_bodies(bodies) == bodies[1:]
+    assert find_understaffed_commissions(bodies) == bodies[1:]
 
 
 async def test_person_search_text_never_appears_in_a_url():

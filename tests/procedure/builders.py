@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from shared.case.events import CaseEvent
-from shared.case.progress import Progress, calculate_progress
+from shared.case.progress import CaseProgress, calculate_progress
 from shared.contracts.common import CaseFact, Decision, StepDone
 from shared.procedure.act import Edition, Office
 from shared.procedure.editions import PublishedEdition, load_all_editions, to_published_edition
@@ -110,7 +110,7 @@ SHORT_PROCEDURE = build_procedure(
 )
 
 
-def done_and_open_codes(case_progress: Progress) -> tuple[list[str], list[str]]:
+def done_and_open_codes(case_progress: CaseProgress) -> tuple[list[str], list[str]]:
     """Return the codes of the completed steps and of the open steps."""
     return [c.step.code for c in case_progress.done], [o.step.code for o in case_progress.open_steps]
 
@@ -132,5 +132,5 @@ class ShortCase(EventBuilder):
     def sign_protocol(self, member: str, outcome: str = "signed") -> None:
         self.complete_step("commission", "sign-protocol", outcome, [self.protocol], part=member)
 
-    def compute_progress(self) -> Progress:
+    def compute_progress(self) -> CaseProgress:
         return calculate_progress(SHORT_PROCEDURE, self.events)

@@ -5,8 +5,14 @@ from datetime import datetime
 from typing import cast
 from uuid import UUID
 
-from reglament.demo.worked_case import OUTCOME_BY_OPTIONAL_ACTION, OVERDUE, CaseAct, WorkedCase, parse_local_time
-from services.intake.application.list_benefit import benefit_day_start
+from reglament.demo.example_case import (
+    OUTCOME_BY_OPTIONAL_ACTION,
+    WAIT_FOR_ESCALATION_ACTION,
+    ExampleCase,
+    ScriptedCaseAction,
+    parse_local_time,
+)
+from services.intake.application.list_benefit import get_commemorative_day_start
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.contracts.common import CaseFact, Decision, StepDone
@@ -23,7 +29,7 @@ UNUSED_REGISTRATION = cast("ApplicationRegistered", None)
 class SimulatedCase:
     """The events of a worked example case, each attributed to the service that performs its step."""
 
-    def __init__(self, published: PublishedEdition, worked: WorkedCase) -> None:
+    def __init__(self, published: PublishedEdition, worked: ExampleCase) -> None:
         self.published, self.events, self.decision = published, list[CaseEvent](), ""
         self.zone = published.edition.act.zone
         first = worked.acts[0]
@@ -31,7 +37,7 @@ class SimulatedCase:
             "intake", CaseFact(happened_at=self.parse_instant(first.at), moments=self._registration_moments(first))
         )
         for act in worked.acts:
-            if act.do == OVERDUE:
+            if act.do == WAIT_FOR_ESCALATION_ACTION:
                 continue
             self._perform_act(act)
             self._complete_automatic_steps(self.parse_instant(act.at))
@@ -43,25 +49,29 @@ class SimulatedCase:
     def parse_instant(self, text: str) -> datetime:
         return parse_local_time(text, self.zone)
 
-    def _registration_moments(self, act: CaseAct) -> dict[str, datetime]:
+    def _registration_moments(self, act: ScriptedCaseAction) -> dict[str, datetime]:
         """Return the moments that the registration states: the receipt, the close of the open call, and a list's
         day.
         """
         receipt = self.parse_instant(act.receipt or act.at)
         procedure_calls = self.published.edition.procedure.calls
-        open_call = procedure_calls.find_open(receipt, self.zone) if procedure_calls else None
+        open_call = procedure_calls.find_open_application_period(receipt, self.zone) if procedure_calls else None
         assert procedure_calls is None or open_call, "filed outside a call"
         close = {"call-close": calls.local_time_to_instant(open_call.closes, self.zone)} if open_call else {}
         benefits = self.published.edition.procedure.gives
         benefit = benefits.find_benefit(act.what) if benefits and act.what and act.do == "register" else None
-        day = {"day": benefit_day_start(benefit, receipt, self.published.edition.provider_calendar)} if benefit else {}
+        day = (
+            {"day": get_commemorative_day_start(benefit, receipt, self.published.edition.provider_calendar)}
+            if benefit
+            else {}
+        )
         return {"receipt": receipt, **close, **day}
 
-    def _perform_act(self, act: CaseAct) -> None:
+    def _perform_act(self, act: ScriptedCaseAction) -> None:
         at = self.parse_instant(act.stated or act.at)
         if act.do in OUTCOME_BY_OPTIONAL_ACTION:
             end = Decision(
-                happened_at=at, ends=OUTCOME_BY_OPTIONAL_ACTION[act.do], rests_on=self.case.custody_dependencies
+                happened_at=at, ends=OUTCOME_BY_OPTIONAL_ACTION[act.do], rests_on=self.case.handover_dependency_ids
             )
             self._append(self.case.progress.custodian, end)
             return
@@ -69,19 +79,21 @@ class SimulatedCase:
         for part in self._parts(act):
             outcome = "signed" if part in SIGNERS else self._outcome(act)
             self._write(
-                self.case.build_step_done(step, outcome=outcome, at=at, part=part, parts=self._protocol_signers(act))
+                self.case.build_step_completion_data(
+                    step, outcome=outcome, at=at, part=part, parts=self._protocol_signers(act)
+                )
             )
 
-    def _parts(self, act: CaseAct) -> Iterator[str | None]:
+    def _parts(self, act: ScriptedCaseAction) -> Iterator[str | None]:
         yield from SIGNERS if act.do == "sign-protocol" else (act.party,)
 
-    def _protocol_signers(self, act: CaseAct) -> dict[str, tuple[str, ...]]:
+    def _protocol_signers(self, act: ScriptedCaseAction) -> dict[str, tuple[str, ...]]:
         """Return the signers that a `draw-protocol` act lists, by signing step."""
         return (
             {s.code: SIGNERS for s in self.case.get_steps_of_kind("sign-protocol")} if act.do == "draw-protocol" else {}
         )
 
-    def _outcome(self, act: CaseAct) -> str:
+    def _outcome(self, act: ScriptedCaseAction) -> str:
         if act.do == "decide":
             self.decision = "granted" if act.in_favour > act.against else "refused"
         if act.do == "determine":
@@ -97,7 +109,7 @@ class SimulatedCase:
             if opened.step.automatic:
                 previous = opened.dependencies[0].step
                 assert previous
-                self._write(self.case.build_step_done(opened.step.code, outcome=previous.outcome, at=at))
+                self._write(self.case.build_step_completion_data(opened.step.code, outcome=previous.outcome, at=at))
 
     def _write(self, done: StepDone) -> None:
         kind = self.published.edition.procedure.steps[done.step][1].kind

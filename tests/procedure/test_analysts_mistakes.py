@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from services.intake.lint.report import load_procedure_texts
-from shared.procedure.editions import InvalidRegulation, load_act
+from services.intake.lint.report import load_procedures_for_lint
+from shared.procedure.editions import InvalidRegulation, load_editions_from_act_folder
 
 INVENTED_ACTS_DIR = Path(__file__).parents[1] / "reglament"
 WELL_PERMIT_FILE = "ertis-2025/well.yaml"
@@ -73,7 +73,7 @@ def test_mistake_is_reported_with_its_file_and_line(
     shutil.copytree((INVENTED_ACTS_DIR / file).parent, path.parent)
     path.write_text(path.read_text().replace(right, wrong))
     with pytest.raises(InvalidRegulation, match=message) as refused:
-        load_act(path.parent)
+        load_editions_from_act_folder(path.parent)
     assert all(error.line and error.path == path for error in refused.value.errors)
 
 
@@ -81,6 +81,6 @@ def test_act_accepted_by_earlier_release_still_loads_but_fails_lint(tmp_path: Pa
     folder = shutil.copytree(INVENTED_ACTS_DIR / "mysal-2023", tmp_path / "act")
     path = folder / "market-stall.yaml"
     path.write_text(path.read_text().replace("notify.granted", "determine.granted"))
-    assert len(load_act(folder)) == 2
+    assert len(load_editions_from_act_folder(folder)) == 2
     with pytest.raises(InvalidRegulation, match="the applicant isn't told"):
-        load_procedure_texts(folder)
+        load_procedures_for_lint(folder)

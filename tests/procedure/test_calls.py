@@ -35,17 +35,17 @@ class TestCall:
         ],
     )
     def test_call_is_open_from_its_first_instant_until_its_close(self, moment: str, open_call: str | None) -> None:
-        call = CALLS.find_open(parse_instant(moment), ZONE)
+        call = CALLS.find_open_application_period(parse_instant(moment), ZONE)
         assert (call and call.code) == open_call
 
     def test_next_call_is_found_after_one_closes(self) -> None:
-        following = CALLS.find_next(parse_instant("2019-11-15T12:00:00Z"), ZONE)
+        following = CALLS.find_next_application_period(parse_instant("2019-11-15T12:00:00Z"), ZONE)
         assert following
         assert following.code == "second"
         assert local_time_to_instant(following.opens, ZONE) == parse_instant("2020-02-03T03:00:00Z")
 
     def test_there_is_no_next_call_after_the_last(self) -> None:
-        assert CALLS.find_next(parse_instant("2020-03-01T00:00:00Z"), ZONE) is None
+        assert CALLS.find_next_application_period(parse_instant("2020-03-01T00:00:00Z"), ZONE) is None
 
 
 INVALID_CALLS: list[tuple[str, list[dict[str, Any]]]] = [

@@ -7,11 +7,11 @@ from typing import Any
 import pytest
 import yaml
 
-from shared.procedure.checks import check_procedure
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, InvalidRegulation, load_act
-from shared.procedure.form_checks import check_form
+from shared.procedure.checks import check_procedure_consistency
+from shared.procedure.editions import BUILT_IN_ACTS_DIR, InvalidRegulation, load_editions_from_act_folder
+from shared.procedure.form_checks import check_application_form_schema
 from shared.procedure.format import Procedure
-from shared.texts.strict_yaml import find_duplicate_keys, find_line
+from shared.texts.strict_yaml import find_duplicate_keys, find_line_of_key_path
 from tests.procedure.builders import build_action, build_procedure, procedure_data
 
 Change = Callable[[dict[str, Any]], object]
@@ -175,7 +175,7 @@ class TestInconsistentProcedure:
         (tmp_path / "act.yaml").write_text((BUILT_IN_ACTS_DIR / "karaganda-2019/act.yaml").read_text())
         (tmp_path / "wrong.yaml").write_text(yaml.safe_dump(data, sort_keys=False))
         with pytest.raises(InvalidRegulation, match=message) as refused:
-            load_act(tmp_path)
+            load_editions_from_act_folder(tmp_path)
         assert {error.path.name for error in refused.value.errors} == {"wrong.yaml"}
         assert all(error.line for error in refused.value.errors)
 
@@ -184,7 +184,9 @@ class TestParallelSteps:
     def test_parallel_steps_of_two_services_are_rejected(self) -> None:
         data = procedure_data("shymkent-2019/innovation-projects")
         data["actions"][5]["steps"][0].update(after=["check.admitted"])  # convene, beside the sending to the institute
-        (fault,) = [f for f in check_procedure(Procedure.model_validate(data)) if "at the same time" in f.message]
+        (fault,) = [
+            f for f in check_procedure_consistency(Procedure.model_validate(data)) if "at the same time" in f.message
+        ]
         assert fault.loc == ("actions", 2, "steps", 0)
         assert fault.message.startswith("send, convene are open at the same time")
 
@@ -192,7 +194,7 @@ class TestParallelSteps:
         data = procedure_data("atyrau-2019/grants")
         data["actions"][6]["steps"][0].update(after=["prepare-result"])  # registered beside the head's signature
         data["actions"][6]["steps"][1].update(after=["register-result", "sign-result"])
-        assert check_procedure(Procedure.model_validate(data)) == []
+        assert check_procedure_consistency(Procedure.model_validate(data)) == []
 
 
 class TestUnpreparedResult:
@@ -201,7 +203,7 @@ class TestUnpreparedResult:
         steps = [s for a in data["actions"] for s in a["steps"]]
         (prepared,) = [s for s in steps if s["kind"] == "prepare-result"]
         prepared.update(kind="approve-protocol", role="chair")
-        messages = [f.message for f in check_procedure(Procedure.model_validate(data))]
+        messages = [f.message for f in check_procedure_consistency(Procedure.model_validate(data))]
         assert "nothing is prepared before issue; let a step of kind prepare-result come before it" in messages
 
 
@@ -217,7 +219,7 @@ class TestProcedureWithoutDecision:
             ],
             ends=["issue"],
         )
-        messages = [f.message for f in check_procedure(undecided)]
+        messages = [f.message for f in check_procedure_consistency(undecided)]
         assert "no step decides; one of them must grant or refuse" in messages
         assert (
             "no body decides before prepare-result; add a decide step, or a notify step for an official's decision"
@@ -233,17 +235,17 @@ class TestFormChecks:
     @pytest.mark.parametrize("name", ["title", "amount"])
     def test_form_must_require_title_and_amount(self, data: dict[str, Any], name: str) -> None:
         data["form"]["project"]["required"].remove(name)
-        (fault,) = check_form(Procedure.model_validate(data))
+        (fault,) = check_application_form_schema(Procedure.model_validate(data))
         assert (fault.loc, name in fault.message) == (("form", "project", "required"), True)
 
     def test_form_with_a_non_string_field_is_rejected(self, data: dict[str, Any]) -> None:
         data["form"]["project"]["properties"]["jobs"] = {"type": "integer"}
-        (fault,) = check_form(Procedure.model_validate(data))
+        (fault,) = check_application_form_schema(Procedure.model_validate(data))
         assert fault.loc == ("form", "project", "properties", "jobs", "type")
 
     def test_form_with_an_invalid_pattern_is_rejected(self, data: dict[str, Any]) -> None:
         data["form"]["project"]["properties"]["amount"]["pattern"] = "("
-        (fault,) = check_form(Procedure.model_validate(data))
+        (fault,) = check_application_form_schema(Procedure.model_validate(data))
         assert fault.loc == ("form", "project", "properties", "amount", "pattern")
 
 
@@ -262,11 +264,11 @@ class TestResultOnlyForGrants:
         return data
 
     def test_impossible_refusal_outcome_needs_no_successor(self, data: dict[str, Any]) -> None:
-        assert check_procedure(Procedure.model_validate(data)) == []
+        assert check_procedure_consistency(Procedure.model_validate(data)) == []
 
     def test_end_after_an_impossible_refusal_is_rejected(self, data: dict[str, Any]) -> None:
         data["ends"].append({"after": ["issue.refused"], "outcome": "refused", "assumed": True})
-        assert [f.message for f in check_procedure(Procedure.model_validate(data))] == [
+        assert [f.message for f in check_procedure_consistency(Procedure.model_validate(data))] == [
             "this end can never be reached; name step outcomes that can occur"
         ]
 
@@ -274,7 +276,7 @@ class TestResultOnlyForGrants:
 class TestBuiltInProcedures:
     @pytest.mark.parametrize("code", ["karaganda-2019/new-business-ideas", "shymkent-2019/infrastructure"])
     def test_built_in_procedure_passes_all_checks(self, code: str) -> None:
-        assert check_procedure(Procedure.model_validate(procedure_data(code))) == []
+        assert check_procedure_consistency(Procedure.model_validate(procedure_data(code))) == []
 
 
 SAMPLE_YAML = "code: x\nactions:\n  - code: a\n    term: {minutes: 1}\n  - code: b\n    from: 2\n"
@@ -291,7 +293,7 @@ class TestYamlPositions:
         ],
     )
     def test_key_path_maps_to_its_line_number(self, loc: tuple[str | int, ...], line: int) -> None:
-        assert find_line(SAMPLE_YAML, loc) == line
+        assert find_line_of_key_path(SAMPLE_YAML, loc) == line
 
     def test_duplicate_key_is_reported_with_its_line(self) -> None:
         assert list(find_duplicate_keys(SAMPLE_YAML + "code: y\n")) == [(7, "code")]

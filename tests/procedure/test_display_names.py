@@ -13,13 +13,13 @@ from shared.procedure.basics import Names
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import (
     InvalidRegulation,
-    load_act,
     load_all_editions,
+    load_editions_from_act_folder,
     parse_edition,
     to_published_edition,
 )
-from shared.procedure.wording import Wording, select_wording
-from shared.web.available_commands.form import build_form
+from shared.procedure.wording import Wording, select_used_display_names
+from shared.web.available_commands.form import build_command_form
 
 RELEASED_DIGESTS = {
     "atyrau-2019/grants": "7cb7cf944a9bbcec6d2ee454431f0c1671a1fefd006c47a582aeef61feebea0e",
@@ -38,7 +38,7 @@ MAX_NAME_LENGTH = 60
 
 
 def find_too_long(names: Names) -> list[str]:
-    return [text for text in names.by_language.values() if len(text) > MAX_NAME_LENGTH]
+    return [text for text in names.text_by_language.values() if len(text) > MAX_NAME_LENGTH]
 
 
 @pytest.fixture
@@ -65,7 +65,7 @@ class TestBuiltInProcedures:
 
 class TestOperatorAct:
     def test_act_without_wording_uses_its_official_names(self, operator_act: Path) -> None:
-        (published,) = load_act(operator_act)
+        (published,) = load_editions_from_act_folder(operator_act)
         words, procedure = get_display_names(published.edition), published.edition.procedure
         assert (words.short, words.provider) == (procedure.title, procedure.provider.title)
         assert [w.title for w in words.documents.values()] == [d.title for d in procedure.documents]
@@ -75,27 +75,29 @@ class TestOperatorAct:
         anchor = "properties:\n      title:"
         assert anchor in path.read_text()
         path.write_text(path.read_text().replace(anchor, "properties:\n      roof_area: {type: string}\n      title:"))
-        (published,) = load_act(operator_act)
-        form = build_form(build_register_command(published.edition, CLERK, "2021-02-01T10:00:00+06:00", "ru"), "ru")
+        (published,) = load_editions_from_act_folder(operator_act)
+        form = build_command_form(
+            build_register_command(published.edition, CLERK, "2021-02-01T10:00:00+06:00", "ru"), "ru"
+        )
         titles = {name: field["title"] for name, field in form["properties"]["project"]["properties"].items()}
         assert (titles["roof_area"], titles["title"]) == ("Roof area", "Название проекта")
 
     def test_wording_file_changes_names_but_not_the_digest(self, operator_act: Path) -> None:
-        (before,) = load_act(operator_act)
+        (before,) = load_editions_from_act_folder(operator_act)
         (operator_act / "words").mkdir()
         (operator_act / "words" / "words.yaml").write_text(
             "procedures: {startups: {kk: Стартапқа қолдау, ru: Старт, en: Start}}"
         )
-        (after,) = load_act(operator_act)
+        (after,) = load_editions_from_act_folder(operator_act)
         assert (get_display_names(after.edition).short.ru, after.digest) == ("Старт", before.digest)
 
     def test_edition_with_embedded_wording_needs_no_folder(
         self, operator_act: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        (plain,) = load_act(operator_act)
+        (plain,) = load_editions_from_act_folder(operator_act)
         translations = {"kk": "Стартапқа қолдау", "ru": "Старт", "en": "Start"}
         wording = Wording(procedures={"startups": Names(**translations), "others": Names(**translations)})
-        words = select_wording(wording, plain.edition.procedure)
+        words = select_used_display_names(wording, plain.edition.procedure)
         published = to_published_edition(plain.edition.model_copy(update={"words": words}))
         monkeypatch.delenv("REGLAMENT_REGULATIONS")
         assert get_display_names(parse_edition(published.text).edition).short.ru == "Старт"
@@ -108,9 +110,9 @@ class TestOperatorAct:
             "\nprocedures:\n  start-ups: {kk: Қолдау, ru: Старт, en: Start}\n"
         )
         with pytest.raises(InvalidRegulation, match=r"words\.yaml:3: .* available: startups"):
-            load_act(operator_act)
+            load_editions_from_act_folder(operator_act)
 
     def test_procedure_file_may_be_named_words_yaml(self, operator_act: Path) -> None:
         text = (operator_act / "startups.yaml").read_text().replace("code: startups", "code: words", 1)
         (operator_act / "words.yaml").write_text(text)
-        assert [p.edition.procedure.code for p in load_act(operator_act)] == ["startups", "words"]
+        assert [p.edition.procedure.code for p in load_editions_from_act_folder(operator_act)] == ["startups", "words"]

@@ -17,8 +17,8 @@ from shared.procedure.act import Edition
 from shared.procedure.editions import (
     BUILT_IN_ACTS_DIR,
     InvalidRegulation,
-    load_act,
     load_all_editions,
+    load_editions_from_act_folder,
     parse_edition,
     to_published_edition,
 )
@@ -227,7 +227,7 @@ class TestGrantProcedures:
 class TestBuiltInProcedures:
     def test_act_is_in_force_on_its_demonstration_day(self, code: str) -> None:
         edition = EDITIONS[code]
-        assert edition.act.in_force.includes(edition.procedure.demonstration.starts_on)
+        assert edition.act.in_force.includes_day(edition.procedure.demonstration.starts_on)
 
     def test_documents_and_grounds_cite_a_paragraph_or_are_marked_assumed(self, code: str) -> None:
         procedure = EDITIONS[code].procedure
@@ -239,7 +239,7 @@ class TestBuiltInProcedures:
         days = get_calendar(edition.act.zone, edition.act.calendar)
         starts_on = edition.procedure.demonstration.starts_on
         assert days.is_working_day(starts_on)
-        opening = days.working_time(starts_on)[0][0]
+        opening = days.get_working_intervals(starts_on)[0][0]
         timed = [action.term for action in edition.procedure.actions if action.term]
         assert timed or [action.until for action in edition.procedure.actions if action.until]
         assert all(compute_deadline(opening, term, days).at > opening for term in timed)
@@ -292,14 +292,14 @@ class TestInvalidProcedure:
         (tmp_path / "act.yaml").write_text((BUILT_IN_ACTS_DIR / "karaganda-2019/act.yaml").read_text())
         (tmp_path / "wrong.yaml").write_text(yaml.safe_dump(data))
         with pytest.raises(InvalidRegulation, match=message) as refused:
-            load_act(tmp_path)
+            load_editions_from_act_folder(tmp_path)
         assert {error.path.name for error in refused.value.errors} == {"wrong.yaml"}
 
     def test_key_that_yaml_reads_as_boolean_is_rejected(self, tmp_path: Path) -> None:
         text = (BUILT_IN_ACTS_DIR / "karaganda-2019/act.yaml").read_text().replace("{day:", "{on:")
         (tmp_path / "act.yaml").write_text(text)
         with pytest.raises(InvalidRegulation, match="registered"):
-            load_act(tmp_path)
+            load_editions_from_act_folder(tmp_path)
 
 
 WORKING_TIME_YAML = (
@@ -325,7 +325,7 @@ class TestInvalidAct:
         assert old in text
         (tmp_path / "act.yaml").write_text(text.replace(old, new))
         with pytest.raises(InvalidRegulation, match=message):
-            load_act(tmp_path)
+            load_editions_from_act_folder(tmp_path)
 
 
 class TestEdition:
@@ -370,7 +370,7 @@ class TestKaragandaAct:
         # Published on 30 July 2019 (assumed): ten days pass, 31 July to 9 August; the repeal likewise, 28 July 2020.
         in_force = EDITIONS["karaganda-2019/new-business-ideas"].act.in_force
         days = [date(2019, 8, 9), date(2019, 8, 10), date(2020, 8, 7), date(2020, 8, 8)]
-        assert [in_force.includes(day) for day in days] == [False, True, True, False]
+        assert [in_force.includes_day(day) for day in days] == [False, True, True, False]
         assert in_force.assumed
 
 

@@ -9,12 +9,12 @@ import pytest
 import yaml
 from jsonschema import Draft202012Validator
 
-from reglament.demo.worked_cases import read_worked_case
-from services.intake.lint.coverage import list_sub_item_coverage
-from services.intake.lint.report import lint_procedure, load_procedure_texts
+from reglament.demo.example_case_loading import read_example_case
+from services.intake.lint.coverage import list_subparagraph_coverage
+from services.intake.lint.report import lint_procedure, load_procedures_for_lint
 from services.notification.cabinet.timeline import list_completed_actions
 from shared.identity.roles import Role
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, load_act
+from shared.procedure.editions import BUILT_IN_ACTS_DIR, load_editions_from_act_folder
 from shared.procedure.kinds import STEP_KINDS
 from shared.procedure.schema import render_schema_files
 from tests.procedure.simulation import SimulatedCase
@@ -37,16 +37,16 @@ def example_act(tmp_path: Path) -> Path:
 
 class TestDocumentedExample:
     def test_documented_example_loads_without_undeclared_lint_findings(self, example_act: Path) -> None:
-        (text,) = load_procedure_texts(example_act)
-        assert lint_procedure(text).undeclared == []
+        (text,) = load_procedures_for_lint(example_act)
+        assert lint_procedure(text).unexplained_findings == []
 
     def test_documented_example_covers_every_sub_item_of_its_act(self, example_act: Path) -> None:
-        (text,) = load_procedure_texts(example_act)
-        assert [c.paragraph for c in list_sub_item_coverage(text) if not c.entries] == []
+        (text,) = load_procedures_for_lint(example_act)
+        assert [c.paragraph for c in list_subparagraph_coverage(text) if not c.entries] == []
 
     def test_documented_example_case_has_the_expected_outcome_and_deadlines(self, example_act: Path) -> None:
-        (published,) = load_act(example_act)
-        worked = read_worked_case(example_act / "cases/support/refused.yaml", published.edition.procedure)
+        (published,) = load_editions_from_act_folder(example_act)
+        worked = read_example_case(example_act / "cases/support/refused.yaml", published.edition.procedure)
         simulated = SimulatedCase(published, worked)
         ended = simulated.case.progress.ended
         assert ended

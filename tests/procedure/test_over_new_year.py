@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import load_worked_case
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
 from services.intake.application import list_benefit
 from tests.procedure.simulation import SimulatedCase
 
@@ -20,7 +20,7 @@ from tests.procedure.simulation import SimulatedCase
 def test_deadline_of_an_application_received_on_28_december(
     code: str, benefit_code: str | None, last: str, due: str
 ) -> None:
-    published, worked = load_worked_case(f"sozak-2015/{code}", "granted")
+    published, worked = load_example_case(f"sozak-2015/{code}", "granted")
     before = worked.acts[: [act.do for act in worked.acts].index(last)]
     changes = {"receipt": None, "at": "2015-12-28 10:00", "what": benefit_code}
     simulated = SimulatedCase(
@@ -44,11 +44,11 @@ def test_deadline_of_an_application_received_on_28_december(
 def test_beneficiary_list_is_for_this_years_date_unless_next_years_is_nearer(
     benefit_code: str, received: str, day: date
 ) -> None:
-    edition = load_worked_case("sozak-2015/memorial-days", "granted")[0].edition
+    edition = load_example_case("sozak-2015/memorial-days", "granted")[0].edition
     benefit = list_benefit.find_benefit(benefit_code, edition.procedure)
     assert benefit
     assert (
-        list_benefit.benefit_day_start(
+        list_benefit.get_commemorative_day_start(
             benefit, parse_local_time(received, edition.act.zone), edition.provider_calendar
         ).date()
         == day

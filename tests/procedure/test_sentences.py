@@ -6,13 +6,15 @@ from collections.abc import Iterator
 
 import pytest
 
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, InvalidRegulation, load_act
+from shared.procedure.editions import BUILT_IN_ACTS_DIR, InvalidRegulation, load_editions_from_act_folder
 from shared.texts.languages import LANGUAGES
-from shared.texts.sentences import load_translations, message_in_language, translate
+from shared.texts.sentences import load_translations, message_in_language, translate_message
 from tests.architecture.sources import Source, list_sources
 
 TRANSLATING_SOURCES = [
-    s for s in list_sources("shared", "services") if any(n.endswith(".sentences.translate") for n in s.imports())
+    s
+    for s in list_sources("shared", "services")
+    if any(n.endswith(".sentences.translate_message") for n in s.imports())
 ]
 
 
@@ -26,7 +28,9 @@ def translated_templates(source: Source) -> Iterator[str]:
         assignments = [
             n for n in ast.walk(function) if isinstance(n, ast.Assign) and isinstance(n.targets[0], ast.Name)
         ]
-        for call in (n for n in ast.walk(function) if isinstance(n, ast.Call) and ast.unparse(n.func) == "translate"):
+        for call in (
+            n for n in ast.walk(function) if isinstance(n, ast.Call) and ast.unparse(n.func) == "translate_message"
+        ):
             match call.args:
                 case [ast.Constant(value=sentence)]:
                     yield str(sentence)
@@ -54,7 +58,7 @@ def test_translations_use_the_same_placeholders(sentence: str) -> None:
 
 
 def test_message_is_an_english_string_and_translates_nested_messages() -> None:
-    term = translate("{term} in {paragraph}", term=translate("no term"), paragraph="§5")
+    term = translate_message("{term} in {paragraph}", term=translate_message("no term"), paragraph="§5")
     assert term == "no term in §5"
     assert [message_in_language(language, term) for language in LANGUAGES] == [
         "§5: мерзімсіз",
@@ -68,7 +72,7 @@ def test_file_errors_are_available_in_each_language(tmp_path) -> None:
         text = (BUILT_IN_ACTS_DIR / "atyrau-2019" / file).read_text()
         (tmp_path / file).write_text(text.replace("zone:", "zones:").replace("number_prefix: ATR", "number_prefix: A7"))
     with pytest.raises(InvalidRegulation) as raised:
-        load_act(tmp_path)
+        load_editions_from_act_folder(tmp_path)
     assert {message_in_language("ru", error.message) for error in raised.value.errors} >= {
         "добавьте сюда",
         "такого слова в формате нет; исправьте написание или уберите его",

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, InvalidRegulation, load_file
+from shared.procedure.editions import BUILT_IN_ACTS_DIR, InvalidRegulation, load_procedure_file
 from shared.procedure.kinds import STEP_KINDS
 
 KARAGANDA_DIR = BUILT_IN_ACTS_DIR / "karaganda-2019"
@@ -20,7 +20,7 @@ def load_errors_after_edit(tmp_path: Path, name: str, old: str, new: str) -> tup
     assert old in text
     (tmp_path / name).write_text(text.replace(old, new, 1))
     with pytest.raises(InvalidRegulation) as raised:
-        load_file(tmp_path / "new-business-ideas.yaml")
+        load_procedure_file(tmp_path / "new-business-ideas.yaml")
     assert {error.path.name for error in raised.value.errors} == {name}
     return [f"{e.line}: {e.key_path}: {e.message}" for e in raised.value.errors], text[: text.index(old)].count(
         "\n"
@@ -85,4 +85,4 @@ def test_number_with_leading_zero_is_decimal_not_octal(tmp_path: Path) -> None:
     text = (sozak / "hardship.yaml").read_text()
     zeros = text.replace('mci: "50"', "mci: 050").replace("working_days: 20", "working_days: 020")
     (tmp_path / "hardship.yaml").write_text(zeros)
-    assert load_file(tmp_path / "hardship.yaml").digest == load_file(sozak / "hardship.yaml").digest
+    assert load_procedure_file(tmp_path / "hardship.yaml").digest == load_procedure_file(sozak / "hardship.yaml").digest

@@ -2,21 +2,21 @@
 
 import pytest
 
-from reglament.demo.worked_case import WorkedCase
-from reglament.demo.worked_cases import find_case_files, read_worked_case
+from reglament.demo.example_case import ExampleCase
+from reglament.demo.example_case_loading import find_example_case_files, read_example_case
 from services.notification.cabinet.timeline import list_completed_actions
 from shared.procedure.editions import BUILT_IN_ACTS_DIR, PublishedEdition, load_all_editions
 from tests.procedure.simulation import SimulatedCase
 
 EDITIONS = {code: p for code, p in load_all_editions().items() if (BUILT_IN_ACTS_DIR / code.split("/")[0]).is_dir()}
 CASES = {
-    (code, name): read_worked_case(path, EDITIONS[code].edition.procedure)
+    (code, name): read_example_case(path, EDITIONS[code].edition.procedure)
     for code in sorted(EDITIONS)
-    for name, path in find_case_files(code).items()
+    for name, path in find_example_case_files(code).items()
 }
 
 
-def load_worked_case(code: str, name: str) -> tuple[PublishedEdition, WorkedCase]:
+def load_worked_case(code: str, name: str) -> tuple[PublishedEdition, ExampleCase]:
     return EDITIONS[code], CASES[code, name]
 
 
@@ -44,21 +44,21 @@ class TestWorkedCases:
 @pytest.mark.parametrize("code", sorted(EDITIONS))
 class TestExampleCaseCoverage:
     def test_procedure_has_granted_refused_withdrawn_and_late_examples(self, code: str) -> None:
-        assert {"granted", "refused", "withdrawn", "late"} <= find_case_files(code).keys()
+        assert {"granted", "refused", "withdrawn", "late"} <= find_example_case_files(code).keys()
 
     def test_procedure_has_an_example_for_each_channel(self, code: str) -> None:
-        assert {load_worked_case(code, name)[1].channel for name in find_case_files(code)} == set(
+        assert {load_worked_case(code, name)[1].channel for name in find_example_case_files(code)} == set(
             EDITIONS[code].edition.procedure.channels
         )
 
     def test_procedure_has_an_example_for_every_end(self, code: str) -> None:
         ends = set()
-        for name in find_case_files(code):
+        for name in find_example_case_files(code):
             ended = SimulatedCase(*load_worked_case(code, name)).case.progress.ended
             ends |= {(ended.outcome, ended.ending_event.step.step)} if ended and ended.ending_event.step else set()
         assert ends == {(e.outcome, a.step) for e in EDITIONS[code].edition.procedure.ends for a in e.after}
 
     def test_only_examples_named_late_have_late_actions(self, code: str) -> None:
-        for name in find_case_files(code):
+        for name in find_example_case_files(code):
             late = [a.code for a in load_worked_case(code, name)[1].expect.actions if a.completed_at > a.due_at]
             assert bool(late) == name.startswith("late"), (name, late)

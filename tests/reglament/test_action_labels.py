@@ -2,10 +2,10 @@
 
 import pytest
 
-from reglament.demo.action_labels import get_action_title, list_actors
+from reglament.demo.action_labels import get_action_title, list_demo_users_for_action
+from reglament.demo.example_case import WAIT_FOR_ESCALATION_ACTION
+from reglament.demo.example_case_loading import find_example_case_files, read_example_case
 from reglament.demo.people import DEMO_USERS
-from reglament.demo.worked_case import OVERDUE
-from reglament.demo.worked_cases import find_case_files, read_worked_case
 from reglament.storage.demonstration_start import choose_initial_clock_time
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES
@@ -14,17 +14,17 @@ from shared.texts.languages import LANGUAGES
 @pytest.mark.parametrize("code", sorted(load_all_editions()))
 def test_every_scripted_action_has_translated_titles_and_an_actor(code: str) -> None:
     procedure = load_all_editions()[code].edition.procedure
-    for path in find_case_files(code).values():
-        for act in read_worked_case(path, procedure).acts:
+    for path in find_example_case_files(code).values():
+        for act in read_example_case(path, procedure).acts:
             assert len({get_action_title(act.do, language) for language in LANGUAGES}) == 3
-            assert bool(list_actors(act, procedure)) is (act.do != OVERDUE), act
+            assert bool(list_demo_users_for_action(act, procedure)) is (act.do != WAIT_FOR_ESCALATION_ACTION), act
 
 
 def test_paper_contract_is_signed_by_the_applicant_and_recorded_by_the_clerk() -> None:
     procedure = load_all_editions()["karaganda-2019/new-business-ideas"].edition.procedure
-    path = find_case_files("karaganda-2019/new-business-ideas")["granted"]
-    signing = [act for act in read_worked_case(path, procedure).acts if act.do == "sign-contract"]
-    handles = [[person.handle for person in list_actors(act, procedure)] for act in signing]
+    path = find_example_case_files("karaganda-2019/new-business-ideas")["granted"]
+    signing = [act for act in read_example_case(path, procedure).acts if act.do == "sign-contract"]
+    handles = [[person.handle for person in list_demo_users_for_action(act, procedure)] for act in signing]
     assert handles == [["agency"], ["applicant", "clerk"], ["head"]]
 
 

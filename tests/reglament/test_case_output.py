@@ -8,7 +8,7 @@ from rich.console import Console
 from reglament.client import explain, trace
 from reglament.client.timeline import Show, until
 from shared.identity.roles import Role
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 
 CASE_STATE: dict[str, Any] = {
     "number": "UST/2024/000001",
@@ -104,7 +104,7 @@ class TestExplainOutput:
 
 class TestMemberRoleName:
     def test_member_role_name_fits_both_commissions_and_councils(self) -> None:
-        assert display_name("roles", Role.MEMBER, "ru") == "член коллегиального органа"
+        assert get_display_name_for_code("roles", Role.MEMBER, "ru") == "член коллегиального органа"
 
 
 class TestPipedTraceOutput:

@@ -13,9 +13,9 @@ import pytest_asyncio
 
 from reglament.client.client import Client
 from reglament.demo.evaluation import load_sample_evaluations
-from reglament.demo.people import DEMO_PASSWORD, make_valid_number
+from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from reglament.operate.evaluations import fetch_all_evaluations
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from tests.faults.process import SystemProcess
 
 pytestmark = pytest.mark.server
@@ -41,12 +41,12 @@ async def evaluator_cli(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterat
     with SystemProcess(tmp_path_factory.mktemp("evaluating") / "home") as system:
         await system.wait_until_ready()
         async with httpx.AsyncClient(base_url=system.url, timeout=60) as http:
-            operator = Client(http, Home.open(system.home).operator_token())
+            operator = Client(http, InstallationHome.open(system.home).issue_operator_token())
             await operator.put("/api/demonstration/v1/clock", {"now": "2023-03-01T10:00:00+05:00"})
-            body = {"bin": make_valid_number("99014000038"), "name": BODY_NAME, "kind": "sector-body"}
+            body = {"bin": make_valid_iin_or_bin("99014000038"), "name": BODY_NAME, "kind": "sector-body"}
             body_id = (await operator.command("/api/scoring/v1/bodies", body))["id"]
             account = {
-                "number": make_valid_number("85031545001"),
+                "number": make_valid_iin_or_bin("85031545001"),
                 "name": "Айгүл Сәрсен",
                 "password": DEMO_PASSWORD,
                 "language": "en",
@@ -86,7 +86,7 @@ class TestImport:
 
     async def test_list_shows_the_evaluation_with_its_body(self, evaluator_cli: EvaluatorCli) -> None:
         listed = evaluator_cli.run("list")
-        named = [make_valid_number("99014000038"), "Басқарма"]
+        named = [make_valid_iin_or_bin("99014000038"), "Басқарма"]
         assert listed.stdout.split() == [evaluator_cli.evaluation, "2022", "state-institutions", "open", *named]
 
 

@@ -10,7 +10,7 @@ from rich.console import Console
 
 from reglament.client.client import Answered
 from reglament.embedded import running
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 
 
 async def test_interrupted_sample_case_is_reported_and_not_played_again(
@@ -19,9 +19,9 @@ async def test_interrupted_sample_case_is_reported_and_not_played_again(
     async def raise_refusal(*_: object) -> None:
         raise Answered(httpx.Response(422, json={"code": "before-its-ground", "title": "The time given is too early"}))
 
-    monkeypatch.setattr(running, "_show_case", raise_refusal)
-    home, output = Home.open(tmp_path / "home", demonstration=True), StringIO()
-    await running._show_first_case("http://here", home, Console(file=output))
+    monkeypatch.setattr(running, "_run_and_print_example_case", raise_refusal)
+    home, output = InstallationHome.open(tmp_path / "home", demonstration=True), StringIO()
+    await running._play_initial_example_case("http://here", home, Console(file=output))
     assert home.has_played_sample_case
     assert "This case was interrupted" in output.getvalue()
 
@@ -31,6 +31,8 @@ def test_demo_command_marks_the_sample_case_as_played(tmp_path: Path, monkeypatc
         return {"outcome": "granted"}
 
     monkeypatch.setenv("REGLAMENT_HOME", str(tmp_path / "home"))
-    monkeypatch.setattr(running, "serve", lambda _home, _mode, _port, work, **_: asyncio.run(work("http://here")))
-    running._run_demo_in_own_home("embedded", show, Console(file=StringIO()))
-    assert Home.open(tmp_path / "home", demonstration=True).has_played_sample_case
+    monkeypatch.setattr(
+        running, "serve_installation", lambda _home, _mode, _port, work, **_: asyncio.run(work("http://here"))
+    )
+    running._run_demo_in_own_data_folder("embedded", show, Console(file=StringIO()))
+    assert InstallationHome.open(tmp_path / "home", demonstration=True).has_played_sample_case

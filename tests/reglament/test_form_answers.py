@@ -3,9 +3,9 @@
 import pytest
 from jsonschema import Draft202012Validator
 
-from reglament.demo.case_checks import find_faults
+from reglament.demo.case_checks import find_example_case_errors
+from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.form_answers import fill_project_form, find_valid_answer
-from reglament.demo.worked_cases import load_worked_case
 from shared.procedure.editions import load_all_editions
 
 TENGE_SCHEMA = {"type": "string", "pattern": r"^[1-9][0-9]{0,11}(\.[0-9]{2})?$"}
@@ -36,10 +36,10 @@ def test_demo_applicant_can_fill_every_built_in_form():
 
 
 def test_lint_names_the_question_that_needs_an_example():
-    published, worked = load_worked_case("karaganda-2019/new-business-ideas", "granted")
+    published, worked = load_example_case("karaganda-2019/new-business-ideas", "granted")
     procedure = published.edition.procedure
     schema = procedure.form.project["properties"] | {"plot": {"type": "string", "pattern": "^[A-Z]{3}-[0-9]$"}}
     project = procedure.form.project | {"properties": schema, "required": ["title", "amount", "plot"]}
     other = procedure.model_copy(update={"form": procedure.form.model_copy(update={"project": project})})
-    [fault] = find_faults(worked, other)
+    [fault] = find_example_case_errors(worked, other)
     assert "has no answer to plot" in fault.message

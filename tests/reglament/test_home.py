@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from reglament.storage import log_files
-from reglament.storage.home_folder import find_home_folder
+from reglament.storage.home_folder import find_data_folder
 from reglament.storage.log_files import LogRotator
 
 
@@ -21,30 +21,30 @@ def working_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_home_defaults_to_the_users_data_directory(tmp_path: Path) -> None:
-    assert find_home_folder() == tmp_path / "data" / "reglament"
+    assert find_data_folder() == tmp_path / "data" / "reglament"
 
 
 def test_relative_xdg_data_home_is_ignored(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("XDG_DATA_HOME", "data")
     monkeypatch.setenv("HOME", str(tmp_path))
-    assert find_home_folder() == tmp_path / ".local/share/reglament"
+    assert find_data_folder() == tmp_path / ".local/share/reglament"
 
 
 def test_existing_dot_reglament_folder_is_used_as_home(working_dir: Path) -> None:
     (working_dir / ".reglament").mkdir()
-    assert find_home_folder() == working_dir / ".reglament"
+    assert find_data_folder() == working_dir / ".reglament"
 
 
 def test_home_is_inside_the_source_checkout(working_dir: Path) -> None:
     (working_dir / "reglament").mkdir()
     (working_dir / "reglament" / "cli.py").touch()
-    assert find_home_folder() == working_dir / ".reglament"
+    assert find_data_folder() == working_dir / ".reglament"
 
 
 def test_reglament_home_variable_takes_precedence(working_dir: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (working_dir / ".reglament").mkdir()
     monkeypatch.setenv("REGLAMENT_HOME", "named")
-    assert find_home_folder() == working_dir / "named"
+    assert find_data_folder() == working_dir / "named"
 
 
 def test_full_log_is_copied_aside_and_truncated(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -12,9 +12,9 @@ from reglament.settings import Settings
 from reglament.stack.compose import load_compose_services
 from reglament.storage import stores
 from reglament.storage.backup import CannotRestore, create_backup
-from reglament.storage.home import Home
-from reglament.storage.home_folder import HomeUnusable
-from reglament.storage.restore import restore_all
+from reglament.storage.home import InstallationHome
+from reglament.storage.home_folder import InstallationHomeUnusable
+from reglament.storage.restore import restore_full_backup
 from shared.contracts.services import SERVICES
 from shared.kernel.store.event_store import START_POSITION
 from tests.support.certificates import create_self_signed_certificate
@@ -32,7 +32,7 @@ def postgres(embedded_postgres: EmbeddedPostgres) -> EmbeddedPostgres:
 
 @pytest.fixture
 async def settings(postgres: EmbeddedPostgres, tmp_path: Path) -> Settings:
-    admin = await asyncpg.connect(postgres.dsn("postgres"))
+    admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
     if not await admin.fetchval("select true from pg_roles where rolname = 'manager'"):
         await admin.execute(
             "create role manager login createdb createrole; grant connect on database postgres to manager"
@@ -69,7 +69,7 @@ async def test_postgres_tls_accepts_only_the_right_certificate(
 
 
 async def test_provisioning_keeps_other_systems_connect_privileges(postgres: EmbeddedPostgres) -> None:
-    admin = await asyncpg.connect(postgres.dsn("postgres"))
+    admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
     try:
         await admin.execute("create database payroll")
         await admin.execute("grant connect on database postgres to public")
@@ -100,8 +100,8 @@ async def test_backup_and_restore_work_on_a_managed_server(
     settings: Settings, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await stores.prepare_databases(settings, True, PASSWORDS)
-    home = Home.open(tmp_path / "home", demonstration=True).path
-    with pytest.raises(HomeUnusable, match="set POSTGRES_HOST"):
+    home = InstallationHome.open(tmp_path / "home", demonstration=True).path
+    with pytest.raises(InstallationHomeUnusable, match="set POSTGRES_HOST"):
         await create_backup(home, tmp_path / "kept")
     for name, value in {
         **MANAGED_ENVIRONMENT,
@@ -111,12 +111,12 @@ async def test_backup_and_restore_work_on_a_managed_server(
         monkeypatch.setenv(name, value)
     assert len(await create_backup(home, tmp_path / "kept")) == len(stores.DATABASES)
     with pytest.raises(CannotRestore, match="already has the database grants_reglament_commission"):
-        await restore_all(tmp_path / "anew", tmp_path / "kept")
-    admin = await asyncpg.connect(settings.dsn("postgres"))
+        await restore_full_backup(tmp_path / "anew", tmp_path / "kept")
+    admin = await asyncpg.connect(settings.build_database_dsn("postgres"))
     for name in stores.DATABASES:
         await admin.execute(f"drop database grants_{get_database_name(name)} with (force)")
     await admin.close()
-    assert await restore_all(tmp_path / "anew", tmp_path / "kept") == [*SERVICES, "vault", "demonstration"]
+    assert await restore_full_backup(tmp_path / "anew", tmp_path / "kept") == [*SERVICES, "vault", "demonstration"]
     store = await stores.open_event_store(settings, "intake")
-    assert await store.read_after(START_POSITION) == []
+    assert await store.read_events_after(START_POSITION) == []
     await store.close()

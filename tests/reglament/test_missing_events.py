@@ -24,7 +24,7 @@ class Installation:
     names: dict[str, str]
 
     def dsn(self, name: str, user: str = "postgres") -> str:
-        return self.postgres.dsn(self.names[name], user)
+        return self.postgres.build_database_dsn(self.names[name], user)
 
     async def add_events(self, service: str, *positions: tuple[str, int]) -> None:
         """Add the commission's public events to a service's store, as originals or as copies."""

@@ -19,10 +19,10 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_database_name
 from reglament.client.client import Answered, Client
 from reglament.client.connection import log_in
-from reglament.demo.case_runner import run_worked_case
-from reglament.demo.people import DEMO_PASSWORD, OFFICIALS, make_valid_number
-from reglament.demo.worked_cases import load_worked_case
-from reglament.storage.home import Home
+from reglament.demo.case_runner import run_example_case
+from reglament.demo.example_case_loading import load_example_case
+from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD, make_valid_iin_or_bin
+from reglament.storage.home import InstallationHome
 from tests.documents.pdf_text import extract_pdf_text
 from tests.faults.process import SystemProcess
 from tests.support.terminal import run_in_terminal
@@ -54,9 +54,9 @@ class RunningDemo:
 async def demo(tmp_path_factory: pytest.TempPathFactory, unreachable_url: str) -> AsyncIterator[RunningDemo]:
     with SystemProcess(tmp_path_factory.mktemp("served") / "home") as system:
         await system.wait_until_ready()
-        token = Home.open(system.home).operator_token()
-        await run_worked_case(
-            system.url, token, *load_worked_case("karaganda-2019/new-business-ideas", "refused"), lambda _: None
+        token = InstallationHome.open(system.home).issue_operator_token()
+        await run_example_case(
+            system.url, token, *load_example_case("karaganda-2019/new-business-ideas", "refused"), lambda _: None
         )
         yield RunningDemo(system, unreachable_url)
 
@@ -132,7 +132,7 @@ class TestDiagnosticCommands:
         assert (report["facts"]["intake"], report["facts"]["notification"]) == (26, 1)
 
     async def test_verify_prints_a_difference_and_exits_with_1(self, demo: RunningDemo) -> None:
-        store = EmbeddedPostgres(demo.system.home).dsn(get_database_name("notification"))
+        store = EmbeddedPostgres(demo.system.home).build_database_dsn(get_database_name("notification"))
         connection = await asyncpg.connect(store)
         await connection.execute("update views.cabinet set version = version + 1")
         await connection.close()
@@ -164,7 +164,7 @@ class TestLogin:
         self, demo: RunningDemo, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         async with httpx.AsyncClient(base_url=demo.system.url, timeout=30) as http:
-            operator = Client(http, Home.open(demo.system.home).operator_token())
+            operator = Client(http, InstallationHome.open(demo.system.home).issue_operator_token())
             number = "900101800019"
             auditor = {
                 "number": number,
@@ -189,7 +189,7 @@ class TestLogin:
 
 class TestAddExistingAccount:
     async def test_account_add_leaves_an_existing_account_unchanged_unless_confirmed(self, demo: RunningDemo) -> None:
-        number, name = OFFICIALS[0].number, OFFICIALS[0].name
+        number, name = DEMO_OFFICIALS[0].number, DEMO_OFFICIALS[0].name
         account = await self._get_account_id(demo, number)
         answers = {"IIN": number, "Password": "another good one", "Repeat": "another good one", "already": "n"}
         output = run_in_terminal(
@@ -205,13 +205,13 @@ class TestAddExistingAccount:
 
 class TestOneTimeCode:
     async def test_one_time_code_lets_a_new_official_set_a_password(self, demo: RunningDemo) -> None:
-        number = make_valid_number("85050530001")
+        number = make_valid_iin_or_bin("85050530001")
         answers = {"IIN": number, "Password": "", "Repeat": ""}
         added = [CLI_PATH, "account", "add", "Айбек Нұрланов", "--role", "auditor"]
         await self._set_password_with_code(demo, number, run_in_terminal(added, answers, demo.system.home))
 
     async def test_one_time_code_resets_a_forgotten_password(self, demo: RunningDemo) -> None:
-        number = OFFICIALS[-1].number
+        number = DEMO_OFFICIALS[-1].number
         output = run_in_terminal([CLI_PATH, "account", "code"], {"IIN or BIN": number}, demo.system.home)
         await self._set_password_with_code(demo, number, output)
 
@@ -259,14 +259,16 @@ class TestBackupAndRestore:
         assert sorted(file.name for file in tmp_path.iterdir()) == ["services", "vault"]  # noqa: ASYNC240 - a listing
 
     async def test_restore_ends_all_login_sessions(self, demo: RunningDemo, tmp_path: Path) -> None:
-        connection = await asyncpg.connect(EmbeddedPostgres(demo.system.home).dsn(get_database_name("intake")))
+        connection = await asyncpg.connect(
+            EmbeddedPostgres(demo.system.home).build_database_dsn(get_database_name("intake"))
+        )
         before = await connection.fetchval("select count(*) from sessions")
         await connection.close()
         assert before > 0
         demo.run("backup", str(tmp_path / "kept"))
         assert demo.run("restore", str(tmp_path / "kept"), home=tmp_path / "anew").returncode == 0
         with EmbeddedPostgres(tmp_path / "anew") as restored:
-            connection = await asyncpg.connect(restored.dsn(get_database_name("intake")))
+            connection = await asyncpg.connect(restored.build_database_dsn(get_database_name("intake")))
             assert await connection.fetchval("select count(*) from sessions") == 0
             await connection.close()
 

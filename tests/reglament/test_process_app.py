@@ -2,10 +2,10 @@
 
 from typing import Any
 
-from reglament.process_app import build_process_app
+from reglament.process_app import build_health_and_demo_app
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
-from shared.web.access import routes_without_role
-from shared.web.idempotency import commands_without_key
+from shared.web.access import find_routes_without_access_rule
+from shared.web.idempotency import find_routes_without_idempotency_key
 from tests.notification.conftest import SIGNING_KEY
 
 
@@ -21,5 +21,5 @@ async def always_ready() -> dict[str, str]:
 
 def test_process_routes_declare_their_roles_and_idempotency_key() -> None:
     pool: Any = None
-    app = build_process_app(DemonstrationClock(pool), FakeKeys(), always_ready, lambda: "")
-    assert (routes_without_role(app), commands_without_key(app)) == ([], [])
+    app = build_health_and_demo_app(DemonstrationClock(pool), FakeKeys(), always_ready, lambda: "")
+    assert (find_routes_without_access_rule(app), find_routes_without_idempotency_key(app)) == ([], [])

@@ -10,7 +10,7 @@ import pytest
 from starlette.types import Receive, Scope, Send
 
 from reglament.client.connection import NotServing, connected, may_go_by_proxy, opened
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from tests.architecture.sources import list_sources
 from tests.stack.gateway_helpers import running_app, send_response
 
@@ -46,7 +46,7 @@ async def test_local_installation_is_reached_without_the_proxy(tmp_path: Path, m
         for name in ("http_proxy", "https_proxy", "all_proxy"):
             monkeypatch.setenv(name, address)
         monkeypatch.setenv("REGLAMENT_HOME", str(tmp_path))
-        Home.open(tmp_path).record_serving(url)
+        InstallationHome.open(tmp_path).save_running_server_info(url)
         async with connected() as client:
             await client.get("/ready")
     assert [headers[b"authorization"][:7] for headers in seen_headers] == [b"Bearer "]

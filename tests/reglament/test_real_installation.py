@@ -17,9 +17,9 @@ import pytest_asyncio
 import yaml
 
 from reglament.client.client import Answered, Client
-from reglament.demo.environment import InventedApplicant
-from reglament.demo.people import make_valid_number
-from reglament.storage.home import Home
+from reglament.demo.environment import FictionalApplicant
+from reglament.demo.people import make_valid_iin_or_bin
+from reglament.storage.home import InstallationHome
 from shared.procedure.editions import load_all_editions
 from tests.faults.process import SystemProcess
 from tests.intake.archives import TOBYL_ACT_DIR
@@ -29,8 +29,8 @@ pytestmark = pytest.mark.server
 CLI_PATH = Path(sys.executable).with_name("reglament")
 PROCEDURE_CODE = "invented-region/new-business-ideas"
 PASSWORD = "a long enough password"
-CLERK_IIN = make_valid_number("85031545001")
-EXECUTOR_IIN = make_valid_number("80062230002")
+CLERK_IIN = make_valid_iin_or_bin("85031545001")
+EXECUTOR_IIN = make_valid_iin_or_bin("80062230002")
 
 
 def write_act(folder: Path) -> None:
@@ -51,7 +51,7 @@ async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterato
     write_act(folder / "invented-region")
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("REGLAMENT_REGULATIONS", str(folder / "invented-region"))
-        Home.open(folder / "home", demonstration=False)
+        InstallationHome.open(folder / "home", demonstration=False)
         with SystemProcess(folder / "home", demonstration=False) as system:
             await system.wait_until_ready()
             yield system
@@ -86,7 +86,12 @@ class TestFirstOperator:
         instructions = run_secrets_command(installation, installation.home).stderr
         assert f"{installation.url}/operator" in instructions
         [code] = re.findall(r"\w{5}-\w{5}-\w{3}", instructions)
-        payload = {"code": code, "number": make_valid_number("64040430004"), "name": "Operator", "password": PASSWORD}
+        payload = {
+            "code": code,
+            "number": make_valid_iin_or_bin("64040430004"),
+            "name": "Operator",
+            "password": PASSWORD,
+        }
         async with httpx.AsyncClient(base_url=installation.url, timeout=30) as http:
             await Client(http).command("/api/intake/v1/installation/operator", payload)
             operator = await Client(http).log_in(payload["number"], PASSWORD)
@@ -102,7 +107,7 @@ class TestContainerDeployment:
             shutil.copy(installation.home / name, tmp_path)
         assert run_secrets_command(installation, tmp_path).returncode == 0
         added = add_account(
-            replace(installation, home=tmp_path), "Expert", make_valid_number("75020440004"), "executor"
+            replace(installation, home=tmp_path), "Expert", make_valid_iin_or_bin("75020440004"), "executor"
         )
         assert added.returncode == 0, added.stderr
 
@@ -118,7 +123,7 @@ class TestActPublishing:
 
 class TestRoleRevocation:
     async def test_account_revoke_removes_only_a_role_that_is_held(self, installation: SystemProcess) -> None:
-        added = add_account(installation, "Head", make_valid_number("71110930003"), "head")
+        added = add_account(installation, "Head", make_valid_iin_or_bin("71110930003"), "head")
         account = json.loads(added.stdout.splitlines()[-1])["id"]
         other = revoke_role(installation, account, "executor")
         assert (other.returncode, "it has: head@invented-provider" in other.stderr) == (2, True)
@@ -136,7 +141,9 @@ class TestRealInstallationBehaviour:
         started_at = datetime.now(UTC)
         async with httpx.AsyncClient(base_url=installation.url, timeout=30) as http:
             clerk, executor = [await Client(http).log_in(number, PASSWORD) for number in (CLERK_IIN, EXECUTOR_IIN)]
-            applicant = InventedApplicant.generate("real", load_all_editions()["karaganda-2019/new-business-ideas"])
+            applicant = FictionalApplicant.generate_applicant(
+                "real", load_all_editions()["karaganda-2019/new-business-ideas"]
+            )
             package = {
                 "procedure": PROCEDURE_CODE,
                 "receipt": started_at.isoformat(),
@@ -153,7 +160,7 @@ class TestRealInstallationBehaviour:
             assert datetime.fromisoformat(application["registered_at"]) >= started_at
 
     async def test_real_installations_clock_cannot_be_moved(self, installation: SystemProcess) -> None:
-        token = Home.open(installation.home).operator_token()
+        token = InstallationHome.open(installation.home).issue_operator_token()
         async with httpx.AsyncClient(base_url=installation.url, timeout=30) as http:
             with pytest.raises(Answered) as refused:
                 await Client(http, token).put("/api/demonstration/v1/clock", {"now": "2030-01-01T00:00:00Z"})

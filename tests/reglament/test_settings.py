@@ -8,7 +8,7 @@ import pytest
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import provision_databases
 from reglament.settings import Settings
-from shared.address import get_public_address
+from shared.address import get_public_base_url
 from shared.environment import ConfigurationError
 
 
@@ -33,7 +33,7 @@ class TestValidSettings:
         assert not Settings.from_environment({"DEMO": "0"}).demo
 
     def test_listen_is_split_into_host_and_port(self) -> None:
-        assert Settings.from_environment({"LISTEN": "127.0.0.1:8123"}).address == ("127.0.0.1", 8123)
+        assert Settings.from_environment({"LISTEN": "127.0.0.1:8123"}).listen_address == ("127.0.0.1", 8123)
 
     @pytest.mark.parametrize("value", ["one", "one:1,two:2", "one:1, two:2,", "[::1]:9092", "::1"])
     def test_kafka_bootstrap_accepts_every_client_address_format(self, value: str) -> None:
@@ -76,7 +76,7 @@ class TestDatabaseLogins:
         settings = Settings.from_environment({"SECRETS": str(secrets), "POSTGRES_HOST": str(postgres.socket)})
         identities = {}
         for user in ("intake", "intake_owner"):
-            connection = await asyncpg.connect(settings.dsn("reglament_intake", user))
+            connection = await asyncpg.connect(settings.build_database_dsn("reglament_intake", user))
             identities[user] = await connection.fetchval("select (session_user || ' as ' || current_user)::text")
             await connection.close()
         assert identities == {"intake": "intake as intake", "intake_owner": "postgres as intake_owner"}
@@ -88,9 +88,9 @@ class TestDatabaseLogins:
 def test_invalid_public_address_is_rejected(monkeypatch, value):
     monkeypatch.setenv("ADDRESS", value)
     with pytest.raises(ConfigurationError, match="ADDRESS: write it as https://"):
-        get_public_address()
+        get_public_base_url()
 
 
 def test_public_address_may_be_cyrillic_and_end_with_a_slash(monkeypatch):
     monkeypatch.setenv("ADDRESS", "https://гранттар.қаз/")
-    assert get_public_address() == "https://гранттар.қаз"
+    assert get_public_base_url() == "https://гранттар.қаз"

@@ -7,7 +7,7 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.embedded import system
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 
 
 async def test_shutdown_continues_when_a_pool_does_not_close(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -17,7 +17,7 @@ async def test_shutdown_continues_when_a_pool_does_not_close(tmp_path: Path, mon
     async def close() -> None:
         closed.append("the next one")
 
-    running = system.EmbeddedSystem(Home.open(tmp_path, demonstration=True), EmbeddedPostgres(tmp_path))
+    running = system.EmbeddedSystem(InstallationHome.open(tmp_path, demonstration=True), EmbeddedPostgres(tmp_path))
     running._close_callbacks += [asyncio.Event().wait, close]
     async with asyncio.timeout(10):
         await running.stop()

@@ -5,7 +5,7 @@ import pytest
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.embedded.system import EmbeddedSystem
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from shared.transport import cluster
 
 
@@ -14,7 +14,9 @@ async def test_startup_error_names_the_unreachable_kafka_address(tmp_path, monke
     monkeypatch.setattr(cluster, "CREATE_TOPICS_TIMEOUT_SECONDS", 0)
     with EmbeddedPostgres(tmp_path) as postgres:
         address = f"127.0.0.1:{closed_port}"
-        system = EmbeddedSystem(Home.open(tmp_path, demonstration=True), postgres, cluster.KafkaCluster(address))
+        system = EmbeddedSystem(
+            InstallationHome.open(tmp_path, demonstration=True), postgres, cluster.KafkaCluster(address)
+        )
         with pytest.raises(KafkaUnavailable, match=f"Kafka at {address} did not become ready"):
             await system.start()
         await system.stop()

@@ -13,11 +13,11 @@ from typing import Any
 from pydantic import BaseModel
 from pydantic.json_schema import models_json_schema
 
-from reglament.service_apps import NODE_BUILDERS
+from reglament.service_apps import NODE_BUILDER_BY_SERVICE
 from shared.calendar.clock import SystemClock
 from shared.contracts.topics import OWNED
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import NoVault
+from shared.kernel.store.vault import DisabledKeyVault
 from tests.released.breaking_changes import Schema, SchemaComparison, SchemaDocument
 
 RECORDED_SCHEMAS_FILE = Path(__file__).with_name("stored.json")
@@ -28,7 +28,9 @@ def all_event_classes() -> dict[str, type[BaseModel]]:
     """Return the domain and integration event classes of every service, by stored name and version."""
     by_name: dict[str, type[BaseModel]] = {}
     for service, public in OWNED.items():
-        events = NODE_BUILDERS[service](EventStore(service, ""), NoVault(), SystemClock()).service.event_registry
+        events = NODE_BUILDER_BY_SERVICE[service](
+            EventStore(service, ""), DisabledKeyVault(), SystemClock()
+        ).service.event_registry
         by_name |= {f"{service} {name} v{cls.class_version}": cls for name, cls in events.classes.items()}
         by_name |= {f"{service} {cls.name()} v{cls.version}": cls for cls in public}
     return by_name

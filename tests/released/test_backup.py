@@ -16,8 +16,8 @@ import pytest_asyncio
 from reglament.client.client import Client
 from reglament.client.verify import Verification
 from reglament.demo import signing
-from reglament.storage.home import Home
-from reglament.storage.restore import restore_all
+from reglament.storage.home import InstallationHome
+from reglament.storage.restore import restore_full_backup
 from tests.faults.process import SystemProcess
 from tests.released.answers import UNCOMPARED_MEDIA_TYPES, find_differences, unexplained_differences
 from tests.released.releases import RELEASES, optional_list
@@ -41,7 +41,7 @@ class RestoredInstallation:
 
     async def client_for(self, person_name: str) -> Client:
         if person_name not in self.people and person_name.startswith("holder"):
-            self.people[person_name] = await signing.log_in(self.http, self.numbers[person_name])
+            self.people[person_name] = await signing.log_in_with_certificate(self.http, self.numbers[person_name])
         if person_name not in self.people:
             self.people[person_name] = await self.people["operator"].log_in(self.numbers[person_name], PASSWORD)
         return self.people[person_name]
@@ -81,11 +81,11 @@ async def restored(
     with tarfile.open(release / "backup.tar") as packed:
         packed.extraction_filter = getattr(tarfile, "data_filter", None)  # added in 3.11.4, expected from 3.12
         packed.extractall(folder / "backup")
-    await restore_all(folder / "home", folder / "backup")
+    await restore_full_backup(folder / "home", folder / "backup")
     with SystemProcess(folder / "home") as system:
         await system.wait_until_ready()
         async with httpx.AsyncClient(base_url=system.url, timeout=30) as http:
-            operator = Client(http, Home.open(system.home).operator_token())
+            operator = Client(http, InstallationHome.open(system.home).issue_operator_token())
             # The legal clock is stopped in the backup, so no deadline passes during startup.
             await operator.put("/api/demonstration/v1/clock", {"now": (release / "clock").read_text().strip()})
             yield RestoredInstallation(http, operator, release)

@@ -8,22 +8,22 @@ from typing import Any
 import pytest
 import yaml
 
-from reglament.process_app import DEMO_API_PREFIX, build_process_app
-from reglament.published import ASYNCAPI, generate_files
-from reglament.service_apps import NODE_BUILDERS, build_service_apps
-from reglament.storage.home import Home
+from reglament.process_app import DEMO_API_PREFIX, build_health_and_demo_app
+from reglament.published import ASYNCAPI_FILE, generate_schema_files
+from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
+from reglament.storage.home import InstallationHome
 from shared.calendar.clock import SystemClock
 from shared.contracts.schema import SCHEMAS
 from shared.contracts.schema_names import PINNED_NAMES
 from shared.contracts.topics import SERVICES
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import NoVault
+from shared.kernel.store.vault import DisabledKeyVault
 from tests.released.answers import unexplained_differences
 from tests.released.breaking_changes import SchemaComparison, SchemaDocument, compare_json_schema, compare_openapi
 from tests.released.releases import RELEASES, file_id, released_files
 
-CURRENT_SCHEMA_PATHS = {path.name: path for path in generate_files()}
+CURRENT_SCHEMA_PATHS = {path.name: path for path in generate_schema_files()}
 LOST_BEFORE_PINNING = {
     "d7efafa": {
         *("Call", "FactShown", "Opening", "Page_Opening_", "PaperShown"),
@@ -36,13 +36,16 @@ LOST_BEFORE_PINNING = {
 @pytest.fixture(scope="module")
 def current_openapi(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
     """The current OpenAPI documents, by the service name in their path. Building them needs no database."""
-    home = Home.open(tmp_path_factory.mktemp("home"))
-    nodes = [NODE_BUILDERS[service](EventStore(service, ""), NoVault(), SystemClock()) for service in SERVICES]
+    home = InstallationHome.open(tmp_path_factory.mktemp("home"))
+    nodes = [
+        NODE_BUILDER_BY_SERVICE[service](EventStore(service, ""), DisabledKeyVault(), SystemClock())
+        for service in SERVICES
+    ]
     app_by_prefix: dict[str, Any] = {
         prefix: app for node in nodes for prefix, app in build_service_apps(node, home).items()
     }
-    app_by_prefix[DEMO_API_PREFIX] = build_process_app(
-        DemonstrationClock(None), home, nodes[0].check_readiness, home.operator_token
+    app_by_prefix[DEMO_API_PREFIX] = build_health_and_demo_app(
+        DemonstrationClock(None), home, nodes[0].check_readiness, home.issue_operator_token
     )
     return {prefix.split("/")[2]: app.openapi() for prefix, app in app_by_prefix.items()}
 
@@ -107,7 +110,7 @@ def release(request: pytest.FixtureRequest) -> Path:
 @pytest.fixture(scope="module")
 def asyncapi_documents(release: Path) -> tuple[Any, Any]:
     """The released and the current AsyncAPI document."""
-    return yaml.safe_load((release / "asyncapi.yaml").read_text()), yaml.safe_load(ASYNCAPI.read_text())
+    return yaml.safe_load((release / "asyncapi.yaml").read_text()), yaml.safe_load(ASYNCAPI_FILE.read_text())
 
 
 def test_released_topics_are_unchanged(asyncapi_documents: tuple[Any, Any]) -> None:

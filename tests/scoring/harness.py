@@ -16,8 +16,8 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring import main
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import issue_token
-from shared.kernel.node import Node
-from shared.kernel.store.vault import NoVault
+from shared.kernel.node import ServiceNode
+from shared.kernel.store.vault import DisabledKeyVault
 from tests.support.stores import FixedClock, open_empty_store
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
@@ -35,7 +35,7 @@ Json = dict[str, Any]
 class ScoringHarness:
     """A running scoring service with test helpers. `evaluation` is the id of the evaluation under test."""
 
-    node: Node
+    node: ServiceNode
     http: AsyncClient
     clock: FixedClock
     accounts: dict[Role, UUID] = field(default_factory=dict)
@@ -161,14 +161,14 @@ class ScoringHarness:
 
     async def list_published_events(self, kind: str) -> list[Json]:
         """Return the payloads of the evaluation's integration events of this type, in order."""
-        rows = sorted(await self.node.store.read_subjects([self.evaluation]), key=lambda r: r.version)
+        rows = sorted(await self.node.store.read_integration_events_about([self.evaluation]), key=lambda r: r.version)
         return [json.loads(r.data) for r in rows if r.type == kind]
 
 
 @asynccontextmanager
 async def start_scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
     store, clock = await open_empty_store(postgres, "scoring"), FixedClock(APRIL_2023)
-    node = main.build(store, NoVault(), clock)
+    node = main.build(store, DisabledKeyVault(), clock)
     await node.start()
     app = main.app(node, SIGNING_KEY.public_key(), b"a secret of the tests")
     try:

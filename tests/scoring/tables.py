@@ -4,7 +4,7 @@ from pathlib import Path
 
 from services.scoring.importing.check import read_validated_rows, validate_fact_file
 from services.scoring.sheet.facts import Organisation
-from shared.tables.check import CheckedTable
+from shared.tables.check import TableValidationResult
 
 # Check digits with weights 1 to 11: the weighted sums are 94, 105 and 79, which give 6, 6 and 2 modulo 11.
 BIN = "990240002116"
@@ -29,7 +29,7 @@ class ImportResult:
 
     def __init__(self, file: Path) -> None:
         self.rows_file = file.with_suffix(".kept")
-        self.checked: CheckedTable = validate_fact_file(file, 2022, self.rows_file)
+        self.checked: TableValidationResult = validate_fact_file(file, 2022, self.rows_file)
 
     @property
     def errors(self) -> list[tuple[str | None, str]]:

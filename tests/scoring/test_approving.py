@@ -14,7 +14,7 @@ from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import Figures, SignedRow
 from services.scoring.evaluation.objections import Objection
 from services.scoring.evaluation.schemas import build_evaluation_response
-from shared.kernel.commands.aggregate import build_envelope, replay_events
+from shared.kernel.commands.aggregate import build_event_envelope, replay_events
 from shared.kernel.store.vault import KeyRing
 from shared.procedure.basics import Names
 from tests.scoring.harness import APRIL_2023
@@ -44,24 +44,28 @@ def make_open_evaluation() -> Evaluation:
 def make_approved_evaluation() -> Evaluation:
     evaluation = make_open_evaluation()
     advance_to_sent(evaluation, total=2)
-    evaluation.agree(ACCOUNT_ID, APRIL_2023)
-    evaluation.approve(ACCOUNT_ID, evaluation.signed_sheet.digest, APRIL_2023)
+    evaluation.record_state_body_agreement(ACCOUNT_ID, APRIL_2023)
+    evaluation.approve_sheet(ACCOUNT_ID, evaluation.signed_sheet.digest, APRIL_2023)
     return evaluation
 
 
 def advance_to_sent(evaluation: Evaluation, total: int) -> None:
-    evaluation.close(APRIL_2023)
-    evaluation.compute(NAME, make_figures(total), APRIL_2023)
-    evaluation.send(APRIL_2023 + timedelta(days=14), "Asia/Almaty", APRIL_2023)
+    evaluation.close_reporting(APRIL_2023)
+    evaluation.record_computed_scores(NAME, make_figures(total), APRIL_2023)
+    evaluation.send_for_objections(APRIL_2023 + timedelta(days=14), "Asia/Almaty", APRIL_2023)
 
 
 def serialise_events(evaluation: Evaluation) -> StoredEvents:
-    return [(EVENT_NAMES.names[type(e)], EVENT_NAMES.dump(e, KeyRing({}))) for e in evaluation.collect_events()]  # type: ignore[index, arg-type]
+    return [
+        (EVENT_NAMES.names[type(e)], EVENT_NAMES.serialize_event(e, KeyRing({}))) for e in evaluation.collect_events()
+    ]  # type: ignore[index, arg-type]
 
 
 def replay_evaluation(stored_events: StoredEvents) -> Evaluation:
     events = [
-        EVENT_NAMES.load(name, 1, data, build_envelope(Evaluation, "evaluation:1", version, APRIL_2023), KeyRing({}))
+        EVENT_NAMES.deserialize_event(
+            name, 1, data, build_event_envelope(Evaluation, "evaluation:1", version, APRIL_2023), KeyRing({})
+        )
         for version, (name, data) in enumerate(stored_events, 1)
     ]
     aggregate = replay_events(Evaluation, events)
@@ -87,7 +91,7 @@ class TestApproval:
 
     def test_correction_refers_to_the_digest_that_was_signed(self) -> None:
         evaluation = replay_evaluation(rewrite_signed_text(serialise_events(make_approved_evaluation())))
-        evaluation.reopen(ACCOUNT_ID, "An audit was corrected.", APRIL_2023)
+        evaluation.reopen_for_reporting(ACCOUNT_ID, "An audit was corrected.", APRIL_2023)
         advance_to_sent(evaluation, total=0)
         assert (evaluation.signed_sheet.number, evaluation.signed_sheet.corrects) == (2, evaluation.approvals[0].digest)
 

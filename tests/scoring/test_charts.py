@@ -7,8 +7,8 @@ from xml.etree import ElementTree
 import pytest
 
 from services.scoring.papers.charts import PeriodTotal, render_periods_chart, render_points_chart
-from services.scoring.papers.form import SheetForm, SheetMetadata, build_form
-from services.scoring.papers.page import render_page
+from services.scoring.papers.form import PrintableSheet, SheetMetadata, build_sheet_view_model
+from services.scoring.papers.page import render_sheet_html_page
 from services.scoring.sheet.edition import find_edition_for_period
 from services.scoring.sheet.result import Sheet, SheetRow
 from shared.procedure.basics import Names
@@ -21,15 +21,15 @@ MAXIMUM_COLOR = "#949494"
 POINTS = {"1": 2, "2.1": 0, "2.2": 1, "2.3": None, "3": 2}
 
 
-def make_form(language: Language, points: dict[str, int | None] = POINTS, body: str = "Әкімдік") -> SheetForm:
+def make_form(language: Language, points: dict[str, int | None] = POINTS, body: str = "Әкімдік") -> PrintableSheet:
     edition, reason = find_edition_for_period(2022), Names(kk="Себебі", ru="Потому что", en="Because")
     rows = tuple(
         SheetRow(row.number, row.title, None, points[row.number], 2, "annex 1 §1", reason, 1, ("990240002116",), 0)
-        for row in edition.rows("state-institutions")
+        for row in edition.get_scored_rows("state-institutions")
     )
     sheet = Sheet(edition.digest, "state-institutions", 2022, rows, 10, ())
     about = SheetMetadata(Names(kk=body, ru=body, en=body), date(2023, 2, 1))
-    return build_form(sheet, edition.part("state-institutions"), about, language)
+    return build_sheet_view_model(sheet, edition.get_sheet_part("state-institutions"), about, language)
 
 
 def find_bars(svg: str, color: str) -> list[ElementTree.Element]:
@@ -110,7 +110,7 @@ class PageParser(HTMLParser):
 @pytest.mark.parametrize("language", LANGUAGES)
 class TestSheetPage:
     def test_page_has_a_table_for_each_chart(self, language: Language) -> None:
-        _, points, periods = PageParser(render_page(make_form(language), PERIODS)).tables
+        _, points, periods = PageParser(render_sheet_html_page(make_form(language), PERIODS)).tables
         unknown = {"kk": "мәлімет жеткіліксіз", "ru": "недостаточно сведений", "en": "not enough data"}[language]
         assert [row[:3] for row in points[1:]] == [
             ["1", "2", "2"], ["2.1", "0", "2"], ["2.2", "1", "2"], ["2.3", unknown, "2"], ["3", "2", "2"],
@@ -118,17 +118,17 @@ class TestSheetPage:
         assert periods[1:] == [["2021", "4", "10"], ["2022", "6", "10"], ["2023", unknown, "10"]]
 
     def test_page_declares_its_language_captions_and_header_scopes(self, language: Language) -> None:
-        parsed = PageParser(render_page(make_form(language), PERIODS))
+        parsed = PageParser(render_sheet_html_page(make_form(language), PERIODS))
         assert dict(parsed.tags)["html"]["lang"] == language
         assert len(parsed.captions) == len(parsed.tables)
         assert {attrs.get("scope") for tag, attrs in parsed.tags if tag == "th"} == {"col", "row"}
 
     def test_page_has_no_scripts_or_external_resources(self, language: Language) -> None:
-        tags = PageParser(render_page(make_form(language), PERIODS)).tags
+        tags = PageParser(render_sheet_html_page(make_form(language), PERIODS)).tags
         assert [tag for tag, _ in tags if tag in ("script", "link", "img", "iframe", "object")] == []
         assert [name for _, attrs in tags for name in attrs if name.startswith("on") or name in ("src", "href")] == []
 
 
 def test_page_escapes_html_in_a_bodys_name() -> None:
-    parsed = PageParser(render_page(make_form("en", body="<script>alert(1)</script>"), PERIODS))
+    parsed = PageParser(render_sheet_html_page(make_form("en", body="<script>alert(1)</script>"), PERIODS))
     assert "script" not in {tag for tag, _ in parsed.tags}

@@ -6,7 +6,11 @@ from uuid import UUID
 import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from services.scoring.evaluation.counting import CountedSheet, count_sheet, read_snapshot
+from services.scoring.evaluation.counting import (
+    SheetWithOrganisationCounts,
+    compute_sheet_from_read_model,
+    open_read_snapshot,
+)
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.sheet.edition import find_edition_for_period
 from tests.scoring.harness import APRIL_2023, ScoringHarness, start_scoring
@@ -40,13 +44,13 @@ async def insert_standings(scoring: ScoringHarness, *standings: str, lacks: dict
     await scoring.node.store.pool.execute(INSERT_STANDINGS_SQL, scoring.evaluation, bins, list(standings), lacks_json)
 
 
-async def count_test_sheet(scoring: ScoringHarness, max_listed: int) -> CountedSheet:
+async def count_test_sheet(scoring: ScoringHarness, max_listed: int) -> SheetWithOrganisationCounts:
     evaluation, body = UUID(scoring.evaluation), UUID(scoring.body)
     aggregate = Evaluation(
         evaluation, body, "990140000384", 2022, PART, "state-institution", EDITION.digest, APRIL_2023
     )
-    async with read_snapshot(scoring.node.store.pool) as resource:
-        return await count_sheet(resource, EDITION, aggregate, max_listed)
+    async with open_read_snapshot(scoring.node.store.pool) as resource:
+        return await compute_sheet_from_read_model(resource, EDITION, aggregate, max_listed)
 
 
 class TestDecidingOrganisations:

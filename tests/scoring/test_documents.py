@@ -9,9 +9,9 @@ import pytest
 from openpyxl import load_workbook
 from pypdf import PdfReader
 
-from services.scoring.body.commands import PRINTABLE_PATTERN
-from services.scoring.papers.form import SheetForm, SheetMetadata, build_form
-from services.scoring.papers.page import render_page
+from services.scoring.body.commands import PRINTABLE_TEXT_PATTERN
+from services.scoring.papers.form import PrintableSheet, SheetMetadata, build_sheet_view_model
+from services.scoring.papers.page import render_sheet_html_page
 from services.scoring.papers.pdf import render_pdf
 from services.scoring.papers.workbook import render_workbook
 from services.scoring.sheet.edition import find_edition_for_period
@@ -39,17 +39,19 @@ def make_sheet(part: str = "state-institutions", points: int | None = 1) -> Shee
             LISTED_BINS,
             0,
         )
-        for r in edition.rows(part)
+        for r in edition.get_scored_rows(part)
     )
     lacks = tuple(MissingFact(r.number, LISTED_BINS[0], "solvency", "not-reported", reason, reason) for r in rows)
-    return Sheet(edition.digest, part, 2022, rows, edition.part(part).max, () if points is not None else lacks)
+    return Sheet(
+        edition.digest, part, 2022, rows, edition.get_sheet_part(part).max, () if points is not None else lacks
+    )
 
 
-def make_form(language: Language, sheet: Sheet | None = None, **about: Any) -> SheetForm:
+def make_form(language: Language, sheet: Sheet | None = None, **about: Any) -> PrintableSheet:
     sheet = sheet or make_sheet()
-    return build_form(
+    return build_sheet_view_model(
         sheet,
-        find_edition_for_period(2022).part(sheet.part),
+        find_edition_for_period(2022).get_sheet_part(sheet.part),
         SheetMetadata(BODY_NAME, date(2023, 2, 1), **about),
         language,
     )
@@ -64,7 +66,7 @@ def extract_pdf_text(content: bytes) -> str:
 class TestSheetPdf:
     def test_pdf_has_every_row_and_the_total(self, language: Language) -> None:
         pdf_text = extract_pdf_text(render_pdf(make_form(language)))
-        part = find_edition_for_period(2022).part("state-institutions")
+        part = find_edition_for_period(2022).get_sheet_part("state-institutions")
         for title in (BODY_NAME, part.title, *(row.title for row in part.rows)):
             assert " ".join(getattr(title, language).split()) in pdf_text
         assert {"kk": "Жиыны: 5", "ru": "Итого: 5", "en": "Total: 5"}[language] in pdf_text
@@ -92,7 +94,7 @@ class TestWholeSheet:
 
     PARTS = find_edition_for_period(2022).evaluation.parts
 
-    def make_all_forms(self, language: Language) -> list[SheetForm]:
+    def make_all_forms(self, language: Language) -> list[PrintableSheet]:
         return [
             make_form(language, sheet=make_sheet(part.code, points=None if part.max == 20 else 1))
             for part in self.PARTS
@@ -126,7 +128,7 @@ class TestPdfCharacters:
         assert letters in extract_pdf_text(render_pdf(replace(make_form("kk"), body=letters)))
 
     def test_pdf_font_covers_every_character_allowed_in_a_bodys_name(self) -> None:
-        all_letters = "".join(letter for letter in map(chr, range(0x10000)) if PRINTABLE_PATTERN.fullmatch(letter))
+        all_letters = "".join(letter for letter in map(chr, range(0x10000)) if PRINTABLE_TEXT_PATTERN.fullmatch(letter))
         assert render_pdf(
             replace(make_form("kk"), body=all_letters)
         )  # PDF/A rendering fails on a character that the font lacks.
@@ -174,7 +176,7 @@ class TestSheetWorkbook:
         cells = [[cell.value for cell in row] for row in first.iter_rows(min_row=8)]
         headings = {"kk": "Р/с №", "ru": "№ п/п", "en": "No."}
         assert cells[0][0] == headings[language]
-        part = find_edition_for_period(2022).part("state-institutions")
+        part = find_edition_for_period(2022).get_sheet_part("state-institutions")
         assert [row[0] for row in cells[1:7]] == [row.number for row in part.rows]
         assert [row[2] for row in cells[1:8]] == [1, None, 1, 1, 1, 1, 5]  # 2 is a heading
 
@@ -192,7 +194,11 @@ class TestSheetWorkbook:
         more = {"kk": "және тағы 9998", "ru": "и ещё 9998", "en": "and 9998 more"}[language]
         lines = load_workbook(BytesIO(render_workbook(sheet_form))).worksheets[2].iter_rows(values_only=True)
         assert [value for number, value in lines if number in ("1", "2.1")] == [*LISTED_BINS, *LISTED_BINS, more]
-        assert extract_pdf_text(render_pdf(sheet_form)).count(more) == render_page(sheet_form, ()).count(more) == 1
+        assert (
+            extract_pdf_text(render_pdf(sheet_form)).count(more)
+            == render_sheet_html_page(sheet_form, ()).count(more)
+            == 1
+        )
 
     def test_workbook_is_deterministic(self, language: Language) -> None:
         assert render_workbook(make_form(language)) == render_workbook(make_form(language))

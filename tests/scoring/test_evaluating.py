@@ -356,12 +356,12 @@ class TestClosedEvaluation:
         await scoring.report(CLINIC, *complete_facts())
 
         async def check_then_change_read_model(connection: Any, evaluation: UUID) -> None:
-            await projections.require_up_to_date(connection, evaluation)
+            await projections.require_read_model_up_to_date(connection, evaluation)
             await scoring.node.store.pool.execute(
                 "update views.organisations set standings = replace(standings, '+..', '-..')"
             )
 
-        monkeypatch.setattr(handlers, "require_up_to_date", check_then_change_read_model)
+        monkeypatch.setattr(handlers, "require_read_model_up_to_date", check_then_change_read_model)
         await scoring.close_and_compute()
         assert (await scoring.get_sheet())["total"] == 10
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from openpyxl import load_workbook
 
-from services.scoring.importing.template import build_template
+from services.scoring.importing.template import build_import_template
 from services.scoring.sheet.facts import Audits, Indicators, NetResult, Objects, Plans, Solvency, Source, Transfer
 from services.scoring.table.columns import list_columns
 from shared.texts.languages import LANGUAGES
@@ -253,7 +253,7 @@ class TestImportTemplate:
     @pytest.mark.parametrize("language", LANGUAGES)
     def test_filled_in_template_is_imported_despite_its_help_sheet(self, tmp_path: Path, language: str) -> None:
         file = tmp_path / "facts.xlsx"
-        file.write_bytes(build_template(language))
+        file.write_bytes(build_import_template(language))
         filled = load_workbook(file)
         filled.worksheets[0].append([make_row().get(column.code) for column in list_columns()])
         filled.save(file)
@@ -261,7 +261,7 @@ class TestImportTemplate:
 
     def test_rows_typed_on_the_templates_help_sheet_are_reported(self, tmp_path: Path) -> None:
         file = tmp_path / "facts.xlsx"
-        file.write_bytes(build_template("en"))
+        file.write_bytes(build_import_template("en"))
         filled = load_workbook(file)
         for sheet in filled.worksheets:
             sheet.append([make_row().get(column.code) for column in list_columns()])
@@ -271,14 +271,14 @@ class TestImportTemplate:
 
     @pytest.mark.parametrize("language", LANGUAGES)
     def test_empty_template_has_valid_headings_and_no_rows(self, tmp_path: Path, language: str) -> None:
-        (tmp_path / "facts.xlsx").write_bytes(build_template(language))
+        (tmp_path / "facts.xlsx").write_bytes(build_import_template(language))
         assert ImportResult(tmp_path / "facts.xlsx").errors == [(None, "nothing-to-import")]
 
     def test_import_template_is_deterministic(self) -> None:
-        build_template.cache_clear()
-        first = build_template("kk")
-        build_template.cache_clear()
-        assert build_template("kk") == first
+        build_import_template.cache_clear()
+        first = build_import_template("kk")
+        build_import_template.cache_clear()
+        assert build_import_template("kk") == first
 
 
 def test_long_cells_are_not_cached(tmp_path: Path) -> None:

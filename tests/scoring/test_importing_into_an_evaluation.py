@@ -15,7 +15,7 @@ from httpx import Response
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring.importing import upload
 from services.scoring.importing.check import read_validated_rows, validate_fact_file
-from services.scoring.organisation.projections import ORGANISATIONS
+from services.scoring.organisation.projections import ORGANISATIONS_PROJECTION
 from services.scoring.reporting import handlers
 from services.scoring.sheet.facts import Organisation
 from shared.identity.roles import Role
@@ -23,7 +23,7 @@ from shared.identity.tokens import verify_token
 from shared.kernel.commands.unit_of_work import EventActor
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
-from shared.tables.check import CheckedTable
+from shared.tables.check import TableValidationResult
 from shared.tables.check_process import AsyncProgressCallback
 from shared.web.commands import ActorContext
 from tests.scoring.builders import make_bins
@@ -59,10 +59,12 @@ async def scoring(postgres: EmbeddedPostgres) -> AsyncIterator[ScoringHarness]:
 def validate_in_process(monkeypatch: pytest.MonkeyPatch) -> None:
     """Validate in this process, since a subprocess costs a second per table. test_validation_subprocess covers that."""
 
-    async def validate_in_thread(validate: partial[CheckedTable], _: AsyncProgressCallback) -> CheckedTable:
+    async def validate_in_thread(
+        validate: partial[TableValidationResult], _: AsyncProgressCallback
+    ) -> TableValidationResult:
         return await asyncio.to_thread(validate)
 
-    monkeypatch.setattr(upload, "check_in_subprocess", validate_in_thread)
+    monkeypatch.setattr(upload, "validate_table_in_subprocess", validate_in_thread)
 
 
 async def upload_file(scoring: ScoringHarness, content: bytes, token: str | None = None, **headers: Any) -> Response:
@@ -232,7 +234,9 @@ class PausedValidation:
     def __init__(self) -> None:
         self.started, self.resume = asyncio.Event(), asyncio.Event()
 
-    async def __call__(self, validate: partial[CheckedTable], on_progress: AsyncProgressCallback) -> CheckedTable:
+    async def __call__(
+        self, validate: partial[TableValidationResult], on_progress: AsyncProgressCallback
+    ) -> TableValidationResult:
         await on_progress(500, 1000)
         self.started.set()
         await self.resume.wait()
@@ -243,7 +247,7 @@ class TestImportInProgress:
     @pytest.fixture
     def paused(self, monkeypatch: pytest.MonkeyPatch) -> PausedValidation:
         validation = PausedValidation()
-        monkeypatch.setattr(upload, "check_in_subprocess", validation)
+        monkeypatch.setattr(upload, "validate_table_in_subprocess", validation)
         return validation
 
     async def test_running_import_shows_its_progress(self, scoring: ScoringHarness, paused: PausedValidation) -> None:
@@ -374,7 +378,7 @@ class TestOrganisationsReadModel:
         content = make_csv(*[make_csv_row(n, now="-1.00" if i % 2 else "1.00") for i, n in enumerate(make_bins(60))])
         await upload_file(scoring, content)
         before = await scoring.get_sheet()
-        projector = Projector(ORGANISATIONS, scoring.node.store, scoring.node.vault)
+        projector = Projector(ORGANISATIONS_PROJECTION, scoring.node.store, scoring.node.vault)
         assert await rebuild_read_model(projector) == 60
         assert await scoring.get_sheet() == before
 

@@ -43,51 +43,51 @@ def get_effective_violations(organisation: ManagedOrganisation) -> int | None:
 
 def make_reported_organisation() -> ManagedOrganisation:
     organisation = make_organisation()
-    organisation.report([make_car_audit(3)], "authority", NOW)
+    organisation.record_reported_facts([make_car_audit(3)], "authority", NOW)
     return organisation
 
 
 def make_settled_organisation() -> ManagedOrganisation:
     organisation = make_reported_organisation()
-    organisation.report([make_car_audit(0, "Letter 7")], "evaluated", NOW)
-    organisation.settle(make_car_audit(3), SETTLEMENT_REASON, NOW)
+    organisation.record_reported_facts([make_car_audit(0, "Letter 7")], "evaluated", NOW)
+    organisation.set_final_fact_value(make_car_audit(3), SETTLEMENT_REASON, NOW)
     return organisation
 
 
 class TestAuthorityReport:
     def test_authority_report_conflicts_with_the_other_sides_reading_of_the_same_source(self) -> None:
         organisation = make_reported_organisation()
-        organisation.report([make_car_audit(0)], "evaluated", NOW)
+        organisation.record_reported_facts([make_car_audit(0)], "evaluated", NOW)
         assert get_effective_violations(organisation) is None
 
     def test_authority_report_stands_when_the_other_side_agrees(self) -> None:
         organisation = make_reported_organisation()
-        organisation.report([make_car_audit(3)], "evaluated", NOW)
+        organisation.record_reported_facts([make_car_audit(3)], "evaluated", NOW)
         assert get_effective_violations(organisation) == 3
 
     def test_authority_can_correct_its_own_report(self) -> None:
         organisation = make_reported_organisation()
-        organisation.report([make_car_audit(1)], "authority", NOW)
+        organisation.record_reported_facts([make_car_audit(1)], "authority", NOW)
         assert get_effective_violations(organisation) == 1
 
     def test_conflict_ends_when_the_evaluated_side_corrects_its_report(self) -> None:
         organisation = make_reported_organisation()
-        organisation.report([make_car_audit(0)], "evaluated", NOW)
-        organisation.report([make_car_audit(3)], "evaluated", NOW)
+        organisation.record_reported_facts([make_car_audit(0)], "evaluated", NOW)
+        organisation.record_reported_facts([make_car_audit(3)], "evaluated", NOW)
         assert get_effective_violations(organisation) == 3
 
 
 class TestSettledFact:
     def test_settlement_overrules_all_later_reports(self) -> None:
         organisation = make_settled_organisation()
-        organisation.report([make_car_audit(0)], "evaluated", NOW)
-        organisation.report([make_car_audit(1, "Letter 8")], "evaluated", NOW)
-        organisation.report([make_car_audit(2)], "authority", NOW)
+        organisation.record_reported_facts([make_car_audit(0)], "evaluated", NOW)
+        organisation.record_reported_facts([make_car_audit(1, "Letter 8")], "evaluated", NOW)
+        organisation.record_reported_facts([make_car_audit(2)], "authority", NOW)
         assert get_effective_violations(organisation) == 3
 
     def test_settlement_lists_the_reports_it_overrules(self) -> None:
         organisation = make_settled_organisation()
-        organisation.report([make_car_audit(1, "Letter 8")], "evaluated", NOW)
+        organisation.record_reported_facts([make_car_audit(1, "Letter 8")], "evaluated", NOW)
         # The authority's own report matches the settlement; the two letters differ from it.
         overruled = [(f.source.reference, f.content) for f in organisation.overruled_facts if f.source]
         assert overruled == [("Letter 7", make_car_audit(0).content), ("Letter 8", make_car_audit(1).content)]
@@ -95,26 +95,26 @@ class TestSettledFact:
     def test_repeating_a_report_or_settlement_records_no_event(self) -> None:
         organisation = make_settled_organisation()
         before = organisation.version
-        organisation.report([make_car_audit(0, "Letter 7")], "evaluated", NOW)
-        organisation.settle(make_car_audit(3), "As before.", NOW)
+        organisation.record_reported_facts([make_car_audit(0, "Letter 7")], "evaluated", NOW)
+        organisation.set_final_fact_value(make_car_audit(3), "As before.", NOW)
         assert organisation.version == before
 
     def test_new_settlement_replaces_the_old_one(self) -> None:
         organisation = make_settled_organisation()
-        organisation.settle(make_car_audit(0, "Letter 7"), "The court annulled act 5.", NOW)
+        organisation.set_final_fact_value(make_car_audit(0, "Letter 7"), "The court annulled act 5.", NOW)
         assert get_effective_violations(organisation) == 0
 
 
 class TestExcludedOrganisation:
     def test_excluded_organisation_stays_excluded_after_new_reports(self) -> None:
         organisation = make_reported_organisation()
-        organisation.exclude("Handed over in 2021.", NOW)
+        organisation.exclude_from_evaluation("Handed over in 2021.", NOW)
         organisation.update_details("Clinic No. 1", "state-institution", "KZ-35", NOW)
-        organisation.report([make_car_audit(0)], "evaluated", NOW)
+        organisation.record_reported_facts([make_car_audit(0)], "evaluated", NOW)
         assert organisation.exclusion_reason == "Handed over in 2021."
 
     def test_excluded_organisation_can_be_reincluded(self) -> None:
         organisation = make_reported_organisation()
-        organisation.exclude("Handed over in 2021.", NOW)
-        organisation.reinclude("It was another clinic.", NOW)
+        organisation.exclude_from_evaluation("Handed over in 2021.", NOW)
+        organisation.reinclude_in_evaluation("It was another clinic.", NOW)
         assert organisation.exclusion_reason is None

@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from services.scoring.importing.check import read_validated_rows, validate_fact_file
-from services.scoring.sheet.compute import score_part
+from services.scoring.sheet.compute import score_sheet_part
 from services.scoring.sheet.edition import find_edition_for_period
 from services.scoring.sheet.facts import Facts
 
@@ -32,6 +32,6 @@ class TestSampleTable:
         expected = load_expected_sheet(table)
         validate_fact_file(table, expected["period"], tmp_path / "kept")
         facts = Facts(period=expected["period"], organisations=tuple(read_validated_rows(tmp_path / "kept")))
-        sheet = score_part(find_edition_for_period(facts.period), table.stem, facts)
+        sheet = score_sheet_part(find_edition_for_period(facts.period), table.stem, facts)
         assert {row.number: {"outcome": row.outcome, "points": row.points} for row in sheet.rows} == expected["rows"]
         assert (sheet.total, sheet.max) == (expected["total"], expected["max"])

@@ -47,7 +47,8 @@ class TestScaleOf2022:
 
     def test_sheet_rows_are_scored_by_their_matching_criteria(self) -> None:
         criteria_by_row = {
-            p.code: {r.number: r.criterion.number for r in EDITION.rows(p.code)} for p in EDITION.evaluation.parts
+            p.code: {r.number: r.criterion.number for r in EDITION.get_scored_rows(p.code)}
+            for p in EDITION.evaluation.parts
         }
         company = {
             "1": "1", "2": "2", "3.1": "3.4", "3.2": "3.2", "4.1": "5.1", "4.2": "5.2", "5": "6", "6.1": "7.1", "6.2": "7.2",
@@ -97,7 +98,7 @@ class TestScaleEdition:
 
     def test_unknown_part_error_lists_the_known_parts(self) -> None:
         with pytest.raises(PartNotFound, match="llp-interests"):
-            EDITION.rows("llp")
+            EDITION.get_scored_rows("llp")
 
 
 def make_file_edit(file: str, old: str, new: str) -> Callable[[Path], Path]:

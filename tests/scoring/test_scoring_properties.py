@@ -6,7 +6,7 @@ from typing import Any
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.scoring.sheet.compute import judge_organisations, score_part, tally_verdicts
+from services.scoring.sheet.compute import assess_organisations, count_verdicts_by_row, score_sheet_part
 from services.scoring.sheet.edition import find_edition_for_period
 from services.scoring.sheet.effect import find_row_changes
 from services.scoring.sheet.facts import Facts
@@ -94,7 +94,7 @@ def body_strategy(
 
 
 def score_body(part: str, body: Sequence[dict[str, Any]]) -> Sheet:
-    return score_part(EDITION, part, parse_facts(*body))
+    return score_sheet_part(EDITION, part, parse_facts(*body))
 
 
 def list_fact_positions(body: Body) -> list[tuple[int, int]]:
@@ -127,7 +127,7 @@ def add_violation(fact: dict[str, Any]) -> dict[str, Any]:
 @given(body_strategy())
 def test_points_come_from_the_scale_and_the_total_is_their_sum(body: tuple[str, Body]) -> None:
     result = score_body(*body)
-    scale = {row.number: {o.code: o.points for o in row.criterion.outcomes} for row in EDITION.rows(body[0])}
+    scale = {row.number: {o.code: o.points for o in row.criterion.outcomes} for row in EDITION.get_scored_rows(body[0])}
     scored = [row for row in result.rows if row.outcome is not None]
     assert all(row.points == scale[row.number][str(row.outcome)] <= row.max for row in scored)
     if len(scored) == len(result.rows):
@@ -145,7 +145,7 @@ def test_row_is_either_scored_or_lists_missing_facts(body: tuple[str, Body]) -> 
 @given(body_strategy())
 def test_a_row_that_lacks_one_organisations_fact_is_never_scored(body: tuple[str, Body]) -> None:
     part, organisations = body
-    verdicts = judge_organisations(EDITION, part, parse_facts(*organisations))
+    verdicts = assess_organisations(EDITION, part, parse_facts(*organisations))
     blocked_rows = {
         number for number, result in verdicts.items() if any(v.standing == "missing" for v in result.values())
     }
@@ -197,12 +197,12 @@ def test_what_if_prediction_matches_a_full_recount(body: tuple[str, Body], other
     )
     if not old.organisations or not new.organisations:
         return
-    tallies = tally_verdicts(judge_organisations(EDITION, part, old))
+    tallies = count_verdicts_by_row(assess_organisations(EDITION, part, old))
     predicted = find_row_changes(EDITION, part, 2022, tallies, old.organisations[0], new.organisations[0])
-    after = score_part(
+    after = score_sheet_part(
         EDITION, part, old.model_copy(update={"organisations": (new.organisations[0], *old.organisations[1:])})
     )
-    before = score_part(EDITION, part, old)
+    before = score_sheet_part(EDITION, part, old)
     recounted = [
         (a.number, (a.outcome, a.points), (b.outcome, b.points)) for a, b in zip(before.rows, after.rows, strict=True)
     ]

@@ -8,34 +8,35 @@ from typing import Any
 
 import pytest
 
-from services.scoring.organisation.projections import ORGANISATIONS
+from services.scoring.organisation.projections import ORGANISATIONS_PROJECTION
 from services.scoring.sheet import questions
-from services.scoring.sheet.compute import (
-    build_sheet,
-    judge_organisations,
-    score_part,
-    tally_verdicts,
-)
+from services.scoring.sheet.compute import assess_organisations, build_sheet, count_verdicts_by_row, score_sheet_part
 from services.scoring.sheet.edition import (
     EvaluationRules,
-    PartRow,
-    ScaleEdition,
+    ScoredRowDefinition,
+    ScoringRulesEdition,
     create_edition,
     find_edition_for_period,
 )
 from services.scoring.sheet.effect import RowChange, find_row_changes, replace_fact
 from services.scoring.sheet.facts import Facts
-from services.scoring.sheet.questions import judge_organisation
-from services.scoring.sheet.rules import decide_outcome
+from services.scoring.sheet.questions import assess_organisation
+from services.scoring.sheet.rules import decide_row_outcome
 from services.scoring.sheet.rules_version import compute_rules_version
-from services.scoring.sheet.tally import FactGap, Standing, StandingCount, Tally, Verdict
+from services.scoring.sheet.tally import (
+    CriterionResult,
+    CriterionResultCount,
+    OrganisationVerdict,
+    RowResultCounts,
+    UnusableFact,
+)
 from tests.scoring.builders import build_organisation, build_organisation_json, nth_bin, parse_facts
 
 EDITION = find_edition_for_period(2022)
 ENTERPRISES = "state-enterprises"
 
 
-def edition_with_choices(**answers: str) -> ScaleEdition:
+def edition_with_choices(**answers: str) -> ScoringRulesEdition:
     """Return the 2022 edition with different answers to its questions of interpretation."""
     data = json.loads(EDITION.text)
     for choice in data["scale"]["choices"]:
@@ -43,24 +44,24 @@ def edition_with_choices(**answers: str) -> ScaleEdition:
     return create_edition(EvaluationRules.model_validate(data))
 
 
-def get_row(number: str, part: str = ENTERPRISES, edition: ScaleEdition = EDITION) -> PartRow:
-    return next(r for r in edition.rows(part) if r.number == number)
+def get_row(number: str, part: str = ENTERPRISES, edition: ScoringRulesEdition = EDITION) -> ScoredRowDefinition:
+    return next(r for r in edition.get_scored_rows(part) if r.number == number)
 
 
-def make_tally(**standings: int) -> Tally:
+def make_tally(**standings: int) -> RowResultCounts:
     """Return a tally of this year's standings only, such as `against=2, kept=3`."""
-    names: dict[str, Standing] = {"kept": "for", "against": "against", "apart": "apart", "missing": "missing"}
-    return Tally.from_counts(StandingCount(names[name], None, n) for name, n in standings.items())
+    names: dict[str, CriterionResult] = {"kept": "for", "against": "against", "apart": "apart", "missing": "missing"}
+    return RowResultCounts.from_counts(CriterionResultCount(names[name], None, n) for name, n in standings.items())
 
 
-def get_outcome_code(part_row: PartRow, tally: Tally) -> str | None:
-    row_outcome = decide_outcome(part_row, tally)
+def get_outcome_code(part_row: ScoredRowDefinition, tally: RowResultCounts) -> str | None:
+    row_outcome = decide_row_outcome(part_row, tally)
     return None if row_outcome is None else row_outcome.code
 
 
 class TestAlternativeInterpretations:
     def test_choice_can_score_a_body_without_organisations(self) -> None:
-        sheet = score_part(edition_with_choices(no_organisation="as-counted"), ENTERPRISES, parse_facts())
+        sheet = score_sheet_part(edition_with_choices(no_organisation="as-counted"), ENTERPRISES, parse_facts())
         # Nobody failed: 2+2+2+1+1+2+2+2 = 14; nobody was audited: 1+1+1.
         assert sheet.total == 14 + 3
 
@@ -68,7 +69,7 @@ class TestAlternativeInterpretations:
         other = get_row("1", edition=edition_with_choices(last_year_unknown="as-not-negative"))
         loss = {"fact": "net-result", "year": 2022, "amount": "-1"}
         lossy = build_organisation(0, ENTERPRISES, instead=[loss], without=["net-result:2021"])
-        assert judge_organisation(other, lossy, 2022) == Verdict("against", "for")
+        assert assess_organisation(other, lossy, 2022) == OrganisationVerdict("against", "for")
 
     def test_choice_can_treat_partly_audited_as_not_audited(self) -> None:
         other = get_row("3.1", edition=edition_with_choices(some_audited="not-audited"))
@@ -80,19 +81,19 @@ class TestAlternativeInterpretations:
         objects = {"fact": "objects", "inventory": 0, "passporting": 0, "revaluation": 0} | {kind: 1}
         body = build_organisation(0, ENTERPRISES, instead=[objects])
         assert (
-            judge_organisation(
+            assess_organisation(
                 get_row("4", edition=edition_with_choices(objects_counted="all-three")), body, 2022
             ).standing
             == "against"
         )
-        assert judge_organisation(get_row("4"), body, 2022).standing == "for"
+        assert assess_organisation(get_row("4"), body, 2022).standing == "for"
 
     def test_choice_can_treat_late_submission_as_not_submitted(self) -> None:
         other = get_row("5.1", edition=edition_with_choices(given_late="not-given"))
         for given_on, standing in (("2022-02-01", "for"), ("2022-02-02", "against")):
             plans = {"fact": "plans", "submissions": [{"due_by": "2022-02-01", "given_on": given_on}]}
             assert (
-                judge_organisation(other, build_organisation(0, ENTERPRISES, instead=[plans]), 2022).standing
+                assess_organisation(other, build_organisation(0, ENTERPRISES, instead=[plans]), 2022).standing
                 == standing
             )
 
@@ -108,17 +109,21 @@ class TestAlternativeInterpretations:
         assert [(m.organisation, m.fact) for m in sheet.missing if m.row == number] == [(None, fact)]
 
     def test_choice_can_treat_equally_many_losses_as_fewer(self) -> None:
-        as_many = Tally.from_counts([StandingCount("against", "against", 2), StandingCount("for", "for", 1)])
+        as_many = RowResultCounts.from_counts(
+            [CriterionResultCount("against", "against", 2), CriterionResultCount("for", "for", 1)]
+        )
         assert get_outcome_code(get_row("1", edition=edition_with_choices(equal_counts="fewer")), as_many) == "fewer"
         assert get_outcome_code(get_row("1"), as_many) == "not-fewer"
 
     def test_more_losses_than_last_year_are_never_fewer(self) -> None:
-        more = Tally.from_counts([StandingCount("against", "against", 2), StandingCount("against", "for", 1)])
+        more = RowResultCounts.from_counts(
+            [CriterionResultCount("against", "against", 2), CriterionResultCount("against", "for", 1)]
+        )
         assert get_outcome_code(get_row("1", edition=edition_with_choices(equal_counts="fewer")), more) == "not-fewer"
 
 
 class TestShareRule:
-    def make_graded_row(self) -> PartRow:
+    def make_graded_row(self) -> ScoredRowDefinition:
         """Return the solvency row, changed to give full points while at most a tenth of the organisations fail."""
         data = json.loads(EDITION.text)
         solvency = next(c for c in data["scale"]["criteria"] if c["number"] == "7.2")
@@ -145,16 +150,20 @@ class TestTally:
         before = {"fact": "net-result", "year": 2021, "amount": "-1"}
         bodies = [({}), {"instead": [loss, before]}, {"instead": [before]}]
         data = parse_facts(*(build_organisation_json(i, ENTERPRISES, **changes) for i, changes in enumerate(bodies)))
-        in_memory = score_part(EDITION, ENTERPRISES, data)
-        everyone = Tally.from_counts([StandingCount("for", None, 2), StandingCount("for", None, 1)])
+        in_memory = score_sheet_part(EDITION, ENTERPRISES, data)
+        everyone = RowResultCounts.from_counts(
+            [CriterionResultCount("for", None, 2), CriterionResultCount("for", None, 1)]
+        )
         lines = [
-            StandingCount("for", "for", 1),
-            StandingCount("against", "against", 1),
-            StandingCount("for", "against", 1),
+            CriterionResultCount("for", "for", 1),
+            CriterionResultCount("against", "against", 1),
+            CriterionResultCount("for", "against", 1),
         ]
-        tallies = {r.number: everyone for r in EDITION.rows(ENTERPRISES)} | {"1": Tally.from_counts(lines)}
+        tallies = {r.number: everyone for r in EDITION.get_scored_rows(ENTERPRISES)} | {
+            "1": RowResultCounts.from_counts(lines)
+        }
 
-        def list_deciding(row: PartRow, _: object) -> list[str]:
+        def list_deciding(row: ScoredRowDefinition, _: object) -> list[str]:
             return [nth_bin(i) for i in ((1, 2) if row.number == "1" else (0, 1, 2))]
 
         assert build_sheet(EDITION, ENTERPRISES, 2022, tallies, list_deciding, lambda _: ()) == in_memory
@@ -169,12 +178,15 @@ class TestTally:
 class TestVerdict:
     def test_verdict_lists_each_missing_fact_with_its_year(self) -> None:
         nothing = build_organisation(0, ENTERPRISES, without=["net-result:2022", "net-result:2021"])
-        lacks = (FactGap("net-result:2022", "not-reported"), FactGap("net-result:2021", "not-reported", before=True))
-        assert judge_organisation(get_row("1"), nothing, 2022) == Verdict("missing", "missing", lacks)
+        lacks = (
+            UnusableFact("net-result:2022", "not-reported"),
+            UnusableFact("net-result:2021", "not-reported", before=True),
+        )
+        assert assess_organisation(get_row("1"), nothing, 2022) == OrganisationVerdict("missing", "missing", lacks)
 
     def test_verdict_lists_the_assumed_facts_it_used(self) -> None:
         assumed = {"fact": "solvency", "solvent": True, "assumed": "No accounts yet", "source": None}
-        assert judge_organisation(
+        assert assess_organisation(
             get_row("7.2"), build_organisation(0, ENTERPRISES, instead=[assumed]), 2022
         ).assumed == ("solvency",)
 
@@ -188,29 +200,29 @@ class TestWhatIfChange:
     def test_what_if_lists_the_rows_that_would_change(self) -> None:
         data = self.build_body({}, {})
         new = build_organisation(1, ENTERPRISES, instead=[self.LOSS])
-        tallies = tally_verdicts(judge_organisations(EDITION, ENTERPRISES, data))
+        tallies = count_verdicts_by_row(assess_organisations(EDITION, ENTERPRISES, data))
         changes = find_row_changes(EDITION, ENTERPRISES, 2022, tallies, data.organisations[1], new)
         assert changes == (RowChange("1", ("none", 2), ("not-fewer", 0)),)
 
     def test_what_if_lists_nothing_when_no_outcome_changes(self) -> None:
         data = self.build_body({"instead": [self.LOSS]}, {})
         new = build_organisation(1, ENTERPRISES, instead=[self.LOSS])
-        tallies = tally_verdicts(judge_organisations(EDITION, ENTERPRISES, data))
+        tallies = count_verdicts_by_row(assess_organisations(EDITION, ENTERPRISES, data))
         assert find_row_changes(EDITION, ENTERPRISES, 2022, tallies, data.organisations[1], new) == ()
 
     def test_what_if_fact_replaces_all_reports_of_that_fact(self) -> None:
         contradictory = build_organisation(0, ENTERPRISES, also=[self.LOSS])
         (gain,) = (f for f in build_organisation(0, ENTERPRISES).facts if f.key == "net-result:2022")
-        assert judge_organisation(get_row("1"), contradictory, 2022).standing == "missing"
-        assert judge_organisation(get_row("1"), replace_fact(contradictory, gain), 2022).standing == "for"
+        assert assess_organisation(get_row("1"), contradictory, 2022).standing == "missing"
+        assert assess_organisation(get_row("1"), replace_fact(contradictory, gain), 2022).standing == "for"
 
 
 class TestRulesVersion:
     def test_changing_the_rules_source_changes_the_read_models_version(self, tmp_path: Path) -> None:
         copy = Path(shutil.copytree(Path(questions.__file__).parent, tmp_path / "sheet"))
-        folded = replace(ORGANISATIONS, inputs_version=lambda: compute_rules_version(copy))
-        assert folded.fingerprint == ORGANISATIONS.fingerprint
+        folded = replace(ORGANISATIONS_PROJECTION, inputs_version=lambda: compute_rules_version(copy))
+        assert folded.fingerprint == ORGANISATIONS_PROJECTION.fingerprint
         source = copy / "questions.py"
         source.write_text(source.read_text().replace("fact.amount < 0", "fact.amount <= 0"))
         compute_rules_version.cache_clear()
-        assert folded.fingerprint != ORGANISATIONS.fingerprint
+        assert folded.fingerprint != ORGANISATIONS_PROJECTION.fingerprint

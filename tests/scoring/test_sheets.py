@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.scoring.sheet.compute import score_part
+from services.scoring.sheet.compute import score_sheet_part
 from services.scoring.sheet.edition import find_edition_for_period
 from services.scoring.sheet.result import Sheet
 from tests.scoring.worked_sheets import WorkedSheet as Worked
@@ -13,7 +13,7 @@ WORKED_SHEETS = list(load_worked_sheets())
 
 
 def score_worked_sheet(worked: Worked) -> Sheet:
-    return score_part(EDITION, worked.part, worked.facts)
+    return score_sheet_part(EDITION, worked.part, worked.facts)
 
 
 @pytest.mark.parametrize("worked", WORKED_SHEETS, ids=str)
@@ -37,7 +37,7 @@ class TestWorkedSheetCoverage:
         covered = {(w.part, number, row[0]) for w in WORKED_SHEETS for number, row in w.rows.items()}
         parts = [part.code for part in EDITION.evaluation.parts]
         all_outcomes = {
-            (p, row.number, o.code) for p in parts for row in EDITION.rows(p) for o in row.criterion.outcomes
+            (p, row.number, o.code) for p in parts for row in EDITION.get_scored_rows(p) for o in row.criterion.outcomes
         }
         assert covered == all_outcomes
 

@@ -7,9 +7,9 @@ from contextlib import asynccontextmanager
 import httpx
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from reglament.gateway.proxies import Proxies
+from reglament.gateway.proxies import ServiceProxies
 from reglament.gateway.router import PrefixRouter
-from reglament.gateway.upstreams import Upstreams
+from reglament.gateway.upstreams import UpstreamUrls
 from reglament.http_server import bind_socket, serve_app
 
 
@@ -25,8 +25,8 @@ async def running_app(app: ASGIApp) -> AsyncIterator[str]:
 async def gateway_to_intake(upstreams: str) -> AsyncIterator[str]:
     """Run a gateway that forwards intake's routes to `upstreams`, and yield its base URL."""
     async with (
-        Proxies({"intake": Upstreams(upstreams)}) as proxy,
-        running_app(PrefixRouter(proxy.apps, not_found_app)) as url,
+        ServiceProxies({"intake": UpstreamUrls(upstreams)}) as proxy,
+        running_app(PrefixRouter(proxy.api_proxies_by_prefix, not_found_app)) as url,
     ):
         yield url
 
@@ -35,8 +35,8 @@ async def gateway_to_intake(upstreams: str) -> AsyncIterator[str]:
 async def gateway_to_portal(upstreams: str) -> AsyncIterator[str]:
     """Run a gateway that forwards page requests to the portal at `upstreams`, and yield its base URL."""
     async with (
-        Proxies({"portal": Upstreams(upstreams)}) as proxy,
-        running_app(PrefixRouter(proxy.apps, proxy.pages)) as url,
+        ServiceProxies({"portal": UpstreamUrls(upstreams)}) as proxy,
+        running_app(PrefixRouter(proxy.api_proxies_by_prefix, proxy.portal_proxy)) as url,
     ):
         yield url
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from reglament.stack.child import Phase, SupervisedProcess
+from reglament.stack.child import ProcessPhase, SupervisedProcess
 
 
 @dataclass
@@ -38,9 +38,9 @@ class ChildHarness:
         self.started.append(FakeProcess(100 + len(self.started)))
         return self.started[-1]
 
-    def tick_at(self, *instants: float) -> Phase:
+    def tick_at(self, *instants: float) -> ProcessPhase:
         for instant in instants:
-            self.child.tick(instant)
+            self.child.advance_state(instant)
         return self.child.phase
 
 
@@ -55,16 +55,16 @@ def ready_child() -> ChildHarness:
 class TestStartingAChild:
     def test_child_is_started_once_and_polled_until_ready(self) -> None:
         harness = ChildHarness()
-        assert harness.tick_at(0, 1, 2) is Phase.STARTING
+        assert harness.tick_at(0, 1, 2) is ProcessPhase.STARTING
         harness.ready = True
-        assert harness.tick_at(3) is Phase.READY
+        assert harness.tick_at(3) is ProcessPhase.READY
         assert len(harness.started) == 1
 
     def test_one_shot_child_is_done_after_it_succeeds(self) -> None:
         harness = ChildHarness(once=True)
         harness.tick_at(0)
         harness.started[0].code = 0
-        assert harness.tick_at(1, 2, 3) is Phase.DONE
+        assert harness.tick_at(1, 2, 3) is ProcessPhase.DONE
         assert len(harness.started) == 1
 
     def test_one_shot_child_is_retried_after_it_fails(self) -> None:
@@ -85,8 +85,8 @@ class TestSpawnFailure:
 
         child = SupervisedProcess("some", fail_to_spawn, lambda: True)
         for instant in (0, 0.05, 0.11):
-            child.tick(instant)
-        assert (len(tries), child.phase) == (2, Phase.WAITING)
+            child.advance_state(instant)
+        assert (len(tries), child.phase) == (2, ProcessPhase.WAITING)
 
 
 class TestChildCrash:
@@ -117,7 +117,7 @@ class TestChildCrash:
 class TestStoppingAChild:
     def test_sigterm_is_sent_only_after_traffic_has_drained(self, ready_child: ChildHarness) -> None:
         ready_child.child.request_stop(10, restart=False)
-        assert ready_child.tick_at(10.1) is Phase.LEAVING
+        assert ready_child.tick_at(10.1) is ProcessPhase.LEAVING
         assert ready_child.started[0].signals == []
         ready_child.tick_at(10.31)
         assert ready_child.started[0].signals == [signal.SIGTERM]
@@ -132,13 +132,13 @@ class TestStoppingAChild:
     def test_stopped_child_is_not_restarted(self, ready_child: ChildHarness) -> None:
         ready_child.child.request_stop(10, restart=False)
         ready_child.started[0].code = 0
-        assert ready_child.tick_at(10.4, 20) is Phase.DONE
+        assert ready_child.tick_at(10.4, 20) is ProcessPhase.DONE
         assert len(ready_child.started) == 1
 
     def test_requested_restart_is_immediate_and_not_counted_as_a_failure(self, ready_child: ChildHarness) -> None:
         ready_child.child.request_stop(10, restart=True)
         ready_child.started[0].code = 0
-        assert ready_child.tick_at(10.4, 10.4, 10.4) is Phase.READY
+        assert ready_child.tick_at(10.4, 10.4, 10.4) is ProcessPhase.READY
         assert ready_child.child.pid == 101
         assert ready_child.child.failures == 0
 
@@ -146,5 +146,5 @@ class TestStoppingAChild:
         ready_child.child.request_stop(10, restart=False)
         ready_child.child.request_stop(10.1, restart=True)
         ready_child.started[0].code = 0
-        assert ready_child.tick_at(10.4, 20) is Phase.DONE
+        assert ready_child.tick_at(10.4, 20) is ProcessPhase.DONE
         assert len(ready_child.started) == 1

@@ -14,11 +14,11 @@ from reglament.stack.compose import (
     COMPOSE_FILE,
     ComposeService,
     UnsupportedComposeFeature,
-    interpolate,
+    interpolate_compose_variables,
     load_compose_services,
 )
 from reglament.stack.start import build_compose_variables
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from shared.contracts.topics import SERVICES
 
 COMPOSE_DATA: dict[str, Any] = yaml.safe_load(COMPOSE_FILE.read_text())
@@ -94,17 +94,17 @@ class TestEachComposeService:
 
 class TestInterpolation:
     def test_unset_variable_takes_its_default(self) -> None:
-        assert interpolate("${KAFKA:-kafka:9092}", {}) == "kafka:9092"
+        assert interpolate_compose_variables("${KAFKA:-kafka:9092}", {}) == "kafka:9092"
 
     def test_set_variable_overrides_its_default(self) -> None:
-        assert interpolate("a ${KAFKA:-kafka:9092} b", {"KAFKA": "here:1"}) == "a here:1 b"
+        assert interpolate_compose_variables("a ${KAFKA:-kafka:9092} b", {"KAFKA": "here:1"}) == "a here:1 b"
 
     def test_empty_variable_takes_its_default_only_with_a_colon(self) -> None:
-        assert interpolate("${A:-x}${A-y}", {"A": ""}) == "x"
+        assert interpolate_compose_variables("${A:-x}${A-y}", {"A": ""}) == "x"
 
     def test_refuses_a_variable_without_a_default(self) -> None:
         with pytest.raises(UnsupportedComposeFeature, match="KAFKA"):
-            interpolate("${KAFKA}", {})
+            interpolate_compose_variables("${KAFKA}", {})
 
 
 class TestComposeFileAsLocalProcesses:
@@ -146,7 +146,9 @@ def test_every_compose_variable_that_is_set_reaches_the_local_processes(
     } - {"DEMO"}
     for name in variable_names:
         monkeypatch.setenv(name, f"set as {name}")
-    parsed_services = load_compose_services(build_compose_variables(Home.open(tmp_path, demonstration=False))).values()
+    parsed_services = load_compose_services(
+        build_compose_variables(InstallationHome.open(tmp_path, demonstration=False))
+    ).values()
     assert {f"set as {name}" for name in variable_names} <= {
         value for service in parsed_services for value in service.environment.values()
     }

@@ -10,7 +10,7 @@ import pytest
 from starlette.types import Receive, Scope, Send
 
 from reglament.gateway.proxy_http import build_forwarded_headers, choose_timeouts
-from reglament.gateway.upstreams import Upstreams
+from reglament.gateway.upstreams import UpstreamUrls
 from tests.stack.gateway_helpers import (
     close_without_response,
     gateway_to_intake,
@@ -208,19 +208,19 @@ class TestTruncatedResponse:
 
 class TestUpstreams:
     def test_upstreams_are_parsed_from_a_comma_separated_list(self) -> None:
-        upstreams = Upstreams("http://a:1/, http://b:2")
-        assert sorted(upstreams.round_robin()) == ["http://a:1", "http://b:2"]
+        upstreams = UpstreamUrls("http://a:1/, http://b:2")
+        assert sorted(upstreams.iter_urls_round_robin()) == ["http://a:1", "http://b:2"]
 
     def test_upstreams_are_used_round_robin(self) -> None:
-        upstreams = Upstreams("http://a:1,http://b:2")
-        assert [next(upstreams.round_robin()) for _ in range(4)] == ["http://a:1", "http://b:2"] * 2
+        upstreams = UpstreamUrls("http://a:1,http://b:2")
+        assert [next(upstreams.iter_urls_round_robin()) for _ in range(4)] == ["http://a:1", "http://b:2"] * 2
 
     def test_upstreams_are_reloaded_when_their_file_changes(self, tmp_path: Path) -> None:
         upstreams_file = tmp_path / "up streams"
-        upstreams = Upstreams(f"file:{upstreams_file}")
-        assert list(upstreams.round_robin()) == []
+        upstreams = UpstreamUrls(f"file:{upstreams_file}")
+        assert list(upstreams.iter_urls_round_robin()) == []
         upstreams_file.write_text("http://a:1\nhttp://b:2\n")
-        assert sorted(upstreams.round_robin()) == ["http://a:1", "http://b:2"]
+        assert sorted(upstreams.iter_urls_round_robin()) == ["http://a:1", "http://b:2"]
         upstreams_file.write_text("http://c:3\n")
         os.utime(upstreams_file, ns=(1, 1))
-        assert list(upstreams.round_robin()) == ["http://c:3"]
+        assert list(upstreams.iter_urls_round_robin()) == ["http://c:3"]

@@ -7,52 +7,52 @@ import yaml
 
 from reglament.stack.compose import COMPOSE_FILE
 from reglament.stack.secret_files import copy_selected_secrets, write_secrets
-from reglament.storage.home import Home
+from reglament.storage.home import InstallationHome
 from shared.identity.tokens import load_private_key, load_public_key
 
 
 @pytest.fixture
-def home(tmp_path: Path) -> Home:
-    return Home.open(tmp_path / "home", demonstration=True)
+def home(tmp_path: Path) -> InstallationHome:
+    return InstallationHome.open(tmp_path / "home", demonstration=True)
 
 
 class TestWhenAHomeIsNew:
-    def test_every_secret_of_the_compose_file_is_written(self, home: Home) -> None:
+    def test_every_secret_of_the_compose_file_is_written(self, home: InstallationHome) -> None:
         folder = write_secrets(home)
         assert {path.name for path in folder.iterdir()} == set(yaml.safe_load(COMPOSE_FILE.read_text())["secrets"])
 
-    def test_secrets_folder_is_accessible_only_to_its_owner(self, home: Home) -> None:
+    def test_secrets_folder_is_accessible_only_to_its_owner(self, home: InstallationHome) -> None:
         assert write_secrets(home).stat().st_mode & 0o077 == 0
 
-    def test_an_agency_has_a_password_of_its_own(self, home: Home) -> None:
+    def test_an_agency_has_a_password_of_its_own(self, home: InstallationHome) -> None:
         folder = write_secrets(home, ["statistics"])
         assert len((folder / "kafka-statistics").read_text()) == 32  # 24 bytes in base64
 
 
 class TestWhenTheHomeWasEmbedded:
-    def test_embedded_installations_secret_and_signing_key_are_reused(self, home: Home) -> None:
+    def test_embedded_installations_secret_and_signing_key_are_reused(self, home: InstallationHome) -> None:
         folder = write_secrets(home)
         assert bytes.fromhex((folder / "secret").read_text()) == home.secret
         key = load_private_key((folder / "signing-key.pem").read_bytes())
         public = load_public_key((folder / "signing-key.pub").read_bytes())
         assert key.public_key() == public == home.public_key
 
-    def test_embedded_installations_portal_secret_is_reused(self, home: Home) -> None:
-        assert (write_secrets(home) / "portal-secret").read_text() == home.portal_secret != home.secret.hex()
+    def test_embedded_installations_portal_secret_is_reused(self, home: InstallationHome) -> None:
+        assert (write_secrets(home) / "portal-secret").read_text() == home.portal_form_signing_key != home.secret.hex()
 
 
 class TestWhenTheHomeIsNoDemonstration:
     def test_no_process_is_given_an_operators_token(self, tmp_path: Path) -> None:
-        folder = write_secrets(Home.open(tmp_path / "real", demonstration=False))
+        folder = write_secrets(InstallationHome.open(tmp_path / "real", demonstration=False))
         assert (folder / "demonstration-operator").read_text() == ""
 
 
 class TestExistingSecrets:
-    def test_writing_secrets_again_changes_none(self, home: Home) -> None:
+    def test_writing_secrets_again_changes_none(self, home: InstallationHome) -> None:
         before = {path.name: path.read_text() for path in write_secrets(home).iterdir()}
         assert {path.name: path.read_text() for path in write_secrets(home).iterdir()} == before
 
-    def test_process_is_given_only_its_own_secrets(self, home: Home, tmp_path: Path) -> None:
+    def test_process_is_given_only_its_own_secrets(self, home: InstallationHome, tmp_path: Path) -> None:
         folder = write_secrets(home)
         copy_selected_secrets(folder, ["secret", "kafka-intake"], tmp_path / "given")
         copy_selected_secrets(folder, ["secret", "kafka-commission"], tmp_path / "given")

@@ -12,7 +12,7 @@ from typing import Any
 import httpx
 import pytest
 
-from reglament.stack.control import STATE_FILE, ProcessRow
+from reglament.stack.control import SUPERVISOR_STATE_FILE, ProcessStatus
 from shared.contracts.topics import SERVICES
 from tests.faults.process import REGLAMENT_EXECUTABLE
 from tests.faults.process import find_process_tree as family_of
@@ -61,7 +61,7 @@ def is_everything_ready(stack: StackProcess) -> bool:
     return bool(rows) and all(row.ready for row in rows)
 
 
-def get_process_row(stack: StackProcess, name: str) -> ProcessRow:
+def get_process_row(stack: StackProcess, name: str) -> ProcessStatus:
     return next(r for r in stack.list_processes() if r.name == name)
 
 
@@ -207,7 +207,7 @@ class TestStoppingTheStack:
 class TestStoppingDuringStartup:
     async def test_down_stops_a_stack_that_is_still_starting(self, tmp_path: Path) -> None:
         with StackProcess(tmp_path / "home", replicas=1) as starting:
-            wait_until((starting.home / STATE_FILE).exists)
+            wait_until((starting.home / SUPERVISOR_STATE_FILE).exists)
             starting.known_processes |= family_of(starting.process.pid)
             run_cli(starting, "down", "--json")
             assert starting.process.poll() == 0

@@ -18,9 +18,9 @@ class ContainerPostgres:
     """The address of a PostgreSQL container. Implements the `PostgresCluster` protocol, as EmbeddedPostgres does."""
 
     port: int
-    prefix: str = ""
+    database_name_prefix: str = ""
 
-    def dsn(self, database: str, user: str = "postgres") -> str:
+    def build_database_dsn(self, database: str, user: str = "postgres") -> str:
         return f"postgresql://{quote(user)}@{LOOPBACK}:{self.port}/{quote(database)}"
 
 

@@ -18,7 +18,7 @@ from shared.kernel.commands.unit_of_work import ServiceDefinition, UnitOfWork
 from shared.kernel.migrate import migrate
 from shared.kernel.postgres.connections import open_pool
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL, Vault
+from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL, KeyVault
 
 ROOT = Path(__file__).parents[2]
 VAULT = "vault"
@@ -49,17 +49,17 @@ class ScratchDatabase:
 
     @property
     def owner_dsn(self) -> str:
-        return self.postgres.dsn(get_database_name(self.name), get_owner_role(self.name))
+        return self.postgres.build_database_dsn(get_database_name(self.name), get_owner_role(self.name))
 
     @property
     def dsn(self) -> str:
-        return self.postgres.dsn(get_database_name(self.name), self.name)
+        return self.postgres.build_database_dsn(get_database_name(self.name), self.name)
 
 
 async def create_scratch_database(postgres: EmbeddedPostgres) -> ScratchDatabase:
     """Create an empty database with its own owner role and service role."""
     name = uuid4().hex.translate(DIGITS_TO_LETTERS)
-    admin = await asyncpg.connect(postgres.dsn("postgres"))
+    admin = await asyncpg.connect(postgres.build_database_dsn("postgres"))
     try:
         # with hundreds of databases, each checkpoint would take seconds
         if await admin.fetchval("show fsync") == "on":
@@ -75,7 +75,7 @@ COUNT_OTHER_SESSIONS_SQL = (
     "select count(*) from pg_stat_activity"
     " where datname = current_database() and pid <> pg_backend_pid() and backend_type = 'client backend'"
 )
-_issued_databases: dict[str, list[tuple[ScratchDatabase, EventStore | Vault]]] = {}
+_issued_databases: dict[str, list[tuple[ScratchDatabase, EventStore | KeyVault]]] = {}
 """The databases handed out, by service or `vault`. Closed ones are emptied and reused, since creating one is slow."""
 
 
@@ -89,10 +89,10 @@ async def open_empty_store(postgres: EmbeddedPostgres, service: str, size: int =
     return store
 
 
-async def open_empty_vault(postgres: EmbeddedPostgres) -> Vault:
+async def open_empty_vault(postgres: EmbeddedPostgres) -> KeyVault:
     """Open an empty, writable vault. The caller must close its pool."""
     scratch_database = await _reuse_closed_database(postgres, VAULT) or await _create_vault_database(postgres)
-    vault = Vault(await open_pool(scratch_database.dsn, 4, asyncpg.Record))
+    vault = KeyVault(await open_pool(scratch_database.dsn, 4, asyncpg.Record))
     _issued_databases[VAULT].append((scratch_database, vault))
     return vault
 

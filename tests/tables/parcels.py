@@ -8,10 +8,16 @@ from pydantic import BaseModel, TypeAdapter
 
 from shared.procedure.basics import Names
 from shared.tables.cells import day, tenge, text
-from shared.tables.check import CheckedTable, ProgressCallback, check_table, ignore_progress, read_checked_rows
-from shared.tables.columns import Column, Table
+from shared.tables.check import (
+    ProgressCallback,
+    TableValidationResult,
+    ignore_progress,
+    read_validated_rows,
+    validate_table_file,
+)
+from shared.tables.columns import ColumnDefinition, TableDefinition
 from shared.tables.refusals import Unimportable
-from shared.tables.rows import Row
+from shared.tables.rows import TableRowReader
 
 
 class NoParcelsTable(Unimportable):
@@ -31,12 +37,12 @@ class Parcel(BaseModel):
     price: Decimal | None = None
 
 
-def make_column(code: str, reads: str, kk: str, ru: str, required: bool = False) -> Column:
+def make_column(code: str, reads: str, kk: str, ru: str, required: bool = False) -> ColumnDefinition:
     hint = Names(kk=f"{kk}: мысал", ru=f"{ru}: пример", en=f"{code}: an example")
-    return Column(code=code, reads=reads, heading=Names(kk=kk, ru=ru, en=code), hint=hint, required=required)
+    return ColumnDefinition(code=code, reads=reads, heading=Names(kk=kk, ru=ru, en=code), hint=hint, required=required)
 
 
-PARCELS = Table(
+PARCELS = TableDefinition(
     (
         make_column("number", "text", "Нөмірі", "Номер", required=True),
         make_column("contents", "text", "Ішінде", "Содержимое", required=True),
@@ -49,13 +55,13 @@ PARCELS = Table(
 )
 
 
-def parse_parcel_row(row: Row) -> Parcel | None:
+def parse_parcel_row(row: TableRowReader) -> Parcel | None:
     values = row.read_values(PARCELS.columns)
     return None if row.errors else row.build_model(TypeAdapter(Parcel), values, PARCELS.columns)
 
 
-def check_parcels(file: Path, output_path: Path, progress: ProgressCallback = ignore_progress) -> CheckedTable:
-    return check_table(file, PARCELS, parse_parcel_row, output_path, progress)
+def check_parcels(file: Path, output_path: Path, progress: ProgressCallback = ignore_progress) -> TableValidationResult:
+    return validate_table_file(file, PARCELS, parse_parcel_row, output_path, progress)
 
 
 class CheckedParcels:
@@ -73,7 +79,7 @@ class CheckedParcels:
     @property
     def parcels(self) -> list[Parcel]:
         assert self.checked.problems == ()
-        return list(read_checked_rows(self.output_path, Parcel))
+        return list(read_validated_rows(self.output_path, Parcel))
 
 
 def make_row(**cells: object) -> dict[str, object]:

@@ -13,8 +13,8 @@ import pytest
 
 from shared.kernel.runtime import limited_subprocess
 from shared.kernel.runtime.limited_subprocess import ResourceLimits, SubprocessFailed
-from shared.tables.check import CheckedTable, read_checked_rows
-from shared.tables.check_process import TABLE_CHECK_LIMITS, check_in_subprocess
+from shared.tables.check import TableValidationResult, read_validated_rows
+from shared.tables.check_process import TABLE_VALIDATION_RESOURCE_LIMITS, validate_table_in_subprocess
 from tests.tables.files import write_csv
 from tests.tables.parcels import CheckedParcels, Parcel, check_parcels, make_row
 
@@ -30,7 +30,7 @@ asyncio.run(check_in_subprocess(partial(check_parcels, Path(sys.argv[1]), Path(s
 TIMEOUT_SECONDS = 30.0
 
 
-def make_check(file: Path) -> partial[CheckedTable]:
+def make_check(file: Path) -> partial[TableValidationResult]:
     return partial(check_parcels, file, file.with_suffix(".kept"))
 
 
@@ -78,14 +78,14 @@ class TestSubprocessResults:
             reports.append((done, total))
 
         file = write_csv(tmp_path / "parcels.csv", [make_row()] + [{"number": ""}] * 1200)
-        checked = await check_in_subprocess(make_check(file), on_progress)
+        checked = await validate_table_in_subprocess(make_check(file), on_progress)
         assert checked == CheckedParcels(file).checked
         assert [done for done, _ in reports] == [500, 1000, 1202]
-        assert [parcel.number for parcel in read_checked_rows(tmp_path / "parcels.kept", Parcel)] == ["A-1"]
+        assert [parcel.number for parcel in read_validated_rows(tmp_path / "parcels.kept", Parcel)] == ["A-1"]
 
     async def test_subprocess_returns_every_problem_with_its_cell(self, tmp_path: Path) -> None:
         file = write_csv(tmp_path / "parcels.csv", [make_row(sent="soon"), make_row(price="much")])
-        checked = await check_in_subprocess(make_check(file))
+        checked = await validate_table_in_subprocess(make_check(file))
         assert checked == CheckedParcels(file).checked
         assert [(p.cell, p.code) for p in checked.problems] == [("C2", "no-day"), ("D3", "not-an-amount")]
 
@@ -94,14 +94,14 @@ class TestSubprocessResults:
     ) -> None:
         file = write_csv(tmp_path / "parcels.csv", [make_row()])
         with caplog.at_level(logging.ERROR, logger="reglament"), pytest.raises(SubprocessFailed):
-            await check_in_subprocess(partial(check_parcels, file, tmp_path / "nowhere" / "kept"))
+            await validate_table_in_subprocess(partial(check_parcels, file, tmp_path / "nowhere" / "kept"))
         assert "check-failed" in caplog.messages
 
 
 class TestSubprocessLifetime:
     async def test_subprocess_ends_when_the_task_is_cancelled(self, blocking_file: Path) -> None:
         existing_pids = list_child_pids(os.getpid())
-        parent = asyncio.create_task(check_in_subprocess(make_check(blocking_file)))
+        parent = asyncio.create_task(validate_table_in_subprocess(make_check(blocking_file)))
         child_pid = await wait_for_new_child(os.getpid(), existing_pids)
         parent.cancel()
         with pytest.raises(asyncio.CancelledError):
@@ -121,29 +121,29 @@ class TestSubprocessLifetime:
 
 class TestSubprocessLimits:
     async def check_errors(self, file: Path, limits: ResourceLimits) -> list[tuple[str | None, str]]:
-        checked = await check_in_subprocess(make_check(file), limits=limits)
+        checked = await validate_table_in_subprocess(make_check(file), limits=limits)
         return [(problem.cell, problem.code) for problem in checked.problems]
 
     async def test_table_exceeding_the_memory_limit_is_refused(self, tmp_path: Path) -> None:
         (tmp_path / "parcels.csv").write_text("number" + ',"a\n"' * 3_000_000)
-        memory = TABLE_CHECK_LIMITS._replace(memory_bytes=150_000_000)
+        memory = TABLE_VALIDATION_RESOURCE_LIMITS._replace(memory_bytes=150_000_000)
         assert await self.check_errors(tmp_path / "parcels.csv", memory) == [(None, "too-large-to-check")]
 
     async def test_table_exceeding_the_time_limit_is_refused(self, tmp_path: Path) -> None:
         file = write_csv(tmp_path / "parcels.csv", [make_row()] * 190_000)
-        assert await self.check_errors(file, TABLE_CHECK_LIMITS._replace(cpu_seconds=1)) == [
+        assert await self.check_errors(file, TABLE_VALIDATION_RESOURCE_LIMITS._replace(cpu_seconds=1)) == [
             (None, "too-large-to-check")
         ]
 
     async def test_abort_in_native_code_counts_as_exceeding_the_memory_limit(self, blocking_file: Path) -> None:
         existing_pids = list_child_pids(os.getpid())
-        task = asyncio.create_task(self.check_errors(blocking_file, TABLE_CHECK_LIMITS))
+        task = asyncio.create_task(self.check_errors(blocking_file, TABLE_VALIDATION_RESOURCE_LIMITS))
         os.kill(await wait_for_new_child(os.getpid(), existing_pids), signal.SIGABRT)
         assert await task == [(None, "too-large-to-check")]
 
     async def test_killed_subprocess_raises_check_failed(self, blocking_file: Path) -> None:
         existing_pids = list_child_pids(os.getpid())
-        task = asyncio.create_task(self.check_errors(blocking_file, TABLE_CHECK_LIMITS))
+        task = asyncio.create_task(self.check_errors(blocking_file, TABLE_VALIDATION_RESOURCE_LIMITS))
         os.kill(await wait_for_new_child(os.getpid(), existing_pids), signal.SIGKILL)
         with pytest.raises(SubprocessFailed):
             await task

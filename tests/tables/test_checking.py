@@ -17,7 +17,7 @@ def file(tmp_path: Path) -> Path:
 class TestHeadings:
     @pytest.mark.parametrize("language", LANGUAGES)
     def test_headings_may_be_in_any_language(self, file: Path, language: str) -> None:
-        names = {column.code: column.heading.by_language[language].upper() for column in PARCELS.columns}
+        names = {column.code: column.heading.text_by_language[language].upper() for column in PARCELS.columns}
         write_csv(file, [{names[code]: value for code, value in make_row().items()}])
         assert len(CheckedParcels(file).parcels) == 1
 

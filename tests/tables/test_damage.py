@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from shared.procedure.basics import Names
 from shared.tables import archive, check, delimited, sheets
-from shared.tables.template import build_template
+from shared.tables.template import build_xlsx_template
 from tests.tables.files import write_csv, write_xlsx
 from tests.tables.parcels import PARCELS, CheckedParcels, make_row
 
@@ -56,12 +56,12 @@ class TestWorkbookBombs:
     @pytest.mark.parametrize("tag_template", [b"<!--%s-->", b'<c r="%s"/>'], ids=["comment", "tag"])
     @pytest.mark.parametrize("part", [SHEET_PATH, "xl/theme/theme1.xml"])
     def test_overlong_xml_tag_is_refused(self, tmp_path: Path, part: str, tag_template: bytes) -> None:
-        content = b"<a>" + tag_template % (b" " * (2 * archive.MAX_TAG_BYTES)) + b"</a>"
+        content = b"<a>" + tag_template % (b" " * (2 * archive.MAX_XML_TAG_BYTES)) + b"</a>"
         file = write_patched_workbook(tmp_path / "parcels.xlsx", part, rb"(?s).+", content)
         assert CheckedParcels(file).errors == [(None, "unsafe-workbook")]
 
     def test_workbook_with_too_many_cell_formats_is_refused(self, tmp_path: Path) -> None:
-        formats = b"<xf/>" * (archive.MAX_TAGS_PER_TREE + 1) + b"</cellXfs>"
+        formats = b"<xf/>" * (archive.MAX_TAGS_PER_XML_TREE + 1) + b"</cellXfs>"
         file = write_patched_workbook(tmp_path / "parcels.xlsx", "xl/styles.xml", rb"</cellXfs>", formats)
         assert file.stat().st_size < 20_000
         assert CheckedParcels(file).errors == [(None, "unsafe-workbook")]
@@ -76,7 +76,7 @@ class TestWorkbookBombs:
     def test_workbook_with_too_many_parts_is_refused(self, tmp_path: Path) -> None:
         write_xlsx(tmp_path / "parcels.xlsx", [make_row()])
         with ZipFile(tmp_path / "parcels.xlsx", "a") as stream:
-            for number in range(archive.MAX_PARTS):
+            for number in range(archive.MAX_XLSX_ZIP_ENTRIES):
                 stream.writestr(f"xl/media/{number}.png", b"")
         assert CheckedParcels(tmp_path / "parcels.xlsx").errors == [(None, "unsafe-workbook")]
 
@@ -100,7 +100,7 @@ class TestOversizedSheet:
         )
 
     def test_list_of_cell_errors_is_capped(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setattr(check, "MAX_PROBLEMS", 5)
+        monkeypatch.setattr(check, "MAX_REPORTED_TABLE_ERRORS", 5)
         errors = CheckedParcels(write_csv(tmp_path / "parcels.csv", [make_row(sent="soon")] * 9)).errors
         assert [code for _, code in errors] == ["no-day"] * 5 + ["too-many-problems"]
 
@@ -192,7 +192,7 @@ def valid_file_bytes(file: Path, kind: str) -> bytes:
     if kind == "csv":
         return write_csv(file, [make_row()]).read_bytes()
     if kind == "stored":
-        return build_template(PARCELS, SHEET_NAME, "en", {})
+        return build_xlsx_template(PARCELS, SHEET_NAME, "en", {})
     return write_patched_workbook(file, SHEET_PATH, rb"</sheetData>", rb"</sheetData>").read_bytes()
 
 

@@ -13,9 +13,9 @@ import pytest_asyncio
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.client.client import Client
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.worked_cases import load_worked_case
-from reglament.storage.home import Home
-from shared.telemetry.exporting import Flush, export_spans
+from reglament.demo.example_case_loading import load_example_case
+from reglament.storage.home import InstallationHome
+from shared.telemetry.exporting import FlushSpansFunction, export_spans
 from shared.telemetry.log import JsonLinesFormatter
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.conftest import PROCEDURE, _serve_app
@@ -35,7 +35,7 @@ class ObservedInstallation:
 
     installation: Installation
     collected: FakeCollector
-    flush: Flush
+    flush: FlushSpansFunction
     log_output: io.StringIO
     urls: list[str]
     cluster: KafkaCluster | None
@@ -70,7 +70,7 @@ async def observed(
 ) -> AsyncIterator[ObservedInstallation]:
     bootstrap = str(request.getfixturevalue("kafka")) if mode == "kafka" else None
     cluster = KafkaCluster(bootstrap, prefix=f"{uuid4().hex[:8]}.") if bootstrap else None
-    home, urls = Home.open(own_postgres.home, demonstration=True), list[str]()
+    home, urls = InstallationHome.open(own_postgres.home, demonstration=True), list[str]()
 
     async def record_url(request: httpx.Request) -> None:
         urls.append(str(request.url))
@@ -81,9 +81,9 @@ async def observed(
             async with _serve_app(await system.start()) as url:
                 hooks = {"request": [record_url]}
                 async with httpx.AsyncClient(base_url=url, timeout=60, event_hooks=hooks) as http:
-                    published, _ = load_worked_case(PROCEDURE, "granted")
-                    stage = DemoEnvironment(http, Client(http, home.operator_token()), published)
-                    await stage.prepare(parse_karaganda_time("2019-11-25 09:00"))
+                    published, _ = load_example_case(PROCEDURE, "granted")
+                    stage = DemoEnvironment(http, Client(http, home.issue_operator_token()), published)
+                    await stage.prepare_demo_data(parse_karaganda_time("2019-11-25 09:00"))
                     installation = Installation(mode, url, home, system, http, stage)
                     yield ObservedInstallation(installation, collected, flush, captured_log, urls, cluster)
         finally:

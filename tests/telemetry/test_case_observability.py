@@ -13,8 +13,8 @@ from aiokafka import AIOKafkaConsumer
 from prometheus_client.parser import text_string_to_metric_families
 
 from reglament.client.client import Client
-from reglament.demo.people import DEMO_PASSWORD, OFFICIALS
-from services.notification.queues.sweep import measure_overdue
+from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD
+from services.notification.queues.sweep import update_overdue_steps_metric
 from shared.contracts.topics import TOPICS
 from tests.journeys.filing import (
     INTAKE,
@@ -185,7 +185,7 @@ async def canary_run(observed: ObservedInstallation) -> AsyncIterator[CanaryRun]
     await _send_misplaced_personal_data(observed, clumsy)
     await _run_case_to_contract(filing)
     await asyncio.to_thread(observed.flush)
-    yield CanaryRun(observed, (*list_canaries(person, clumsy, *(p.number for p in OFFICIALS)), DEMO_PASSWORD))
+    yield CanaryRun(observed, (*list_canaries(person, clumsy, *(p.number for p in DEMO_OFFICIALS)), DEMO_PASSWORD))
 
 
 async def _send_misplaced_personal_data(watched: ObservedInstallation, number: str) -> None:
@@ -312,10 +312,10 @@ class TestExposedMetrics:
         filing = await create_registered_application(installation)
         await filing.get_cabinet_state()
         node = installation.system.nodes["notification"]
-        await measure_overdue(node)
+        await update_overdue_steps_metric(node)
         before = sum_overdue_steps(await canary_run.observed.fetch_metrics())
         await installation.set_clock("2020-01-20 10:00")  # two months later; the check was due within days
-        await measure_overdue(node)
+        await update_overdue_steps_metric(node)
         assert sum_overdue_steps(await canary_run.observed.fetch_metrics()) > before
 
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 import yaml
 
-from shared.telemetry.metrics import REGISTRY
+from shared.telemetry.metrics import METRICS_REGISTRY
 from tests.telemetry.queries import (
     DEPLOY_DIR,
     list_alert_queries,
@@ -27,7 +27,7 @@ def test_a_query_parses_and_selects_something(query: str) -> None:
 
 def test_every_metric_is_used_by_a_panel_or_alert() -> None:
     queried_names = {s.name for query in (*list_panel_queries(), *list_alert_queries()) for s in parse_selectors(query)}
-    product_names = [family.name for family in REGISTRY.collect() if family.name.startswith("reglament_")]
+    product_names = [family.name for family in METRICS_REGISTRY.collect() if family.name.startswith("reglament_")]
     unused = [
         name
         for name in product_names

@@ -9,16 +9,16 @@ import pytest
 from deploy.postgres.embedded import EmbeddedPostgres
 from shared.kernel.gauges import OldestTransactionTracker, refresh_gauges_forever
 from shared.kernel.store.event_store import (
-    OWN_PUBLIC_EVENTS_FILTER,
+    OWN_INTEGRATION_EVENTS_FILTER,
     AppendBatch,
     EventRow,
     EventStore,
     GlobalPosition,
     NewEventRow,
 )
-from shared.kernel.subscriptions.held_events import HoldRequest, save_holds
+from shared.kernel.subscriptions.held_events import HoldRequest, save_held_back_events
 from shared.kernel.subscriptions.subscription import run_subscription
-from shared.telemetry.metrics import REGISTRY
+from shared.telemetry.metrics import METRICS_REGISTRY
 from tests.support.stores import MARCH_2019, open_empty_store
 from tests.support.waiting import eventually, run_in_background
 
@@ -31,7 +31,7 @@ async def store(postgres: EmbeddedPostgres) -> AsyncIterator[EventStore]:
 
 
 def read_gauge(name: str, **labels: str) -> float | None:
-    return REGISTRY.get_sample_value(f"reglament_{name}", {"service": "archive", **labels})
+    return METRICS_REGISTRY.get_sample_value(f"reglament_{name}", {"service": "archive", **labels})
 
 
 async def append_events(store: EventStore, count: int) -> None:
@@ -43,10 +43,10 @@ class TestHeldEventGauges:
     async def test_held_events_are_counted_by_reason(self, store: EventStore) -> None:
         async with store.pool.acquire() as connection:
             failed = [HoldRequest("a", GlobalPosition(1, n), uuid4(), error="ValueError") for n in (1, 2)]
-            await save_holds(
+            await save_held_back_events(
                 connection, "reader", [*failed, HoldRequest("b", GlobalPosition(1, 3), uuid4(), awaits=("c",))]
             )
-            await save_holds(
+            await save_held_back_events(
                 connection, "reader", [HoldRequest("a", GlobalPosition(1, 4), uuid4())]
             )  # queued behind the failed ones
         async with run_in_background(refresh_gauges_forever(store)):
@@ -68,7 +68,7 @@ class TestSubscriptionLagGauges:
 
         await append_events(store, 3)
         async with run_in_background(
-            run_subscription(store, "slow:one", always_fail, event_filter=OWN_PUBLIC_EVENTS_FILTER)
+            run_subscription(store, "slow:one", always_fail, event_filter=OWN_INTEGRATION_EVENTS_FILTER)
         ):
 
             async def has_started() -> bool:

@@ -11,9 +11,9 @@ from uuid import uuid4
 import pytest
 
 from shared.kernel.store.event_store import NewEventRow
-from shared.telemetry.correlation import current_correlation
+from shared.telemetry.correlation import get_current_correlation_id
 from shared.telemetry.exporting import export_spans
-from shared.telemetry.service import use_service
+from shared.telemetry.service import use_service_name
 from shared.telemetry.spans import (
     continue_event_trace,
     is_recording_spans,
@@ -76,17 +76,17 @@ class TestWithoutACollector:
 class TestContinueEventTrace:
     def test_event_passes_its_trace_and_correlation_to_its_handler(self) -> None:
         with continue_event_trace(build_event_row({"traceparent": TRACEPARENT, "correlation": CORRELATION})):
-            assert (current_traceparent(), str(current_correlation())) == (TRACEPARENT, CORRELATION)
+            assert (current_traceparent(), str(get_current_correlation_id())) == (TRACEPARENT, CORRELATION)
 
     def test_event_without_trace_starts_none(self) -> None:
         with continue_event_trace(build_event_row({})):
-            assert (current_traceparent(), current_correlation()) == (None, None)
+            assert (current_traceparent(), get_current_correlation_id()) == (None, None)
 
 
 async def export_scenario_spans(scenario: str) -> list[CollectedSpan]:
     """Run the named scenario and return the spans that it exports."""
     with run_collector() as collected, export_spans(collected.url) as flush:
-        with use_service("intake"), continue_trace(TRACEPARENT):
+        with use_service_name("intake"), continue_trace(TRACEPARENT):
             _run_scenario(scenario)
         await asyncio.to_thread(flush)
     return collected.spans

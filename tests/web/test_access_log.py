@@ -15,17 +15,17 @@ from services.expertise import main as expertise
 from services.notification import main as notification
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import issue_token
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store import access_log
 from shared.web.operations.access_log import describe_route
 from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
 
 KEY = Ed25519PrivateKey.generate()
 SECRET = b"a secret of the tests"
-APPS: dict[str, tuple[Callable[..., Node], Callable[..., FastAPI]]] = {
+APPS: dict[str, tuple[Callable[..., ServiceNode], Callable[..., FastAPI]]] = {
     "expertise": (expertise.build, expertise.app),
     "commission": (commission.build, commission.app),
-    "notification": (notification.build, notification.notification_app),
+    "notification": (notification.build, notification.create_notification_app),
 }
 
 
@@ -36,7 +36,7 @@ class TestAccessLogRoute:
     ) -> None:
         store, vault = await open_empty_store(postgres, service), await open_empty_vault(postgres)
         official, applications = uuid4(), [uuid4(), uuid4()]
-        await access_log.record_access(store.pool, official, applications, "/somewhere/{application}")
+        await access_log.record_personal_data_access(store.pool, official, applications, "/somewhere/{application}")
         build, app = APPS[service]
         service_app = app(build(store, vault, FixedClock()), KEY.public_key(), SECRET)
         async with AsyncClient(transport=ASGITransport(service_app), base_url="http://test") as client:

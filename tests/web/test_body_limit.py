@@ -4,9 +4,9 @@ import tracemalloc
 
 from starlette.types import Message, Receive, Scope, Send
 
-from shared.web.body_limit import MEGABYTE, BodyLimitMiddleware
+from shared.web.body_limit import BYTES_PER_MEGABYTE, BodyLimitMiddleware
 
-LARGE_BODY_BYTES = 20 * MEGABYTE
+LARGE_BODY_BYTES = 20 * BYTES_PER_MEGABYTE
 
 
 async def receive_large_body() -> Message:

@@ -94,9 +94,9 @@ class TestLoadShedding:
         blocking_app = BlockingApp()
         middleware = LoadSheddingMiddleware(blocking_app, max_active=1, queue_timeout_seconds=30)
         async with start_requests(middleware, 3) as (_, (first, second, third)):
-            let_in = middleware._admit
+            let_in = middleware._admit_request
             monkeypatch.setattr(
-                middleware, "_admit", lambda caller: (let_in(caller), second.cancel())
+                middleware, "_admit_request", lambda caller: (let_in(caller), second.cancel())
             )  # cancelled before it learns of its admission
             blocking_app.release_all.set()
             assert [(await first).status_code, (await third).status_code] == [200, 200]

@@ -7,20 +7,23 @@ from typing import Any
 import pytest
 from jsonschema import Draft202012Validator
 
-from reglament.service_apps import NODE_BUILDERS, build_service_apps
-from reglament.storage.home import Home
+from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
+from reglament.storage.home import InstallationHome
 from shared.calendar.clock import SystemClock
 from shared.contracts.topics import SERVICES
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import NoVault
+from shared.kernel.store.vault import DisabledKeyVault
 
 Json = dict[str, Any]
 
 
 @pytest.fixture(scope="module")
 def descriptions(tmp_path_factory: pytest.TempPathFactory) -> Json:
-    home = Home.open(tmp_path_factory.mktemp("home"))
-    nodes = [NODE_BUILDERS[service](EventStore(service, ""), NoVault(), SystemClock()) for service in SERVICES]
+    home = InstallationHome.open(tmp_path_factory.mktemp("home"))
+    nodes = [
+        NODE_BUILDER_BY_SERVICE[service](EventStore(service, ""), DisabledKeyVault(), SystemClock())
+        for service in SERVICES
+    ]
     apps_by_prefix: Json = {prefix: app for node in nodes for prefix, app in build_service_apps(node, home).items()}
     return {prefix.split("/")[2]: app.openapi() for prefix, app in apps_by_prefix.items()}
 

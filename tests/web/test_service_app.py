@@ -24,19 +24,23 @@ from shared.identity.tokens import Caller, create_key_pair, issue_token, load_pr
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
 from shared.refusal import NotOpenYet
-from shared.telemetry.correlation import current_correlation
+from shared.telemetry.correlation import get_current_correlation_id
 from shared.telemetry.log import JsonLinesFormatter, log
 from shared.telemetry.tracing import current_traceparent
-from shared.web.access import allow, allow_anyone, routes_without_role
+from shared.web.access import allow_anyone, allow_roles, find_routes_without_access_rule
 from shared.web.etag import ExpectedVersions, format_etag, require_expected_version
-from shared.web.idempotency import commands_without_key, no_key_needed, require_idempotency_key
+from shared.web.idempotency import (
+    allow_without_idempotency_key,
+    find_routes_without_idempotency_key,
+    require_idempotency_key,
+)
 from shared.web.service_app import create_app
 
 PREFIX = "/api/trial/v1"
 PRIVATE_PEM, PUBLIC_PEM = create_key_pair()
 ACCOUNT = UUID("5b1c1f6e-0000-4000-8000-000000000001")
 
-Executor = Annotated[Caller, Depends(allow(Role.EXECUTOR, Role.HEAD))]
+Executor = Annotated[Caller, Depends(allow_roles(Role.EXECUTOR, Role.HEAD))]
 Key = Annotated[IdempotencyKey, Depends(require_idempotency_key)]
 router = APIRouter(prefix=PREFIX)
 
@@ -73,11 +77,11 @@ async def list_cases(cursor: Cursor = None, limit: PageSize = 2) -> Page[int]:
     return Page(items=items, next=encode_cursor(items[-1]) if items and items[-1] < 5 else None)
 
 
-@router.post("/cases", dependencies=[Depends(allow_anyone), Depends(no_key_needed)])
+@router.post("/cases", dependencies=[Depends(allow_anyone), Depends(allow_without_idempotency_key)])
 async def open_case() -> None: ...
 
 
-@router.put("/case", dependencies=[Depends(allow_anyone), Depends(no_key_needed)])
+@router.put("/case", dependencies=[Depends(allow_anyone), Depends(allow_without_idempotency_key)])
 async def replace_case(expected: ExpectedVersions) -> None:
     require_expected_version(expected, 7)
 
@@ -95,7 +99,7 @@ async def fail(how: str) -> dict[str, str]:
 
 @router.get("/context", dependencies=[Depends(allow_anyone)])
 async def tell_context() -> dict[str, str | None]:
-    return {"trace": current_traceparent(), "correlation": str(current_correlation())}
+    return {"trace": current_traceparent(), "correlation": str(get_current_correlation_id())}
 
 
 def make_app() -> FastAPI:
@@ -443,8 +447,8 @@ class TestOpenApiDescription:
 
 class TestRouteDeclarations:
     def test_sample_routes_all_declare_role_and_key(self) -> None:
-        assert routes_without_role(make_app()) == []
-        assert commands_without_key(make_app()) == []
+        assert find_routes_without_access_rule(make_app()) == []
+        assert find_routes_without_idempotency_key(make_app()) == []
 
     def test_a_route_without_role_or_key_is_found(self) -> None:
         forgetful = APIRouter(prefix=f"{PREFIX}/inner")
@@ -459,5 +463,5 @@ class TestRouteDeclarations:
         outer.include_router(forgetful)
         app = make_app()
         app.include_router(outer)
-        assert routes_without_role(app) == [f"POST {PREFIX}/inner/open", f"WEBSOCKET {PREFIX}/inner/live"]
-        assert commands_without_key(app) == [f"POST {PREFIX}/inner/open"]
+        assert find_routes_without_access_rule(app) == [f"POST {PREFIX}/inner/open", f"WEBSOCKET {PREFIX}/inner/live"]
+        assert find_routes_without_idempotency_key(app) == [f"POST {PREFIX}/inner/open"]

@@ -20,12 +20,12 @@ from shared.refusal import Refused
 from shared.tables.refusals import Unimportable
 from shared.texts.languages import LANGUAGES, choose_locale
 from shared.texts.texts import (
-    Text,
-    field_error_text,
+    TrilingualText,
     load_display_names,
     load_field_error_texts,
     load_problem_texts,
-    problem_text,
+    render_field_error_text,
+    render_problem_text,
 )
 
 
@@ -97,7 +97,7 @@ def iter_subclasses(kind: type[Refused]) -> Iterator[type[Refused]]:
         yield from iter_subclasses(inner)
 
 
-def get_placeholders(text: Text | None) -> dict[str, set[str]]:
+def get_placeholders(text: TrilingualText | None) -> dict[str, set[str]]:
     if text is None:
         return {}
     by_language: dict[str, set[str]] = {}
@@ -192,7 +192,7 @@ class TestTextCatalog:
         assert len(errors) == len(INVALID_VALUES)
         for error in errors:
             for language in LANGUAGES:
-                assert "{" not in "".join(field_error_text(error["type"], language, error.get("ctx", {})))
+                assert "{" not in "".join(render_field_error_text(error["type"], language, error.get("ctx", {})))
 
     def test_each_field_error_type_has_only_one_text(self) -> None:
         types = [error_type for text in load_field_error_texts().values() for error_type in text.types]
@@ -210,24 +210,24 @@ class TestTextCatalog:
 class TestTextParameters:
     def test_codes_are_shown_by_their_translated_names(self) -> None:
         ended = {"outcome": "refused", "ended_at": "2019-12-10T18:30:00+06:00"}
-        assert problem_text("case-ended", "ru", ended).detail == (
+        assert render_problem_text("case-ended", "ru", ended).detail == (
             "Завершено: 10 декабря 2019\u202fг., 18:30. Исход: Дан мотивированный ответ об отказе."
         )
 
     def test_people_without_names_are_shown_as_a_count(self) -> None:
-        text_parts = problem_text("opinions-missing", "en", {"experts": ["an-id", "another"]})
+        text_parts = render_problem_text("opinions-missing", "en", {"experts": ["an-id", "another"]})
         assert text_parts.detail == "Opinions still to come: 2."
 
     def test_roles_are_shown_by_their_translated_names(self) -> None:
-        text_parts = problem_text("wrong-role", "ru", {"roles": (Role.HEAD, Role.EXECUTOR)})
+        text_parts = render_problem_text("wrong-role", "ru", {"roles": (Role.HEAD, Role.EXECUTOR)})
         assert text_parts.detail == "Нужные роли: руководитель услугодателя, ответственный исполнитель."
 
     def test_utc_time_is_shown_with_its_zone(self) -> None:
-        text_parts = problem_text("stale", "en", {"current": datetime(2019, 3, 14, 18, 30, tzinfo=UTC)})
+        text_parts = render_problem_text("stale", "en", {"current": datetime(2019, 3, 14, 18, 30, tzinfo=UTC)})
         assert text_parts.detail == "Its version is now 14 March 2019, 18:30 UTC."
 
     def test_local_time_is_shown_without_a_zone(self) -> None:
-        text_parts = problem_text(
+        text_parts = render_problem_text(
             "stale", "en", {"current": datetime(2019, 3, 14, 18, 30, tzinfo=ZoneInfo("Asia/Almaty"))}
         )
         assert text_parts.detail == "Its version is now 14 March 2019, 18:30."

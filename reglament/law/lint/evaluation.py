@@ -3,39 +3,39 @@
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from services.intake.lint.finding import Finding
+from services.intake.lint.finding import LintFinding
 from services.intake.lint.report import LintReport
-from services.scoring.sheet.edition import ScaleEdition, get_scale_path, load_edition_from_folder
+from services.scoring.sheet.edition import ScoringRulesEdition, get_scale_path, load_edition_from_folder
 
 
-def lint_evaluations(acts: Iterable[Path]) -> list[LintReport]:
+def lint_evaluation_acts(acts: Iterable[Path]) -> list[LintReport]:
     """Return a lint report for each evaluation act among these folders. Raises InvalidRegulation.
 
     Assumed choices count as declared, like declared contradictions.
     """
-    return [_build_report(load_edition_from_folder(folder)) for folder in acts if get_scale_path(folder).is_file()]
+    return [_build_lint_report(load_edition_from_folder(folder)) for folder in acts if get_scale_path(folder).is_file()]
 
 
-def _build_report(edition: ScaleEdition) -> LintReport:
+def _build_lint_report(edition: ScoringRulesEdition) -> LintReport:
     scale = edition.evaluation.scale
-    found = (*_find_citation_mismatches(edition), *_find_reinterpreted_outcomes(edition))
+    found = (*_find_citation_mismatches(edition), *_find_outcomes_deviating_from_legal_text(edition))
     return LintReport("evaluation", edition.evaluation.act.code, (*scale.contradictions, *scale.choices), found)
 
 
-def _find_citation_mismatches(edition: ScaleEdition) -> Iterator[Finding]:
+def _find_citation_mismatches(edition: ScoringRulesEdition) -> Iterator[LintFinding]:
     """Yield a finding for each sheet row that cites a different legal norm than its criterion does."""
     for part in edition.evaluation.parts:
-        for row in edition.rows(part.code):
+        for row in edition.get_scored_rows(part.code):
             row_citation, criterion_citation = row.line.cites, row.criterion.cites
             if row_citation != criterion_citation:
                 row_norm = row_citation.en if row_citation else "nothing"
                 criterion_norm = criterion_citation.en if criterion_citation else "nothing"
                 message = f"row {row.number} cites {row_norm}, its criterion {row.criterion.number} {criterion_norm}"
                 subject, paragraphs = f"{part.code}/{row.number}", (row.line.paragraph, row.criterion.paragraph)
-                yield Finding(edition.evaluation.act.code, "cites-otherwise", subject, message, paragraphs)
+                yield LintFinding(edition.evaluation.act.code, "cites-otherwise", subject, message, paragraphs)
 
 
-def _find_reinterpreted_outcomes(edition: ScaleEdition) -> Iterator[Finding]:
+def _find_outcomes_deviating_from_legal_text(edition: ScoringRulesEdition) -> Iterator[LintFinding]:
     """Yield a finding for each outcome that is interpreted differently from its printed wording."""
     for criterion in edition.evaluation.scale.criteria:
         for scored in criterion.outcomes:
@@ -43,4 +43,4 @@ def _find_reinterpreted_outcomes(edition: ScaleEdition) -> Iterator[Finding]:
                 message = f"“{scored.says.en}” is read as “{scored.read_as.en}”"
                 subject = f"{criterion.number}/{scored.code}"
                 code = edition.evaluation.act.code
-                yield Finding(code, "read-otherwise", subject, message, (criterion.paragraph,))
+                yield LintFinding(code, "read-otherwise", subject, message, (criterion.paragraph,))

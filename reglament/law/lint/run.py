@@ -6,45 +6,47 @@ from typing import Any
 
 import typer
 
-from reglament.demo import worked_cases
-from reglament.law.input import fault_to_json, load_or_exit
+from reglament.demo import example_case_loading
+from reglament.law.input import load_input_or_exit, validation_error_to_json
 from reglament.law.lint import formatting
-from reglament.law.lint.evaluation import lint_evaluations
+from reglament.law.lint.evaluation import lint_evaluation_acts
 from reglament.output import print_json, print_lines
 from services.intake.lint import coverage
-from services.intake.lint.calls import find_calls_closing_after_hours
-from services.intake.lint.finding import ProcedureText
+from services.intake.lint.calls import find_application_calls_closing_late
+from services.intake.lint.finding import ProcedureLintInput
 from services.intake.lint.notes import find_copied_lines
-from services.intake.lint.report import LintReport, lint_procedure, load_procedure_texts
+from services.intake.lint.report import LintReport, lint_procedure, load_procedures_for_lint
 from shared.procedure.editions import (
-    FileFault,
     InvalidRegulation,
-    check_no_conflicts,
+    RegulationFileFault,
+    check_codes_and_prefixes_are_unique,
     find_act_folders,
     find_all_act_folders,
-    load_act,
-    load_collecting_errors,
+    load_editions_from_act_folder,
+    run_loaders_and_collect_errors,
 )
 
-EXIT_UNDECLARED = 1
+EXIT_CODE_UNDECLARED_FINDINGS = 1
 
 
-def lint(folder: Path | None, show_coverage: bool, as_json: bool) -> int:
+def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> int:
     """Lint the acts in the folder, or all available acts, and return the exit code."""
-    acts = load_or_exit(lambda: list(find_act_folders(folder) if folder else find_all_act_folders()), as_json)
-    by_act = load_or_exit(lambda: _load_procedure_texts(acts), as_json)
+    acts = load_input_or_exit(lambda: list(find_act_folders(folder) if folder else find_all_act_folders()), as_json)
+    by_act = load_input_or_exit(lambda: _load_procedures_for_lint(acts), as_json)
     procedure_texts = [text for _, text in by_act]
-    evaluation_reports = load_or_exit(lambda: lint_evaluations(acts), as_json)
+    evaluation_reports = load_input_or_exit(lambda: lint_evaluation_acts(acts), as_json)
     procedure_reports = [lint_procedure(text) for text in procedure_texts]
     reports = [*procedure_reports, *evaluation_reports]
-    undeclared = sum(len(r.undeclared) for r in reports)
+    undeclared = sum(len(r.unexplained_findings) for r in reports)
     if show_coverage:
         missing = _print_coverage(procedure_texts, procedure_reports, as_json)
-        return EXIT_UNDECLARED if missing or undeclared else 0
+        return EXIT_CODE_UNDECLARED_FINDINGS if missing or undeclared else 0
     bad_citations = [(text.code, *where) for text in procedure_texts for where in coverage.find_invalid_citations(text)]
     conflicts = [str(fault) for fault in _find_conflicts_with_installed_acts(by_act)] if folder else []
     late = [
-        f"{text.code}: {fault.message}" for text in procedure_texts for fault in find_calls_closing_after_hours(text)
+        f"{text.code}: {fault.message}"
+        for text in procedure_texts
+        for fault in find_application_calls_closing_late(text)
     ]
     unreviewed_notes = [note for act in acts for note in find_copied_lines(act)]
     if as_json:
@@ -53,32 +55,32 @@ def lint(folder: Path | None, show_coverage: bool, as_json: bool) -> int:
             "evaluations": [r.to_dict() for r in evaluation_reports],
         }
         problems = {"undeclared": undeclared, "astray": bad_citations, "beside": conflicts, "late": late}
-        print_json({**found, **problems, "taken_over": [fault_to_json(note) for note in unreviewed_notes]})
+        print_json({**found, **problems, "taken_over": [validation_error_to_json(note) for note in unreviewed_notes]})
     else:
-        print_lines(line for r in reports for line in formatting.format_report(r))
+        print_lines(line for r in reports for line in formatting.format_lint_report(r))
         print_lines(
             f"{code}: {event} is at {paragraph}, which the act doesn't have" for code, event, paragraph in bad_citations
         )
-        print_lines([*late, *formatting.format_unreviewed_notes(unreviewed_notes)])
+        print_lines([*late, *formatting.format_unreviewed_data_warning(unreviewed_notes)])
         typer.echo(
             "".join(f"conflict with the installed acts: {conflict}\n" for conflict in conflicts), err=True, nl=False
         )
-    return EXIT_UNDECLARED if undeclared or bad_citations or unreviewed_notes else 0
+    return EXIT_CODE_UNDECLARED_FINDINGS if undeclared or bad_citations or unreviewed_notes else 0
 
 
-def _load_procedure_texts(acts: list[Path]) -> list[tuple[Path, ProcedureText]]:
+def _load_procedures_for_lint(acts: list[Path]) -> list[tuple[Path, ProcedureLintInput]]:
     """Load each procedure of these acts, paired with its act folder, and validate its worked cases."""
-    found = load_collecting_errors(partial(load_procedure_texts, act) for act in acts)
+    found = run_loaders_and_collect_errors(partial(load_procedures_for_lint, act) for act in acts)
     by_act = list(zip(acts, found, strict=True))
-    check_no_conflicts((act, t.edition) for act, procedure_texts in by_act for t in procedure_texts)
-    load_collecting_errors(
-        partial(worked_cases.validate_worked_cases, act, [t.edition for t in procedure_texts])
+    check_codes_and_prefixes_are_unique((act, t.edition) for act, procedure_texts in by_act for t in procedure_texts)
+    run_loaders_and_collect_errors(
+        partial(example_case_loading.validate_example_cases, act, [t.edition for t in procedure_texts])
         for act, procedure_texts in by_act
     )
     return [(act, text) for act, procedure_texts in by_act for text in procedure_texts]
 
 
-def _find_conflicts_with_installed_acts(by_act: list[tuple[Path, ProcedureText]]) -> list[FileFault]:
+def _find_conflicts_with_installed_acts(by_act: list[tuple[Path, ProcedureLintInput]]) -> list[RegulationFileFault]:
     """Return the faults that would appear only if these acts were run together with the installed ones."""
     linted_folders = {act.resolve() for act, _ in by_act}
     try:
@@ -86,32 +88,32 @@ def _find_conflicts_with_installed_acts(by_act: list[tuple[Path, ProcedureText]]
             (act, p.edition)
             for act in find_all_act_folders()
             if act.resolve() not in linted_folders
-            for p in load_act(act)
+            for p in load_editions_from_act_folder(act)
         ]
-        check_no_conflicts([*installed, *((act, text.edition) for act, text in by_act)])
+        check_codes_and_prefixes_are_unique([*installed, *((act, text.edition) for act, text in by_act)])
     except InvalidRegulation as error:
         return error.errors
     return []
 
 
-def _print_coverage(procedure_texts: list[ProcedureText], reports: list[LintReport], as_json: bool) -> bool:
+def _print_coverage(procedure_texts: list[ProcedureLintInput], reports: list[LintReport], as_json: bool) -> bool:
     """Print the coverage report. Return True if a sub-item has no data or data cites an unknown paragraph."""
     by_text = list(zip(procedure_texts, reports, strict=True))
     if as_json:
         print_json([_coverage_to_json(text, found) for text, found in by_text])
     else:
-        print_lines(line for text, found in by_text for line in formatting.format_coverage(text, found))
-    return any(not c.entries for text in procedure_texts for c in coverage.list_sub_item_coverage(text)) or any(
+        print_lines(line for text, found in by_text for line in formatting.format_legal_text_coverage(text, found))
+    return any(not c.entries for text in procedure_texts for c in coverage.list_subparagraph_coverage(text)) or any(
         map(coverage.find_invalid_citations, procedure_texts)
     )
 
 
-def _coverage_to_json(text: ProcedureText, lint_report: LintReport) -> dict[str, Any]:
-    items = coverage.list_sub_item_coverage(text)
+def _coverage_to_json(text: ProcedureLintInput, lint_report: LintReport) -> dict[str, Any]:
+    items = coverage.list_subparagraph_coverage(text)
     return {
         "procedure": text.code,
         "sub_items": [{"about": c.about, "paragraph": c.paragraph, "facts": c.entries} for c in items],
         "missing": [c.paragraph for c in items if not c.entries],
         "astray": [{"fact": f, "paragraph": p} for f, p in coverage.find_invalid_citations(text)],
-        "undeclared": [f.key for f in lint_report.undeclared],
+        "undeclared": [f.key for f in lint_report.unexplained_findings],
     }

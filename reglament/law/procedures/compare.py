@@ -6,11 +6,11 @@ from typing import Any, NamedTuple
 from pydantic import BaseModel
 
 from reglament.law.procedures.wording import (
-    AFFECTED_BY_FIELD,
-    FIELD_PHRASES,
-    SCALAR_MODELS,
+    AFFECTED_PARTY_BY_CHANGED_FIELD,
+    DIFF_PHRASES_BY_MODEL_AND_FIELD,
+    MODELS_COMPARED_AS_ONE_VALUE,
     format_value,
-    get_item_name,
+    get_list_item_name,
 )
 from shared.procedure.act import Edition
 from shared.procedure.format import Action, Procedure
@@ -45,7 +45,7 @@ def _diff_procedure_field(name: str, old: Procedure, new: Procedure) -> Iterator
         )
     else:
         yield from (
-            EditionChange(AFFECTED_BY_FIELD.get(name, "everybody"), description)
+            EditionChange(AFFECTED_PARTY_BY_CHANGED_FIELD.get(name, "everybody"), description)
             for description in _diff_field("the procedure", Procedure, name, old_value, new_value)
         )
 
@@ -56,7 +56,7 @@ def diff_models(owner: str, old: BaseModel, new: BaseModel) -> Iterator[str]:
 
 
 def _diff_field(owner: str, model: type[BaseModel], name: str, old_value: Any, new_value: Any) -> Iterator[str]:
-    phrase = FIELD_PHRASES[model][name]
+    phrase = DIFF_PHRASES_BY_MODEL_AND_FIELD[model][name]
     if old_value == new_value:
         return
     if _is_record(old_value) and _is_record(new_value):
@@ -77,7 +77,7 @@ def _diff_list(
     owner: str, noun: str, old_value: Sequence[BaseModel], new_value: Sequence[BaseModel]
 ) -> Iterator[tuple[str, str]]:
     """Yield (name, description) for each list item that was removed, added or changed, and report a changed order."""
-    before, after = {get_item_name(i): i for i in old_value}, {get_item_name(i): i for i in new_value}
+    before, after = {get_list_item_name(i): i for i in old_value}, {get_list_item_name(i): i for i in new_value}
     yield from (
         (code, f"{noun} {_format_item_label(i)} of {owner} is gone") for code, i in before.items() if code not in after
     )
@@ -111,11 +111,15 @@ def _diff_dict(owner: str, old_value: dict[str, Any], new_value: dict[str, Any])
 def _format_item_label(item: BaseModel) -> str:
     """Return an item's name, with the paragraph if it is an action, such as `check (§5.2)`."""
     paragraph = getattr(item, "paragraph", None)
-    return f"{get_item_name(item)} ({paragraph})" if paragraph and isinstance(item, Action) else get_item_name(item)
+    return (
+        f"{get_list_item_name(item)} ({paragraph})"
+        if paragraph and isinstance(item, Action)
+        else get_list_item_name(item)
+    )
 
 
 def _is_record(value: Any) -> bool:
-    return isinstance(value, BaseModel) and not isinstance(value, SCALAR_MODELS)
+    return isinstance(value, BaseModel) and not isinstance(value, MODELS_COMPARED_AS_ONE_VALUE)
 
 
 def _are_records(values: Sequence[Any]) -> bool:

@@ -3,24 +3,29 @@
 from pathlib import Path
 
 from reglament.law.input import InvalidArgument
-from services.intake.lint.finding import ProcedureText
+from services.intake.lint.finding import ProcedureLintInput
 from shared.procedure.act import Edition
-from shared.procedure.editions import find_all_act_folders, load_act, load_all_editions, load_file
+from shared.procedure.editions import (
+    find_all_act_folders,
+    load_all_editions,
+    load_editions_from_act_folder,
+    load_procedure_file,
+)
 
 
-def find_procedure_text(name: str) -> ProcedureText:
+def find_procedure_with_siblings(name: str) -> ProcedureLintInput:
     """Return a procedure with the other procedures of its act, as lint needs it.
 
     Raises InvalidArgument or InvalidRegulation.
     """
-    wanted, path = find_edition(name), Path(name)
+    wanted, path = find_procedure_edition(name), Path(name)
     acts = [path.parent] if path.suffix == ".yaml" else find_all_act_folders()
-    editions = (p.edition for act in acts for p in load_act(act))
+    editions = (p.edition for act in acts for p in load_editions_from_act_folder(act))
     siblings = (e.procedure for e in editions if e.act.code == wanted.act.code and e.code != wanted.code)
-    return ProcedureText(wanted.act, wanted.procedure, tuple(siblings))
+    return ProcedureLintInput(wanted.act, wanted.procedure, tuple(siblings))
 
 
-def find_edition(name: str) -> Edition:
+def find_procedure_edition(name: str) -> Edition:
     """Return the edition for `act/procedure`, or for the path of a procedure file next to its act.yaml.
 
     Raises InvalidArgument or InvalidRegulation.
@@ -29,7 +34,7 @@ def find_edition(name: str) -> Edition:
     if path.suffix == ".yaml":
         if not path.is_file():
             raise InvalidArgument(f"{name}: there is no such file")
-        return load_file(path).edition
+        return load_procedure_file(path).edition
     published = load_all_editions()
     if name not in published:
         raise InvalidArgument(f"no procedure {name}; there are: {', '.join(sorted(published))}")

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from services.intake.lint.phrases import describe_moment, describe_time_limit
+from services.intake.lint.phrases import describe_time_limit, describe_time_limit_start
 from shared.procedure.act import Edition
 from shared.procedure.format import Action, Body
 from shared.texts.languages import Language
@@ -41,7 +41,9 @@ def _format_signers(body: Body) -> str:
 
 def _format_action(action: Action, language: Language) -> Iterator[str]:
     time_limit = (
-        f"{describe_time_limit(action.term)} from {describe_moment(action.runs_from)}" if action.term else "no term"
+        f"{describe_time_limit(action.term)} from {describe_time_limit_start(action.runs_from)}"
+        if action.term
+        else "no term"
     )
     if action.term_for:
         time_limit += f", for {action.term_for} only"

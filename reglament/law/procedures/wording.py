@@ -6,7 +6,7 @@ from typing import Any
 
 from pydantic import BaseModel
 
-from services.intake.lint.phrases import describe_moment, describe_time_limit
+from services.intake.lint.phrases import describe_time_limit, describe_time_limit_start
 from shared.calendar.term import Term
 from shared.procedure import (
     act,
@@ -22,15 +22,15 @@ from shared.procedure import (
 )
 from shared.procedure.basics import After, Moment, Names, Sourced
 
-SCALAR_MODELS = (Term, Moment, After, portal.Way)
+MODELS_COMPARED_AS_ONE_VALUE = (Term, Moment, After, portal.Way)
 """Models that are compared and printed as a single value."""
 
-SOURCE_PHRASES = {"paragraph": "is stated in", "assumed": "is assumed:"}
-CODE_AND_TITLE_PHRASES = {"code": "is called", "title": "the title"}
-FIELD_PHRASES: dict[type[BaseModel], dict[str, str]] = {
-    act.Office: {**SOURCE_PHRASES, "title": "is called", "per_unit": "exists in each unit:"},
+LEGAL_SOURCE_FIELD_PHRASES = {"paragraph": "is stated in", "assumed": "is assumed:"}
+CODE_AND_TITLE_FIELD_PHRASES = {"code": "is called", "title": "the title"}
+DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
+    act.Office: {**LEGAL_SOURCE_FIELD_PHRASES, "title": "is called", "per_unit": "exists in each unit:"},
     act.Act: {
-        **CODE_AND_TITLE_PHRASES,
+        **CODE_AND_TITLE_FIELD_PHRASES,
         "number": "has the number",
         "adopted": "was adopted on",
         "registered": "the registration",
@@ -54,7 +54,7 @@ FIELD_PHRASES: dict[type[BaseModel], dict[str, str]] = {
         "items": "has a sub-item count of",
     },
     format.Procedure: {
-        **CODE_AND_TITLE_PHRASES,
+        **CODE_AND_TITLE_FIELD_PHRASES,
         "provider": "the provider",
         "channels": "accepts the channels",
         "applicants": "is open to",
@@ -83,11 +83,19 @@ FIELD_PHRASES: dict[type[BaseModel], dict[str, str]] = {
         "messages": "the messages",
         "demonstration": "the demonstration",
     },
-    format.Provider: {**SOURCE_PHRASES, **CODE_AND_TITLE_PHRASES, "number_prefix": "begins numbers with"},
-    format.Form: {**SOURCE_PHRASES, "project": "the project fields", "standard_annexes": "the annexes of the Standard"},
-    format.Document: {**SOURCE_PHRASES, **CODE_AND_TITLE_PHRASES, "required": "has to be handed in:"},
-    format.Ground: {**SOURCE_PHRASES, **CODE_AND_TITLE_PHRASES, "shown_by": "can be named after"},
-    benefits.Means: {**SOURCE_PHRASES, "months": "has a period in months of", "at_most": "the threshold"},
+    format.Provider: {
+        **LEGAL_SOURCE_FIELD_PHRASES,
+        **CODE_AND_TITLE_FIELD_PHRASES,
+        "number_prefix": "begins numbers with",
+    },
+    format.Form: {
+        **LEGAL_SOURCE_FIELD_PHRASES,
+        "project": "the project fields",
+        "standard_annexes": "the annexes of the Standard",
+    },
+    format.Document: {**LEGAL_SOURCE_FIELD_PHRASES, **CODE_AND_TITLE_FIELD_PHRASES, "required": "has to be handed in:"},
+    format.Ground: {**LEGAL_SOURCE_FIELD_PHRASES, **CODE_AND_TITLE_FIELD_PHRASES, "shown_by": "can be named after"},
+    benefits.Means: {**LEGAL_SOURCE_FIELD_PHRASES, "months": "has a period in months of", "at_most": "the threshold"},
     benefits.Threshold: {"percent": "has a percentage of", "of": "is of the figure"},
     benefits.Gives: {
         "what": "benefit",
@@ -97,10 +105,10 @@ FIELD_PHRASES: dict[type[BaseModel], dict[str, str]] = {
         "stops": "ground for stopping payments",
         "recovery": "the recovery of overpayments",
     },
-    benefits.Stop: {**SOURCE_PHRASES, **CODE_AND_TITLE_PHRASES, "for_good": "the permanent stop"},
+    benefits.Stop: {**LEGAL_SOURCE_FIELD_PHRASES, **CODE_AND_TITLE_FIELD_PHRASES, "for_good": "the permanent stop"},
     benefits.What: {
-        **SOURCE_PHRASES,
-        **CODE_AND_TITLE_PHRASES,
+        **LEGAL_SOURCE_FIELD_PHRASES,
+        **CODE_AND_TITLE_FIELD_PHRASES,
         "mci": "has an amount in MCI of",
         "tenge": "has an amount in tenge of",
         "valid": "is valid for",
@@ -120,7 +128,7 @@ FIELD_PHRASES: dict[type[BaseModel], dict[str, str]] = {
         "secretary_signs": "the secretary's signature",
     },
     body.BodyRules: {
-        **SOURCE_PHRASES,
+        **LEGAL_SOURCE_FIELD_PHRASES,
         "quorum": "the quorum",
         "recused_count_for_quorum": "count recused members for the quorum:",
         "abstention": "allow abstaining:",
@@ -129,30 +137,34 @@ FIELD_PHRASES: dict[type[BaseModel], dict[str, str]] = {
         "acting_chair": "have for an absent chair",
     },
     body.Quorum: {"more_than": "is more than"},
-    body.Signers: {**SOURCE_PHRASES, "who": "are of the members"},
-    Sourced: SOURCE_PHRASES,
-    format.Expertise: {**SOURCE_PHRASES, "criteria": "criterion"},
-    format.Criterion: {**CODE_AND_TITLE_PHRASES, "most": "gives at most"},
-    calls.Calls: {**SOURCE_PHRASES, "announced": "call"},
+    body.Signers: {**LEGAL_SOURCE_FIELD_PHRASES, "who": "are of the members"},
+    Sourced: LEGAL_SOURCE_FIELD_PHRASES,
+    format.Expertise: {**LEGAL_SOURCE_FIELD_PHRASES, "criteria": "criterion"},
+    format.Criterion: {**CODE_AND_TITLE_FIELD_PHRASES, "most": "gives at most"},
+    calls.Calls: {**LEGAL_SOURCE_FIELD_PHRASES, "announced": "call"},
     calls.Call: {"code": "is called", "opens": "opens at", "closes": "closes at"},
     act.ProviderHours: {
-        **SOURCE_PHRASES,
+        **LEGAL_SOURCE_FIELD_PHRASES,
         "week": "has the days",
         "hours": "has the hours",
         "pause": "has the break",
     },
     time_limit_changes.Corrections: {
-        **SOURCE_PHRASES,
+        **LEGAL_SOURCE_FIELD_PHRASES,
         "during": "are asked for during",
         "role": "are asked for by",
         "term": "are due within",
         "times": "have a request limit of",
     },
-    time_limit_changes.Suspension: {**SOURCE_PHRASES, "role": "is up to"},
-    time_limit_changes.Extension: {**SOURCE_PHRASES, "role": "is up to", "actions": "the maximum time limits"},
+    time_limit_changes.Suspension: {**LEGAL_SOURCE_FIELD_PHRASES, "role": "is up to"},
+    time_limit_changes.Extension: {
+        **LEGAL_SOURCE_FIELD_PHRASES,
+        "role": "is up to",
+        "actions": "the maximum time limits",
+    },
     text_details.Participants: {"paragraph": "is stated in", "listed": "names"},
     portal.PortalStep: {
-        **CODE_AND_TITLE_PHRASES,
+        **CODE_AND_TITLE_FIELD_PHRASES,
         "paragraph": "is stated in",
         "kind": "is a",
         "where": "is taken at",
@@ -161,8 +173,8 @@ FIELD_PHRASES: dict[type[BaseModel], dict[str, str]] = {
         "ends": "ends the path with",
     },
     format.Action: {
-        **SOURCE_PHRASES,
-        **CODE_AND_TITLE_PHRASES,
+        **LEGAL_SOURCE_FIELD_PHRASES,
+        **CODE_AND_TITLE_FIELD_PHRASES,
         "actor": "is done by",
         "term": "has",
         "runs_from": "runs from",
@@ -196,10 +208,10 @@ FIELD_PHRASES: dict[type[BaseModel], dict[str, str]] = {
         "automatic": "is automatic:",
         "assumed": "is assumed:",
     },
-    format.Total: {**SOURCE_PHRASES, "term": "is", "runs_from": "runs from"},
-    text_details.Given: {**SOURCE_PHRASES, "papers": "is", "form": "is given as"},
-    format.End: {**SOURCE_PHRASES, "after": "comes after", "outcome": "is"},
-    format.Withdrawal: {**SOURCE_PHRASES, "until": "is closed by"},
+    format.Total: {**LEGAL_SOURCE_FIELD_PHRASES, "term": "is", "runs_from": "runs from"},
+    text_details.Given: {**LEGAL_SOURCE_FIELD_PHRASES, "papers": "is", "form": "is given as"},
+    format.End: {**LEGAL_SOURCE_FIELD_PHRASES, "after": "comes after", "outcome": "is"},
+    format.Withdrawal: {**LEGAL_SOURCE_FIELD_PHRASES, "until": "is closed by"},
     format.Contradiction: {
         "code": "is called",
         "shows": "explains",
@@ -208,13 +220,13 @@ FIELD_PHRASES: dict[type[BaseModel], dict[str, str]] = {
         "in_use": "is read as",
         "why": "the reason for the reading in use",
     },
-    contradictions.Reading: {**SOURCE_PHRASES, "value": "is called", "says": "the text"},
+    contradictions.Reading: {**LEGAL_SOURCE_FIELD_PHRASES, "value": "is called", "says": "the text"},
     messages.MessageText: {"title": "the title", "text": "the text"},
     format.Demonstration: {"starts_on": "starts on"},
     Names: {"kk": "in Kazakh is", "ru": "in Russian is", "en": "in English is"},
 }
 
-AFFECTED_BY_FIELD = {
+AFFECTED_PARTY_BY_CHANGED_FIELD = {
     **dict.fromkeys(("channels", "applicants", "form", "documents", "refusal_grounds", "calls", "portal"), "applicant"),
     **dict.fromkeys(("total", "result", "given", "ends", "withdrawal"), "applicant"),
     "body": "commission",
@@ -223,7 +235,7 @@ AFFECTED_BY_FIELD = {
 """Who is affected by a change to each procedure field. An action affects its actor; other fields affect everybody."""
 
 
-def get_item_name(item: BaseModel) -> str:
+def get_list_item_name(item: BaseModel) -> str:
     """Return the name that identifies a list item: its code, or another field that distinguishes it."""
     if isinstance(item, format.End):
         return f"{item.outcome} after {format_value(item.after)}"
@@ -241,20 +253,20 @@ def format_value(value: Any) -> str:
     if isinstance(value, Term):
         return describe_time_limit(value)
     if isinstance(value, Moment):
-        return describe_moment(value)
+        return describe_time_limit_start(value)
     if isinstance(value, Enum):
         return str(value.value)
     if isinstance(value, tuple):
         return ", ".join(map(format_value, value))
     if isinstance(value, Names):
         return value.en
-    if isinstance(value, BaseModel) and not isinstance(value, SCALAR_MODELS):
-        return _summarise_item(value)
+    if isinstance(value, BaseModel) and not isinstance(value, MODELS_COMPARED_AS_ONE_VALUE):
+        return _describe_added_list_item(value)
     return json.dumps(value, ensure_ascii=False) if isinstance(value, dict | list) else str(value)
 
 
-def _summarise_item(item: BaseModel) -> str:
+def _describe_added_list_item(item: BaseModel) -> str:
     """Describe a newly added item by the fields that are set, except its code."""
     fields = {name: getattr(item, name) for name in type(item).model_fields if name in item.model_fields_set}
-    verbs = FIELD_PHRASES[type(item)]
+    verbs = DIFF_PHRASES_BY_MODEL_AND_FIELD[type(item)]
     return "; ".join(f"{verbs[name]} {format_value(v)}" for name, v in fields.items() if name not in ("code", "value"))

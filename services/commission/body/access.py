@@ -4,37 +4,39 @@ import json
 from datetime import date
 from uuid import UUID
 
-from services.commission.access import PROVIDER_ROLES
-from services.commission.body.domain import Body
+from services.commission.access import PROVIDER_OFFICIAL_ROLES
+from services.commission.body.domain import DecidingBody
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, NotYourBody
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-BODY_STREAMS_SQL = "select stream from events where type = 'body.formed' and data::jsonb @> $1::jsonb order by stream"
+DECIDING_BODY_STREAMS_SQL = (
+    "select stream from events where type = 'body.formed' and data::jsonb @> $1::jsonb order by stream"
+)
 
 
-async def find_body_streams(work: UnitOfWork, **filters: str) -> list[str]:
+async def find_deciding_body_stream_ids(work: UnitOfWork, **filters: str) -> list[str]:
     """Return the stream ids of all bodies, optionally filtered by `kind` and `provider`."""
-    return [row["stream"] for row in await work.store.pool.fetch(BODY_STREAMS_SQL, json.dumps(filters))]
+    return [row["stream"] for row in await work.store.pool.fetch(DECIDING_BODY_STREAMS_SQL, json.dumps(filters))]
 
 
-async def load_all_bodies(work: UnitOfWork) -> list[Body]:
+async def load_all_deciding_bodies(work: UnitOfWork) -> list[DecidingBody]:
     """Load all deciding bodies, reading their streams in one query."""
-    streams = await find_body_streams(work)
+    streams = await find_deciding_body_stream_ids(work)
     await work.prefetch((), streams)
-    return [await work.load(Body, stream) for stream in streams]
+    return [await work.load(DecidingBody, stream) for stream in streams]
 
 
-async def load_body(work: UnitOfWork, body_id: UUID) -> Body:
+async def load_deciding_body(work: UnitOfWork, body_id: UUID) -> DecidingBody:
     """Load a deciding body by id. Raises NotFound."""
-    return await work.load(Body, Body.create_id(body_id))
+    return await work.load(DecidingBody, DecidingBody.create_id(body_id))
 
 
-def require_body_access(caller: Caller, body: Body, *days: date) -> None:
+def require_deciding_body_access(caller: Caller, body: DecidingBody, *days: date) -> None:
     """Raise NotYourBody unless the caller is the provider's official, the auditor, or has a seat on one of these
     days.
     """
-    seated = any(t.account == caller.account and t.is_held_on(day) for t in body.tenures for day in days)
-    official = any(caller.has_role(role, provider=body.provider) for role in PROVIDER_ROLES)
+    seated = any(t.account == caller.account and t.is_seat_held_on(day) for t in body.tenures for day in days)
+    official = any(caller.has_role(role, provider=body.provider) for role in PROVIDER_OFFICIAL_ROLES)
     if not (seated or official or caller.has_role(Role.AUDITOR)):
         raise NotYourBody(role=Role.MEMBER)

@@ -7,7 +7,7 @@ from pydantic import Field
 
 from services.commission.body.domain import Seat
 from shared.procedure.format import Code
-from shared.web.commands import Command, Text
+from shared.web.commands import Command, NonEmptyInputText
 
 
 class FormBody(Command):
@@ -19,7 +19,7 @@ class Appoint(Command):
     account: UUID
     seat: Seat
     since: date = Field(description="First day in the seat", examples=["2019-11-01"])
-    name: Text | None = Field(
+    name: NonEmptyInputText | None = Field(
         None,
         description="The name to show beside the protocol; defaults to the name on the account",
         examples=["А. Сериков"],

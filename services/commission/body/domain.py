@@ -22,7 +22,7 @@ class Seat(StrEnum):
     SECRETARY = "secretary"
 
 
-VOTING_SEATS = (Seat.MEMBER, Seat.CHAIR, Seat.DEPUTY)
+POSITIONS_WITH_VOTING_RIGHT = (Seat.MEMBER, Seat.CHAIR, Seat.DEPUTY)
 
 
 class Composition(BaseModel):
@@ -36,7 +36,7 @@ class Composition(BaseModel):
     secretary: UUID | None = None
 
 
-class Tenure(BaseModel):
+class SeatTenure(BaseModel):
     """The period in which one account holds one seat. `until` is the first day without the seat."""
 
     model_config = ConfigDict(frozen=True)
@@ -46,38 +46,38 @@ class Tenure(BaseModel):
     since: date
     until: date | None = None
 
-    def is_held_on(self, day: date) -> bool:
+    def is_seat_held_on(self, day: date) -> bool:
         return self.since <= day and (self.until is None or day < self.until)
 
-    def overlaps(self, since: date) -> bool:
+    def is_seat_held_on_or_after(self, since: date) -> bool:
         """Return whether the seat is held on any day from `since` on. A tenure of zero length counts as cancelled."""
         return self.until is None or max(since, self.since) < self.until
 
 
-class CalendarEntry(NamedTuple):
+class SittingCalendarEntry(NamedTuple):
     """A sitting in the body's calendar. Its number is also the number of its protocol."""
 
     number: str
     day: date
 
 
-class Body(Aggregate):
+class DecidingBody(Aggregate):
     """A competition commission or council of one provider, with its dated membership."""
 
     is_cached = True
 
-    class Formed(Aggregate.Created):
+    class DecidingBodyFormed(Aggregate.Created):
         body: UUID
         kind: str
         provider: str
 
-    class Appointed(Aggregate.Event):
+    class PersonAppointed(Aggregate.Event):
         account: UUID
         seat: Seat
         since: date
         name: Personal | None
 
-    class Relieved(Aggregate.Event):
+    class PersonRemovedFromSeat(Aggregate.Event):
         account: UUID
         seat: Seat
         until: date
@@ -93,31 +93,31 @@ class Body(Aggregate):
     def create_id(body: UUID) -> str:
         return f"body:{body}"
 
-    @event(Formed)
+    @event(DecidingBodyFormed)
     def __init__(self, body: UUID, kind: str, provider: str) -> None:
         self.body, self.kind, self.provider = body, kind, provider
-        self.tenures: list[Tenure] = []
+        self.tenures: list[SeatTenure] = []
         self.names: dict[UUID, Personal] = {}
-        self.sittings: dict[UUID, CalendarEntry] = {}
+        self.sittings: dict[UUID, SittingCalendarEntry] = {}
 
     # -- rules
 
-    def appoint(self, account: UUID, seat: Seat, since: date, name: Personal | None = None) -> None:
+    def appoint_to_seat(self, account: UUID, seat: Seat, since: date, name: Personal | None = None) -> None:
         """Give the account a seat from the day `since`. There is only one chair, one deputy and one secretary at a
         time.
 
         Raises SeatTaken, or AppointedAlready if the account holds the seat from a different day.
         """
-        tenures = [t for t in self.tenures if t.seat == seat and t.overlaps(since)]
+        tenures = [t for t in self.tenures if t.seat == seat and t.is_seat_held_on_or_after(since)]
         if own_tenure := next((t for t in tenures if t.account == account), None):
             if own_tenure.since != since:
                 raise AppointedAlready(since=own_tenure.since)
             return
         if seat is not Seat.MEMBER and tenures:
             raise SeatTaken
-        self._appointed(account, seat, since, name)
+        self._record_person_appointed(account, seat, since, name)
 
-    def relieve(self, account: UUID, seat: Seat, until: date) -> None:
+    def remove_from_seat(self, account: UUID, seat: Seat, until: date) -> None:
         """End the seat; `until` is the first day without it. Raises NotSeated, RelievedBeforeAppointed."""
         tenure = next((t for t in reversed(self.tenures) if (t.account, t.seat) == (account, seat)), None)
         if tenure is None or (tenure.until is not None and tenure.until != until):
@@ -125,9 +125,9 @@ class Body(Aggregate):
         if until < tenure.since:
             raise RelievedBeforeAppointed(since=tenure.since)
         if tenure.until is None:
-            self._relieved(account, seat, until)
+            self._record_person_removed_from_seat(account, seat, until)
 
-    def require_competence(self, kind: str, provider: str) -> None:
+    def require_matching_kind_and_provider(self, kind: str, provider: str) -> None:
         """Raise OtherBody if the procedure gives the decision to a body of another kind or provider."""
         if (kind, provider) != (self.kind, self.provider):
             raise OtherBody
@@ -137,21 +137,21 @@ class Body(Aggregate):
         entry = self.sittings.get(sitting)
         if entry is None:
             count_in_year = sum(other.number.endswith(f"/{day.year}") for other in self.sittings.values())
-            self._sitting_date_set(sitting, f"{count_in_year + 1}/{day.year}", day)
+            self._record_sitting_date_set(sitting, f"{count_in_year + 1}/{day.year}", day)
         elif entry.day != day:
-            self._sitting_date_set(sitting, entry.number, day)
+            self._record_sitting_date_set(sitting, entry.number, day)
 
     # -- reading
 
-    def list_sittings_from(self, day: date) -> list[UUID]:
+    def list_sittings_on_or_after(self, day: date) -> list[UUID]:
         return [sitting for sitting, entry in self.sittings.items() if entry.day >= day]
 
-    def get_composition(self, day: date) -> Composition:
+    def get_membership_on_day(self, day: date) -> Composition:
         """Return the body's members, chair, deputy and secretary on that day."""
-        tenures = [t for t in self.tenures if t.is_held_on(day)]
+        tenures = [t for t in self.tenures if t.is_seat_held_on(day)]
         holder_by_seat = {t.seat: t.account for t in tenures if t.seat is not Seat.MEMBER}
         return Composition(
-            members=tuple(dict.fromkeys(t.account for t in tenures if t.seat in VOTING_SEATS)),
+            members=tuple(dict.fromkeys(t.account for t in tenures if t.seat in POSITIONS_WITH_VOTING_RIGHT)),
             chair=holder_by_seat.get(Seat.CHAIR),
             deputy=holder_by_seat.get(Seat.DEPUTY),
             secretary=holder_by_seat.get(Seat.SECRETARY),
@@ -159,31 +159,31 @@ class Body(Aggregate):
 
     def is_secretary(self, account: UUID, day: date) -> bool:
         """Return whether the account is the body's secretary on that day."""
-        return self.get_composition(day).secretary == account
+        return self.get_membership_on_day(day).secretary == account
 
     # -- state
 
-    @event(Appointed)
-    def _appointed(self, account: UUID, seat: Seat, since: date, name: Personal | None) -> None:
-        self.tenures.append(Tenure(account=account, seat=seat, since=since))
+    @event(PersonAppointed)
+    def _record_person_appointed(self, account: UUID, seat: Seat, since: date, name: Personal | None) -> None:
+        self.tenures.append(SeatTenure(account=account, seat=seat, since=since))
         if name is not None:
             self.names[account] = name
 
-    @event(Relieved)
-    def _relieved(self, account: UUID, seat: Seat, until: date) -> None:
+    @event(PersonRemovedFromSeat)
+    def _record_person_removed_from_seat(self, account: UUID, seat: Seat, until: date) -> None:
         self.tenures = [
             t.model_copy(update={"until": until}) if (t.account, t.seat, t.until) == (account, seat, None) else t
             for t in self.tenures
         ]
 
     @event(SittingDateSet)
-    def _sitting_date_set(self, sitting: UUID, number: str, day: date) -> None:
-        self.sittings[sitting] = CalendarEntry(number, day)
+    def _record_sitting_date_set(self, sitting: UUID, number: str, day: date) -> None:
+        self.sittings[sitting] = SittingCalendarEntry(number, day)
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "body.formed": Body.Formed,
-    "body.appointed": Body.Appointed,
-    "body.relieved": Body.Relieved,
-    "body.sitting-fixed": Body.SittingDateSet,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "body.formed": DecidingBody.DecidingBodyFormed,
+    "body.appointed": DecidingBody.PersonAppointed,
+    "body.relieved": DecidingBody.PersonRemovedFromSeat,
+    "body.sitting-fixed": DecidingBody.SittingDateSet,
 }

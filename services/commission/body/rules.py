@@ -30,7 +30,7 @@ class Rules(BaseModel):
     tie: Literal["chair", "against"]
 
 
-class SittingTerms(BaseModel):
+class SittingRules(BaseModel):
     """The voting rules, signers and time zone of a sitting. They come from the edition and apply to all agenda items.
 
     `approved`: whether the protocol needs approval; the approver is then not one of its signers. `secretary_signs`:
@@ -55,10 +55,10 @@ class SittingTerms(BaseModel):
         return self.to_local_time(at).date()
 
 
-def get_sitting_terms(case: Case) -> SittingTerms:
+def get_sitting_rules(case: Case) -> SittingRules:
     """Return the rules under which the body decides this application."""
-    definition = case.procedure.sitting_body
-    return SittingTerms.model_validate(
+    definition = case.procedure.deciding_body
+    return SittingRules.model_validate(
         {
             "rules": definition.rules.model_dump(),
             "signers": definition.signers.who,

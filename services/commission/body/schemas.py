@@ -5,8 +5,8 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from services.commission.body.domain import Body, Composition, Seat
-from services.commission.body.titles import BodyTitles
+from services.commission.body.domain import Composition, DecidingBody, Seat
+from services.commission.body.titles import DecidingBodyTitles
 from shared.procedure.basics import Names
 
 
@@ -31,7 +31,7 @@ class BodyShown(BaseModel):
     version: int
 
 
-def build_body_response(body: Body, today: date, titles: BodyTitles | None) -> BodyShown:
+def build_deciding_body_response(body: DecidingBody, today: date, titles: DecidingBodyTitles | None) -> BodyShown:
     names = {account: name.text for account, name in body.names.items()}
     return BodyShown(
         id=body.body,
@@ -40,6 +40,6 @@ def build_body_response(body: Body, today: date, titles: BodyTitles | None) -> B
         title=titles.title if titles else None,
         provider_title=titles.provider_title if titles else None,
         seats=[TenureShown(name=names.get(t.account), **t.model_dump()) for t in body.tenures],
-        today=body.get_composition(today),
+        today=body.get_membership_on_day(today),
         version=body.version,
     )

@@ -8,15 +8,15 @@ from shared.procedure.basics import Names
 from shared.procedure.display_names import get_display_names
 
 
-class BodyTitles(NamedTuple):
+class DecidingBodyTitles(NamedTuple):
     title: Names
     provider_title: Names
 
 
-def collect_required_bodies(editions: Iterable[Edition]) -> dict[tuple[str, str], BodyTitles]:
+def collect_required_deciding_bodies(editions: Iterable[Edition]) -> dict[tuple[str, str], DecidingBodyTitles]:
     """Return the titles of each body that a procedure requires, by kind and provider. The newest edition wins."""
     return {
-        (e.procedure.body.kind, e.procedure.provider.code): BodyTitles(
+        (e.procedure.body.kind, e.procedure.provider.code): DecidingBodyTitles(
             e.procedure.body.title, get_display_names(e).provider
         )
         for e in editions

@@ -5,11 +5,11 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, File, Form, Request, Response, UploadFile
 
-from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
+from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
 from services.commission.circumstance import handlers, manual_stops, registry, upload
 from services.commission.circumstance.commands import LiftCircumstance, TellCircumstance
 from services.commission.circumstance.refusals import WrongRegistry
-from services.commission.entitlement.api import ByExecutor, EntitlementId, Reader
+from services.commission.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.entitlement.commands import ResumePayments, StopPayments
 from shared.tables.check import WrongTable
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
@@ -19,17 +19,21 @@ from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import build_cell_errors_response
 
-LARGER_BODIES = {f"{PREFIX}/payments/[^/]+/circumstances/tables": 60}
-UPLOAD_SLOTS = ConcurrencyLimit(2, retry_after_seconds=10)
+REQUEST_MEGABYTE_LIMITS_BY_PATH = {f"{COMMISSION_API_PREFIX}/payments/[^/]+/circumstances/tables": 60}
+UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 
-router = APIRouter(prefix=PREFIX + "/payments/{provider}/circumstances", tags=["payments"])
-entitlement_router = APIRouter(prefix=PREFIX + "/entitlements/{entitlement}", tags=["entitlements"])
+router = APIRouter(prefix=COMMISSION_API_PREFIX + "/payments/{provider}/circumstances", tags=["payments"])
+entitlement_router = APIRouter(prefix=COMMISSION_API_PREFIX + "/entitlements/{entitlement}", tags=["entitlements"])
 
 
 @router.post("", name="tell", status_code=201, summary="Record that a person died or left, and stop all their benefits")
-async def report_circumstance(provider: str, request: Request, by: ByExecutor, command: TellCircumstance) -> Accepted:
-    entry = registry.RegistryEntry(iin=command.number, since=command.since)
-    return await by.execute(handlers.record_circumstances, request.app.state.secret, provider, command.ground, [entry])
+async def report_reason_to_stop_benefits(
+    provider: str, request: Request, by: ExecutorCommandRequest, command: TellCircumstance
+) -> Accepted:
+    entry = registry.StopReasonTableEntry(iin=command.number, since=command.since)
+    return await by.execute(
+        handlers.record_reasons_to_stop_benefits, request.app.state.secret, provider, command.ground, [entry]
+    )
 
 
 @router.post(
@@ -37,24 +41,28 @@ async def report_circumstance(provider: str, request: Request, by: ByExecutor, c
     name="tell_all",
     status_code=201,
     summary="Record circumstances from a table",
-    dependencies=[Depends(UPLOAD_SLOTS)],
+    dependencies=[Depends(UPLOAD_CONCURRENCY_LIMIT)],
 )
-async def import_registry(
+async def import_table_of_stop_reasons(
     provider: str,
     request: Request,
-    by: ByExecutor,
+    by: ExecutorCommandRequest,
     ground: Annotated[str, Form(max_length=64)],
     table: Annotated[UploadFile, File()],
 ) -> Accepted:
     try:
-        return await upload.import_registry_table(by, provider, ground, table)
+        return await upload.import_stop_reason_table(by, provider, ground, table)
     except WrongTable as wrong:
         return build_cell_errors_response(request, WrongRegistry(problems=len(wrong.checked.problems)), wrong)  # type: ignore[return-value]
 
 
-@router.post("/lifted", status_code=201, summary="Lift a circumstance that was a mistake or no longer applies")
-async def lift(provider: str, request: Request, by: ByExecutor, command: LiftCircumstance) -> Accepted:
-    return await by.execute(handlers.lift_circumstance, request.app.state.secret, provider, command)
+@router.post(
+    "/lifted", name="lift", status_code=201, summary="Lift a circumstance that was a mistake or no longer applies"
+)
+async def cancel_reason_to_stop_benefits(
+    provider: str, request: Request, by: ExecutorCommandRequest, command: LiftCircumstance
+) -> Accepted:
+    return await by.execute(handlers.cancel_reason_to_stop_benefits, request.app.state.secret, provider, command)
 
 
 @router.get(
@@ -64,19 +72,27 @@ async def lift(provider: str, request: Request, by: ByExecutor, command: LiftCir
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
-async def download_registry_template(provider: str, caller: Reader, language: RequestLanguage) -> Response:
-    require_provider_official(caller, provider, *PROVIDER_ROLES)
-    content = await asyncio.to_thread(registry.build_empty_template, language)
+async def download_stop_reasons_table_template(
+    provider: str, caller: OfficialOrAuditorCaller, language: RequestLanguage
+) -> Response:
+    require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
+    content = await asyncio.to_thread(registry.build_empty_table_template, language)
     return Response(
         content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": "attachment; filename=registry.xlsx"}
     )
 
 
-@entitlement_router.post("/stop", status_code=201, summary="Stop the payments from the month in which the ground arose")
-async def stop(entitlement: EntitlementId, by: ByExecutor, command: StopPayments) -> Accepted:
+@entitlement_router.post(
+    "/stop", name="stop", status_code=201, summary="Stop the payments from the month in which the ground arose"
+)
+async def stop_benefit_payments(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: StopPayments
+) -> Accepted:
     return await by.execute(manual_stops.stop_payments, entitlement, command)
 
 
-@entitlement_router.post("/resumption", status_code=201, summary="Take back a stop that was a mistake")
-async def resume(entitlement: EntitlementId, by: ByExecutor, command: ResumePayments) -> Accepted:
+@entitlement_router.post("/resumption", name="resume", status_code=201, summary="Take back a stop that was a mistake")
+async def resume_benefit_payments(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: ResumePayments
+) -> Accepted:
     return await by.execute(manual_stops.resume_payments, entitlement, command)

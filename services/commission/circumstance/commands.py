@@ -4,8 +4,8 @@ from typing import Literal
 
 from pydantic import Field
 
-from services.commission.entitlement.commands import GroundCode, IinOrBin
-from shared.web.commands import Command, Day, Text
+from services.commission.entitlement.commands import IinOrBin, PaymentStopReasonCode
+from shared.web.commands import Command, NonEmptyInputText, PlausibleDate
 
 
 class TellCircumstance(Command):
@@ -15,12 +15,12 @@ class TellCircumstance(Command):
     """
 
     number: IinOrBin
-    ground: GroundCode
-    since: Day
+    ground: PaymentStopReasonCode
+    since: PlausibleDate
 
 
 class LiftCircumstance(Command):
     number: IinOrBin
-    ground: GroundCode
+    ground: PaymentStopReasonCode
     why: Literal["mistaken", "no-longer-so"] = Field(description="Stopped payments resume only after a mistake")
-    reason: Text
+    reason: NonEmptyInputText

@@ -6,16 +6,16 @@ A circumstance is recorded once. The same commit stops all benefits that the per
 from collections.abc import AsyncIterator, Sequence
 
 from services.commission.circumstance.commands import LiftCircumstance
-from services.commission.circumstance.registry import RegistryEntry
+from services.commission.circumstance.registry import StopReasonTableEntry
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.earlier_grants import require_no_overlapping_grant
 from services.commission.entitlement.payee import get_payee
-from services.commission.entitlement.payer import Payer, load_payer
+from services.commission.entitlement.payer import PayingProvider, load_payer
 from services.commission.entitlement.payment_handlers import act_as_executor, load_entitlement_with_case
-from services.commission.entitlement.recipient import Circumstance, Recipient
+from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.entitlement.refusals import NotArisenYet
 from services.commission.entitlement.updates import load_recipients, updating_entitlement
-from services.commission.people.shares import load_share, stop_for_circumstances
+from services.commission.people.shares import load_listed_person_entitlement, stop_benefit_for_recorded_reasons
 from shared.case.case import Case
 from shared.case.refusals import UnknownGround
 from shared.identity.digests import compute_person_pseudonym
@@ -23,58 +23,73 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 
-async def record_circumstances(
-    work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, ground: str, entries: Sequence[RegistryEntry]
+async def record_reasons_to_stop_benefits(
+    work: UnitOfWork,
+    acting: ActorContext,
+    secret: bytes,
+    provider: str,
+    ground: str,
+    entries: Sequence[StopReasonTableEntry],
 ) -> str:
     """Record a circumstance for each person in `entries` and stop their benefits.
 
     People without a benefit are recorded too, because a list may name them later. Repeating the command changes
     nothing. Raises NotArisenYet.
     """
-    today = (await load_payer_for_ground(work, acting, provider, ground)).today
+    today = (await load_payer_and_check_stop_reason(work, acting, provider, ground)).today
     if any(entry.since > today for entry in entries):
         raise NotArisenYet
     marks = [compute_person_pseudonym(secret, entry.iin) for entry in entries]
     recipients_by_mark = await load_recipients(work, provider, marks)
     for mark, entry in zip(marks, entries, strict=True):
-        await stop_all_entitlements(work, recipients_by_mark[mark], Circumstance(ground, entry.since, acting.account))
+        await stop_all_entitlements(
+            work, recipients_by_mark[mark], ReasonToStopBenefits(ground, entry.since, acting.account)
+        )
     return provider
 
 
-async def stop_all_entitlements(work: UnitOfWork, recipient: Recipient, circumstance: Circumstance) -> None:
-    if recipient.record_circumstance(circumstance, work.now):
+async def stop_all_entitlements(
+    work: UnitOfWork, recipient: BenefitRecipient, circumstance: ReasonToStopBenefits
+) -> None:
+    if recipient.record_reason_to_stop_benefits(circumstance, work.now):
         work.save(recipient)
         async for case, entitlement in _iter_entitlements(work, recipient):
-            await stop_for_circumstances(work, case, entitlement, [circumstance])
+            await stop_benefit_for_recorded_reasons(work, case, entitlement, [circumstance])
 
 
-async def lift_circumstance(
+async def cancel_reason_to_stop_benefits(
     work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: LiftCircumstance
 ) -> str:
     """Lift a person's circumstance. If it was a mistake, also resume the payments that it stopped.
 
     Raises NotStopped, GivenBackAlready, BudgetSpent or MonthsGivenAnew.
     """
-    await load_payer_for_ground(work, acting, provider, command.ground)
+    await load_payer_and_check_stop_reason(work, acting, provider, command.ground)
     mark, mistaken = compute_person_pseudonym(secret, command.number), command.why == "mistaken"
     recipient = (await load_recipients(work, provider, [mark]))[mark]
-    lifted = recipient.lift_circumstance(command.ground, mistaken, acting.account, work.now)
+    lifted = recipient.cancel_reason_to_stop_benefits(command.ground, mistaken, acting.account, work.now)
     work.save(recipient)
     if mistaken:
         await resume_all_entitlements(work, recipient, lifted._replace(by=acting.account), command.reason)
     return provider
 
 
-async def resume_all_entitlements(work: UnitOfWork, recipient: Recipient, mistake: Circumstance, reason: str) -> None:
+async def resume_all_entitlements(
+    work: UnitOfWork, recipient: BenefitRecipient, mistake: ReasonToStopBenefits, reason: str
+) -> None:
     """Resume every entitlement that a mistaken circumstance stopped. `mistake.by` is the official who cancels it."""
     async for case, entitlement in _iter_entitlements(work, recipient):
-        if stop := entitlement.find_stop(mistake.ground, mistake.since):
+        if stop := entitlement.find_payment_stop(mistake.ground, mistake.since):
             async with updating_entitlement(work, entitlement):
-                entitlement.resume(stop, get_payee(case, entitlement).as_personal_data(reason), mistake.by, work.now)
+                entitlement.resume_benefit(
+                    stop, get_payee(case, entitlement).as_personal_data(reason), mistake.by, work.now
+                )
             await require_no_overlapping_grant(work, case, entitlement)
 
 
-async def load_payer_for_ground(work: UnitOfWork, acting: ActorContext, provider: str, ground: str) -> Payer:
+async def load_payer_and_check_stop_reason(
+    work: UnitOfWork, acting: ActorContext, provider: str, ground: str
+) -> PayingProvider:
     """Return the paying provider, after checking that the caller is its executor and that it knows the stop ground.
 
     Raises NotYourProvider, NotFound or UnknownGround.
@@ -86,10 +101,10 @@ async def load_payer_for_ground(work: UnitOfWork, acting: ActorContext, provider
     return payer
 
 
-async def _iter_entitlements(work: UnitOfWork, recipient: Recipient) -> AsyncIterator[tuple[Case, Entitlement]]:
+async def _iter_entitlements(work: UnitOfWork, recipient: BenefitRecipient) -> AsyncIterator[tuple[Case, Entitlement]]:
     """Yield the recipient's entitlements with their cases, both from own applications and from lists."""
     own = [await load_entitlement_with_case(work, application) for application in sorted(recipient.applications)]
-    listed = [await load_share(work, list_id, recipient.mark) for list_id in recipient.lists]
+    listed = [await load_listed_person_entitlement(work, list_id, recipient.mark) for list_id in recipient.lists]
     for case, entitlement in own + listed:
-        if not get_payee(case, entitlement).erased:
+        if not get_payee(case, entitlement).is_personal_data_erased:
             yield case, entitlement

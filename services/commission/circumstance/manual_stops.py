@@ -12,9 +12,9 @@ from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.earlier_grants import require_no_overlapping_grant
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payment_handlers import open_entitlement_for_update
-from services.commission.entitlement.recipient import Circumstance, Recipient
+from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.entitlement.refusals import BeforeApplying, NotArisenYet
-from services.commission.entitlement.updates import get_payee_mark, load_recipients
+from services.commission.entitlement.updates import get_payee_pseudonym, load_recipients
 from shared.case.case import Case
 from shared.case.refusals import UnknownGround
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -26,15 +26,17 @@ ONE_YEAR = timedelta(days=365)
 async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: StopPayments) -> str:
     """Stop an entitlement's payments on a ground. Raises UnknownGround, NotArisenYet or BeforeApplying."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        if not (case.procedure.gives and case.procedure.gives.find_stop_ground(command.ground)):
+        if not (case.procedure.gives and case.procedure.gives.find_benefit_stop_reason(command.ground)):
             raise UnknownGround
-        if command.since > case.calendar.local_date(work.now):
+        if command.since > case.calendar.to_local_date(work.now):
             raise NotArisenYet
-        if command.since < case.calendar.local_date(case.registered.moments["receipt"]) - ONE_YEAR:
+        if command.since < case.calendar.to_local_date(case.registered.moments["receipt"]) - ONE_YEAR:
             raise BeforeApplying
-        entitlement.stop(command.ground, command.since, acting.account, work.now, case.calendar.zone)
-    if recipient := await _load_recipient_if_permanent(work, case, entitlement, command.ground):
-        await stop_all_entitlements(work, recipient, Circumstance(command.ground, command.since, acting.account))
+        entitlement.stop_benefit(command.ground, command.since, acting.account, work.now, case.calendar.zone)
+    if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
+        await stop_all_entitlements(
+            work, recipient, ReasonToStopBenefits(command.ground, command.since, acting.account)
+        )
     return str(key)
 
 
@@ -47,26 +49,31 @@ async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, com
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         reason, mistaken_stop = (
             get_payee(case, entitlement).as_personal_data(command.reason),
-            entitlement.find_stop(command.ground),
+            entitlement.find_payment_stop(command.ground),
         )
-        entitlement.resume(mistaken_stop, reason, acting.account, work.now)
+        entitlement.resume_benefit(mistaken_stop, reason, acting.account, work.now)
     await require_no_overlapping_grant(work, case, entitlement)
-    if mistaken_stop and (recipient := await _load_recipient_if_permanent(work, case, entitlement, command.ground)):
-        recipient.retract_circumstance(mistaken_stop.ground, mistaken_stop.arose, acting.account, work.now)
+    if mistaken_stop and (
+        recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground)
+    ):
+        recipient.retract_mistaken_stop_reason(mistaken_stop.ground, mistaken_stop.arose, acting.account, work.now)
         work.save(recipient)
         await resume_all_entitlements(
-            work, recipient, Circumstance(mistaken_stop.ground, mistaken_stop.arose, acting.account), command.reason
+            work,
+            recipient,
+            ReasonToStopBenefits(mistaken_stop.ground, mistaken_stop.arose, acting.account),
+            command.reason,
         )
     return str(key)
 
 
-async def _load_recipient_if_permanent(
+async def _load_recipient_if_stop_is_permanent(
     work: UnitOfWork, case: Case, entitlement: Entitlement, ground: str
-) -> Recipient | None:
+) -> BenefitRecipient | None:
     """Return the recipient if the ground is permanent, or None if it may concern only this entitlement."""
     stop_ground, mark = (
-        case.procedure.gives and case.procedure.gives.find_stop_ground(ground),
-        get_payee_mark(case, entitlement),
+        case.procedure.gives and case.procedure.gives.find_benefit_stop_reason(ground),
+        get_payee_pseudonym(case, entitlement),
     )
     if not (stop_ground and stop_ground.for_good and mark):
         return None

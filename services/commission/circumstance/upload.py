@@ -12,43 +12,49 @@ from tempfile import TemporaryDirectory
 from fastapi import UploadFile
 
 from services.commission.circumstance import handlers
-from services.commission.circumstance.registry import RegistryEntry, check_registry_table, get_conflicting_headings
+from services.commission.circumstance.registry import (
+    StopReasonTableEntry,
+    get_headings_of_other_stop_reasons,
+    validate_stop_reason_table,
+)
 from shared.kernel.commands.dry_run import DryRunSucceeded
-from shared.kernel.commands.idempotency import find_previous_result
-from shared.tables.check import WrongTable, iter_batches, read_checked_rows
-from shared.tables.check_process import check_in_subprocess
-from shared.web.command_execution import Accepted, get_node
+from shared.kernel.commands.idempotency import find_previous_command_result
+from shared.tables.check import WrongTable, iter_batches, read_validated_rows
+from shared.tables.check_process import validate_table_in_subprocess
+from shared.web.command_execution import Accepted, get_service_node
 from shared.web.command_request import CommandRequest
 from shared.web.table_uploads import save_upload
 
 ROWS_PER_BATCH = 100
 
 
-async def import_registry_table(by: CommandRequest, provider: str, ground: str, upload: UploadFile) -> Accepted:
+async def import_stop_reason_table(by: CommandRequest, provider: str, ground: str, upload: UploadFile) -> Accepted:
     """Validate the uploaded table and record its circumstances, each batch once under the request's idempotency key.
 
     Raises KeyReused, WrongTable, CheckFailed, or a refusal from recording a circumstance.
     """
-    node = get_node(by.request)
-    payer = await handlers.load_payer_for_ground(
-        await node.begin_work(by.event_actor), by.actor_context, provider, ground
+    node = get_service_node(by.request)
+    payer = await handlers.load_payer_and_check_stop_reason(
+        await node.begin_unit_of_work(by.event_actor), by.actor_context, provider, ground
     )
     if by.optional_key is None:
         raise DryRunSucceeded(would_write=True)
     record = partial(
-        handlers.record_circumstances, secret=by.request.app.state.secret, provider=provider, ground=ground
+        handlers.record_reasons_to_stop_benefits, secret=by.request.app.state.secret, provider=provider, ground=ground
     )
-    if await find_previous_result(node.store, by.idempotency_key):
+    if await find_previous_command_result(node.store, by.idempotency_key):
         return await by.execute(record, entries=[])
     with TemporaryDirectory(prefix="reglament-registry-") as folder:
         file, rows = Path(folder) / "table.xlsx", Path(folder) / "rows"
         await asyncio.to_thread(save_upload, upload.file, file)
-        checked = await check_in_subprocess(
-            partial(check_registry_table, file, payer.today, get_conflicting_headings(payer, ground), rows)
+        checked = await validate_table_in_subprocess(
+            partial(
+                validate_stop_reason_table, file, payer.today, get_headings_of_other_stop_reasons(payer, ground), rows
+            )
         )
         if checked.problems:
             raise WrongTable(checked)
-        batches = iter_batches(read_checked_rows(rows, RegistryEntry), ROWS_PER_BATCH)
+        batches = iter_batches(read_validated_rows(rows, StopReasonTableEntry), ROWS_PER_BATCH)
         last = next(batches)
         for number, next_batch in enumerate(batches):
             key = replace(by.idempotency_key, key=f"{by.idempotency_key.key}:{number}")

@@ -2,33 +2,36 @@
 
 from collections.abc import Iterator
 
-from services.commission.access import PREFIX
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.contract import api
-from services.commission.contract.domain import Contract
+from services.commission.contract.domain import GrantContract
 from shared.identity.tokens import Caller
-from shared.procedure.kinds import APPLICANT, PARTY_ROLES
+from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.web.available_commands.offer import Offer, forbid_backdating_for_applicant
 
 
-def offer_contract_commands(contract: Contract, caller: Caller) -> Iterator[Offer]:
+def offer_contract_commands(contract: GrantContract, caller: Caller) -> Iterator[Offer]:
     path_params, digest = {"application": contract.terms.application}, {"digest": contract.digest}
     time_fields = forbid_backdating_for_applicant(caller)
     if contract.in_force or contract.end_state:
         return
-    terms, document = contract.terms, ("contract", f"{PREFIX}/contracts/{contract.terms.application}/paper")
+    terms, document = (
+        contract.terms,
+        ("contract", f"{COMMISSION_API_PREFIX}/contracts/{contract.terms.application}/paper"),
+    )
     for party in terms.parties:
-        if party not in contract.signatures and caller.has_role(PARTY_ROLES[party]):
+        if party not in contract.signatures and caller.has_role(SIGNER_ROLE_BY_CONTRACT_PARTY[party]):
             preset_fields = {"party": party, **digest, **time_fields}
             yield Offer(
                 "sign-contract",
-                api.sign,
+                api.sign_contract,
                 path_params,
                 preset_fields,
                 step_kind="sign-contract",
-                summary_values=terms.summary,
+                summary_values=terms.summary_for_signer,
                 documents_to_sign=[document],
             )
-    if APPLICANT not in contract.signatures:
+    if APPLICANT_PARTY_CODE not in contract.signatures:
         yield Offer("record-signature", api.record_paper_signature, path_params, digest, step_kind="sign-contract")
-    yield Offer("decline-contract", api.decline, path_params, time_fields)
-    yield Offer("close-case", api.close, path_params)
+    yield Offer("decline-contract", api.decline_contract, path_params, time_fields)
+    yield Offer("close-case", api.close_unsigned_contract, path_params)

@@ -2,22 +2,22 @@
 
 from pydantic import Field
 
-from shared.web.commands import BackdatableCommand, Command, Digest, Signature, Text
+from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText, Sha256HexDigest, Signature
 
 
 class SignContract(BackdatableCommand):
     party: str = Field(max_length=64, examples=["financial-agency"])
-    digest: Digest
+    digest: Sha256HexDigest
     signature: Signature | None = None
 
 
 class RecordPaperSignature(BackdatableCommand):
-    digest: Digest
+    digest: Sha256HexDigest
 
 
 class DeclineContract(BackdatableCommand):
-    reason: Text | None = None
+    reason: NonEmptyInputText | None = None
 
 
 class CloseCase(Command):
-    reason: Text
+    reason: NonEmptyInputText

@@ -4,22 +4,22 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from services.commission.contract.domain import Contract
+from services.commission.contract.domain import GrantContract
 from shared.case.case import Case
 from shared.case.representation import get_representative_name, list_representatives
 from shared.documents.published import ActDocumentSettings
 from shared.documents.rendering import PdfDocument
-from shared.documents.requisites import find_requisites
+from shared.documents.requisites import find_party_official_details
 from shared.documents.values import (
     BilingualText,
-    applicant_values,
-    bilingual,
-    build_signature_line,
+    build_applicant_template_values,
+    build_signature_line_values,
     format_amount_in_words,
+    to_bilingual_text,
 )
 from shared.identity.roles import Role
-from shared.procedure.display_names import get_display_names, participant_title
-from shared.procedure.kinds import APPLICANT, PARTY_ROLES
+from shared.procedure.display_names import get_display_names, get_participant_title
+from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 
 
 def build_contract_document(
@@ -40,32 +40,36 @@ def build_contract_document(
     """
     values = {
         "number": number or case.registered.number,
-        "service": bilingual(get_display_names(case.edition).service),
+        "service": to_bilingual_text(get_display_names(case.edition).service),
         "project": case.corrected_fields.get("project.title") or case.registered.project.title,
         "sum": format_amount_in_words(amount),
         "protocol": protocol_number,
-        "body": bilingual(case.procedure.sitting_body.title),
-        "parties": [_build_party_details(case, document_settings, party, name) for party, name in parties.items()],
+        "body": to_bilingual_text(case.procedure.deciding_body.title),
+        "parties": [
+            _build_contract_party_details(case, document_settings, party, name) for party, name in parties.items()
+        ],
         "signed": signatures,
     }
     return PdfDocument("contract", case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
 
 
-def build_signature_blocks(case: Case, contract: Contract, parties: Mapping[str, str | None]) -> list[dict[str, Any]]:
+def build_signature_blocks(
+    case: Case, contract: GrantContract, parties: Mapping[str, str | None]
+) -> list[dict[str, Any]]:
     """Return the contract's signature blocks in signing order. A representative appears under their own name."""
     names, roles = (
-        {**parties, APPLICANT: applicant_values(case)["name"]},
+        {**parties, APPLICANT_PARTY_CODE: build_applicant_template_values(case)["name"]},
         {p: _get_role_title(case, p) for p in parties},
     )
-    applicant_signature = contract.signatures.get(APPLICANT)
+    applicant_signature = contract.signatures.get(APPLICANT_PARTY_CODE)
     for representative in list_representatives(case):
         if representative and applicant_signature and applicant_signature.by == representative.account:
-            names[APPLICANT], roles[APPLICANT] = (
+            names[APPLICANT_PARTY_CODE], roles[APPLICANT_PARTY_CODE] = (
                 get_representative_name(case, representative),
-                bilingual(participant_title(case.edition, Role.REPRESENTATIVE)),
+                to_bilingual_text(get_participant_title(case.edition, Role.REPRESENTATIVE)),
             )
     return [
-        build_signature_line(
+        build_signature_line_values(
             case,
             names[party],
             roles[party],
@@ -78,22 +82,22 @@ def build_signature_blocks(case: Case, contract: Contract, parties: Mapping[str,
 
 
 def _get_role_title(case: Case, party: str) -> BilingualText:
-    return bilingual(participant_title(case.edition, PARTY_ROLES[party]))
+    return to_bilingual_text(get_participant_title(case.edition, SIGNER_ROLE_BY_CONTRACT_PARTY[party]))
 
 
-def _build_party_details(
+def _build_contract_party_details(
     case: Case, document_settings: ActDocumentSettings, party: str, signed_by: str | None
 ) -> dict[str, Any]:
     role = _get_role_title(case, party)
-    if party == APPLICANT:
-        applicant = applicant_values(case)
+    if party == APPLICANT_PARTY_CODE:
+        applicant = build_applicant_template_values(case)
         signs = {"name": applicant["name"], "role": role}
         return {"party": party, **applicant, "address": None, "account": None, "signs": signs}
-    requisites = find_requisites(case.edition, party, document_settings.requisites)
+    requisites = find_party_official_details(case.edition, party, document_settings.requisites)
     name = requisites.name or (case.procedure.provider.title if party == "provider" else None)
     return {
         "party": party,
-        "name": name and bilingual(name),
+        "name": name and to_bilingual_text(name),
         "number": requisites.bin and {"kk": f"БСН {requisites.bin}", "ru": f"БИН {requisites.bin}"},
         "contact": None,
         "address": requisites.address,

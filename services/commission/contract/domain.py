@@ -25,7 +25,7 @@ from shared.contracts.canonical import canonical
 from shared.contracts.common import Digest
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
-from shared.procedure.kinds import APPLICANT, PARTY_ROLES
+from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 
 
 class Terms(BaseModel):
@@ -46,18 +46,18 @@ class Terms(BaseModel):
     file: Digest | None = None
 
     @property
-    def text(self) -> str:
+    def text_to_sign(self) -> str:
         """The contract's terms as canonical JSON. This is the text that the parties sign."""
         return canonical(self.model_dump(mode="json"))
 
     @property
-    def summary(self) -> dict[str, object]:
+    def summary_for_signer(self) -> dict[str, object]:
         """The values shown to a party before signing, keyed by the labels of the `sign-contract` command."""
-        parties = tuple(PARTY_ROLES[party] for party in self.parties)
+        parties = tuple(SIGNER_ROLE_BY_CONTRACT_PARTY[party] for party in self.parties)
         return {"number": self.number, "parties": parties, "amount": self.amount, "protocol": self.protocol_number}
 
 
-class Signature(BaseModel):
+class ContractSignature(BaseModel):
     """A party's signature. For a signature on paper, `scan` is the scan's digest and `by` is the clerk who recorded
     it.
     """
@@ -68,13 +68,13 @@ class Signature(BaseModel):
     scan: Digest | None = None
 
 
-class Contract(Aggregate):
+class GrantContract(Aggregate):
     """A grant contract. The parties sign the same text in any order.
 
     The applicant may decline it, and the head may close it if it stays unsigned.
     """
 
-    class Drafted(Aggregate.Created):
+    class ContractDrafted(Aggregate.Created):
         terms: Terms
         text: str
         digest: Digest
@@ -83,19 +83,19 @@ class Contract(Aggregate):
         at: datetime
         code: Personal | None = None
 
-    class Signed(Aggregate.Event):
+    class SignedByParty(Aggregate.Event):
         party: str
-        signature: Signature
+        signature: ContractSignature
         at: datetime
 
-    class CameIntoForce(Aggregate.Event):
+    class ContractCameIntoForce(Aggregate.Event):
         at: datetime
 
-    class Declined(Aggregate.Event):
+    class DeclinedByApplicant(Aggregate.Event):
         reason: Personal | None
         at: datetime
 
-    class Closed(Aggregate.Event):
+    class UnsignedContractClosed(Aggregate.Event):
         reason: Personal
         at: datetime
 
@@ -103,7 +103,7 @@ class Contract(Aggregate):
     def create_id(terms: Terms) -> str:
         return contract_stream_id(terms.application)
 
-    @event(Drafted)
+    @event(ContractDrafted)
     def __init__(
         self,
         terms: Terms,
@@ -116,72 +116,74 @@ class Contract(Aggregate):
     ) -> None:
         self.terms, self.text, self.digest = terms, text, digest
         self.channel, self.applicant, self.code = channel, applicant, code
-        self.signatures: dict[str, Signature] = {}
+        self.signatures: dict[str, ContractSignature] = {}
         self.signed_at: dict[str, datetime] = {}
         self.in_force = False
         self.end_state: Literal["declined", "closed"] | None = None
 
     # -- rules
 
-    def sign(self, party: str, by: UUID, digest: str, at: datetime, *, represents: bool = False) -> None:
+    def sign_as_party(self, party: str, by: UUID, digest: str, at: datetime, *, represents: bool = False) -> None:
         """Record one party's signature of the text with this digest. Signing again changes nothing.
 
         The signer must hold the party's role. `represents` means that the signer acts for the applicant under a power
         of attorney.
         """
-        if party == APPLICANT and by != self.applicant and not represents:
+        if party == APPLICANT_PARTY_CODE and by != self.applicant and not represents:
             raise SignsForAnother
         if any(s.by == by and s.scan is None for p, s in self.signatures.items() if p != party):
             raise SignsForAnother
-        self._sign(party, Signature(by=by), digest, at)
+        self._add_party_signature(party, ContractSignature(by=by), digest, at)
 
     def record_paper_signature(self, by: UUID, scan: str, digest: str, at: datetime) -> None:
         """Record the applicant's signature on paper. The chancellery does this and attaches a scan."""
         if self.channel != "paper":
             raise NotOnPaper
-        self._sign(APPLICANT, Signature(by=by, scan=scan), digest, at)
+        self._add_party_signature(APPLICANT_PARTY_CODE, ContractSignature(by=by, scan=scan), digest, at)
 
-    def decline(self, by: UUID, reason: Personal | None, at: datetime, *, represents: bool = False) -> None:
+    def decline_as_applicant(
+        self, by: UUID, reason: Personal | None, at: datetime, *, represents: bool = False
+    ) -> None:
         """Decline the contract for the applicant. This is possible only before it comes into force."""
         if by != self.applicant and not represents:
             raise SignsForAnother
-        self._decline(reason, at)
+        self._decline_contract(reason, at)
 
-    def record_decline(self, reason: Personal | None, at: datetime) -> None:
+    def record_decline_at_counter(self, reason: Personal | None, at: datetime) -> None:
         """Record that an applicant who filed on paper declined the contract at the chancellery's counter."""
         if self.channel != "paper":
             raise NotOnPaper
-        self._decline(reason, at)
+        self._decline_contract(reason, at)
 
-    def close(self, reason: Personal, due: datetime | None, at: datetime) -> None:
+    def close_unsigned_contract(self, reason: Personal, due: datetime | None, at: datetime) -> None:
         """Close a contract that is still unsigned after the deadline `due`. Without a deadline it cannot be closed."""
         if self.end_state == "closed":
             return
-        self._require_open()
+        self._require_open_for_signing()
         if due is None or at <= due:
             raise TermNotOver(due=due or "-")
-        self._closed(reason, at)
+        self._record_contract_closed(reason, at)
 
     # -- helpers
 
-    def _decline(self, reason: Personal | None, at: datetime) -> None:
+    def _decline_contract(self, reason: Personal | None, at: datetime) -> None:
         if self.end_state != "declined":
-            self._require_open()
-            self._declined(reason, at)
+            self._require_open_for_signing()
+            self._record_contract_declined(reason, at)
 
-    def _sign(self, party: str, signature: Signature, digest: str, at: datetime) -> None:
+    def _add_party_signature(self, party: str, signature: ContractSignature, digest: str, at: datetime) -> None:
         if party not in self.terms.parties:
             raise NotParty
         if digest != self.digest:
             raise ContractTextChanged
         if party in self.signatures:
             return
-        self._require_open()
-        self._signed(party, signature, at)
+        self._require_open_for_signing()
+        self._record_signed_by_party(party, signature, at)
         if set(self.signatures) == set(self.terms.parties):
-            self._came_into_force(at)
+            self._record_contract_came_into_force(at)
 
-    def _require_open(self) -> None:
+    def _require_open_for_signing(self) -> None:
         if self.end_state:
             raise ContractOver
         if self.in_force:
@@ -189,20 +191,20 @@ class Contract(Aggregate):
 
     # -- state
 
-    @event(Signed)
-    def _signed(self, party: str, signature: Signature, at: datetime) -> None:
+    @event(SignedByParty)
+    def _record_signed_by_party(self, party: str, signature: ContractSignature, at: datetime) -> None:
         self.signatures[party], self.signed_at[party] = signature, at
 
-    @event(CameIntoForce)
-    def _came_into_force(self, at: datetime) -> None:
+    @event(ContractCameIntoForce)
+    def _record_contract_came_into_force(self, at: datetime) -> None:
         self.in_force = True
 
-    @event(Declined)
-    def _declined(self, reason: Personal | None, at: datetime) -> None:
+    @event(DeclinedByApplicant)
+    def _record_contract_declined(self, reason: Personal | None, at: datetime) -> None:
         self.end_state = "declined"
 
-    @event(Closed)
-    def _closed(self, reason: Personal, at: datetime) -> None:
+    @event(UnsignedContractClosed)
+    def _record_contract_closed(self, reason: Personal, at: datetime) -> None:
         self.end_state = "closed"
 
 
@@ -211,10 +213,10 @@ def contract_stream_id(application: UUID) -> str:
     return f"contract:{application}"
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "contract.drawn": Contract.Drafted,
-    "contract.signed": Contract.Signed,
-    "contract.came-into-force": Contract.CameIntoForce,
-    "contract.declined": Contract.Declined,
-    "contract.closed": Contract.Closed,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "contract.drawn": GrantContract.ContractDrafted,
+    "contract.signed": GrantContract.SignedByParty,
+    "contract.came-into-force": GrantContract.ContractCameIntoForce,
+    "contract.declined": GrantContract.DeclinedByApplicant,
+    "contract.closed": GrantContract.UnsignedContractClosed,
 }

@@ -7,19 +7,19 @@ from uuid import UUID
 
 from services.commission.contract.commands import CloseCase, DeclineContract, RecordPaperSignature, SignContract
 from services.commission.contract.documents import build_contract_document
-from services.commission.contract.domain import Contract, Terms, contract_stream_id
+from services.commission.contract.domain import GrantContract, Terms, contract_stream_id
 from services.commission.contract.refusals import NotParty
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.representation import get_representative, require_can_act_for_applicant
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
-from shared.documents.issuing import DocumentIssuer, document_location
+from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.published import load_document_settings
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
-from shared.procedure.kinds import APPLICANT, PARTY_ROLES
+from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.web.commands import ActorContext
 
 SIGN_CONTRACT_STEP = "sign-contract"
@@ -32,14 +32,16 @@ async def draft_contract(
 
     Does nothing if the procedure has no contract or the contract already exists.
     """
-    existing = await work.find(Contract, contract_stream_id(case.application))
+    existing = await work.find(GrantContract, contract_stream_id(case.application))
     if existing is None and case.get_steps_of_kind(SIGN_CONTRACT_STEP):
         parties = case.get_current_step(SIGN_CONTRACT_STEP).parts
         document_settings = await load_document_settings(work, case.edition.act.code)
         document = build_contract_document(
             case, document_settings, dict.fromkeys(parties), case.amount, protocol_number, at, (), issuer.specimens
         )
-        stored = await issuer.store(work, case.person, document, document_location("contract", case.application))
+        stored = await issuer.store_document(
+            work, case.person, document, build_document_location("contract", case.application)
+        )
         terms = Terms(
             application=case.application,
             number=case.registered.number,
@@ -51,56 +53,60 @@ async def draft_contract(
             file=stored.digest,
         )
         channel, applicant = case.registered.channel, case.registered.applicant.account
-        work.save(Contract(terms, terms.text, digest_of(terms.text), channel, applicant, at, stored.code))
+        work.save(
+            GrantContract(terms, terms.text_to_sign, digest_of(terms.text_to_sign), channel, applicant, at, stored.code)
+        )
 
 
 async def sign_contract(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: SignContract, issuer: DocumentIssuer
 ) -> str:
-    at = command.resolve_time(work)
+    at = command.resolve_action_time(work)
     contract, case = await _load_contract_and_case(work, acting, application)
     if command.party not in contract.terms.parties:
         raise NotParty
-    role, provider = PARTY_ROLES[command.party], case.registered.provider
-    if command.party == APPLICANT:  # an official may be the applicant, and the role selects the signing key
+    role, provider = SIGNER_ROLE_BY_CONTRACT_PARTY[command.party], case.registered.provider
+    if command.party == APPLICANT_PARTY_CODE:  # an official may be the applicant, and the role selects the signing key
         work.actor = replace(work.actor, role=role, provider=None)
     else:
         acting.caller.require_provider_role(role, provider=provider)
-        acting.act_as(work, role, provider=provider)
-    represents = command.party == APPLICANT and _acts_as_representative(work, acting, case)
-    contract.sign(command.party, acting.account, command.digest, at, represents=represents)
+        acting.set_actor_role(work, role, provider=provider)
+    represents = command.party == APPLICANT_PARTY_CODE and _acts_as_representative(work, acting, case)
+    contract.sign_as_party(command.party, acting.account, command.digest, at, represents=represents)
     is_new = bool(contract.pending_events)
-    _save(work, contract, case, at)
+    _save_contract(work, contract, case, at)
     if is_new:
-        await issuer.sign(work, case, command.signature, contract.text)
+        await issuer.verify_and_record_signature(work, case, command.signature, contract.text)
     return str(application)
 
 
 async def record_paper_signature(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: RecordPaperSignature, scan: bytes
 ) -> str:
-    at = command.resolve_time(work)
+    at = command.resolve_action_time(work)
     contract, case = await _load_contract_and_case(work, acting, application)
     _act_as_chancellery(work, acting, case)
     documents.detect_media_type(scan)
     contract.record_paper_signature(acting.account, hashlib.sha256(scan).hexdigest(), command.digest, at)
     if contract.pending_events:
         work.add_document(case.person, scan)
-    _save(work, contract, case, at)
+    _save_contract(work, contract, case, at)
     return str(application)
 
 
 async def decline_contract(work: UnitOfWork, acting: ActorContext, application: UUID, command: DeclineContract) -> str:
     """Decline a contract, either as the applicant or as the chancellery for an applicant who filed on paper."""
-    at = command.resolve_time(work)
+    at = command.resolve_action_time(work)
     contract, case = await _load_contract_and_case(work, acting, application)
     reason = Personal(person=case.person, text=command.reason) if command.reason else None
     if acting.account != contract.applicant and acting.caller.has_role(Role.CHANCELLERY):
         _act_as_chancellery(work, acting, case)
-        contract.record_decline(reason, at)
+        contract.record_decline_at_counter(reason, at)
     else:
-        contract.decline(acting.account, reason, at, represents=_acts_as_representative(work, acting, case))
-    _save(work, contract, case, at)
+        contract.decline_as_applicant(
+            acting.account, reason, at, represents=_acts_as_representative(work, acting, case)
+        )
+    _save_contract(work, contract, case, at)
     return str(application)
 
 
@@ -108,18 +114,20 @@ async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, 
     """Close the case of a contract that is still unsigned after its deadline. Only the head may do this."""
     contract, case = await _load_contract_and_case(work, acting, application)
     acting.caller.require_provider_role(Role.HEAD, provider=case.registered.provider)
-    acting.act_as(work, Role.HEAD, provider=case.registered.provider)
+    acting.set_actor_role(work, Role.HEAD, provider=case.registered.provider)
     open_step = case.progress.get_open_step(case.get_current_step(SIGN_CONTRACT_STEP).code)
     deadline = case.calculate_deadline(open_step) if open_step else None
     reason = Personal(person=case.person, text=command.reason)
-    contract.close(reason, deadline.at.astimezone(case.calendar.zone) if deadline else None, work.now)
-    _save(work, contract, case, work.now)
+    contract.close_unsigned_contract(reason, deadline.at.astimezone(case.calendar.zone) if deadline else None, work.now)
+    _save_contract(work, contract, case, work.now)
     return str(application)
 
 
-async def _load_contract_and_case(work: UnitOfWork, acting: ActorContext, application: UUID) -> tuple[Contract, Case]:
+async def _load_contract_and_case(
+    work: UnitOfWork, acting: ActorContext, application: UUID
+) -> tuple[GrantContract, Case]:
     case = await load_case(work, application)
-    contract = await work.load(Contract, contract_stream_id(application))
+    contract = await work.load(GrantContract, contract_stream_id(application))
     acting.require_current_version(contract)
     return contract, case
 
@@ -141,10 +149,10 @@ def _act_as_chancellery(work: UnitOfWork, acting: ActorContext, case: Case) -> N
     """Attribute the next events to the provider's chancellery, on behalf of the applicant. Raises NotYourProvider."""
     provider, applicant = case.registered.provider, case.registered.applicant.account
     acting.caller.require_provider_role(Role.CHANCELLERY, provider=provider)
-    acting.act_as(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
+    acting.set_actor_role(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
 
 
-def _save(work: UnitOfWork, contract: Contract, case: Case, at: datetime) -> None:
+def _save_contract(work: UnitOfWork, contract: GrantContract, case: Case, at: datetime) -> None:
     """Save the contract's new events if the signing step is open.
 
     Raises StepNotOpenYet, CaseEnded or BeforeItsGround.

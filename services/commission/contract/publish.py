@@ -4,8 +4,8 @@ from collections.abc import Iterable
 from datetime import datetime
 from uuid import UUID
 
-from services.commission.contract.domain import Contract
-from services.commission.steps import complete_or_restate_step
+from services.commission.contract.domain import GrantContract
+from services.commission.steps import build_new_or_repeated_step_completion
 from shared.case.loading import get_loaded_case
 from shared.contracts.commission import (
     CaseClosed,
@@ -18,40 +18,44 @@ from shared.contracts.common import PublicFact, StepDone
 from shared.contracts.personal import known_codes
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.kinds import PARTY_ROLES
+from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 
 
-def publish(event: DomainEvent, contract: Contract, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def publish_contract_event(
+    event: DomainEvent, contract: GrantContract, work: UnitOfWork
+) -> Iterable[tuple[str, PublicFact]]:
     return [(str(contract.terms.application), event) for event in _translate_event(event, contract, work)]
 
 
-def _translate_event(event: DomainEvent, contract: Contract, work: UnitOfWork) -> Iterable[PublicFact]:
+def _translate_event(event: DomainEvent, contract: GrantContract, work: UnitOfWork) -> Iterable[PublicFact]:
     match event:
-        case Contract.Drafted(at=at):
+        case GrantContract.ContractDrafted(at=at):
             yield ContractDrawn(happened_at=at, parties=contract.terms.parties, digest=contract.digest)
-        case Contract.Signed(party=party, signature=signature, at=at) if not contract.in_force:
-            step = _build_signature_step(contract, party, at, work)
+        case GrantContract.SignedByParty(party=party, signature=signature, at=at) if not contract.in_force:
+            step = _build_signature_step_data(contract, party, at, work)
             yield ContractPartySigned(happened_at=at, step=step, digest=contract.digest, scan=signature.scan)
-        case Contract.CameIntoForce(at=at):
-            yield _build_contract_signed(contract, event, work)
-        case Contract.Declined(reason=reason, at=at):
+        case GrantContract.ContractCameIntoForce(at=at):
+            yield _build_contract_signed_event(contract, event, work)
+        case GrantContract.DeclinedByApplicant(reason=reason, at=at):
             yield ContractDeclined(
-                happened_at=at, ends="declined", rests_on=_get_custody_dependencies(contract, work), reason=reason
+                happened_at=at, ends="declined", rests_on=_get_handover_dependency_ids(contract, work), reason=reason
             )
-        case Contract.Closed(reason=reason, at=at):
+        case GrantContract.UnsignedContractClosed(reason=reason, at=at):
             yield CaseClosed(
-                happened_at=at, ends="closed", rests_on=_get_custody_dependencies(contract, work), reason=reason
+                happened_at=at, ends="closed", rests_on=_get_handover_dependency_ids(contract, work), reason=reason
             )
 
 
-def _get_custody_dependencies(contract: Contract, work: UnitOfWork) -> tuple[UUID, ...]:
-    return get_loaded_case(work, contract.terms.application).custody_dependencies
+def _get_handover_dependency_ids(contract: GrantContract, work: UnitOfWork) -> tuple[UUID, ...]:
+    return get_loaded_case(work, contract.terms.application).handover_dependency_ids
 
 
-def _build_contract_signed(contract: Contract, event: Contract.CameIntoForce, work: UnitOfWork) -> ContractSigned:
+def _build_contract_signed_event(
+    contract: GrantContract, event: GrantContract.ContractCameIntoForce, work: UnitOfWork
+) -> ContractSigned:
     """Build the single integration event that reports both the last signature and the contract's coming into force."""
     party, signature = list(contract.signatures.items())[-1]
-    step = _build_signature_step(contract, party, event.at, work)
+    step = _build_signature_step_data(contract, party, event.at, work)
     return ContractSigned(
         happened_at=event.at,
         step=step,
@@ -62,9 +66,9 @@ def _build_contract_signed(contract: Contract, event: Contract.CameIntoForce, wo
     )
 
 
-def _build_signature_step(contract: Contract, party: str, at: datetime, work: UnitOfWork) -> StepDone:
+def _build_signature_step_data(contract: GrantContract, party: str, at: datetime, work: UnitOfWork) -> StepDone:
     """Build the step data for one party's signature, with the role in which that party signs."""
-    step = complete_or_restate_step(
+    step = build_new_or_repeated_step_completion(
         get_loaded_case(work, contract.terms.application), "sign-contract", at=at, part=party
     )
-    return step.model_copy(update={"role": PARTY_ROLES.get(party, step.role)})
+    return step.model_copy(update={"role": SIGNER_ROLE_BY_CONTRACT_PARTY.get(party, step.role)})

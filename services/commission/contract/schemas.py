@@ -5,10 +5,10 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from services.commission.contract.domain import Contract, Terms
+from services.commission.contract.domain import GrantContract, Terms
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
-from shared.web.available_commands.schemas import Said, format_statements
+from shared.web.available_commands.schemas import Said, format_confirmation_values
 
 
 @published_as("services__commission__contract__shown__SignatureShown")
@@ -31,14 +31,14 @@ class ContractShown(BaseModel):
     version: int
 
 
-def build_contract_response(contract: Contract, language: Language) -> ContractShown:
+def build_contract_response(contract: GrantContract, language: Language) -> ContractShown:
     signed = [SignatureShown(party=p, **s.model_dump()) for p, s in contract.signatures.items()]
     return ContractShown(
         terms=contract.terms,
         text=contract.text,
         digest=contract.digest,
         signatures=signed,
-        says=format_statements("sign-contract", contract.terms.summary, language),
+        says=format_confirmation_values("sign-contract", contract.terms.summary_for_signer, language),
         missing=[party for party in contract.terms.parties if party not in contract.signatures],
         state=contract.end_state or ("in-force" if contract.in_force else "open"),
         version=contract.version,

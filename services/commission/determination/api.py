@@ -5,65 +5,82 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
+from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
 from services.commission.determination import handlers
 from services.commission.determination.commands import GrantInstead, GrantService, RefuseInstead, RefuseService
 from services.commission.determination.corrections import list_determinations
-from services.commission.determination.domain import Determination
+from services.commission.determination.domain import OfficialDecision
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
 from shared.case.read_access import is_involved_official
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined
-from shared.documents.decisions import build_decision, build_refusal
-from shared.documents.issuing import document_location
+from shared.documents.decisions import build_grant_decision_document, build_refusal_document
+from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
-from shared.web.access import allow
+from shared.web.access import allow_roles
 from shared.web.command_execution import Accepted
-from shared.web.command_request import CommandRequest, begin_read_work, command_from, log_data_access
+from shared.web.command_request import (
+    CommandRequest,
+    begin_unit_of_work_for_reading,
+    command_request_for_roles,
+    log_data_access,
+)
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf
 
-router = APIRouter(prefix=PREFIX + "/determinations/{application}", tags=["determinations"])
-ByOfficial = Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)]
-Reader = Annotated[Caller, Depends(allow(*OFFICIAL_ROLES, Role.APPLICANT, Role.AUDITOR))]
+router = APIRouter(prefix=COMMISSION_API_PREFIX + "/determinations/{application}", tags=["determinations"])
+OfficialCommandRequest = Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)]
+DecisionReaderCaller = Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Role.APPLICANT, Role.AUDITOR))]
 
 
-@router.post("/grant", status_code=201, summary="Grant what was applied for")
-async def grant(application: UUID, by: ByOfficial, command: GrantService) -> Accepted:
-    return await by.execute(handlers.grant, application, command, by.document_press)
+@router.post("/grant", name="grant", status_code=201, summary="Grant what was applied for")
+async def grant_application(application: UUID, by: OfficialCommandRequest, command: GrantService) -> Accepted:
+    return await by.execute(handlers.grant_application, application, command, by.document_issuer)
 
 
-@router.post("/refusal", status_code=201, summary="Refuse on a ground of the procedure")
-async def refuse(application: UUID, by: ByOfficial, command: RefuseService) -> Accepted:
-    return await by.execute(handlers.refuse, application, command, by.document_press)
+@router.post("/refusal", name="refuse", status_code=201, summary="Refuse on a ground of the procedure")
+async def refuse_application(application: UUID, by: OfficialCommandRequest, command: RefuseService) -> Accepted:
+    return await by.execute(handlers.refuse_application, application, command, by.document_issuer)
 
 
-@router.post("/corrections/grant", status_code=201, summary="Correct a decision to a grant, before notification")
-async def grant_instead(application: UUID, by: ByOfficial, command: GrantInstead) -> Accepted:
-    return await by.execute(handlers.grant, application, command, by.document_press)
+@router.post(
+    "/corrections/grant",
+    name="grant_instead",
+    status_code=201,
+    summary="Correct a decision to a grant, before notification",
+)
+async def replace_decision_with_grant(application: UUID, by: OfficialCommandRequest, command: GrantInstead) -> Accepted:
+    return await by.execute(handlers.grant_application, application, command, by.document_issuer)
 
 
-@router.post("/corrections/refusal", status_code=201, summary="Correct a decision to a refusal, before notification")
-async def refuse_instead(application: UUID, by: ByOfficial, command: RefuseInstead) -> Accepted:
-    return await by.execute(handlers.refuse, application, command, by.document_press)
+@router.post(
+    "/corrections/refusal",
+    name="refuse_instead",
+    status_code=201,
+    summary="Correct a decision to a refusal, before notification",
+)
+async def replace_decision_with_refusal(
+    application: UUID, by: OfficialCommandRequest, command: RefuseInstead
+) -> Accepted:
+    return await by.execute(handlers.refuse_application, application, command, by.document_issuer)
 
 
 @router.get("/paper", name="paper", summary="The decision or refusal as a PDF", **PDF_ROUTE_OPTIONS)
-async def download_decision(application: UUID, request: Request, caller: Reader) -> Response:
-    work = await begin_read_work(request, caller)
+async def download_decision(application: UUID, request: Request, caller: DecisionReaderCaller) -> Response:
+    work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller.account, work.now):
         require_involved_official(case, caller)
         await log_data_access(request, caller, [application])
     elif not is_visible_to_applicant(case):
         raise NotFound
-    location = document_location("determination", application, version=len(list_determinations(case)))
-    return await issue_and_serve_pdf(request, await build_determination_paper(request, work, case), location)
+    location = build_document_location("determination", application, version=len(list_determinations(case)))
+    return await issue_and_serve_pdf(request, await build_printable_decision(request, work, case), location)
 
 
 def require_involved_official(case: Case, caller: Caller) -> None:
@@ -72,7 +89,7 @@ def require_involved_official(case: Case, caller: Caller) -> None:
     An office may read the decision because it may have made it or may hand it out.
     """
     if not is_involved_official(case, caller):
-        require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
+        require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
 
 
 def is_visible_to_applicant(case: Case) -> bool:
@@ -80,7 +97,7 @@ def is_visible_to_applicant(case: Case) -> bool:
     return case.progress.ended is not None
 
 
-async def build_determination_paper(request: Request, work: UnitOfWork, case: Case) -> PdfDocument:
+async def build_printable_decision(request: Request, work: UnitOfWork, case: Case) -> PdfDocument:
     """Build the document of the latest decision or refusal, or raise NotFound.
 
     The caller must have checked read access.
@@ -89,13 +106,15 @@ async def build_determination_paper(request: Request, work: UnitOfWork, case: Ca
     if latest is None:
         raise NotFound
     determination = await work.load(
-        Determination, Determination.create_id(case.application, len(list_determinations(case)))
+        OfficialDecision, OfficialDecision.create_id(case.application, len(list_determinations(case)))
     )
     official, at = await load_official_name(work, determination.by), latest.happened_at
     reasons = latest.reasons.text if latest.reasons else None
     if latest.ground is None:
         goods = latest.in_kind.text if latest.in_kind else None
-        return build_decision(case, reasons, latest.gives, goods, official, at, is_demo_installation(request))
-    return build_refusal(
-        case, handlers.DETERMINE_STEP, latest.ground, reasons, official, at, is_demo_installation(request)
+        return build_grant_decision_document(
+            case, reasons, latest.gives, goods, official, at, is_demo_installation(request)
+        )
+    return build_refusal_document(
+        case, handlers.OFFICIAL_DECISION_STEP_KIND, latest.ground, reasons, official, at, is_demo_installation(request)
     )

@@ -6,24 +6,33 @@ from datetime import date
 from typing import Any
 
 from services.commission.determination import api
-from services.commission.determination.handlers import DETERMINE_STEP, SEPARATE_RIGHT, get_benefit_proposed_by_body
+from services.commission.determination.handlers import (
+    NOT_A_RENEWAL_CHOICE,
+    OFFICIAL_DECISION_STEP_KIND,
+    get_benefit_proposed_by_commission,
+)
 from services.commission.entitlement import api as entitlements
-from services.commission.entitlement.budget import Budget
+from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.calculation import (
     calculate_benefit,
     find_missed_application_deadline,
-    validate_proposal,
+    validate_benefit_proposal,
 )
 from services.commission.entitlement.earlier_grants import find_earlier_grants, get_benefit_start
 from services.commission.entitlement.handlers import get_budget_stream
-from services.commission.entitlement.renewal import RenewableRight, find_renewable_rights
+from services.commission.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
 from services.commission.entitlement.updates import load_recipients
-from services.commission.people.granting import get_list_day
-from shared.case.benefit_texts import describe_benefit, describe_benefit_option, describe_proposal, get_benefit_unit
+from services.commission.people.granting import get_benefit_occasion_date
+from shared.case.benefit_texts import (
+    describe_benefit,
+    describe_benefit_option,
+    describe_benefit_proposal,
+    get_benefit_unit,
+)
 from shared.case.case import Case
-from shared.case.figures import load_entered_figures
-from shared.case.payment_status import get_stop_ground_titles
-from shared.case.refusal_grounds import get_ground_titles
+from shared.case.figures import load_entered_reference_amounts
+from shared.case.payment_status import get_benefit_stop_reason_titles
+from shared.case.refusal_grounds import get_refusal_ground_titles
 from shared.contracts.commission import ApplicationDetermined, Proposed
 from shared.contracts.intake import ApplicationAdmitted
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -31,11 +40,11 @@ from shared.procedure.benefits import Gives
 from shared.procedure.figures import MissingFigure
 from shared.procedure.format import Procedure
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
-from shared.web.available_commands.form import get_body_schema
+from shared.texts.texts import get_display_name_for_code
+from shared.web.available_commands.form import get_request_body_schema
 from shared.web.available_commands.offer import Offer
 
-DRY_RUN_VALUES = {"what": "-", "count": "1"}
+DRY_RUN_BENEFIT_PLACEHOLDERS = {"what": "-", "count": "1"}
 """Dry-run values that match no real benefit.
 
 One benefit may be granted already or exceed the budget, and that must not hide the command for the others.
@@ -48,32 +57,43 @@ async def offer_determination_commands(work: UnitOfWork, case: Case, language: L
     If there is no benefit to choose, the grant command explains what prevents the grant.
     """
     correctable = case.get_latest_event(ApplicationDetermined) and not (case.progress.ended or case.procedure.people)
-    if not (correctable or any(open_step.step.kind == DETERMINE_STEP for open_step in case.progress.open_steps)):
+    if not (
+        correctable or any(open_step.step.kind == OFFICIAL_DECISION_STEP_KIND for open_step in case.progress.open_steps)
+    ):
         return []
     path_params, gives = {"application": case.application}, case.procedure.gives
-    day = get_list_day(case) if case.procedure.people else case.calendar.local_date(work.now)
+    day = get_benefit_occasion_date(case) if case.procedure.people else case.calendar.to_local_date(work.now)
     summary = await _build_decision_summary(work, case, gives, day, language) if gives else {}
     form = _build_benefit_form(case.procedure, language)
     form["preset_fields"] |= {"total": summary.get("total")}
-    rights, grounds = await find_renewable_rights(work, case), {"ground": get_ground_titles(case, language)}
+    rights, grounds = (
+        await find_renewable_non_cash_benefits(work, case),
+        {"ground": get_refusal_ground_titles(case, language)},
+    )
     if correctable:
-        grant = Offer("grant-instead", api.grant_instead, path_params, summary_values=summary, **form)
+        grant = Offer("grant-instead", api.replace_decision_with_grant, path_params, summary_values=summary, **form)
         return [
             _add_renewal_choice(grant, rights, language),
-            Offer("refuse-instead", api.refuse_instead, path_params, choices=grounds),
+            Offer("refuse-instead", api.replace_decision_with_refusal, path_params, choices=grounds),
         ]
     grant = Offer(
         "grant-service",
-        api.grant,
+        api.grant_application,
         path_params,
-        step_kind=DETERMINE_STEP,
+        step_kind=OFFICIAL_DECISION_STEP_KIND,
         summary_values=summary,
         explain_any_refusal="example" not in form,
         **form,
     )
     offers = [
         _add_renewal_choice(grant, rights, language),
-        Offer("refuse-service", api.refuse, path_params, choices=grounds, step_kind=DETERMINE_STEP),
+        Offer(
+            "refuse-service",
+            api.refuse_application,
+            path_params,
+            choices=grounds,
+            step_kind=OFFICIAL_DECISION_STEP_KIND,
+        ),
     ]
     if gives and gives.budget:
         budget_params = {"provider": case.registered.provider, "year": day.year}
@@ -81,14 +101,16 @@ async def offer_determination_commands(work: UnitOfWork, case: Case, language: L
     return offers
 
 
-def _add_renewal_choice(grant: Offer, rights: list[RenewableRight], language: Language) -> Offer:
+def _add_renewal_choice(grant: Offer, rights: list[RenewableNonCashBenefit], language: Language) -> Offer:
     """Add the `renews` question to the grant command, but only if the applicant has a renewable right."""
     if not rights:
         return replace(grant, preset_fields={**grant.preset_fields, "renews": None})
     choices = {right.number: f"{right.number}: {right.title}" for right in rights}
-    choices[SEPARATE_RIGHT] = display_name("giving", SEPARATE_RIGHT, language)
+    choices[NOT_A_RENEWAL_CHOICE] = get_display_name_for_code("giving", NOT_A_RENEWAL_CHOICE, language)
     return replace(
-        grant, choices={**grant.choices, "renews": choices}, schema={**grant.schema, **_build_required_fields("renews")}
+        grant,
+        choices={**grant.choices, "renews": choices},
+        schema={**grant.schema, **_build_required_field_schemas("renews")},
     )
 
 
@@ -104,22 +126,24 @@ def _build_benefit_form(procedure: Procedure, language: Language) -> dict[str, A
     if up_to == [False]:
         return {
             "preset_fields": {"what": gives.what[0].code, "count": None, **preset_fields},
-            "schema": _build_required_fields("what"),
+            "schema": _build_required_field_schemas("what"),
         }
     return {
         "preset_fields": preset_fields if any(up_to) else {"count": None, **preset_fields},
         "choices": {"what": {what.code: describe_benefit_option(what)[language] for what in gives.what}},
-        "schema": _build_required_fields("what", "count") if all(up_to) else _build_required_fields("what"),
-        "example": DRY_RUN_VALUES,
+        "schema": _build_required_field_schemas("what", "count")
+        if all(up_to)
+        else _build_required_field_schemas("what"),
+        "example": DRY_RUN_BENEFIT_PLACEHOLDERS,
     }
 
 
-def _build_required_fields(*fields: str) -> dict[str, Any]:
+def _build_required_field_schemas(*fields: str) -> dict[str, Any]:
     """Return schemas that make these fields required.
 
     The route leaves them optional because other procedures omit them.
     """
-    return {name: get_body_schema(api.grant)["properties"][name] for name in fields}
+    return {name: get_request_body_schema(api.grant_application)["properties"][name] for name in fields}
 
 
 async def _build_decision_summary(
@@ -131,11 +155,11 @@ async def _build_decision_summary(
     budget. Amounts are calculated as of `day`.
     """
     stream = get_budget_stream(case, day.year)
-    budget = await work.find(Budget, stream) if stream else None
+    budget = await work.find(YearlyBudget, stream) if stream else None
     proposed_benefit = (
-        validate_proposal(gives, case.registered.what, None)
+        validate_benefit_proposal(gives, case.registered.what, None)
         if case.procedure.people
-        else get_benefit_proposed_by_body(case)
+        else get_benefit_proposed_by_commission(case)
     )
     summary = {
         **(
@@ -143,8 +167,8 @@ async def _build_decision_summary(
             if proposed_benefit
             else {}
         ),
-        "recorded": await _describe_circumstances(work, case, language),
-        "left": budget and f"{budget.remaining:.2f}",
+        "recorded": await _describe_reasons_to_stop_benefits(work, case, language),
+        "left": budget and f"{budget.remaining_amount:.2f}",
     }
     return {name: value for name, value in summary.items() if value}
 
@@ -155,9 +179,9 @@ async def _describe_benefit_to_confirm(
     definition, admitted = gives.get_benefit(proposed_benefit.what), case.get_latest_event(ApplicationAdmitted)
     people = admitted.people if admitted and case.procedure.people else None
     summary: dict[str, object] = {
-        "what": describe_proposal(definition.title.by_language, get_benefit_unit(definition), proposed_benefit.count)[
-            language
-        ],
+        "what": describe_benefit_proposal(
+            definition.title.text_by_language, get_benefit_unit(definition), proposed_benefit.count
+        )[language],
         "for_day": people and day,
         "recipients": people,
         "apply_by": find_missed_application_deadline(case, gives, proposed_benefit),
@@ -165,7 +189,12 @@ async def _describe_benefit_to_confirm(
     with suppress(MissingFigure):
         applied = get_benefit_start(case, await find_earlier_grants(work, case, definition))
         benefit = calculate_benefit(
-            gives, proposed_benefit, applied, day, people, await load_entered_figures(work, case.edition.act.code)
+            gives,
+            proposed_benefit,
+            applied,
+            day,
+            people,
+            await load_entered_reference_amounts(work, case.edition.act.code),
         )
         if benefit.payments:
             words = {name: text[language] for name, text in describe_benefit(case.procedure, benefit).items()}
@@ -174,13 +203,13 @@ async def _describe_benefit_to_confirm(
     return summary
 
 
-async def _describe_circumstances(work: UnitOfWork, case: Case, language: Language) -> tuple[str, ...]:
+async def _describe_reasons_to_stop_benefits(work: UnitOfWork, case: Case, language: Language) -> tuple[str, ...]:
     """Return the applicant's recorded grounds for stopping benefits, each with its date."""
     if (mark := case.registered.applicant.mark) is None:
         return ()
     recipient, titles = (
         (await load_recipients(work, case.registered.provider, [mark]))[mark],
-        get_stop_ground_titles(case, language),
+        get_benefit_stop_reason_titles(case, language),
     )
     return tuple(
         f"{titles[circumstance.ground]} ({circumstance.since:%d.%m.%Y})"

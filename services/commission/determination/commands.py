@@ -2,8 +2,8 @@
 
 from pydantic import Field
 
-from services.commission.entitlement.commands import Count, Tenge
-from shared.web.commands import BackdatableCommand, Signature, Text
+from services.commission.entitlement.commands import BenefitQuantity, TengeAmount
+from shared.web.commands import BackdatableCommand, NonEmptyInputText, Signature
 
 
 class GrantService(BackdatableCommand):
@@ -15,12 +15,12 @@ class GrantService(BackdatableCommand):
     has changed since.
     """
 
-    reasons: Text | None = None
+    reasons: NonEmptyInputText | None = None
     what: str | None = Field(None, max_length=64)
-    count: Count | None = None
-    in_kind: Text | None = None
+    count: BenefitQuantity | None = None
+    in_kind: NonEmptyInputText | None = None
     renews: str | None = Field(None, max_length=64)
-    total: Tenge | None = None
+    total: TengeAmount | None = None
     signature: Signature | None = None
 
 
@@ -31,17 +31,17 @@ class RefuseService(BackdatableCommand):
     """
 
     ground: str = Field(max_length=64, examples=["unsafe"])
-    reasons: Text
+    reasons: NonEmptyInputText
     signature: Signature | None = None
 
 
 class GrantInstead(GrantService):
     """Replaces a mistaken determination with a grant. `correction` explains what was wrong."""
 
-    correction: Text
+    correction: NonEmptyInputText
 
 
 class RefuseInstead(RefuseService):
     """Replaces a mistaken determination with a refusal. `correction` explains what was wrong."""
 
-    correction: Text
+    correction: NonEmptyInputText

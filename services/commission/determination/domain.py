@@ -12,18 +12,18 @@ from shared.contracts.commission import Giving
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-Outcome = Literal["granted", "refused"]
+DecisionOutcome = Literal["granted", "refused"]
 
 
-class Determination(Aggregate):
+class OfficialDecision(Aggregate):
     """An official's decision on an application. Each correction is a new aggregate.
 
     The decision document is stored as it was signed.
     """
 
-    class Determined(Aggregate.Created):
+    class DecisionMade(Aggregate.Created):
         application: UUID
-        outcome: Outcome
+        outcome: DecisionOutcome
         ground: str | None
         reasons: Personal | None
         by: UUID
@@ -38,11 +38,11 @@ class Determination(Aggregate):
     def create_id(application: UUID, drawing: int) -> str:
         return f"determination:{application}" + (f":{drawing}" if drawing > 1 else "")
 
-    @event(Determined)
+    @event(DecisionMade)
     def __init__(
         self,
         application: UUID,
-        outcome: Outcome,
+        outcome: DecisionOutcome,
         ground: str | None,
         reasons: Personal | None,
         by: UUID,
@@ -56,4 +56,4 @@ class Determination(Aggregate):
         self.application, self.outcome, self.by = application, outcome, by
 
 
-STORED: dict[str, type[DomainEvent]] = {"determination.determined": Determination.Determined}
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {"determination.determined": OfficialDecision.DecisionMade}

@@ -14,33 +14,33 @@ from services.commission.determination.corrections import (
     get_correctable_determination,
     list_determinations,
 )
-from services.commission.determination.domain import Determination
+from services.commission.determination.domain import OfficialDecision
 from services.commission.determination.refusals import SumChanged, WhichRightIsRenewed
-from services.commission.entitlement.calculation import validate_proposal
+from services.commission.entitlement.calculation import validate_benefit_proposal
 from services.commission.entitlement.handlers import grant_benefit, revoke_benefit
 from services.commission.entitlement.refusals import AmountPrinted, FoundUnneeded, NotInKind, UnknownHelp
-from services.commission.entitlement.renewal import RenewableRight, find_renewable_rights
-from services.commission.people.granting import grant_list_benefit
+from services.commission.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
+from services.commission.people.granting import grant_benefit_to_recipient_list
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
-from shared.case.refusal_grounds import require_applicable_ground
+from shared.case.refusal_grounds import require_applicable_refusal_ground
 from shared.contracts.commission import ApplicationDecided, Giving, Proposed
 from shared.contracts.personal import Personal
-from shared.documents.decisions import build_decision, build_refusal
-from shared.documents.issuing import DocumentIssuer, document_location
+from shared.documents.decisions import build_grant_decision_document, build_refusal_document
+from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import Gives
 from shared.web.commands import ActorContext, BackdatableCommand
 
-DETERMINE_STEP = "determine"
-SEPARATE_RIGHT = "separate"
+OFFICIAL_DECISION_STEP_KIND = "determine"
+NOT_A_RENEWAL_CHOICE = "separate"
 """The value of `renews` for a new right that does not renew an earlier one."""
-CorrectionCommand = GrantInstead | RefuseInstead
+DecisionCorrectionCommand = GrantInstead | RefuseInstead
 
 
-async def grant(
+async def grant_application(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: GrantService, issuer: DocumentIssuer
 ) -> str:
     """Grant an application and store the signed decision.
@@ -48,33 +48,37 @@ async def grant(
     Raises FoundUnneeded, NotInKind, WhichRightIsRenewed, or a refusal from granting the benefit. Raises SumChanged if
     the total differs from the one shown, unless the command states another day, whose figure then applies.
     """
-    at, case, official = await _begin_determination(work, acting, application, command)
+    at, case, official = await _begin_official_decision(work, acting, application, command)
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
     if gives and command.at is None and command.total not in (None, Decimal(gives.total)):
         raise SumChanged(total=gives.total)
-    document = build_decision(case, command.reasons, gives, command.in_kind, official, at, issuer.specimens)
+    document = build_grant_decision_document(
+        case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
+    )
     common_fields = await _store_signed_document(work, case, command, document, issuer)
     work.save(
-        Determination(
+        OfficialDecision(
             application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **common_fields
         )
     )
     return case.subject
 
 
-async def refuse(
+async def refuse_application(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: RefuseService, issuer: DocumentIssuer
 ) -> str:
     """Refuse an application and store the signed refusal. Raises UnknownGround."""
-    at, case, official = await _begin_determination(work, acting, application, command)
-    require_applicable_ground(case, command.ground)
-    document = build_refusal(case, DETERMINE_STEP, command.ground, command.reasons, official, at, issuer.specimens)
+    at, case, official = await _begin_official_decision(work, acting, application, command)
+    require_applicable_refusal_ground(case, command.ground)
+    document = build_refusal_document(
+        case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens
+    )
     common_fields = await _store_signed_document(work, case, command, document, issuer)
-    work.save(Determination(application, "refused", command.ground, by=acting.account, at=at, **common_fields))
+    work.save(OfficialDecision(application, "refused", command.ground, by=acting.account, at=at, **common_fields))
     return case.subject
 
 
-async def _begin_determination(
+async def _begin_official_decision(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: BackdatableCommand
 ) -> tuple[datetime, Case, str | None]:
     """Check that the caller may determine now, and return the legal time, the case and the official's name.
@@ -82,14 +86,14 @@ async def _begin_determination(
     A correction first revokes the benefit that was granted. Raises AlreadyDone, StepNotOpenYet, CaseEnded,
     NotYourProvider, AssignedToAnother, NothingDetermined or DeterminationStands.
     """
-    at, case = command.resolve_time(work), await load_case(work, application)
-    step = case.get_current_step(DETERMINE_STEP)
+    at, case = command.resolve_action_time(work), await load_case(work, application)
+    step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
     acting.caller.require_provider_role(step.role, provider=case.get_step_office(step))
-    mistaken = get_correctable_determination(case, step) if isinstance(command, CorrectionCommand) else None
+    mistaken = get_correctable_determination(case, step) if isinstance(command, DecisionCorrectionCommand) else None
     (copy_without_determinations(case) if mistaken else case).require_open_step(step.code, acting.caller, at, work.now)
-    await acting.act_for_step(work, case, step, at)
+    await acting.set_actor_for_step(work, case, step, at)
     if mistaken:
-        case.require_not_before(mistaken.happened_at, at, case.get_step_action(step.code))
+        case.require_time_not_before(mistaken.happened_at, at, case.get_step_action(step.code))
         if mistaken.gives and case.procedure.gives:
             await revoke_benefit(work, case, case.procedure.gives, mistaken.happened_at)
     return at, case, await load_official_name(work, acting.account)
@@ -100,9 +104,9 @@ async def _store_signed_document(
 ) -> dict[str, Any]:
     """Store the signed document and return the `Determination` arguments that a grant and a refusal have in common."""
     version_number = len(list_determinations(case)) + 1
-    location = document_location("determination", case.application, version=version_number)
-    stored = await issuer.store_and_sign(work, case, document, location, command.signature)
-    correction = _as_personal_data(case, command.correction) if isinstance(command, CorrectionCommand) else None
+    location = build_document_location("determination", case.application, version=version_number)
+    stored = await issuer.store_and_sign_document(work, case, document, location, command.signature)
+    correction = _as_personal_data(case, command.correction) if isinstance(command, DecisionCorrectionCommand) else None
     return {
         "reasons": _as_personal_data(case, command.reasons),
         "code": stored.code,
@@ -119,25 +123,27 @@ async def _grant_benefit(work: UnitOfWork, case: Case, command: GrantService, at
     if gives is None or benefit is None:
         return None
     if case.procedure.people:
-        return await grant_list_benefit(work, case, gives, benefit)
+        return await grant_benefit_to_recipient_list(work, case, gives, benefit)
     return await grant_benefit(
-        work, case, gives, benefit, at, await _find_renewed_right(work, case, benefit, command.renews)
+        work, case, gives, benefit, at, await _find_non_cash_benefit_to_renew(work, case, benefit, command.renews)
     )
 
 
-async def _find_renewed_right(
+async def _find_non_cash_benefit_to_renew(
     work: UnitOfWork, case: Case, benefit: Proposed, number: str | None
-) -> RenewableRight | None:
+) -> RenewableNonCashBenefit | None:
     """Return the right that this grant renews, if any.
 
     Raises WhichRightIsRenewed if the command does not identify it.
     """
     rights = {
-        right.number: right for right in await find_renewable_rights(work, case) if right.benefit_code == benefit.what
+        right.number: right
+        for right in await find_renewable_non_cash_benefits(work, case)
+        if right.benefit_code == benefit.what
     }
-    if (rights or number) and number not in (*rights, SEPARATE_RIGHT):
+    if (rights or number) and number not in (*rights, NOT_A_RENEWAL_CHOICE):
         raise WhichRightIsRenewed(numbers=list(rights))
-    return rights.get(number or SEPARATE_RIGHT)
+    return rights.get(number or NOT_A_RENEWAL_CHOICE)
 
 
 def _resolve_benefit(case: Case, gives: Gives, command: GrantService) -> Proposed:
@@ -146,11 +152,11 @@ def _resolve_benefit(case: Case, gives: Gives, command: GrantService) -> Propose
     Raises FoundUnneeded, UnknownHelp, AmountPrinted, or a refusal from validating the choice.
     """
     if not (case.procedure.people or case.procedure.body):
-        return validate_proposal(gives, command.what, command.count)
+        return validate_benefit_proposal(gives, command.what, command.count)
     benefit = (
-        validate_proposal(gives, case.registered.what, None)
+        validate_benefit_proposal(gives, case.registered.what, None)
         if case.procedure.people
-        else get_benefit_proposed_by_body(case)
+        else get_benefit_proposed_by_commission(case)
     )
     if benefit is None:
         raise FoundUnneeded
@@ -161,7 +167,7 @@ def _resolve_benefit(case: Case, gives: Gives, command: GrantService) -> Propose
     return benefit
 
 
-def get_benefit_proposed_by_body(case: Case) -> Proposed | None:
+def get_benefit_proposed_by_commission(case: Case) -> Proposed | None:
     """Return the benefit that the body recommended, or None if it concluded that no help is needed."""
     decisions = [e for e in case.progress.effective_events if isinstance(e.body, ApplicationDecided)]
     newest = max(decisions, key=lambda e: e.version, default=None)

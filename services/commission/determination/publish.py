@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from services.commission.determination.corrections import copy_without_determinations
-from services.commission.determination.domain import Determination
-from services.commission.determination.handlers import DETERMINE_STEP
+from services.commission.determination.domain import OfficialDecision
+from services.commission.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from shared.case.loading import get_loaded_case
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.common import PublicFact
@@ -13,11 +13,15 @@ from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish(event: DomainEvent, _: Determination, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def publish_official_decision_event(
+    event: DomainEvent, _: OfficialDecision, work: UnitOfWork
+) -> Iterable[tuple[str, PublicFact]]:
     match event:
-        case Determination.Determined(application=application, outcome=outcome, at=at):
+        case OfficialDecision.DecisionMade(application=application, outcome=outcome, at=at):
             case = copy_without_determinations(get_loaded_case(work, application))
-            step = case.build_step_done(case.get_current_step(DETERMINE_STEP).code, outcome=outcome, at=at)
+            step = case.build_step_completion_data(
+                case.get_current_step(OFFICIAL_DECISION_STEP_KIND).code, outcome=outcome, at=at
+            )
             kind = "decision" if outcome == "granted" else "refusal"
             yield (
                 str(application),

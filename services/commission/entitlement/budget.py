@@ -12,26 +12,26 @@ from services.commission.entitlement.refusals import BudgetSpent, LessThanReserv
 from shared.kernel.commands.aggregate import Aggregate
 
 
-class Budget(Aggregate):
+class YearlyBudget(Aggregate):
     """A provider's budget for one year. Each sum is reserved when it is granted, so the budget is never exceeded."""
 
-    class Opened(Aggregate.Created):
+    class BudgetOpened(Aggregate.Created):
         provider: str
         year: int
         amount: str
         by: UUID
         at: datetime
 
-    class Changed(Aggregate.Event):
+    class BudgetAmountChanged(Aggregate.Event):
         amount: str
         by: UUID
         at: datetime
 
-    class Reserved(Aggregate.Event):
+    class MoneyReserved(Aggregate.Event):
         application: UUID
         sum: str
 
-    class Freed(Aggregate.Event):
+    class ReservedMoneyReleased(Aggregate.Event):
         """A reserved sum was released: people already had the benefit from another list, payments stopped, or money
         came back.
         """
@@ -43,38 +43,38 @@ class Budget(Aggregate):
     def create_id(provider: str, year: int) -> str:
         return f"budget:{provider}:{year}"
 
-    @event(Opened)
+    @event(BudgetOpened)
     def __init__(self, provider: str, year: int, amount: str, by: UUID, at: datetime) -> None:
         self.year, self.amount, self.reserved = year, Decimal(amount), Decimal(0)
 
     @property
-    def remaining(self) -> Decimal:
+    def remaining_amount(self) -> Decimal:
         return self.amount - self.reserved
 
-    def change(self, amount: Decimal, by: UUID, at: datetime) -> None:
+    def change_budget_amount(self, amount: Decimal, by: UUID, at: datetime) -> None:
         """Change the budget's amount. Raises LessThanReserved if it would not cover the sums already reserved."""
         if amount < self.reserved:
             raise LessThanReserved(reserved=f"{self.reserved:.2f}")
         if amount != self.amount:
-            self._changed(f"{amount:.2f}", by, at)
+            self._record_budget_amount_changed(f"{amount:.2f}", by, at)
 
-    def reserve(self, application: UUID, needed: Decimal) -> None:
+    def reserve_money(self, application: UUID, needed: Decimal) -> None:
         """Reserve money for an application. Raises BudgetSpent if too little remains."""
-        if needed > self.remaining:
-            raise BudgetSpent(year=self.year, left=f"{self.remaining:.2f}", needed=f"{needed:.2f}")
-        self._reserved(application, f"{needed:.2f}")
+        if needed > self.remaining_amount:
+            raise BudgetSpent(year=self.year, left=f"{self.remaining_amount:.2f}", needed=f"{needed:.2f}")
+        self._record_money_reserved(application, f"{needed:.2f}")
 
-    def release(self, application: UUID, amount: Decimal) -> None:
-        self._freed(application, f"{amount:.2f}")
+    def release_reserved_money(self, application: UUID, amount: Decimal) -> None:
+        self._record_reserved_money_released(application, f"{amount:.2f}")
 
-    @event(Freed)
-    def _freed(self, application: UUID, sum: str) -> None:
+    @event(ReservedMoneyReleased)
+    def _record_reserved_money_released(self, application: UUID, sum: str) -> None:
         self.reserved -= Decimal(sum)
 
-    @event(Changed)
-    def _changed(self, amount: str, by: UUID, at: datetime) -> None:
+    @event(BudgetAmountChanged)
+    def _record_budget_amount_changed(self, amount: str, by: UUID, at: datetime) -> None:
         self.amount = Decimal(amount)
 
-    @event(Reserved)
-    def _reserved(self, application: UUID, sum: str) -> None:
+    @event(MoneyReserved)
+    def _record_money_reserved(self, application: UUID, sum: str) -> None:
         self.reserved += Decimal(sum)

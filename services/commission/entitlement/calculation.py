@@ -10,11 +10,18 @@ from shared.calendar.deadline import ONE_DAY, add_months, compute_deadline
 from shared.calendar.term import Term
 from shared.case.case import Case
 from shared.contracts.commission import Giving, Proposed
-from shared.procedure.benefits import EVENT_DATE_FIELD, MCI, PAYMENT_INTERVAL_MONTHS, Gives, What, parse_event_date
-from shared.procedure.figures import EnteredFigures, get_figure, round_to_tiyn
+from shared.procedure.benefits import (
+    EVENT_DATE_FIELD,
+    MONTHLY_CALCULATION_INDEX_CODE,
+    PAYMENT_INTERVAL_MONTHS,
+    Gives,
+    What,
+    parse_event_date,
+)
+from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount, round_to_tiyn
 
 
-def validate_proposal(gives: Gives, what: str | None, count: Decimal | None) -> Proposed:
+def validate_benefit_proposal(gives: Gives, what: str | None, count: Decimal | None) -> Proposed:
     """Check a proposed benefit and quantity against the procedure, and return the proposal.
 
     Raises UnknownHelp, AmountMissing, MoreThanAllowed or AmountPrinted.
@@ -37,7 +44,7 @@ def calculate_benefit(
     applied_on: date,
     decided_on: date,
     people: int | None = None,
-    entered: EnteredFigures | None = None,
+    entered: OperatorEnteredReferenceAmounts | None = None,
 ) -> Giving:
     """Calculate a proposed benefit in tenge, for `people` recipients.
 
@@ -46,8 +53,8 @@ def calculate_benefit(
     """
     definition, count = gives.get_benefit(proposal.what), Decimal(proposal.count)
     if definition.valid:
-        return _build_right(proposal, decided_on, definition.valid, definition.renew)
-    index = get_figure(MCI, decided_on, entered) if definition.mci else None
+        return _build_non_cash_benefit(proposal, decided_on, definition.valid, definition.renew)
+    index = get_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, decided_on, entered) if definition.mci else None
     payment_sum = round_to_tiyn(count * index.tenge if index else count)
     payments = _count_payments(definition, applied_on, decided_on)
     return Giving(
@@ -64,7 +71,7 @@ def calculate_benefit(
     )
 
 
-def _build_right(proposal: Proposed, first: date, valid: Term, renew: Term | None) -> Giving:
+def _build_non_cash_benefit(proposal: Proposed, first: date, valid: Term, renew: Term | None) -> Giving:
     """Build a benefit that is a right: it is valid from the day `first`, and no money is paid."""
     last = _calculate_expiry(first, valid) - ONE_DAY
     renewable_from = last - (renew.count - 1) * ONE_DAY if renew else None
@@ -96,7 +103,7 @@ def find_missed_application_deadline(case: Case, gives: Gives, proposal: Propose
     if definition.within is None or event_day is None:
         return None
     last = compute_deadline(event_day, definition.within, case.calendar).at
-    return case.calendar.local_date(last) if case.registered.moments["receipt"] > last else None
+    return case.calendar.to_local_date(last) if case.registered.moments["receipt"] > last else None
 
 
 def _count_payments(definition: What, applied: date, decided: date) -> int:

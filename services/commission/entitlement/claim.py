@@ -9,13 +9,13 @@ from eventsourcing.domain import event
 from shared.kernel.commands.aggregate import Aggregate
 
 
-class Claim(Aggregate):
+class YearlyBenefitClaim(Aggregate):
     """Reserves one benefit for one person and year. The first application that appends to the stream holds the claim.
 
     `mark` is the person's pseudonymous id.
     """
 
-    class Taken(Aggregate.Created):
+    class BenefitClaimed(Aggregate.Created):
         procedure: str
         what: str
         year: int
@@ -23,10 +23,10 @@ class Claim(Aggregate):
         application: UUID
         number: str
 
-    class Released(Aggregate.Event):
+    class BenefitClaimReleased(Aggregate.Event):
         """The claim was released because the determination was a mistake."""
 
-    class TakenAgain(Aggregate.Event):
+    class BenefitClaimedAgain(Aggregate.Event):
         application: UUID
         number: str
 
@@ -34,14 +34,14 @@ class Claim(Aggregate):
     def create_id(procedure: str, what: str, year: int, mark: str) -> str:
         return f"claim:{procedure}:{what}:{year}:{mark}"
 
-    @event(Taken)
+    @event(BenefitClaimed)
     def __init__(self, procedure: str, what: str, year: int, mark: str, application: UUID, number: str) -> None:
         self.application, self.number, self.is_held = application, number, True
 
-    @event(Released)
-    def release(self) -> None:
+    @event(BenefitClaimReleased)
+    def release_benefit_claim(self) -> None:
         self.is_held = False
 
-    @event(TakenAgain)
-    def take(self, application: UUID, number: str) -> None:
+    @event(BenefitClaimedAgain)
+    def claim_for_application(self, application: UUID, number: str) -> None:
         self.application, self.number, self.is_held = application, number, True

@@ -6,7 +6,7 @@ from typing import Annotated
 from pydantic import AfterValidator, BeforeValidator, Field
 
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
-from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, Command, Day, Text
+from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, Command, NonEmptyInputText, PlausibleDate
 
 
 def _normalize_decimal_comma(value: object) -> object:
@@ -14,13 +14,13 @@ def _normalize_decimal_comma(value: object) -> object:
     return value.replace(",", ".") if isinstance(value, str) else value
 
 
-Count = Annotated[
+BenefitQuantity = Annotated[
     Decimal,
     BeforeValidator(_normalize_decimal_comma),
     Field(gt=0, max_digits=12, decimal_places=2, examples=["60"]),
     REJECT_THOUSANDS_SEPARATORS,
 ]
-Tenge = Annotated[
+TengeAmount = Annotated[
     Decimal, Field(ge=0, max_digits=17, decimal_places=2, examples=["4000000.00"]), REJECT_THOUSANDS_SEPARATORS
 ]
 
@@ -28,10 +28,10 @@ Tenge = Annotated[
 class SetBudget(Command):
     """Sets the approved amount that a provider can grant in the year."""
 
-    amount: Tenge
+    amount: TengeAmount
 
 
-GroundCode = Annotated[str, Field(max_length=64, examples=["moved-away"])]
+PaymentStopReasonCode = Annotated[str, Field(max_length=64, examples=["moved-away"])]
 IinOrBin = Annotated[
     str,
     AfterValidator(parse_iin),
@@ -46,8 +46,8 @@ class RecordPayment(Command):
 class RecordSentBack(Command):
     """Records that the bank sent back the payment for `month`."""
 
-    month: Day
-    reason: Text
+    month: PlausibleDate
+    reason: NonEmptyInputText
 
 
 class StopPayments(Command):
@@ -56,15 +56,15 @@ class StopPayments(Command):
     `ground`: a stop ground code of the procedure; `since`: the day on which it arose.
     """
 
-    ground: GroundCode
-    since: Day
+    ground: PaymentStopReasonCode
+    since: PlausibleDate
 
 
 class ResumePayments(Command):
     """Cancels the earliest stop on this `ground` as a mistake."""
 
-    ground: GroundCode
-    reason: Text
+    ground: PaymentStopReasonCode
+    reason: NonEmptyInputText
 
 
 class NameAccount(Command):
@@ -76,10 +76,10 @@ class NameAccount(Command):
 class RecordReturn(Command):
     """Records that the recipient repaid all or part of an overpayment."""
 
-    sum: Annotated[Tenge, Field(gt=0)]
+    sum: Annotated[TengeAmount, Field(gt=0)]
 
 
 class UndoReturn(Command):
     """Cancels the most recently recorded repayment as a data-entry error."""
 
-    reason: Text
+    reason: NonEmptyInputText

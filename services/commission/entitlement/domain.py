@@ -31,7 +31,7 @@ from shared.kernel.commands.aggregate import Aggregate
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 
-class ListShare(BaseModel):
+class RecipientListShare(BaseModel):
     """One person's share of an approved list: the list's part, the person, and when the whole list was paid."""
 
     model_config = ConfigDict(frozen=True)
@@ -52,7 +52,7 @@ class PaymentStop(NamedTuple):
     arose: date
 
 
-def make_entitlement_key(application: UUID, share: ListShare | None) -> UUID:
+def make_entitlement_key(application: UUID, share: RecipientListShare | None) -> UUID:
     return uuid5(application, str(share.of.person)) if share else application
 
 
@@ -62,19 +62,19 @@ class Entitlement(Aggregate):
     Each payment is identified by its month.
     """
 
-    class Granted(Aggregate.Created):
+    class BenefitGranted(Aggregate.Created):
         """A benefit was granted. `budget` is the stream id of the budget in which its cost is reserved."""
 
         application: UUID
         gives: Giving
         at: datetime
         budget: str | None = None
-        share: ListShare | None = None
+        share: RecipientListShare | None = None
 
-    class Annulled(Aggregate.Event):
+    class GrantAnnulled(Aggregate.Event):
         """The grant was annulled: the determination was a mistake, found before any notification or payment."""
 
-    class Regranted(Aggregate.Event):
+    class BenefitGrantedAgain(Aggregate.Event):
         """The benefit was granted again by a corrected determination. The bank account and the stops remain."""
 
         gives: Giving
@@ -87,12 +87,12 @@ class Entitlement(Aggregate):
         by: UUID
         at: datetime
 
-    class Paid(Aggregate.Event):
+    class BenefitPaid(Aggregate.Event):
         months: tuple[date, ...]
         by: UUID
         at: datetime
 
-    class SentBack(Aggregate.Event):
+    class PaymentReturnedByBank(Aggregate.Event):
         """The bank sent a payment back, so that month is due again."""
 
         month: date
@@ -100,12 +100,12 @@ class Entitlement(Aggregate):
         by: UUID
         at: datetime
 
-    class Stopped(Aggregate.Event):
+    class BenefitStopped(Aggregate.Event):
         stop: PaymentStop
         by: UUID
         at: datetime
 
-    class Resumed(Aggregate.Event):
+    class BenefitResumed(Aggregate.Event):
         """A stop was cancelled because it was a mistake."""
 
         stop: PaymentStop
@@ -113,14 +113,14 @@ class Entitlement(Aggregate):
         by: UUID
         at: datetime
 
-    class Returned(Aggregate.Event):
+    class OverpaymentRepaid(Aggregate.Event):
         """The recipient repaid some or all of an overpayment."""
 
         sum: str
         by: UUID
         at: datetime
 
-    class ReturnUndone(Aggregate.Event):
+    class RepaymentCancelled(Aggregate.Event):
         """The most recent repayment was cancelled because it was entered by mistake."""
 
         reason: Personal
@@ -128,12 +128,17 @@ class Entitlement(Aggregate):
         at: datetime
 
     @staticmethod
-    def create_id(application: UUID, share: ListShare | None = None) -> str:
+    def create_id(application: UUID, share: RecipientListShare | None = None) -> str:
         return f"entitlement:{make_entitlement_key(application, share)}"
 
-    @event(Granted)
+    @event(BenefitGranted)
     def __init__(
-        self, application: UUID, gives: Giving, at: datetime, budget: str | None = None, share: ListShare | None = None
+        self,
+        application: UUID,
+        gives: Giving,
+        at: datetime,
+        budget: str | None = None,
+        share: RecipientListShare | None = None,
     ) -> None:
         self.application, self.gives, self.budget, self.share = application, gives, budget, share
         self.key, self.months = make_entitlement_key(application, share), list_payment_months(gives)
@@ -164,21 +169,24 @@ class Entitlement(Aggregate):
         return tuple(month for month in unpaid if self.stopped_since is None or month < self.stopped_since)
 
     @property
-    def overpaid(self) -> Decimal:
+    def overpaid_amount(self) -> Decimal:
         """The amount paid for months from the stop on, minus what the recipient has repaid."""
         return (
-            self.calculate_sum([month for month in self.paid_months if self._is_after_stop(month)]) - self.repaid_amount
+            self.calculate_sum_for_months(
+                [month for month in self.paid_months if self._is_benefit_stopped_in_month(month)]
+            )
+            - self.repaid_amount
         )
 
-    def _is_after_stop(self, month: date) -> bool:
+    def _is_benefit_stopped_in_month(self, month: date) -> bool:
         """Return whether payments had already been stopped in this month, so that nothing was due."""
         return self.stopped_since is not None and month >= self.stopped_since
 
-    def calculate_sum(self, months: Collection[date]) -> Decimal:
+    def calculate_sum_for_months(self, months: Collection[date]) -> Decimal:
         return Decimal(self.gives.sum) * len(months)
 
     @property
-    def last_date(self) -> date:
+    def last_benefit_date(self) -> date:
         """The last valid day of a right, or the month of the last payment of a money benefit."""
         return date.min if self.annulled else self.gives.last or self.months[-1]
 
@@ -191,22 +199,25 @@ class Entitlement(Aggregate):
         }
 
     @property
-    def cost(self) -> Decimal:
+    def cost_to_budget(self) -> Decimal:
         """The entitlement's cost to the budget: everything paid and not repaid, plus all future payments."""
-        return self.calculate_sum(self.paid_months + self.get_due_months(date.max)) - self.repaid_amount
+        return self.calculate_sum_for_months(self.paid_months + self.get_due_months(date.max)) - self.repaid_amount
 
     @property
     def payment_status(self) -> Standing:
         ground = min(self.stops).ground if self.stops else None
         return Standing(
-            due=self.get_due_months(date.max), owed=f"{self.overpaid:.2f}", ground=ground, since=self.stopped_since
+            due=self.get_due_months(date.max),
+            owed=f"{self.overpaid_amount:.2f}",
+            ground=ground,
+            since=self.stopped_since,
         )
 
-    def was_paid_by(self, day: date, zone: tzinfo) -> bool:
+    def was_one_time_sum_paid_by_day(self, day: date, zone: tzinfo) -> bool:
         """Return whether a one-time sum had been paid by this day."""
         return bool(self.paid_months and self.paid_at and self.paid_at.astimezone(zone).date() <= day)
 
-    def calculate_stop_start(self, arose: date, zone: tzinfo) -> date:
+    def calculate_benefit_stop_date(self, arose: date, zone: tzinfo) -> date:
         """Return the date from which a ground that arose on this day stops the benefit.
 
         A right stops from that day, money from the start of that month. We assume that a one-time sum that was unpaid
@@ -215,10 +226,11 @@ class Entitlement(Aggregate):
         if self.gives.last:
             return arose
         return min(
-            arose.replace(day=1), date.max if self.gives.every or self.was_paid_by(arose, zone) else self.gives.first
+            arose.replace(day=1),
+            date.max if self.gives.every or self.was_one_time_sum_paid_by_day(arose, zone) else self.gives.first,
         )
 
-    def find_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
+    def find_payment_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
         """Return the stop on this ground that arose on the given day or, without a day, the earliest one."""
         return min(
             (candidate for candidate in self.stops if candidate.ground == ground and arose in (None, candidate.arose)),
@@ -227,33 +239,33 @@ class Entitlement(Aggregate):
 
     # -- rules
 
-    def pay(self, until: date, by: UUID, at: datetime) -> None:
+    def pay_due_months(self, until: date, by: UUID, at: datetime) -> None:
         """Record payment of all months due up to `until`. Raises NothingDue if there are none."""
         if not (months := self.get_due_months(until)):
             raise NothingDue
-        self._paid(months, by, at)
+        self._record_benefit_paid(months, by, at)
 
-    def send_back(self, month: date, reason: Personal, by: UUID, at: datetime) -> None:
+    def record_payment_returned_by_bank(self, month: date, reason: Personal, by: UUID, at: datetime) -> None:
         """Record that the bank sent back a month's payment.
 
         Raises NeverPaid, or ReturnedTooMuch if the recipient has already repaid it.
         """
         if month not in self.paid_months:
             raise NeverPaid
-        if self._is_after_stop(month) and self.calculate_sum([month]) > self.overpaid:
-            raise ReturnedTooMuch(owed=f"{self.overpaid:.2f}")
-        self._sent_back(month, reason, by, at)
+        if self._is_benefit_stopped_in_month(month) and self.calculate_sum_for_months([month]) > self.overpaid_amount:
+            raise ReturnedTooMuch(owed=f"{self.overpaid_amount:.2f}")
+        self._record_payment_returned_by_bank(month, reason, by, at)
 
-    def stop(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
+    def stop_benefit(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
         """Stop the benefit on a ground. Raises StoppedAlready for the same ground and day, or NothingToStop."""
-        first = self.calculate_stop_start(since, zone)
-        if same := self.find_stop(ground, since):
+        first = self.calculate_benefit_stop_date(since, zone)
+        if same := self.find_payment_stop(ground, since):
             raise StoppedAlready(since=same.since)
-        if first > self.last_date:
+        if first > self.last_benefit_date:
             raise NothingToStop
-        self._stopped(PaymentStop(first, ground, since), by, at)
+        self._record_benefit_stopped(PaymentStop(first, ground, since), by, at)
 
-    def resume(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
+    def resume_benefit(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
         """Cancel a mistaken stop.
 
         Raises NotStopped, or GivenBackAlready if the recipient has repaid more than would be overpaid without this
@@ -262,57 +274,59 @@ class Entitlement(Aggregate):
         if stop is None:
             raise NotStopped
         next_stop_start = min((candidate.since for candidate in self.stops if candidate != stop), default=date.max)
-        if self.repaid_amount > self.calculate_sum([month for month in self.paid_months if month >= next_stop_start]):
+        if self.repaid_amount > self.calculate_sum_for_months(
+            [month for month in self.paid_months if month >= next_stop_start]
+        ):
             raise GivenBackAlready
-        self._resumed(stop, reason, by, at)
+        self._record_benefit_resumed(stop, reason, by, at)
 
     def record_repayment(self, amount: Decimal, by: UUID, at: datetime) -> None:
         """Record that the recipient repaid overpaid money. Raises ReturnedTooMuch if it is more than is owed."""
-        if amount > self.overpaid:
-            raise ReturnedTooMuch(owed=f"{self.overpaid:.2f}")
-        self._returned(f"{amount:.2f}", by, at)
+        if amount > self.overpaid_amount:
+            raise ReturnedTooMuch(owed=f"{self.overpaid_amount:.2f}")
+        self._record_overpayment_repaid(f"{amount:.2f}", by, at)
 
     def undo_repayment(self, reason: Personal, by: UUID, at: datetime) -> None:
         """Cancel the most recent repayment. Raises NothingReturned if there is none."""
         if not self.repayments:
             raise NothingReturned
-        self._return_undone(reason, by, at)
+        self._record_repayment_cancelled(reason, by, at)
 
     # -- state
 
-    @event(Annulled)
-    def annul(self) -> None:
+    @event(GrantAnnulled)
+    def annul_grant(self) -> None:
         self.months, self.annulled = [], True
 
-    @event(Regranted)
-    def regrant(self, gives: Giving, budget: str | None) -> None:
+    @event(BenefitGrantedAgain)
+    def grant_benefit_again(self, gives: Giving, budget: str | None) -> None:
         self.gives, self.budget, self.months, self.annulled = gives, budget, list_payment_months(gives), False
 
     @event(BankAccountSet)
     def set_bank_account(self, account: Personal, by: UUID, at: datetime) -> None:
         self.account = account
 
-    @event(Paid)
-    def _paid(self, months: tuple[date, ...], by: UUID, at: datetime) -> None:
+    @event(BenefitPaid)
+    def _record_benefit_paid(self, months: tuple[date, ...], by: UUID, at: datetime) -> None:
         self.paid_months += months
         self.paid_at = at
 
-    @event(SentBack)
-    def _sent_back(self, month: date, reason: Personal, by: UUID, at: datetime) -> None:
+    @event(PaymentReturnedByBank)
+    def _record_payment_returned_by_bank(self, month: date, reason: Personal, by: UUID, at: datetime) -> None:
         self.paid_months = tuple(paid for paid in self.paid_months if paid != month)
 
-    @event(Stopped)
-    def _stopped(self, stop: PaymentStop, by: UUID, at: datetime) -> None:
+    @event(BenefitStopped)
+    def _record_benefit_stopped(self, stop: PaymentStop, by: UUID, at: datetime) -> None:
         self.stops.append(stop)
 
-    @event(Resumed)
-    def _resumed(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime) -> None:
+    @event(BenefitResumed)
+    def _record_benefit_resumed(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime) -> None:
         self.stops.remove(stop)
 
-    @event(Returned)
-    def _returned(self, sum: str, by: UUID, at: datetime) -> None:
+    @event(OverpaymentRepaid)
+    def _record_overpayment_repaid(self, sum: str, by: UUID, at: datetime) -> None:
         self.repayments.append(Decimal(sum))
 
-    @event(ReturnUndone)
-    def _return_undone(self, reason: Personal, by: UUID, at: datetime) -> None:
+    @event(RepaymentCancelled)
+    def _record_repayment_cancelled(self, reason: Personal, by: UUID, at: datetime) -> None:
         self.repayments.pop()

@@ -7,10 +7,10 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from services.commission.entitlement.claim import Claim
+from services.commission.entitlement.claim import YearlyBenefitClaim
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
-from services.commission.entitlement.recipient import Recipient
+from services.commission.entitlement.recipient import BenefitRecipient
 from services.commission.entitlement.refusals import MonthsGivenAnew
 from services.commission.entitlement.updates import load_recipients
 from shared.calendar.deadline import add_months
@@ -31,31 +31,31 @@ class EarlierGrant(NamedTuple):
     covered_months: set[date]
 
 
-def list_beneficiary_marks(case: Case, definition: What) -> list[str]:
+def list_beneficiary_pseudonyms(case: Case, definition: What) -> list[str]:
     """Return the marks (pseudonymous ids) of the applicant and, for a family benefit, of all household members."""
     relatives = case.registered.household if definition.family else ()
     return [mark for mark in (case.registered.applicant.mark, *(relative.mark for relative in relatives)) if mark]
 
 
-def get_claim_streams(case: Case, definition: What, year: int) -> dict[str, str]:
+def get_benefit_claim_stream_ids(case: Case, definition: What, year: int) -> dict[str, str]:
     """Return the stream id of each beneficiary's claim on this benefit for the year, by mark."""
     return {
-        mark: Claim.create_id(case.registered.procedure, definition.code, year, mark)
-        for mark in list_beneficiary_marks(case, definition)
+        mark: YearlyBenefitClaim.create_id(case.registered.procedure, definition.code, year, mark)
+        for mark in list_beneficiary_pseudonyms(case, definition)
     }
 
 
-async def register_with_beneficiaries(work: UnitOfWork, case: Case, definition: What) -> Recipient | None:
+async def link_application_to_beneficiaries(work: UnitOfWork, case: Case, definition: What) -> BenefitRecipient | None:
     """Record the application on every beneficiary's `Recipient`, and return the applicant's `Recipient`.
 
     Writing to all of them makes two concurrent grants conflict, so the second one sees the first.
     """
     recipients_by_mark, applicant_mark = (
-        await load_recipients(work, case.registered.provider, list_beneficiary_marks(case, definition)),
+        await load_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition)),
         case.registered.applicant.mark,
     )
     for mark, recipient in recipients_by_mark.items():
-        (recipient.entitle if mark == applicant_mark else recipient.include_in_household)(case.application)
+        (recipient.add_entitlement if mark == applicant_mark else recipient.include_in_household)(case.application)
         work.save(recipient)
     return recipients_by_mark[applicant_mark] if applicant_mark else None
 
@@ -63,19 +63,19 @@ async def register_with_beneficiaries(work: UnitOfWork, case: Case, definition: 
 async def find_earlier_grants(work: UnitOfWork, case: Case, definition: What) -> list[EarlierGrant]:
     """Return earlier grants of this benefit to the person or household, excluding this application."""
     recipients_by_mark = (
-        await load_recipients(work, case.registered.provider, list_beneficiary_marks(case, definition))
+        await load_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition))
     ).values()
     application_ids = {
         key
         for recipient in recipients_by_mark
         for key in recipient.applications | (recipient.households if definition.family else set())
     }
-    application_ids |= await _find_recent_claimants(work, case, definition) if definition.every else set()
+    application_ids |= await _find_applications_with_recent_claim(work, case, definition) if definition.every else set()
     entitlements = [await load_entitlement_with_case(work, key) for key in sorted(application_ids - {case.application})]
     return [
         EarlierGrant(
             earlier_case.registered.number,
-            earlier_case.calendar.local_date(decided.happened_at).year,
+            earlier_case.calendar.to_local_date(decided.happened_at).year,
             entitlement.covered_months,
         )
         for earlier_case, entitlement in entitlements
@@ -85,21 +85,25 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: What) ->
     ]
 
 
-async def _find_recent_claimants(work: UnitOfWork, case: Case, definition: What) -> set[UUID]:
+async def _find_applications_with_recent_claim(work: UnitOfWork, case: Case, definition: What) -> set[UUID]:
     """Return the ids of applications that hold a recent claim on this benefit for one of the beneficiaries.
 
     For a relative, earlier releases stored only the claim.
     """
     application_year, current_year = (
-        case.calendar.local_date(at).year for at in (case.registered.moments["receipt"], work.now)
+        case.calendar.to_local_date(at).year for at in (case.registered.moments["receipt"], work.now)
     )
     streams = [
         stream
         for year in range(application_year - 1, current_year + 1)
-        for stream in get_claim_streams(case, definition, year).values()
+        for stream in get_benefit_claim_stream_ids(case, definition, year).values()
     ]
     await work.prefetch((), streams)
-    return {claim.application for stream in streams if (claim := await work.find(Claim, stream)) and claim.is_held}
+    return {
+        claim.application
+        for stream in streams
+        if (claim := await work.find(YearlyBenefitClaim, stream)) and claim.is_held
+    }
 
 
 def get_benefit_start(case: Case, earlier_grants: list[EarlierGrant]) -> date:
@@ -108,7 +112,7 @@ def get_benefit_start(case: Case, earlier_grants: list[EarlierGrant]) -> date:
     A person may apply while an earlier grant is still running.
     """
     ends = [add_months(month, 1) for grant in earlier_grants for month in grant.covered_months]
-    return max([case.calendar.local_date(case.registered.moments["receipt"]), *ends])
+    return max([case.calendar.to_local_date(case.registered.moments["receipt"]), *ends])
 
 
 async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: Entitlement) -> None:
@@ -119,4 +123,4 @@ async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: En
     for other in await find_earlier_grants(work, case, definition):
         if other.covered_months & resumed.covered_months:
             raise MonthsGivenAnew(number=other.number)
-    await register_with_beneficiaries(work, case, definition)
+    await link_application_to_beneficiaries(work, case, definition)

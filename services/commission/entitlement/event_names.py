@@ -1,34 +1,34 @@
 """The names under which the domain events of this package's aggregates are stored."""
 
-from services.commission.entitlement.budget import Budget
-from services.commission.entitlement.claim import Claim
+from services.commission.entitlement.budget import YearlyBudget
+from services.commission.entitlement.claim import YearlyBenefitClaim
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.recipient import Recipient
+from services.commission.entitlement.recipient import BenefitRecipient
 from shared.kernel.commands.aggregate import DomainEvent
 
-STORED: dict[str, type[DomainEvent]] = {
-    "claim.taken": Claim.Taken,
-    "claim.released": Claim.Released,
-    "claim.taken-again": Claim.TakenAgain,
-    "recipient.met": Recipient.Registered,
-    "recipient.entitled": Recipient.Entitled,
-    "recipient.included": Recipient.IncludedInHousehold,
-    "recipient.listed": Recipient.Listed,
-    "recipient.missed": Recipient.PaymentMissed,
-    "recipient.told": Recipient.CircumstanceRecorded,
-    "recipient.lifted": Recipient.CircumstanceLifted,
-    "budget.opened": Budget.Opened,
-    "budget.changed": Budget.Changed,
-    "budget.reserved": Budget.Reserved,
-    "budget.freed": Budget.Freed,
-    "entitlement.given": Entitlement.Granted,
-    "entitlement.annulled": Entitlement.Annulled,
-    "entitlement.given-anew": Entitlement.Regranted,
-    "entitlement.paid": Entitlement.Paid,
-    "entitlement.sent-back": Entitlement.SentBack,
-    "entitlement.stopped": Entitlement.Stopped,
-    "entitlement.resumed": Entitlement.Resumed,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "claim.taken": YearlyBenefitClaim.BenefitClaimed,
+    "claim.released": YearlyBenefitClaim.BenefitClaimReleased,
+    "claim.taken-again": YearlyBenefitClaim.BenefitClaimedAgain,
+    "recipient.met": BenefitRecipient.RecipientRegistered,
+    "recipient.entitled": BenefitRecipient.EntitlementAdded,
+    "recipient.included": BenefitRecipient.IncludedInHousehold,
+    "recipient.listed": BenefitRecipient.AddedToRecipientList,
+    "recipient.missed": BenefitRecipient.PaymentMissed,
+    "recipient.told": BenefitRecipient.StopReasonRecorded,
+    "recipient.lifted": BenefitRecipient.StopReasonCancelled,
+    "budget.opened": YearlyBudget.BudgetOpened,
+    "budget.changed": YearlyBudget.BudgetAmountChanged,
+    "budget.reserved": YearlyBudget.MoneyReserved,
+    "budget.freed": YearlyBudget.ReservedMoneyReleased,
+    "entitlement.given": Entitlement.BenefitGranted,
+    "entitlement.annulled": Entitlement.GrantAnnulled,
+    "entitlement.given-anew": Entitlement.BenefitGrantedAgain,
+    "entitlement.paid": Entitlement.BenefitPaid,
+    "entitlement.sent-back": Entitlement.PaymentReturnedByBank,
+    "entitlement.stopped": Entitlement.BenefitStopped,
+    "entitlement.resumed": Entitlement.BenefitResumed,
     "entitlement.account-named": Entitlement.BankAccountSet,
-    "entitlement.returned": Entitlement.Returned,
-    "entitlement.return-undone": Entitlement.ReturnUndone,
+    "entitlement.returned": Entitlement.OverpaymentRepaid,
+    "entitlement.return-undone": Entitlement.RepaymentCancelled,
 }

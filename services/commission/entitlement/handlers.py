@@ -6,24 +6,24 @@ Granting checks for earlier grants, calculates the amount and reserves it in the
 from datetime import date, datetime
 from decimal import Decimal
 
-from services.commission.entitlement.budget import Budget
+from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.calculation import calculate_benefit
-from services.commission.entitlement.claim import Claim
+from services.commission.entitlement.claim import YearlyBenefitClaim
 from services.commission.entitlement.commands import SetBudget
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.earlier_grants import (
     EarlierGrant,
     find_earlier_grants,
+    get_benefit_claim_stream_ids,
     get_benefit_start,
-    get_claim_streams,
-    register_with_beneficiaries,
+    link_application_to_beneficiaries,
 )
 from services.commission.entitlement.refusals import GivenAlready, NoBudget
-from services.commission.entitlement.renewal import RenewableRight
-from services.commission.entitlement.updates import apply_circumstances, updating_entitlement
+from services.commission.entitlement.renewal import RenewableNonCashBenefit
+from services.commission.entitlement.updates import apply_reasons_to_stop_benefit, updating_entitlement
 from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
-from shared.case.figures import load_entered_figures
+from shared.case.figures import load_entered_reference_amounts
 from shared.contracts.commission import Giving, Proposed
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -33,28 +33,33 @@ from shared.web.commands import ActorContext
 
 async def set_budget(work: UnitOfWork, acting: ActorContext, provider: str, year: int, command: SetBudget) -> str:
     acting.caller.require_provider_role(Role.HEAD, provider=provider)
-    acting.act_as(work, Role.HEAD, provider=provider)
-    stream = Budget.create_id(provider, year)
-    if budget := await work.find(Budget, stream):
-        budget.change(command.amount, acting.account, work.now)
+    acting.set_actor_role(work, Role.HEAD, provider=provider)
+    stream = YearlyBudget.create_id(provider, year)
+    if budget := await work.find(YearlyBudget, stream):
+        budget.change_budget_amount(command.amount, acting.account, work.now)
     else:
-        budget = Budget(provider, year, f"{command.amount:.2f}", acting.account, work.now)
+        budget = YearlyBudget(provider, year, f"{command.amount:.2f}", acting.account, work.now)
     work.save(budget)
     return stream
 
 
 async def grant_benefit(
-    work: UnitOfWork, case: Case, gives: Gives, proposal: Proposed, at: datetime, renewed: RenewableRight | None
+    work: UnitOfWork,
+    case: Case,
+    gives: Gives,
+    proposal: Proposed,
+    at: datetime,
+    renewed: RenewableNonCashBenefit | None,
 ) -> Giving:
     """Grant the benefit in the same commit as the determination, so that two concurrent grants cannot both succeed.
 
     `at` is the time of the decision, which may have been made on paper last year. Raises GivenAlready, NoBudget,
     BudgetSpent or MissingFigure.
     """
-    day, definition = case.calendar.local_date(at), gives.get_benefit(proposal.what)
+    day, definition = case.calendar.to_local_date(at), gives.get_benefit(proposal.what)
     earlier_grants, entered = (
         await find_earlier_grants(work, case, definition),
-        await load_entered_figures(work, case.edition.act.code),
+        await load_entered_reference_amounts(work, case.edition.act.code),
     )
     benefit = calculate_benefit(
         gives,
@@ -66,17 +71,17 @@ async def grant_benefit(
     benefit = benefit.model_copy(update={"renews": renewed and renewed.number})
     _require_not_granted_yet(gives, benefit, earlier_grants, day.year)
     if gives.once_a_year:
-        await _take_claims(work, case, gives, benefit, day.year)
+        await _take_yearly_benefit_claims(work, case, gives, benefit, day.year)
     await reserve_in_budget(work, case, gives, benefit, day.year)
     if entitlement := await work.find(Entitlement, Entitlement.create_id(case.application)):
-        entitlement.regrant(benefit, get_budget_stream(case, day.year))
-        if stopped_amount := Decimal(benefit.total) - entitlement.cost:
+        entitlement.grant_benefit_again(benefit, get_budget_stream(case, day.year))
+        if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:
             await release_in_budget(work, case, gives, stopped_amount, day.year)
     else:
         entitlement = Entitlement(case.application, benefit, at, get_budget_stream(case, day.year))
     work.save(entitlement)
-    if applicant := await register_with_beneficiaries(work, case, definition):
-        await apply_circumstances(work, case, entitlement, applicant.circumstances)
+    if applicant := await link_application_to_beneficiaries(work, case, definition):
+        await apply_reasons_to_stop_benefit(work, case, entitlement, applicant.circumstances)
     return benefit
 
 
@@ -84,20 +89,20 @@ async def revoke_benefit(work: UnitOfWork, case: Case, gives: Gives, at: datetim
     """Undo everything that `grant_benefit` did for the determination made at `at`."""
     entitlement = await work.load(Entitlement, Entitlement.create_id(case.application))
     async with updating_entitlement(work, entitlement):
-        entitlement.annul()
+        entitlement.annul_grant()
     if gives.once_a_year:
-        for stream in get_claim_streams(
-            case, gives.get_benefit(entitlement.gives.what), case.calendar.local_date(at).year
+        for stream in get_benefit_claim_stream_ids(
+            case, gives.get_benefit(entitlement.gives.what), case.calendar.to_local_date(at).year
         ).values():
-            claim = await work.load(Claim, stream)
-            claim.release()
+            claim = await work.load(YearlyBenefitClaim, stream)
+            claim.release_benefit_claim()
             work.save(claim)
 
 
 def get_budget_stream(case: Case, year: int) -> str | None:
     """Return the stream id of the provider's budget for the year, or None if the act sets no budget limit."""
     gives = case.procedure.gives
-    return Budget.create_id(case.registered.provider, year) if gives and gives.budget else None
+    return YearlyBudget.create_id(case.registered.provider, year) if gives and gives.budget else None
 
 
 async def reserve_in_budget(work: UnitOfWork, case: Case, gives: Gives, benefit: Giving, year: int) -> None:
@@ -107,10 +112,10 @@ async def reserve_in_budget(work: UnitOfWork, case: Case, gives: Gives, benefit:
     """
     if gives.budget is None:
         return
-    budget = await work.find(Budget, Budget.create_id(case.registered.provider, year))
+    budget = await work.find(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year))
     if budget is None:
         raise NoBudget(year=year, paragraph=gives.budget.paragraph)
-    budget.reserve(case.application, Decimal(benefit.total))
+    budget.reserve_money(case.application, Decimal(benefit.total))
     work.save(budget)
 
 
@@ -118,8 +123,8 @@ async def release_in_budget(work: UnitOfWork, case: Case, gives: Gives, amount: 
     """Release money that was reserved in the provider's yearly budget but will not be paid."""
     if gives.budget is None:
         return
-    budget = await work.load(Budget, Budget.create_id(case.registered.provider, year))
-    budget.release(case.application, amount)
+    budget = await work.load(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year))
+    budget.release_reserved_money(case.application, amount)
     work.save(budget)
 
 
@@ -137,16 +142,18 @@ def _require_not_granted_yet(gives: Gives, benefit: Giving, earlier_grants: list
         )
 
 
-async def _take_claims(work: UnitOfWork, case: Case, gives: Gives, benefit: Giving, year: int) -> None:
+async def _take_yearly_benefit_claims(work: UnitOfWork, case: Case, gives: Gives, benefit: Giving, year: int) -> None:
     definition, registered = gives.get_benefit(benefit.what), case.registered
-    claim_streams = get_claim_streams(case, definition, year)
+    claim_streams = get_benefit_claim_stream_ids(case, definition, year)
     assert gives.once_a_year
     await work.prefetch((), claim_streams.values())
     for mark, stream in claim_streams.items():
-        if (claim := await work.find(Claim, stream)) is None:
-            claim = Claim(registered.procedure, definition.code, year, mark, case.application, registered.number)
+        if (claim := await work.find(YearlyBenefitClaim, stream)) is None:
+            claim = YearlyBenefitClaim(
+                registered.procedure, definition.code, year, mark, case.application, registered.number
+            )
         elif claim.is_held:
             raise GivenAlready(number=claim.number, what=definition.title, paragraph=gives.once_a_year.paragraph)
         else:
-            claim.take(case.application, registered.number)
+            claim.claim_for_application(case.application, registered.number)
         work.save(claim)

@@ -18,7 +18,7 @@ class Payee(NamedTuple):
     address: str
 
     @property
-    def erased(self) -> bool:
+    def is_personal_data_erased(self) -> bool:
         return not self.number
 
     def as_personal_data(self, text: str) -> Personal:
@@ -26,19 +26,19 @@ class Payee(NamedTuple):
 
 
 def get_payee(case: Case, entitlement: Entitlement) -> Payee:
-    account, applicant = text_or_empty(entitlement.account), case.registered.applicant
+    account, applicant = get_personal_text_or_empty(entitlement.account), case.registered.applicant
     if entitlement.share:
         listed_person = entitlement.share.of
         return Payee(
             listed_person.person,
-            text_or_empty(listed_person.number),
-            text_or_empty(listed_person.name),
+            get_personal_text_or_empty(listed_person.number),
+            get_personal_text_or_empty(listed_person.name),
             account,
-            text_or_empty(listed_person.address),
+            get_personal_text_or_empty(listed_person.address),
         )
-    name = case.corrected_fields.get("applicant.name") or text_or_empty(applicant.name)
-    return Payee(case.person, text_or_empty(applicant.number), name, account, "")
+    name = case.corrected_fields.get("applicant.name") or get_personal_text_or_empty(applicant.name)
+    return Payee(case.person, get_personal_text_or_empty(applicant.number), name, account, "")
 
 
-def text_or_empty(value: Personal | None) -> str:
+def get_personal_text_or_empty(value: Personal | None) -> str:
     return (value.text if value else None) or ""

@@ -13,7 +13,7 @@ EDITION_DIGESTS_SQL = "select subject from events where type = 'EditionPublished
 
 
 @dataclass
-class Payer:
+class PayingProvider:
     """A provider that pays benefits.
 
     `stop_grounds` are the grounds on which any of its procedures stops payments. `has_budget` is true if any procedure
@@ -37,17 +37,17 @@ class Payer:
         return (self.today.year, self.today.year + 1) if self.has_budget else ()
 
 
-async def load_payers(work: UnitOfWork) -> dict[str, Payer]:
+async def load_payers(work: UnitOfWork) -> dict[str, PayingProvider]:
     """Return all paying providers by code, with titles from the newest editions.
 
     Expired editions count too, because benefits granted under them continue.
     """
     digests = [row["subject"] for row in await work.store.pool.fetch(EDITION_DIGESTS_SQL)]
-    editions_by_digest, payers_by_code = await load_editions(work.store, set(digests)), dict[str, Payer]()
+    editions_by_digest, payers_by_code = await load_editions(work.store, set(digests)), dict[str, PayingProvider]()
     for edition in (editions_by_digest[digest].edition for digest in digests):
         gives, provider, zone = edition.procedure.gives, edition.procedure.provider, ZoneInfo(edition.act.zone)
         if gives and any(what.mci or what.tenge for what in gives.what):
-            new = Payer(provider.code, provider.title, zone, work.now.astimezone(zone).date())
+            new = PayingProvider(provider.code, provider.title, zone, work.now.astimezone(zone).date())
             payer = payers_by_code.setdefault(provider.code, new)
             payer.stop_grounds = {stop.code: stop.title for stop in gives.stops} | payer.stop_grounds
             payer.permanent_grounds |= {stop.code for stop in gives.stops if stop.for_good}
@@ -55,7 +55,7 @@ async def load_payers(work: UnitOfWork) -> dict[str, Payer]:
     return payers_by_code
 
 
-async def load_payer(work: UnitOfWork, provider: str) -> Payer:
+async def load_payer(work: UnitOfWork, provider: str) -> PayingProvider:
     """Return the paying provider with this code. Raises NotFound."""
     if (payer := (await load_payers(work)).get(provider)) is None:
         raise NotFound

@@ -14,7 +14,7 @@ from services.commission.entitlement.commands import (
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.refusals import NoBankAccount, NotToldYet
-from services.commission.entitlement.updates import reapply_circumstances, updating_entitlement
+from services.commission.entitlement.updates import reapply_reasons_to_stop_benefit, updating_entitlement
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.identity.roles import Role
@@ -27,10 +27,10 @@ from shared.web.commands import ActorContext
 async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: RecordPayment) -> str:
     """Record payment of all due months. Raises NothingDue, or NotToldYet if the applicant has not been notified."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
-        today = case.calendar.local_date(work.now)
+        today = case.calendar.to_local_date(work.now)
         if entitlement.get_due_months(today) and not (case.progress.ended or entitlement.share):
             raise NotToldYet
-        entitlement.pay(today, acting.account, work.now)
+        entitlement.pay_due_months(today, acting.account, work.now)
     return str(key)
 
 
@@ -47,11 +47,13 @@ async def set_bank_account(work: UnitOfWork, acting: ActorContext, key: UUID, co
     return str(key)
 
 
-async def record_sent_back(work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordSentBack) -> str:
+async def record_payment_returned_by_bank(
+    work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordSentBack
+) -> str:
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         reason = get_payee(case, entitlement).as_personal_data(command.reason)
-        entitlement.send_back(command.month.replace(day=1), reason, acting.account, work.now)
-    await reapply_circumstances(work, case, entitlement)
+        entitlement.record_payment_returned_by_bank(command.month.replace(day=1), reason, acting.account, work.now)
+    await reapply_reasons_to_stop_benefit(work, case, entitlement)
     return str(key)
 
 
@@ -76,7 +78,7 @@ def act_as_executor(work: UnitOfWork, acting: ActorContext, provider: str) -> No
     No act says who pays, so any executor may. Raises NotYourProvider.
     """
     acting.caller.require_provider_role(Role.EXECUTOR, provider=provider)
-    acting.act_as(work, Role.EXECUTOR, provider=provider)
+    acting.set_actor_role(work, Role.EXECUTOR, provider=provider)
 
 
 async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case, Entitlement]:
@@ -95,7 +97,7 @@ async def open_entitlement_for_update(
     """
     case, entitlement = await load_entitlement_with_case(work, key)
     act_as_executor(work, acting, case.registered.provider)
-    if get_payee(case, entitlement).erased:
+    if get_payee(case, entitlement).is_personal_data_erased:
         raise NotFound
     async with updating_entitlement(work, entitlement):
         yield case, entitlement

@@ -13,7 +13,9 @@ from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish(event: DomainEvent, entitlement: Entitlement, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def publish_entitlement_event(
+    event: DomainEvent, entitlement: Entitlement, work: UnitOfWork
+) -> Iterable[tuple[str, PublicFact]]:
     """Yield the integration event for a change to an entitlement.
 
     For a person on a list it is published on the list's part, because the case belongs to the organisation.
@@ -44,16 +46,18 @@ def publish(event: DomainEvent, entitlement: Entitlement, work: UnitOfWork) -> I
 def _translate_event(event: DomainEvent, entitlement: Entitlement) -> PublicFact | None:
     status = entitlement.payment_status
     match event:
-        case Entitlement.Paid(months=months, at=at):
-            return PaymentMade(happened_at=at, months=months, sum=f"{entitlement.calculate_sum(months):.2f}")
-        case Entitlement.SentBack(month=month, at=at):
+        case Entitlement.BenefitPaid(months=months, at=at):
+            return PaymentMade(happened_at=at, months=months, sum=f"{entitlement.calculate_sum_for_months(months):.2f}")
+        case Entitlement.PaymentReturnedByBank(month=month, at=at):
             return PaymentSentBack(happened_at=at, month=month, sum=entitlement.gives.sum, owed=status.owed)
-        case Entitlement.Stopped(at=at) | Entitlement.Resumed(at=at) | Entitlement.ReturnUndone(at=at) if (
-            status.ground and status.since
-        ):
+        case (
+            Entitlement.BenefitStopped(at=at)
+            | Entitlement.BenefitResumed(at=at)
+            | Entitlement.RepaymentCancelled(at=at)
+        ) if status.ground and status.since:
             return GrantStopped(happened_at=at, ground=status.ground, since=status.since, owed=status.owed)
-        case Entitlement.Resumed(at=at):
+        case Entitlement.BenefitResumed(at=at):
             return GrantResumed(happened_at=at)
-        case Entitlement.Returned(sum=amount, at=at):
+        case Entitlement.OverpaymentRepaid(sum=amount, at=at):
             return MoneyReturned(happened_at=at, sum=amount, owed=status.owed)
     return None

@@ -12,7 +12,7 @@ from services.commission.entitlement.refusals import NotStopped
 from shared.kernel.commands.aggregate import Aggregate
 
 
-class Circumstance(NamedTuple):
+class ReasonToStopBenefits(NamedTuple):
     """A reason to stop a person's benefits: the stop ground's code, the day it arose, and the official who recorded
     it.
     """
@@ -22,7 +22,7 @@ class Circumstance(NamedTuple):
     by: UUID
 
 
-class ListMembership(NamedTuple):
+class RecipientListMembership(NamedTuple):
     application: UUID
     part: int
     number: str
@@ -30,17 +30,17 @@ class ListMembership(NamedTuple):
     day: date
 
 
-class Recipient(Aggregate):
+class BenefitRecipient(Aggregate):
     """A person who receives benefits from a provider, identified only by a pseudonymous `mark`.
 
     Grants and circumstances are both written to this stream, so a concurrent grant and stop cannot miss each other.
     """
 
-    class Registered(Aggregate.Created):
+    class RecipientRegistered(Aggregate.Created):
         provider: str
         mark: str
 
-    class Entitled(Aggregate.Event):
+    class EntitlementAdded(Aggregate.Event):
         application: UUID
 
     class IncludedInHousehold(Aggregate.Event):
@@ -48,22 +48,22 @@ class Recipient(Aggregate):
 
         application: UUID
 
-    class Listed(Aggregate.Event):
-        on: ListMembership
+    class AddedToRecipientList(Aggregate.Event):
+        on: RecipientListMembership
 
     class PaymentMissed(Aggregate.Event):
         """A one-time payment did not reach the person."""
 
         entitlement: UUID
 
-    class CircumstanceRecorded(Aggregate.Event):
-        circumstance: Circumstance
+    class StopReasonRecorded(Aggregate.Event):
+        circumstance: ReasonToStopBenefits
         at: datetime
 
-    class CircumstanceLifted(Aggregate.Event):
+    class StopReasonCancelled(Aggregate.Event):
         """A circumstance was lifted because it was a mistake or no longer applies."""
 
-        circumstance: Circumstance
+        circumstance: ReasonToStopBenefits
         mistaken: bool
         by: UUID
         at: datetime
@@ -72,15 +72,15 @@ class Recipient(Aggregate):
     def create_id(provider: str, mark: str) -> str:
         return f"recipient:{provider}:{mark}"
 
-    @event(Registered)
+    @event(RecipientRegistered)
     def __init__(self, provider: str, mark: str) -> None:
         self.mark = mark
         self.applications: set[UUID] = set()
         self.households: set[UUID] = set()
-        self.lists: list[ListMembership] = []
-        self.circumstances: list[Circumstance] = []
+        self.lists: list[RecipientListMembership] = []
+        self.circumstances: list[ReasonToStopBenefits] = []
 
-    def find_list_membership(self, procedure: str, day: date) -> ListMembership | None:
+    def find_list_membership(self, procedure: str, day: date) -> RecipientListMembership | None:
         """Return the person's membership of a list for this procedure and day, if any.
 
         `procedure` is the code without the act's prefix, because a successor act grants for the same day.
@@ -94,43 +94,47 @@ class Recipient(Aggregate):
             None,
         )
 
-    def list_circumstances(self, ground: str) -> list[Circumstance]:
+    def list_reasons_to_stop_benefits(self, ground: str) -> list[ReasonToStopBenefits]:
         return [recorded for recorded in self.circumstances if recorded.ground == ground]
 
-    def record_circumstance(self, circumstance: Circumstance, at: datetime) -> bool:
+    def record_reason_to_stop_benefits(self, circumstance: ReasonToStopBenefits, at: datetime) -> bool:
         """Record a circumstance unless it is already known. Return whether it was new."""
-        is_new = all(recorded.since != circumstance.since for recorded in self.list_circumstances(circumstance.ground))
+        is_new = all(
+            recorded.since != circumstance.since for recorded in self.list_reasons_to_stop_benefits(circumstance.ground)
+        )
         if is_new:
-            self._circumstance_recorded(circumstance, at)
+            self._record_stop_reason_added(circumstance, at)
         return is_new
 
-    def lift_circumstance(self, ground: str, mistaken: bool, by: UUID, at: datetime) -> Circumstance:
+    def cancel_reason_to_stop_benefits(
+        self, ground: str, mistaken: bool, by: UUID, at: datetime
+    ) -> ReasonToStopBenefits:
         """Lift the person's circumstances on this ground and return the latest one.
 
         If `mistaken`, only the latest is lifted; otherwise all are. Raises NotStopped.
         """
-        if not (on_ground := self.list_circumstances(ground)):
+        if not (on_ground := self.list_reasons_to_stop_benefits(ground)):
             raise NotStopped
         for recorded in on_ground[-1:] if mistaken else on_ground:
-            self._circumstance_lifted(recorded, mistaken, by, at)
+            self._record_stop_reason_cancelled(recorded, mistaken, by, at)
         return on_ground[-1]
 
-    def retract_circumstance(self, ground: str, since: date, by: UUID, at: datetime) -> None:
+    def retract_mistaken_stop_reason(self, ground: str, since: date, by: UUID, at: datetime) -> None:
         """Lift the circumstance with this ground and day as a mistake, if it was recorded."""
-        for recorded in self.list_circumstances(ground):
+        for recorded in self.list_reasons_to_stop_benefits(ground):
             if recorded.since == since:
-                self._circumstance_lifted(recorded, True, by, at)
+                self._record_stop_reason_cancelled(recorded, True, by, at)
 
     @event(IncludedInHousehold)
     def include_in_household(self, application: UUID) -> None:
         self.households.add(application)
 
-    @event(Entitled)
-    def entitle(self, application: UUID) -> None:
+    @event(EntitlementAdded)
+    def add_entitlement(self, application: UUID) -> None:
         self.applications.add(application)
 
-    @event(Listed)
-    def add_to_list(self, on: ListMembership) -> None:
+    @event(AddedToRecipientList)
+    def add_to_recipient_list(self, on: RecipientListMembership) -> None:
         self.lists.append(on)
 
     def record_missed_payment(self, entitlement: UUID) -> None:
@@ -139,10 +143,12 @@ class Recipient(Aggregate):
         """
         self.trigger_event(self.PaymentMissed, entitlement=entitlement)
 
-    @event(CircumstanceRecorded)
-    def _circumstance_recorded(self, circumstance: Circumstance, at: datetime) -> None:
+    @event(StopReasonRecorded)
+    def _record_stop_reason_added(self, circumstance: ReasonToStopBenefits, at: datetime) -> None:
         self.circumstances.append(circumstance)
 
-    @event(CircumstanceLifted)
-    def _circumstance_lifted(self, circumstance: Circumstance, mistaken: bool, by: UUID, at: datetime) -> None:
+    @event(StopReasonCancelled)
+    def _record_stop_reason_cancelled(
+        self, circumstance: ReasonToStopBenefits, mistaken: bool, by: UUID, at: datetime
+    ) -> None:
         self.circumstances.remove(circumstance)

@@ -9,7 +9,7 @@ from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-class RenewableRight(NamedTuple):
+class RenewableNonCashBenefit(NamedTuple):
     """A right that can be renewed, with the number and project title of the application that granted it."""
 
     number: str
@@ -18,7 +18,7 @@ class RenewableRight(NamedTuple):
     last_day: date
 
 
-async def find_renewable_rights(work: UnitOfWork, case: Case) -> list[RenewableRight]:
+async def find_renewable_non_cash_benefits(work: UnitOfWork, case: Case) -> list[RenewableNonCashBenefit]:
     """Return the applicant's rights whose renewal period includes the day of this application.
 
     Stopped and already renewed rights are left out. Rights under an earlier act of the same provider are included.
@@ -37,17 +37,17 @@ async def find_renewable_rights(work: UnitOfWork, case: Case) -> list[RenewableR
     ]
     renewed, applied = (
         {entitlement.gives.renews for _, entitlement in active},
-        case.calendar.local_date(case.registered.moments["receipt"]),
+        case.calendar.to_local_date(case.registered.moments["receipt"]),
     )
     return sorted(
-        RenewableRight(
+        RenewableNonCashBenefit(
             earlier_case.registered.number,
             earlier_case.corrected_fields.get("project.title") or earlier_case.registered.project.title,
             entitlement.gives.what,
-            entitlement.last_date,
+            entitlement.last_benefit_date,
         )
         for earlier_case, entitlement in active
-        if (entitlement.gives.renew or date.max) <= applied <= entitlement.last_date
+        if (entitlement.gives.renew or date.max) <= applied <= entitlement.last_benefit_date
         and not entitlement.stopped_since
         and earlier_case.registered.number not in renewed
     )

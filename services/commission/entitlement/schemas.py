@@ -2,7 +2,7 @@
 
 from pydantic import BaseModel, Field
 
-from services.commission.entitlement.budget import Budget
+from services.commission.entitlement.budget import YearlyBudget
 
 
 class BudgetShown(BaseModel):
@@ -13,5 +13,7 @@ class BudgetShown(BaseModel):
     left: str
 
 
-def build_budget_response(budget: Budget) -> BudgetShown:
-    return BudgetShown(amount=f"{budget.amount:.2f}", reserved=f"{budget.reserved:.2f}", left=f"{budget.remaining:.2f}")
+def build_budget_response(budget: YearlyBudget) -> BudgetShown:
+    return BudgetShown(
+        amount=f"{budget.amount:.2f}", reserved=f"{budget.reserved:.2f}", left=f"{budget.remaining_amount:.2f}"
+    )

@@ -3,9 +3,9 @@
 from collections.abc import AsyncIterator, Iterable, Sequence
 from contextlib import asynccontextmanager
 
-from services.commission.entitlement.budget import Budget
+from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.recipient import Circumstance, Recipient
+from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from shared.case.case import Case
 from shared.contracts.people import part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -17,67 +17,72 @@ async def updating_entitlement(work: UnitOfWork, entitlement: Entitlement) -> As
 
     The entitlement's case must already be loaded. Raises BudgetSpent.
     """
-    cost_before = entitlement.cost
+    cost_before = entitlement.cost_to_budget
     yield
-    if entitlement.budget and (difference := entitlement.cost - cost_before):
-        budget = await work.load(Budget, entitlement.budget)
-        (budget.reserve if difference > 0 else budget.release)(entitlement.application, abs(difference))
+    if entitlement.budget and (difference := entitlement.cost_to_budget - cost_before):
+        budget = await work.load(YearlyBudget, entitlement.budget)
+        (budget.reserve_money if difference > 0 else budget.release_reserved_money)(
+            entitlement.application, abs(difference)
+        )
         work.save(budget)
     if entitlement.share:
-        await work.prepare_to_record(part_of(entitlement.application, entitlement.share.part))
+        await work.prepare_to_record_events(part_of(entitlement.application, entitlement.share.part))
     work.save(entitlement)
 
 
-async def load_recipients(work: UnitOfWork, provider: str, marks: Sequence[str]) -> dict[str, Recipient]:
+async def load_recipients(work: UnitOfWork, provider: str, marks: Sequence[str]) -> dict[str, BenefitRecipient]:
     """Return the provider's recipients by mark (pseudonymous person id).
 
     Unknown people get a new, unsaved recipient.
     """
-    streams = {mark: Recipient.create_id(provider, mark) for mark in marks}
+    streams = {mark: BenefitRecipient.create_id(provider, mark) for mark in marks}
     await work.prefetch((), streams.values())
-    return {mark: await work.find(Recipient, stream) or Recipient(provider, mark) for mark, stream in streams.items()}
+    return {
+        mark: await work.find(BenefitRecipient, stream) or BenefitRecipient(provider, mark)
+        for mark, stream in streams.items()
+    }
 
 
-async def apply_circumstances(
-    work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Iterable[Circumstance]
+async def apply_reasons_to_stop_benefit(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Iterable[ReasonToStopBenefits]
 ) -> None:
     for circumstance in circumstances:
-        if is_stopped_by(case, entitlement, circumstance):
+        if is_benefit_stopped_by_reason(case, entitlement, circumstance):
             async with updating_entitlement(work, entitlement):
-                entitlement.stop(*circumstance, work.now, case.calendar.zone)
+                entitlement.stop_benefit(*circumstance, work.now, case.calendar.zone)
 
 
-async def reapply_circumstances(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
+async def reapply_reasons_to_stop_benefit(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
     """Apply the recipient's circumstances again after the bank has sent back a one-time payment.
 
     A circumstance that was ignored because the sum had been paid may now stop it.
     """
-    if (mark := get_payee_mark(case, entitlement)) and not entitlement.gives.every:
+    if (mark := get_payee_pseudonym(case, entitlement)) and not entitlement.gives.every:
         recipient = (await load_recipients(work, case.registered.provider, [mark]))[mark]
         recipient.record_missed_payment(entitlement.key)
         work.save(recipient)
-        await apply_circumstances(work, case, entitlement, recipient.circumstances)
+        await apply_reasons_to_stop_benefit(work, case, entitlement, recipient.circumstances)
 
 
-def get_payee_mark(case: Case, entitlement: Entitlement) -> str | None:
+def get_payee_pseudonym(case: Case, entitlement: Entitlement) -> str | None:
     return entitlement.share.of.mark if entitlement.share else case.registered.applicant.mark
 
 
-def is_stopped_by(case: Case, entitlement: Entitlement, circumstance: Circumstance) -> bool:
+def is_benefit_stopped_by_reason(case: Case, entitlement: Entitlement, circumstance: ReasonToStopBenefits) -> bool:
     """Return whether the circumstance stops the entitlement. The procedure must list its ground.
 
     We assume that it does not stop a one-time sum that was paid by then. Unless the ground is permanent, it also does
     not stop a benefit applied for later, because that application was examined afresh.
     """
     (ground, since, _), gives, zone = circumstance, case.procedure.gives, case.calendar.zone
-    if gives is None or (stop_ground := gives.find_stop_ground(ground)) is None:
+    if gives is None or (stop_ground := gives.find_benefit_stop_reason(ground)) is None:
         return False
-    if not (stop_ground.for_good or entitlement.share) and since < case.calendar.local_date(
+    if not (stop_ground.for_good or entitlement.share) and since < case.calendar.to_local_date(
         case.registered.moments["receipt"]
     ):
         return False
-    if not entitlement.gives.every and entitlement.was_paid_by(since, zone):
+    if not entitlement.gives.every and entitlement.was_one_time_sum_paid_by_day(since, zone):
         return False
-    return entitlement.calculate_stop_start(since, zone) <= entitlement.last_date and not entitlement.find_stop(
-        ground, since
-    )
+    return entitlement.calculate_benefit_stop_date(
+        since, zone
+    ) <= entitlement.last_benefit_date and not entitlement.find_payment_stop(ground, since)

@@ -6,9 +6,9 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import Field
 
-from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
-from services.commission.entitlement.api import ByExecutor, EntitlementId, Reader
-from services.commission.entitlement.payee import text_or_empty
+from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
+from services.commission.entitlement.payee import get_personal_text_or_empty
 from services.commission.entitlement.payer import load_payer, load_payers
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.payment import handlers, projections
@@ -26,23 +26,25 @@ from services.commission.people.pay_list import render_pay_list
 from shared.pagination import Page, decode_cursor, encode_cursor
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_execution import Accepted
-from shared.web.command_request import begin_read_work, log_data_access
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 from shared.web.read_your_writes import ReadYourWrites
 
-router = APIRouter(prefix=PREFIX, tags=["payments"])
+router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["payments"])
 AWAIT_ENTITLEMENTS_PROJECTION = [Depends(ReadYourWrites("entitlements"))]
 CursorOffset = Annotated[int, Field(ge=0, lt=2**31)]
 
 
 @router.get("/payments", name="mine", summary="My providers that pay benefits, with the amounts due")
-async def list_my_payers(request: Request, caller: Reader, language: RequestLanguage) -> list[PayerShown]:
-    work = await begin_read_work(request, caller)
+async def list_my_paying_providers(
+    request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
+) -> list[PayerShown]:
+    work = await begin_unit_of_work_for_reading(request, caller)
     my_payers = [
         p
         for p in (await load_payers(work)).values()
-        if any(caller.has_role(r, provider=p.code) for r in PROVIDER_ROLES)
+        if any(caller.has_role(r, provider=p.code) for r in PROVIDER_OFFICIAL_ROLES)
     ]
     return [await build_payer_response(work, payer, language) for payer in my_payers]
 
@@ -54,10 +56,10 @@ async def list_my_payers(request: Request, caller: Reader, language: RequestLang
     dependencies=AWAIT_ENTITLEMENTS_PROJECTION,
 )
 async def get_payments_overview(
-    provider: str, request: Request, caller: Reader, language: RequestLanguage
+    provider: str, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> PaymentsShown:
-    require_provider_official(caller, provider, *PROVIDER_ROLES)
-    work = await begin_read_work(request, caller)
+    require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
+    work = await begin_unit_of_work_for_reading(request, caller)
     return await build_payments_response(work, await load_payer(work, provider), language)
 
 
@@ -70,14 +72,17 @@ async def get_payments_overview(
 async def list_entitlements(
     provider: str,
     request: Request,
-    caller: Reader,
+    caller: OfficialOrAuditorCaller,
     language: RequestLanguage,
     part: projections.EntitlementCategory = "due",
     cursor: str | None = None,
     limit: Annotated[int, Query(ge=1, le=200)] = 50,
 ) -> Page[EntitlementShown]:
-    require_provider_official(caller, provider, *PROVIDER_ROLES)
-    work, skip = await begin_read_work(request, caller), decode_cursor(cursor, tuple[CursorOffset])[0] if cursor else 0
+    require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
+    work, skip = (
+        await begin_unit_of_work_for_reading(request, caller),
+        decode_cursor(cursor, tuple[CursorOffset])[0] if cursor else 0,
+    )
     today = (await load_payer(work, provider)).today
     keys = await projections.query_entitlement_keys(work.store, provider, today, part, limit + 1, skip)
     items = [
@@ -90,19 +95,19 @@ async def list_entitlements(
 
 @router.get("/entitlements/{entitlement}", name="one_entitlement", summary="An entitlement and its payment status")
 async def get_entitlement(
-    entitlement: EntitlementId, request: Request, caller: Reader, language: RequestLanguage
+    entitlement: EntitlementId, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> EntitlementShown:
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
-    require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
+    require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
     await log_data_access(request, caller, [case.application])
-    return build_entitlement_response(case, loaded_entitlement, case.calendar.local_date(work.now), language)
+    return build_entitlement_response(case, loaded_entitlement, case.calendar.to_local_date(work.now), language)
 
 
 @router.post(
     "/payments/{provider}/pay-lists", name="draw", status_code=201, summary="Pay everything due with one pay list"
 )
-async def create_pay_list(provider: str, by: ByExecutor, command: DrawPayList) -> Accepted:
+async def create_pay_list(provider: str, by: ExecutorCommandRequest, command: DrawPayList) -> Accepted:
     return await by.execute(handlers.issue_pay_list, provider, command)
 
 
@@ -114,20 +119,20 @@ async def create_pay_list(provider: str, by: ByExecutor, command: DrawPayList) -
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
 async def download_pay_list(
-    provider: str, number: int, request: Request, caller: Reader, language: RequestLanguage
+    provider: str, number: int, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> Response:
-    require_provider_official(caller, provider, *PROVIDER_ROLES)
-    work = await begin_read_work(request, caller)
+    require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
+    work = await begin_unit_of_work_for_reading(request, caller)
     pay_list = await work.load(IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number))
     await log_data_access(request, caller, {line.application for line in pay_list.lines})
     lines = [
         (
             position,
-            text_or_empty(line.number),
-            text_or_empty(line.name),
-            text_or_empty(line.account),
+            get_personal_text_or_empty(line.number),
+            get_personal_text_or_empty(line.name),
+            get_personal_text_or_empty(line.account),
             line.sum,
-            text_or_empty(line.address),
+            get_personal_text_or_empty(line.address),
         )
         for position, line in enumerate(pay_list.lines, 1)
     ]

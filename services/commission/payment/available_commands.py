@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
-from services.commission.access import PREFIX
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.circumstance import api as circumstances
 from services.commission.entitlement import api as entitlements
-from services.commission.entitlement.payer import Payer
+from services.commission.entitlement.payer import PayingProvider
 from services.commission.payment import api
 from services.commission.payment.commands import MAX_PAY_LIST_LINES
 from services.commission.payment.schemas import PayerShown
@@ -14,7 +14,7 @@ from shared.web import table_uploads
 from shared.web.available_commands.offer import Offer
 
 
-def offer_payer_commands(payer: Payer, summary: PayerShown, language: Language) -> Iterator[Offer]:
+def offer_payer_commands(payer: PayingProvider, summary: PayerShown, language: Language) -> Iterator[Offer]:
     path_params = {"provider": payer.code}
     due = {"recipients": summary.counts["due"], "unbanked": summary.counts["unbanked"], "total": summary.due}
     yield Offer(
@@ -28,13 +28,15 @@ def offer_payer_commands(payer: Payer, summary: PayerShown, language: Language) 
     if payer.stop_grounds:
         grounds = {"ground": {code: getattr(title, language) for code, title in payer.stop_grounds.items()}}
         table = {
-            "table": table_uploads.build_table_field_schema(
-                f"{PREFIX}/payments/{payer.code}/circumstances/template.xlsx"
+            "table": table_uploads.build_spreadsheet_field_schema(
+                f"{COMMISSION_API_PREFIX}/payments/{payer.code}/circumstances/template.xlsx"
             )
         }
-        yield Offer("tell-circumstance", circumstances.report_circumstance, path_params, choices=grounds)
-        yield Offer("send-registry", circumstances.import_registry, path_params, choices=grounds, schema=table)
-        yield Offer("lift-circumstance", circumstances.lift, path_params, choices=grounds)
+        yield Offer("tell-circumstance", circumstances.report_reason_to_stop_benefits, path_params, choices=grounds)
+        yield Offer(
+            "send-registry", circumstances.import_table_of_stop_reasons, path_params, choices=grounds, schema=table
+        )
+        yield Offer("lift-circumstance", circumstances.cancel_reason_to_stop_benefits, path_params, choices=grounds)
     for year in map(str, payer.budget_years):
         large_budget, year_param = {"amount": "1" + "0" * 12}, {"year": year}
         yield Offer(

@@ -2,8 +2,8 @@
 
 from fastapi import APIRouter, Request
 
-from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
-from services.commission.entitlement.api import EntitlementId, Reader
+from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.entitlement.api import EntitlementId, OfficialOrAuditorCaller
 from services.commission.entitlement.payer import load_payer
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
@@ -12,20 +12,20 @@ from services.commission.payment.entitlement_available_commands import offer_ent
 from services.commission.payment.schemas import build_payer_response
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import CommandShown
-from shared.web.command_request import begin_read_work
+from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 
-router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=AWAIT_ENTITLEMENTS_PROJECTION)
+router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["commands"], dependencies=AWAIT_ENTITLEMENTS_PROJECTION)
 
 
 @router.get(
     "/payments/{provider}/commands", name="of_payments", summary="Commands available to me for this provider's payments"
 )
 async def list_payment_commands(
-    provider: str, request: Request, caller: Reader, language: RequestLanguage
+    provider: str, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> list[CommandShown]:
-    require_provider_official(caller, provider, *PROVIDER_ROLES)
-    work = await begin_read_work(request, caller)
+    require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
+    work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
     return await filter_available_commands(
         request,
@@ -40,13 +40,13 @@ async def list_payment_commands(
     summary="Commands available to me for this entitlement",
 )
 async def list_entitlement_commands(
-    entitlement: EntitlementId, request: Request, caller: Reader, language: RequestLanguage
+    entitlement: EntitlementId, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> list[CommandShown]:
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
-    require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
+    require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
     return await filter_available_commands(
         request,
-        offer_entitlement_commands(case, loaded_entitlement, case.calendar.local_date(work.now), language),
+        offer_entitlement_commands(case, loaded_entitlement, case.calendar.to_local_date(work.now), language),
         case,
     )

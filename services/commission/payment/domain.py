@@ -13,7 +13,7 @@ from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
-class PayLine(BaseModel):
+class PayListLine(BaseModel):
     model_config = ConfigDict(frozen=True)
 
     application: UUID
@@ -27,17 +27,17 @@ class PayLine(BaseModel):
 class IssuedPayList(Aggregate):
     """One numbered pay list of a provider, with a line for each payee."""
 
-    class Issued(Aggregate.Created):
+    class PayListIssued(Aggregate.Created):
         provider: str
         number: int
-        lines: tuple[PayLine, ...]
+        lines: tuple[PayListLine, ...]
 
     @staticmethod
     def create_id(provider: str, number: int) -> str:
         return f"pay-list:{provider}:{number}"
 
-    @event(Issued)
-    def __init__(self, provider: str, number: int, lines: tuple[PayLine, ...]) -> None:
+    @event(PayListIssued)
+    def __init__(self, provider: str, number: int, lines: tuple[PayListLine, ...]) -> None:
         self.lines = lines
 
 
@@ -51,10 +51,10 @@ class PayListSummary(NamedTuple):
 class PayListRegister(Aggregate):
     """The numbered register of a provider's pay lists. It holds totals only, no personal data."""
 
-    class Opened(Aggregate.Created):
+    class PayListRegisterOpened(Aggregate.Created):
         provider: str
 
-    class Entered(Aggregate.Event):
+    class PayListAddedToRegister(Aggregate.Event):
         people: int
         sum: str
         by: UUID
@@ -64,17 +64,17 @@ class PayListRegister(Aggregate):
     def create_id(provider: str) -> str:
         return f"pay-book:{provider}"
 
-    @event(Opened)
+    @event(PayListRegisterOpened)
     def __init__(self, provider: str) -> None:
         self.lists: list[PayListSummary] = []
 
-    @event(Entered)
-    def enter(self, people: int, sum: str, by: UUID, at: datetime) -> None:
+    @event(PayListAddedToRegister)
+    def add_pay_list_to_register(self, people: int, sum: str, by: UUID, at: datetime) -> None:
         self.lists.append(PayListSummary(len(self.lists) + 1, people, sum, at))
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "pay-list.drawn": IssuedPayList.Issued,
-    "pay-book.opened": PayListRegister.Opened,
-    "pay-book.entered": PayListRegister.Entered,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "pay-list.drawn": IssuedPayList.PayListIssued,
+    "pay-book.opened": PayListRegister.PayListRegisterOpened,
+    "pay-book.entered": PayListRegister.PayListAddedToRegister,
 }

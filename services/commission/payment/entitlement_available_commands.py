@@ -7,7 +7,7 @@ from services.commission.circumstance import api as circumstances
 from services.commission.entitlement import api
 from services.commission.entitlement.domain import Entitlement
 from shared.case.case import Case
-from shared.case.payment_status import get_stop_ground_titles, is_granted_in_kind
+from shared.case.payment_status import get_benefit_stop_reason_titles, is_granted_in_kind
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import Offer
 
@@ -15,30 +15,44 @@ from shared.web.available_commands.offer import Offer
 def offer_entitlement_commands(
     case: Case, entitlement: Entitlement, today: date, language: Language
 ) -> Iterator[Offer]:
-    path_params, grounds = {"entitlement": entitlement.key}, get_stop_ground_titles(case, language)
-    due = {"total": f"{entitlement.calculate_sum(entitlement.get_due_months(today)):.2f}"}
+    path_params, grounds = {"entitlement": entitlement.key}, get_benefit_stop_reason_titles(case, language)
+    due = {"total": f"{entitlement.calculate_sum_for_months(entitlement.get_due_months(today)):.2f}"}
     if is_granted_in_kind(case):
-        yield Offer("hand-over", api.pay, path_params, summary_values=due)
+        yield Offer("hand-over", api.record_benefit_payment, path_params, summary_values=due)
     elif entitlement.get_due_months(date.max):
         yield Offer("name-account", api.set_bank_account, path_params)
-        yield Offer("record-payment", api.pay, path_params, summary_values=due)
+        yield Offer("record-payment", api.record_benefit_payment, path_params, summary_values=due)
     if entitlement.paid_months and not is_granted_in_kind(case):
         month_choices = {"month": {month.isoformat(): f"{month:%m.%Y}" for month in sorted(entitlement.paid_months)}}
-        yield Offer("record-sent-back", api.record_bank_return, path_params, choices=month_choices)
+        yield Offer("record-sent-back", api.record_payment_returned_by_bank, path_params, choices=month_choices)
     example = {"since": min(entitlement.gives.first, today).isoformat()}
     if grounds and entitlement.months:
-        yield Offer("stop-payments", circumstances.stop, path_params, choices={"ground": grounds}, example=example)
+        yield Offer(
+            "stop-payments",
+            circumstances.stop_benefit_payments,
+            path_params,
+            choices={"ground": grounds},
+            example=example,
+        )
     elif grounds:
-        yield Offer("stop-right", circumstances.stop, path_params, choices={"ground": grounds}, example=example)
+        yield Offer(
+            "stop-right", circumstances.stop_benefit_payments, path_params, choices={"ground": grounds}, example=example
+        )
     if entitlement.stops:
         stop_choices = {"ground": {stop.ground: grounds[stop.ground] for stop in entitlement.stops}}
-        yield Offer("take-stop-back", circumstances.resume, path_params, choices=stop_choices, explain_any_refusal=True)
-    if entitlement.overpaid:
+        yield Offer(
+            "take-stop-back",
+            circumstances.resume_benefit_payments,
+            path_params,
+            choices=stop_choices,
+            explain_any_refusal=True,
+        )
+    if entitlement.overpaid_amount:
         yield Offer("record-return", api.record_repayment, path_params, example={"sum": "0.01"})
     if entitlement.repayments:
         yield Offer(
             "take-return-back",
-            api.undo_return,
+            api.cancel_last_repayment,
             path_params,
             summary_values={"total": f"{entitlement.repayments[-1]:.2f}"},
             explain_any_refusal=True,

@@ -16,7 +16,7 @@ from services.commission.entitlement.refusals import NothingDue
 from services.commission.entitlement.updates import updating_entitlement
 from services.commission.payment import projections
 from services.commission.payment.commands import DrawPayList
-from services.commission.payment.domain import IssuedPayList, PayLine, PayListRegister
+from services.commission.payment.domain import IssuedPayList, PayListLine, PayListRegister
 from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
@@ -29,18 +29,26 @@ async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, 
     for case, entitlement in await load_entitlements_with_cases(
         work, await projections.query_entitlement_keys(work.store, provider, today, "due", command.most)
     ):
-        if (months := entitlement.get_due_months(today)) and not (payee := get_payee(case, entitlement)).erased:
+        if (months := entitlement.get_due_months(today)) and not (
+            payee := get_payee(case, entitlement)
+        ).is_personal_data_erased:
             async with updating_entitlement(work, entitlement):
-                entitlement.pay(today, acting.account, work.now)
+                entitlement.pay_due_months(today, acting.account, work.now)
             payee_fields = {
                 name: payee.as_personal_data(getattr(payee, name)) for name in ("number", "name", "account", "address")
             }
             lines.append(
-                PayLine(application=case.application, sum=f"{entitlement.calculate_sum(months):.2f}", **payee_fields)
+                PayListLine(
+                    application=case.application,
+                    sum=f"{entitlement.calculate_sum_for_months(months):.2f}",
+                    **payee_fields,
+                )
             )
     if not lines:
         raise NothingDue
-    register.enter(len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now)
+    register.add_pay_list_to_register(
+        len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now
+    )
     work.save(register)
     work.save(IssuedPayList(provider, len(register.lists), tuple(lines)))
     return str(len(register.lists))

@@ -11,7 +11,7 @@ from uuid import UUID
 from shared.case.payment_status import (
     calculate_payment_status,
     get_granted_benefit,
-    get_latest_share_changes,
+    get_latest_changes_by_list_recipient,
     is_granted_in_kind,
 )
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
@@ -42,20 +42,20 @@ CATEGORY_FILTERS_SQL: Mapping[EntitlementCategory, str] = {
     "stopped": "stopped",
     "owing": "owed > 0",
 }
-FROM_PROVIDER_SQL = (
+FROM_PROVIDER_ENTITLEMENTS_SQL = (
     "from views.entitlements, lateral (select count(*) as months from unnest(due) m where m <= $2) by_today"
     " where provider = $1"
 )
 CATEGORY_COUNTS_SQL = ", ".join(
     f"count(*) filter (where {where}) as {part}" for part, where in CATEGORY_FILTERS_SQL.items()
 )
-TOTALS_SQL = (
+PAYMENT_TOTALS_SQL = (
     f"select {CATEGORY_COUNTS_SQL}, coalesce(sum(sum * months) filter (where not goods), 0) as sum,"
-    f" coalesce(sum(owed), 0) as owed {FROM_PROVIDER_SQL}"
+    f" coalesce(sum(owed), 0) as owed {FROM_PROVIDER_ENTITLEMENTS_SQL}"
 )
 
 
-def is_relevant_event(row: EventRow) -> bool:
+def is_entitlement_projection_event(row: EventRow) -> bool:
     return row.type == ShareChanged.name() or is_case_event(row)
 
 
@@ -63,7 +63,7 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
     entries = [
         {"entitlement": s.entitlement, "provider": s.provider, "number": s.number, "sum": s.sum, "goods": s.goods}
         | _build_status_columns(s.standing, s.happened_at)
-        for s in get_latest_share_changes(rows).values()
+        for s in get_latest_changes_by_list_recipient(rows).values()
     ]
     if any(row.type == ApplicationDetermined.name() for row in rows):
         case = context.get_case("commission", subject, rows)
@@ -81,15 +81,15 @@ def _build_status_columns(status: Standing, changed: datetime) -> dict[str, Any]
 
 
 ENTITLEMENTS_PROJECTION = Projection(
-    "entitlements", CREATE_TABLE_SQL, is_relevant_event, load_projection_context, project_entitlements
+    "entitlements", CREATE_TABLE_SQL, is_entitlement_projection_event, load_projection_context, project_entitlements
 )
 
 
-async def query_totals(store: EventStore, provider: str, today: date) -> dict[str, Any]:
+async def query_payment_totals(store: EventStore, provider: str, today: date) -> dict[str, Any]:
     """Return the number of entitlements in each category, the `sum` due by today, and the amount `owed` by
     recipients.
     """
-    [row] = await store.pool.fetch(TOTALS_SQL, provider, today)
+    [row] = await store.pool.fetch(PAYMENT_TOTALS_SQL, provider, today)
     return dict(row)
 
 
@@ -99,7 +99,7 @@ async def query_entitlement_keys(
     """Return the keys of one category's entitlements, ordered by case number. Stopped ones are ordered newest first."""
     order = "changed desc, number" if category == "stopped" else "number"
     query = (
-        f"select entitlement {FROM_PROVIDER_SQL} and {CATEGORY_FILTERS_SQL[category]}"
+        f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and {CATEGORY_FILTERS_SQL[category]}"
         f" order by {order}, entitlement limit $3 offset $4"
     )
     return [row["entitlement"] for row in await store.pool.fetch(query, provider, today, limit, skip)]

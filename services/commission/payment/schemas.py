@@ -5,16 +5,16 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.commission.entitlement.budget import Budget
+from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
-from services.commission.entitlement.payer import Payer
+from services.commission.entitlement.payer import PayingProvider
 from services.commission.entitlement.schemas import BudgetShown, build_budget_response
 from services.commission.payment import projections
 from services.commission.payment.handlers import load_pay_list_register
 from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
-from shared.case.payment_status import calculate_debt, get_stop_ground_titles, is_granted_in_kind
+from shared.case.payment_status import calculate_debt, get_benefit_stop_reason_titles, is_granted_in_kind
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
@@ -75,8 +75,8 @@ class EntitlementShown(BaseModel):
     owed: str
 
 
-async def build_payer_response(work: UnitOfWork, payer: Payer, language: Language) -> PayerShown:
-    totals = await projections.query_totals(work.store, payer.code, payer.today)
+async def build_payer_response(work: UnitOfWork, payer: PayingProvider, language: Language) -> PayerShown:
+    totals = await projections.query_payment_totals(work.store, payer.code, payer.today)
     return PayerShown(
         provider=payer.code,
         title=getattr(payer.title, language),
@@ -86,8 +86,8 @@ async def build_payer_response(work: UnitOfWork, payer: Payer, language: Languag
     )
 
 
-async def build_payments_response(work: UnitOfWork, payer: Payer, language: Language) -> PaymentsShown:
-    budgets = [await work.find(Budget, Budget.create_id(payer.code, year)) for year in payer.budget_years]
+async def build_payments_response(work: UnitOfWork, payer: PayingProvider, language: Language) -> PaymentsShown:
+    budgets = [await work.find(YearlyBudget, YearlyBudget.create_id(payer.code, year)) for year in payer.budget_years]
     pay_lists = reversed((await load_pay_list_register(work, payer.code)).lists)
     return PaymentsShown(
         **dict(await build_payer_response(work, payer, language)),
@@ -112,10 +112,10 @@ def build_entitlement_response(
         account=payee.account,
         gives={name: texts[language] for name, texts in describe_benefit(case.procedure, entitlement.gives).items()},
         goods=is_granted_in_kind(case),
-        due=f"{entitlement.calculate_sum(months):.2f}",
+        due=f"{entitlement.calculate_sum_for_months(months):.2f}",
         months=list(months),
         paid=sorted(entitlement.paid_months),
-        stopped=status.ground and get_stop_ground_titles(case, language)[status.ground],
+        stopped=status.ground and get_benefit_stop_reason_titles(case, language)[status.ground],
         since=status.since,
         next=min(status.due, default=None),
         **calculate_debt(entitlement.gives, status, entitlement.paid_months),

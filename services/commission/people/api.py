@@ -6,8 +6,8 @@ from uuid import UUID
 
 from fastapi import APIRouter, Request, Response
 
-from services.commission.access import PREFIX, PROVIDER_ROLES, require_provider_official
-from services.commission.entitlement.api import ByExecutor, Reader
+from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.entitlement.api import ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.people import handlers
 from services.commission.people.commands import PayList, RecordShareSentBack
 from services.commission.people.pay_list import load_pay_list_rows, render_pay_list
@@ -15,16 +15,21 @@ from shared.case.loading import load_case
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_execution import Accepted
-from shared.web.command_request import CommandRequest, begin_read_work, command_from, log_data_access
+from shared.web.command_request import (
+    CommandRequest,
+    begin_unit_of_work_for_reading,
+    command_request_for_roles,
+    log_data_access,
+)
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
-router = APIRouter(prefix=PREFIX + "/lists/{application}", tags=["lists"])
+router = APIRouter(prefix=COMMISSION_API_PREFIX + "/lists/{application}", tags=["lists"])
 
 
-@router.post("/payment", status_code=201, summary="Pay the list and finalise its table for the bank")
-async def pay(
-    application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: PayList
+@router.post("/payment", name="pay", status_code=201, summary="Pay the list and finalise its table for the bank")
+async def pay_recipient_list(
+    application: UUID, by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)], command: PayList
 ) -> Accepted:
     return await by.execute(handlers.pay_approved_list, application, command)
 
@@ -32,10 +37,12 @@ async def pay(
 @router.post(
     "/sent-back", name="send_back", status_code=201, summary="Record that the bank sent back a person's payment"
 )
-async def record_bank_return(
-    application: UUID, request: Request, by: ByExecutor, command: RecordShareSentBack
+async def record_payment_returned_by_bank(
+    application: UUID, request: Request, by: ExecutorCommandRequest, command: RecordShareSentBack
 ) -> Accepted:
-    return await by.execute(handlers.record_share_sent_back, request.app.state.secret, application, command)
+    return await by.execute(
+        handlers.record_list_payment_returned_by_bank, request.app.state.secret, application, command
+    )
 
 
 @router.get(
@@ -45,10 +52,12 @@ async def record_bank_return(
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
-async def download_pay_list(application: UUID, request: Request, caller: Reader, language: RequestLanguage) -> Response:
-    work = await begin_read_work(request, caller)
+async def download_pay_list(
+    application: UUID, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
+) -> Response:
+    work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_provider_official(caller, case.registered.provider, *PROVIDER_ROLES)
+    require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
     await log_data_access(request, caller, [application])
     content = await asyncio.to_thread(render_pay_list, await load_pay_list_rows(work, case), language)
     name = f"attachment; filename=pay-list-{application}.xlsx"

@@ -1,7 +1,7 @@
 """Request bodies of the commands on an approved list of people."""
 
 from services.commission.entitlement.commands import IinOrBin
-from shared.web.commands import BackdatableCommand, Command, Text
+from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText
 
 
 class PayList(BackdatableCommand):
@@ -12,4 +12,4 @@ class RecordShareSentBack(Command):
     """Records that the bank sent back the payment to the person with this `number` (IIN)."""
 
     number: IinOrBin
-    reason: Text
+    reason: NonEmptyInputText

@@ -11,13 +11,13 @@ from shared.contracts.commission import Giving
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
-class GrantedPart(Aggregate):
+class GrantedRecipientBatch(Aggregate):
     """One part of an approved list. It is granted only once, even if the reaction is repeated.
 
     `doubled` maps each person who already has the benefit to the number of the other list.
     """
 
-    class Granted(Aggregate.Created):
+    class RecipientBatchGranted(Aggregate.Created):
         application: UUID
         part: int
         number: str
@@ -32,7 +32,7 @@ class GrantedPart(Aggregate):
     def create_id(application: UUID, part: int) -> str:
         return f"granted:{application}:{part}"
 
-    @event(Granted)
+    @event(RecipientBatchGranted)
     def __init__(
         self,
         application: UUID,
@@ -48,19 +48,19 @@ class GrantedPart(Aggregate):
         self.application, self.part, self.granted, self.so_far = application, part, granted, so_far
 
 
-class ListPayment(Aggregate):
+class RecipientListPayment(Aggregate):
     """The payment of an approved list.
 
     People withheld from it are recorded in the same stream, so a concurrent stop and payment cannot miss each other.
     """
 
-    class Awaited(Aggregate.Created):
+    class ListPaymentAwaited(Aggregate.Created):
         application: UUID
 
-    class Withheld(Aggregate.Event):
+    class PersonExcludedFromPayment(Aggregate.Event):
         person: UUID
 
-    class Paid(Aggregate.Event):
+    class RecipientListPaid(Aggregate.Event):
         people: int
         sum: str
         by: UUID
@@ -70,24 +70,24 @@ class ListPayment(Aggregate):
     def create_id(application: UUID) -> str:
         return f"paid-list:{application}"
 
-    @event(Awaited)
+    @event(ListPaymentAwaited)
     def __init__(self, application: UUID) -> None:
         self.application = application
         self.withheld: set[UUID] = set()
         self.paid_at: datetime | None = None
 
-    @event(Withheld)
-    def withhold(self, person: UUID) -> None:
+    @event(PersonExcludedFromPayment)
+    def exclude_person_from_payment(self, person: UUID) -> None:
         self.withheld.add(person)
 
-    @event(Paid)
-    def pay(self, people: int, sum: str, by: UUID, at: datetime) -> None:
+    @event(RecipientListPaid)
+    def pay_recipient_list(self, people: int, sum: str, by: UUID, at: datetime) -> None:
         self.paid_at = at
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "people.granted": GrantedPart.Granted,
-    "people.awaited": ListPayment.Awaited,
-    "people.withheld": ListPayment.Withheld,
-    "people.paid": ListPayment.Paid,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "people.granted": GrantedRecipientBatch.RecipientBatchGranted,
+    "people.awaited": RecipientListPayment.ListPaymentAwaited,
+    "people.withheld": RecipientListPayment.PersonExcludedFromPayment,
+    "people.paid": RecipientListPayment.RecipientListPaid,
 }

@@ -10,13 +10,13 @@ from uuid import UUID
 
 from services.commission.entitlement.calculation import calculate_benefit
 from services.commission.entitlement.handlers import release_in_budget, reserve_in_budget
-from services.commission.entitlement.recipient import ListMembership, Recipient
+from services.commission.entitlement.recipient import BenefitRecipient, RecipientListMembership
 from services.commission.entitlement.updates import load_recipients
-from services.commission.people.domain import GrantedPart
+from services.commission.people.domain import GrantedRecipientBatch
 from services.commission.people.refusals import NobodyLeft
-from services.commission.people.shares import load_share, stop_for_circumstances
+from services.commission.people.shares import load_listed_person_entitlement, stop_benefit_for_recorded_reasons
 from shared.case.case import Case
-from shared.case.figures import load_entered_figures
+from shared.case.figures import load_entered_reference_amounts
 from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined, Giving, Proposed
 from shared.contracts.intake import ApplicationAdmitted
@@ -27,46 +27,59 @@ from shared.kernel.subscriptions.subscription import DependencyMissing
 from shared.procedure.benefits import Gives
 
 
-async def grant_list_benefit(work: UnitOfWork, case: Case, gives: Gives, proposal: Proposed) -> Giving:
+async def grant_benefit_to_recipient_list(work: UnitOfWork, case: Case, gives: Gives, proposal: Proposed) -> Giving:
     """Calculate the benefit for the whole list and reserve it at once. Raises NobodyLeft, NoBudget or BudgetSpent."""
-    admitted, day = case.get_latest_event(ApplicationAdmitted), get_list_day(case)
+    admitted, day = case.get_latest_event(ApplicationAdmitted), get_benefit_occasion_date(case)
     if admitted is None or not admitted.people:
         raise NobodyLeft
     benefit = calculate_benefit(
-        gives, proposal, day, day, admitted.people, await load_entered_figures(work, case.edition.act.code)
+        gives, proposal, day, day, admitted.people, await load_entered_reference_amounts(work, case.edition.act.code)
     )
     await reserve_in_budget(work, case, gives, benefit, day.year)
     return benefit
 
 
-async def when_a_list_is_approved_then_grant_its_first_part(work: UnitOfWork, row: EventRow) -> None:
+async def when_recipient_list_is_approved_then_grant_first_batch(work: UnitOfWork, row: EventRow) -> None:
     determination = work.parse_event(ApplicationDetermined, row)
     if determination.gives and determination.gives.people:
-        await _grant_part(work, UUID(row.subject), 1, 0)
+        await _grant_recipient_batch(work, UUID(row.subject), 1, 0)
 
 
-async def when_a_part_is_granted_then_grant_the_next(work: UnitOfWork, row: EventRow) -> None:
+async def when_recipient_batch_is_granted_then_grant_next(work: UnitOfWork, row: EventRow) -> None:
     granted_part = work.parse_event(PeopleGranted, row)
-    await _grant_part(work, granted_part.application, granted_part.part + 1, granted_part.so_far)
+    await _grant_recipient_batch(work, granted_part.application, granted_part.part + 1, granted_part.so_far)
 
 
-async def _grant_part(work: UnitOfWork, application: UUID, part: int, granted_so_far: int) -> None:
+async def _grant_recipient_batch(work: UnitOfWork, application: UUID, part: int, granted_so_far: int) -> None:
     """Grant one part of a list. Raises DependencyMissing until that part and all other events about the list have arrived."""
     case = await load_case(work, application)
     determined, gives = case.get_latest_event(ApplicationDetermined), case.procedure.gives
-    if determined is None or determined.gives is None or gives is None or part > _count_parts(case, determined.gives):
+    if (
+        determined is None
+        or determined.gives is None
+        or gives is None
+        or part > _count_recipient_batches(case, determined.gives)
+    ):
         return
-    if await work.find(GrantedPart, GrantedPart.create_id(application, part)):
+    if await work.find(GrantedRecipientBatch, GrantedRecipientBatch.create_id(application, part)):
         return
-    people, day, registered = await _load_part_people(work, case, part), get_list_day(case), case.registered
+    people, day, registered = (
+        await _load_people_in_batch(work, case, part),
+        get_benefit_occasion_date(case),
+        case.registered,
+    )
     recipients_by_mark = await load_recipients(work, registered.provider, [listed.mark for listed in people])
-    duplicates = _find_duplicates(people, recipients_by_mark, case.procedure.code, day) if gives.once_a_year else {}
+    duplicates = (
+        _find_people_already_on_a_list(people, recipients_by_mark, case.procedure.code, day)
+        if gives.once_a_year
+        else {}
+    )
     granted = {listed.person: recipients_by_mark[listed.mark] for listed in people if listed.person not in duplicates}
     if duplicates:
         await release_in_budget(work, case, gives, Decimal(determined.gives.sum) * len(duplicates), day.year)
     total_granted = granted_so_far + len(granted)
     work.save(
-        GrantedPart(
+        GrantedRecipientBatch(
             application,
             part,
             registered.number,
@@ -78,13 +91,13 @@ async def _grant_part(work: UnitOfWork, application: UUID, part: int, granted_so
             work.now,
         )
     )
-    membership = ListMembership(application, part, registered.number, registered.procedure, day)
+    membership = RecipientListMembership(application, part, registered.number, registered.procedure, day)
     for recipient in granted.values():
         await _add_recipient_to_list(work, recipient, membership)
 
 
-def _find_duplicates(
-    people: list[ListedPerson], recipients_by_mark: dict[str, Recipient], procedure: str, day: date
+def _find_people_already_on_a_list(
+    people: list[ListedPerson], recipients_by_mark: dict[str, BenefitRecipient], procedure: str, day: date
 ) -> dict[UUID, str]:
     """Return the people who are already on a list for this procedure and day, each with that list's number."""
     return {
@@ -94,37 +107,39 @@ def _find_duplicates(
     }
 
 
-async def _add_recipient_to_list(work: UnitOfWork, recipient: Recipient, membership: ListMembership) -> None:
+async def _add_recipient_to_list(
+    work: UnitOfWork, recipient: BenefitRecipient, membership: RecipientListMembership
+) -> None:
     """Record the recipient's membership of the list, and stop the new share if a recorded circumstance applies."""
-    recipient.add_to_list(membership)
+    recipient.add_to_recipient_list(membership)
     work.save(recipient)
     if recipient.circumstances:
-        case, share = await load_share(work, membership, recipient.mark)
-        await stop_for_circumstances(work, case, share, recipient.circumstances)
+        case, share = await load_listed_person_entitlement(work, membership, recipient.mark)
+        await stop_benefit_for_recorded_reasons(work, case, share, recipient.circumstances)
 
 
-def _count_parts(case: Case, benefit: Giving) -> int:
+def _count_recipient_batches(case: Case, benefit: Giving) -> int:
     """Return the number of parts in the list.
 
     Raises DependencyMissing until the list and all its strike-outs have arrived, so that its size matches the approved one.
     """
     listed = case.get_latest_event(PeopleProposed)
-    if listed is None or listed.people - len(_get_struck_people(case)) != benefit.people:
+    if listed is None or listed.people - len(_get_people_removed_from_list(case)) != benefit.people:
         raise DependencyMissing(case.subject)
     return listed.parts
 
 
-def _get_struck_people(case: Case) -> set[UUID]:
+def _get_people_removed_from_list(case: Case) -> set[UUID]:
     return {event.body.person for event in case.events.values() if isinstance(event.body, PersonStruck)}
 
 
-async def _load_part_people(work: UnitOfWork, case: Case, part: int) -> list[ListedPerson]:
+async def _load_people_in_batch(work: UnitOfWork, case: Case, part: int) -> list[ListedPerson]:
     """Return the people in one part of the list, without those who were struck out."""
     subject = part_of(case.application, part)
     rows = [row for row in await work.load_events(subject) if row.type == PeopleListed.name()]
     if not rows:
         raise DependencyMissing(subject)
-    struck = _get_struck_people(case)
+    struck = _get_people_removed_from_list(case)
     return [
         listed_person
         for listed_person in work.parse_event(PeopleListed, rows[0]).people
@@ -132,6 +147,6 @@ async def _load_part_people(work: UnitOfWork, case: Case, part: int) -> list[Lis
     ]
 
 
-def get_list_day(case: Case) -> date:
+def get_benefit_occasion_date(case: Case) -> date:
     """Return the day (such as a holiday) for which the list grants the benefit."""
-    return case.calendar.local_date(case.registered.moments["day"])
+    return case.calendar.to_local_date(case.registered.moments["day"])

@@ -5,11 +5,15 @@ from uuid import UUID
 
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payment_handlers import act_as_executor
-from services.commission.entitlement.updates import load_recipients, reapply_circumstances, updating_entitlement
+from services.commission.entitlement.updates import (
+    load_recipients,
+    reapply_reasons_to_stop_benefit,
+    updating_entitlement,
+)
 from services.commission.people.commands import PayList, RecordShareSentBack
-from services.commission.people.domain import GrantedPart
+from services.commission.people.domain import GrantedRecipientBatch
 from services.commission.people.refusals import NotPaidByList, StillGiving
-from services.commission.people.shares import load_list_payment, load_share
+from services.commission.people.shares import load_list_payment, load_listed_person_entitlement
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined
@@ -18,7 +22,7 @@ from shared.identity.digests import compute_person_pseudonym
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
-PAY_STEP = "pay"
+PAYMENT_STEP_KIND = "pay"
 
 
 async def pay_approved_list(work: UnitOfWork, acting: ActorContext, application: UUID, command: PayList) -> str:
@@ -26,14 +30,14 @@ async def pay_approved_list(work: UnitOfWork, acting: ActorContext, application:
 
     Raises StillGiving, or a refusal if the step is not open for the caller.
     """
-    at, case = command.resolve_time(work), await load_case(work, application)
-    step = case.get_current_step(PAY_STEP)
+    at, case = command.resolve_action_time(work), await load_case(work, application)
+    step = case.get_current_step(PAYMENT_STEP_KIND)
     case.require_open_step(step.code, acting.caller, at, work.now)
-    await acting.act_for_step(work, case, step, at)
+    await acting.set_actor_for_step(work, case, step, at)
     if (due := await calculate_list_payment(work, case)) is None:
         raise StillGiving
     payment = await load_list_payment(work, case)
-    payment.pay(*due, acting.account, at)
+    payment.pay_recipient_list(*due, acting.account, at)
     work.save(payment)
     return str(application)
 
@@ -43,14 +47,18 @@ async def calculate_list_payment(work: UnitOfWork, case: Case) -> tuple[int, str
     granted.
     """
     listed, determined = case.get_latest_event(PeopleProposed), case.get_latest_event(ApplicationDetermined)
-    last_part = await work.find(GrantedPart, GrantedPart.create_id(case.application, listed.parts)) if listed else None
+    last_part = (
+        await work.find(GrantedRecipientBatch, GrantedRecipientBatch.create_id(case.application, listed.parts))
+        if listed
+        else None
+    )
     if last_part is None or determined is None or determined.gives is None:
         return None
     people = last_part.so_far - len((await load_list_payment(work, case)).withheld)
     return people, f"{Decimal(determined.gives.sum) * people:.2f}"
 
 
-async def record_share_sent_back(
+async def record_list_payment_returned_by_bank(
     work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, command: RecordShareSentBack
 ) -> str:
     """Record that the bank sent back one person's payment, and return the key of the entitlement that is due again.
@@ -66,10 +74,12 @@ async def record_share_sent_back(
     membership = next((membership for membership in recipient.lists if membership.application == application), None)
     if membership is None:
         raise NotPaidByList
-    case, share = await load_share(work, membership, mark)
-    if (payee := get_payee(case, share)).erased or not share.paid_months:
+    case, share = await load_listed_person_entitlement(work, membership, mark)
+    if (payee := get_payee(case, share)).is_personal_data_erased or not share.paid_months:
         raise NotPaidByList
     async with updating_entitlement(work, share):
-        share.send_back(share.paid_months[0], payee.as_personal_data(command.reason), acting.account, work.now)
-    await reapply_circumstances(work, case, share)
+        share.record_payment_returned_by_bank(
+            share.paid_months[0], payee.as_personal_data(command.reason), acting.account, work.now
+        )
+    await reapply_reasons_to_stop_benefit(work, case, share)
     return str(share.key)

@@ -7,7 +7,7 @@ from openpyxl import Workbook
 from openpyxl.cell import Cell, WriteOnlyCell
 from openpyxl.worksheet.worksheet import Worksheet
 
-from services.commission.entitlement.payee import text_or_empty
+from services.commission.entitlement.payee import get_personal_text_or_empty
 from services.commission.people.refusals import NotPaidYet
 from services.commission.people.shares import load_list_payment
 from shared.case.case import Case
@@ -16,7 +16,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 
-COLUMNS = ("position", "number", "name", "bank-account", "sum", "address")
+PAY_LIST_COLUMNS = ("position", "number", "name", "bank-account", "sum", "address")
 COLUMN_WIDTHS = {"A": 6, "B": 15, "C": 40, "D": 24, "E": 14, "F": 50}
 PayListRow = tuple[int, str, str, str, str, str]
 
@@ -34,7 +34,7 @@ async def load_pay_list_rows(work: UnitOfWork, case: Case) -> list[PayListRow]:
         for listed_person in work.parse_event(PeopleListed, people).people:
             if listed_person.person in granted:
                 fields = [
-                    text_or_empty(value)
+                    get_personal_text_or_empty(value)
                     for value in (
                         listed_person.number,
                         listed_person.name,
@@ -52,17 +52,20 @@ def render_pay_list(pay_rows: list[PayListRow], language: Language) -> bytes:
     sheet = book.create_sheet(getattr(load_display_names("pay-list")["title"], language))
     for column, width in COLUMN_WIDTHS.items():
         sheet.column_dimensions[column].width = width
-    sheet.append([getattr(load_display_names("pay-list")[column], language) for column in COLUMNS])
+    sheet.append([getattr(load_display_names("pay-list")[column], language) for column in PAY_LIST_COLUMNS])
     for position, number, name, account, amount, address in pay_rows:
         sheet.append(
-            [_make_cell(sheet, value) for value in (position, number, name, account, Decimal(amount), address)]
+            [
+                _make_spreadsheet_cell(sheet, value)
+                for value in (position, number, name, account, Decimal(amount), address)
+            ]
         )
     buffer = BytesIO()
     book.save(buffer)
     return buffer.getvalue()
 
 
-def _make_cell(sheet: Worksheet, value: str | int | Decimal) -> Cell:
+def _make_spreadsheet_cell(sheet: Worksheet, value: str | int | Decimal) -> Cell:
     """Make a cell in which text stays text, even if it starts like a formula, and sums are numbers."""
     cell = WriteOnlyCell(sheet)
     cell.value = value

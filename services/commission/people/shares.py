@@ -6,11 +6,11 @@ bank becomes an entitlement of its own.
 
 from collections.abc import Sequence
 
-from services.commission.entitlement.domain import Entitlement, ListShare
+from services.commission.entitlement.domain import Entitlement, RecipientListShare
 from services.commission.entitlement.handlers import get_budget_stream
-from services.commission.entitlement.recipient import Circumstance, ListMembership
-from services.commission.entitlement.updates import apply_circumstances, is_stopped_by
-from services.commission.people.domain import ListPayment
+from services.commission.entitlement.recipient import ReasonToStopBenefits, RecipientListMembership
+from services.commission.entitlement.updates import apply_reasons_to_stop_benefit, is_benefit_stopped_by_reason
+from services.commission.people.domain import RecipientListPayment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined
@@ -18,7 +18,9 @@ from shared.contracts.people import PeopleListed, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-async def load_share(work: UnitOfWork, membership: ListMembership, mark: str) -> tuple[Case, Entitlement]:
+async def load_listed_person_entitlement(
+    work: UnitOfWork, membership: RecipientListMembership, mark: str
+) -> tuple[Case, Entitlement]:
     """Return the case and the person's entitlement. If none is stored, build an unsaved one from the list."""
     case, rows = (
         await load_case(work, membership.application),
@@ -28,7 +30,7 @@ async def load_share(work: UnitOfWork, membership: ListMembership, mark: str) ->
     payment, determined = await load_list_payment(work, case), case.get_latest_event(ApplicationDetermined)
     assert determined
     assert determined.gives
-    share = ListShare(
+    share = RecipientListShare(
         part=membership.part,
         of=next(listed_person for listed_person in listed.people if listed_person.mark == mark),
         paid_at=payment.paid_at,
@@ -40,20 +42,24 @@ async def load_share(work: UnitOfWork, membership: ListMembership, mark: str) ->
     )
 
 
-async def stop_for_circumstances(
-    work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Sequence[Circumstance]
+async def stop_benefit_for_recorded_reasons(
+    work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Sequence[ReasonToStopBenefits]
 ) -> None:
     """Stop an entitlement for the circumstances that apply.
 
     A share of an unpaid list is also withheld from its payment.
     """
-    if entitlement.share and any(is_stopped_by(case, entitlement, circumstance) for circumstance in circumstances):
+    if entitlement.share and any(
+        is_benefit_stopped_by_reason(case, entitlement, circumstance) for circumstance in circumstances
+    ):
         payment = await load_list_payment(work, case)
         if payment.paid_at is None:
-            payment.withhold(entitlement.share.of.person)
+            payment.exclude_person_from_payment(entitlement.share.of.person)
             work.save(payment)
-    await apply_circumstances(work, case, entitlement, circumstances)
+    await apply_reasons_to_stop_benefit(work, case, entitlement, circumstances)
 
 
-async def load_list_payment(work: UnitOfWork, case: Case) -> ListPayment:
-    return await work.find(ListPayment, ListPayment.create_id(case.application)) or ListPayment(case.application)
+async def load_list_payment(work: UnitOfWork, case: Case) -> RecipientListPayment:
+    return await work.find(
+        RecipientListPayment, RecipientListPayment.create_id(case.application)
+    ) or RecipientListPayment(case.application)

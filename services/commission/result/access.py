@@ -5,9 +5,9 @@ from uuid import UUID
 
 from fastapi import Depends
 
-from services.commission.access import PROVIDER_ROLES, require_provider_official
-from services.commission.body.access import load_body
-from services.commission.result.domain import Result, result_stream_id
+from services.commission.access import PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.body.access import load_deciding_body
+from services.commission.result.domain import ResultDocuments, result_stream_id
 from services.commission.result.refusals import NoResultYet
 from services.commission.sitting.domain import Sitting
 from shared.case.case import Case
@@ -16,30 +16,32 @@ from shared.contracts.common import CaseFact
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, NotYourBody
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.web.access import allow
-from shared.web.command_request import CommandRequest, command_from
+from shared.web.access import allow_roles
+from shared.web.command_request import CommandRequest, command_request_for_roles
 
-CaseFactT = TypeVar("CaseFactT", bound=CaseFact)
+CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
 
-RESULT_ROLES = (*PROVIDER_ROLES, Role.SECRETARY)
+RESULT_DOCUMENT_ROLES = (*PROVIDER_OFFICIAL_ROLES, Role.SECRETARY)
 """The roles that prepare, sign, register or issue a result in at least one procedure.
 
 A case's step says which applies.
 """
 
-ByResultOfficial = Annotated[CommandRequest, command_from(*RESULT_ROLES)]
-Reader = Annotated[Caller, Depends(allow(*RESULT_ROLES, Role.APPLICANT, Role.AUDITOR))]
+ResultDocumentCommandRequest = Annotated[CommandRequest, command_request_for_roles(*RESULT_DOCUMENT_ROLES)]
+ResultDocumentReaderCaller = Annotated[
+    Caller, Depends(allow_roles(*RESULT_DOCUMENT_ROLES, Role.APPLICANT, Role.AUDITOR))
+]
 
 
-async def load_result(work: UnitOfWork, application: UUID) -> Result:
+async def load_result_documents(work: UnitOfWork, application: UUID) -> ResultDocuments:
     """Load the application's prepared result. Raises NoResultYet."""
-    result = await work.find(Result, result_stream_id(application))
+    result = await work.find(ResultDocuments, result_stream_id(application))
     if result is None:
         raise NoResultYet
     return result
 
 
-def require_latest_event(case: Case, event_type: type[CaseFactT]) -> CaseFactT:
+def require_latest_event(case: Case, event_type: type[CaseEventBodyT]) -> CaseEventBodyT:
     """Return the case's latest event of this type. Raises NoResultYet if there is none."""
     latest = case.get_latest_event(event_type)
     if latest is None:
@@ -50,7 +52,7 @@ def require_latest_event(case: Case, event_type: type[CaseFactT]) -> CaseFactT:
 async def require_secretary(work: UnitOfWork, account: UUID, case: Case) -> None:
     """Raise NotYourBody unless the account is today's secretary of the body that decided the case."""
     sitting = await work.load(Sitting, Sitting.create_id(require_latest_event(case, ApplicationDecided).sitting))
-    body = await load_body(work, sitting.body)
+    body = await load_deciding_body(work, sitting.body)
     if not body.is_secretary(account, sitting.to_local_date(work.now)):
         raise NotYourBody(role=Role.SECRETARY)
 
@@ -61,7 +63,7 @@ async def require_result_access(work: UnitOfWork, caller: Caller, case: Case) ->
     Raises UnknownApplication for another applicant, otherwise NotYourProvider or NotYourBody.
     """
     provider = case.registered.provider
-    require_provider_official(caller, provider, *RESULT_ROLES)
-    official = any(caller.has_role(role, provider=provider) for role in PROVIDER_ROLES)
+    require_provider_official(caller, provider, *RESULT_DOCUMENT_ROLES)
+    official = any(caller.has_role(role, provider=provider) for role in PROVIDER_OFFICIAL_ROLES)
     if not (official or caller.has_role(Role.AUDITOR)):
         await require_secretary(work, caller.account, case)

@@ -2,30 +2,34 @@
 
 from collections.abc import Iterator
 
-from services.commission.access import PREFIX
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.result import api
-from services.commission.result.domain import Result
+from services.commission.result.domain import ResultDocuments
 from shared.case.case import Case
 from shared.web.available_commands.offer import Offer
 
 
-def offer_result_commands(case: Case, result: Result | None) -> Iterator[Offer]:
+def offer_result_document_commands(case: Case, result: ResultDocuments | None) -> Iterator[Offer]:
     """Yield the result command for each open step: prepare, sign, register or issue."""
     path_params, open_kinds = {"application": case.application}, {o.step.kind for o in case.progress.open_steps}
     if "prepare-result" in open_kinds:
         signed_later = {"signature": None} if case.get_steps_of_kind("sign-result") else {}
-        yield Offer("prepare-result", api.prepare, path_params, signed_later, step_kind="prepare-result")
+        yield Offer(
+            "prepare-result", api.prepare_result_documents, path_params, signed_later, step_kind="prepare-result"
+        )
     if result and "sign-result" in open_kinds:
-        documents = [(kind, f"{PREFIX}/results/{case.application}/papers/{kind}") for kind in result.digests]
+        documents = [
+            (kind, f"{COMMISSION_API_PREFIX}/results/{case.application}/papers/{kind}") for kind in result.digests
+        ]
         yield Offer(
             "sign-result",
-            api.sign,
+            api.sign_result_documents,
             path_params,
             {"papers": dict(result.digests)},
             step_kind="sign-result",
             documents_to_sign=documents,
         )
     if "register-result" in open_kinds:
-        yield Offer("register-result", api.register, path_params, step_kind="register-result")
+        yield Offer("register-result", api.register_result_documents, path_params, step_kind="register-result")
     if "issue" in open_kinds:
-        yield Offer("issue-result", api.issue, path_params, step_kind="issue")
+        yield Offer("issue-result", api.issue_result_documents, path_params, step_kind="issue")

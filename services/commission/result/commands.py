@@ -2,8 +2,8 @@
 
 from pydantic import Field
 
-from services.commission.result.domain import Channel
-from shared.web.commands import BackdatableCommand, Digest, Signature
+from services.commission.result.domain import DeliveryChannel
+from shared.web.commands import BackdatableCommand, Sha256HexDigest, Signature
 
 
 class PrepareResult(BackdatableCommand):
@@ -13,7 +13,7 @@ class PrepareResult(BackdatableCommand):
 
 
 class SignResult(BackdatableCommand):
-    papers: dict[str, Digest] = Field(description="The digest of each paper", max_length=10)
+    papers: dict[str, Sha256HexDigest] = Field(description="The digest of each paper", max_length=10)
     signature: Signature | None = None
 
 
@@ -22,4 +22,4 @@ class RegisterResult(BackdatableCommand):
 
 
 class IssueResult(BackdatableCommand):
-    channel: Channel = Field("paper", description="`paper`: handed over or posted; `cabinet`: shown there only")
+    channel: DeliveryChannel = Field("paper", description="`paper`: handed over or posted; `cabinet`: shown there only")

@@ -6,28 +6,28 @@ from datetime import datetime
 from typing import Any
 
 from services.commission.contract.documents import build_contract_document
-from services.commission.result.domain import Result
-from services.commission.result.signed_texts import COVER_LETTER, ResultTerms, build_signed_texts
+from services.commission.result.domain import ResultDocuments
+from services.commission.result.signed_texts import COVER_LETTER_DOCUMENT_CODE, ResultTerms, build_signed_texts
 from shared.case.case import Case
-from shared.documents.issuing import DocumentIssuer, StoredDocument, document_location
+from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location
 from shared.documents.published import ActDocumentSettings, load_document_settings
 from shared.documents.rendering import PdfDocument
-from shared.documents.requisites import find_requisites
+from shared.documents.requisites import find_party_official_details
 from shared.documents.values import (
-    applicant_values,
-    bilingual,
-    build_signature_line,
+    build_applicant_template_values,
+    build_signature_line_values,
     format_amount_in_words,
     format_case_date,
     format_document_date,
+    to_bilingual_text,
 )
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.display_names import get_display_names, participant_title
-from shared.procedure.kinds import APPLICANT
+from shared.procedure.display_names import get_display_names, get_participant_title
+from shared.procedure.kinds import APPLICANT_PARTY_CODE
 from shared.refusal import NotFound
 
-PROVIDER_PARTY = "provider"
+SERVICE_PROVIDER_PARTY_CODE = "provider"
 
 
 async def store_result_documents(
@@ -43,13 +43,18 @@ async def store_result_documents(
     document_settings, stored = await load_document_settings(work, case.edition.act.code), {}
     for kind in terms.papers:
         document = _build_document(case, document_settings, kind, terms, reasons, at, issuer.specimens)
-        location = document_location("result", case.application, kind, version=version_number)
-        stored[kind] = await issuer.store(work, case.person, document, location)
+        location = build_document_location("result", case.application, kind, version=version_number)
+        stored[kind] = await issuer.store_document(work, case.person, document, location)
     return stored
 
 
 def build_result_document(
-    case: Case, document_settings: ActDocumentSettings, result: Result, kind: str, signed_by: str | None, specimen: bool
+    case: Case,
+    document_settings: ActDocumentSettings,
+    result: ResultDocuments,
+    kind: str,
+    signed_by: str | None,
+    specimen: bool,
 ) -> PdfDocument:
     """Build one document of a result.
 
@@ -59,7 +64,7 @@ def build_result_document(
         raise NotFound
     terms, number = result.terms, result.numbers.get(kind)
     role = _describe_signer(case, document_settings, signed_by)["role"]
-    signed = [build_signature_line(case, signed_by, role, result.signed_at)] if result.signed_at else []
+    signed = [build_signature_line_values(case, signed_by, role, result.signed_at)] if result.signed_at else []
     reasons = result.reasons.text
     document = _build_document(
         case, document_settings, kind, terms, reasons, result.prepared_at[-1], specimen, number, signed_by, signed
@@ -80,7 +85,7 @@ def _build_document(
     signed: Sequence[dict[str, Any]] = (),
 ) -> PdfDocument:
     if kind == "contract":
-        parties = {PROVIDER_PARTY: signed_by, APPLICANT: None}
+        parties = {SERVICE_PROVIDER_PARTY_CODE: signed_by, APPLICANT_PARTY_CODE: None}
         return build_contract_document(
             case, document_settings, parties, terms.amount, terms.protocol_number, at, signed, specimen, number
         )
@@ -88,16 +93,16 @@ def _build_document(
         "number": number,
         "application": case.registered.number,
         "day": format_case_date(case, at),
-        "applicant": applicant_values(case),
+        "applicant": build_applicant_template_values(case),
         "received": format_document_date(case, case.registered.moments["receipt"]),
-        "service": bilingual(get_display_names(case.edition).service),
+        "service": to_bilingual_text(get_display_names(case.edition).service),
         "protocol": terms.protocol_number,
         "project": terms.title,
         "sum": format_amount_in_words(terms.amount),
         "decision": terms.outcome,
         "ground": None,
         "reasons": reasons,
-        "encloses": [code for code in terms.papers if code != COVER_LETTER],
+        "encloses": [code for code in terms.papers if code != COVER_LETTER_DOCUMENT_CODE],
         "signers": [_describe_signer(case, document_settings, signed_by)],
         "signed": signed,
     }
@@ -110,11 +115,11 @@ def _describe_signer(case: Case, document_settings: ActDocumentSettings, signed_
     """
     steps = case.get_steps_of_kind("sign-result") or case.get_steps_of_kind("prepare-result")
     head = (
-        find_requisites(case.edition, PROVIDER_PARTY, document_settings.requisites).signatory
+        find_party_official_details(case.edition, SERVICE_PROVIDER_PARTY_CODE, document_settings.requisites).signatory
         if steps[0].role == Role.HEAD
         else None
     )
     return {
         "name": signed_by or head,
-        "role": bilingual(participant_title(case.edition, steps[0].role)),
+        "role": to_bilingual_text(get_participant_title(case.edition, steps[0].role)),
     }

@@ -17,23 +17,23 @@ from services.commission.result.signed_texts import ResultTerms
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-Channel = Literal["paper", "cabinet"]
+DeliveryChannel = Literal["paper", "cabinet"]
 
 
-class Result(Aggregate):
+class ResultDocuments(Aggregate):
     """The result documents of one application, by document code.
 
     See annex 2 of the Karaganda 2019 act (§5.4-5.5) and of the Atyrau 2019 act (§5.5-5.7).
     """
 
-    class Prepared(Aggregate.Created):
+    class DocumentsPrepared(Aggregate.Created):
         terms: ResultTerms
         reasons: Personal
         digests: dict[str, str]
         at: datetime
         codes: dict[str, Personal] = Field(default_factory=dict)
 
-    class PreparedAnew(Aggregate.Event):
+    class DocumentsPreparedAgain(Aggregate.Event):
         """The documents were prepared again after a new protocol. Earlier signatures and register numbers are void."""
 
         terms: ResultTerms
@@ -42,23 +42,23 @@ class Result(Aggregate):
         at: datetime
         codes: dict[str, Personal] = Field(default_factory=dict)
 
-    class Signed(Aggregate.Event):
+    class DocumentsSigned(Aggregate.Event):
         by: UUID
         at: datetime
 
-    class Registered(Aggregate.Event):
+    class DocumentsRegistered(Aggregate.Event):
         numbers: dict[str, str]
         at: datetime
 
-    class Issued(Aggregate.Event):
-        channel: Channel
+    class DocumentsIssued(Aggregate.Event):
+        channel: DeliveryChannel
         at: datetime
 
     @staticmethod
     def create_id(terms: ResultTerms) -> str:
         return result_stream_id(terms.application)
 
-    @event(Prepared)
+    @event(DocumentsPrepared)
     def __init__(
         self, terms: ResultTerms, reasons: Personal, digests: dict[str, str], at: datetime, codes: dict[str, Personal]
     ) -> None:
@@ -67,31 +67,31 @@ class Result(Aggregate):
         self.signed_by: UUID | None = None
         self.signed_at: datetime | None = None
         self.numbers: dict[str, str] = {}
-        self.channel: Channel | None = None
+        self.channel: DeliveryChannel | None = None
 
     # -- rules
 
-    def prepare_anew(
+    def prepare_documents_again(
         self, terms: ResultTerms, reasons: Personal, digests: dict[str, str], at: datetime, codes: dict[str, Personal]
     ) -> None:
-        self._prepared_anew(terms, reasons, digests, at, codes)
+        self._record_documents_prepared_again(terms, reasons, digests, at, codes)
 
-    def sign(self, by: UUID, digests: dict[str, str], at: datetime) -> None:
+    def sign_documents(self, by: UUID, digests: dict[str, str], at: datetime) -> None:
         """Sign the documents with exactly these digests. Raises PapersChanged if the digests differ."""
         if digests != self.digests:
             raise PapersChanged
-        self._signed(by, at)
+        self._record_documents_signed(by, at)
 
-    def register(self, numbers: dict[str, str], at: datetime) -> None:
-        self._registered(numbers, at)
+    def register_documents(self, numbers: dict[str, str], at: datetime) -> None:
+        self._record_documents_registered(numbers, at)
 
-    def issue(self, channel: Channel, at: datetime) -> None:
-        self._issued(channel, at)
+    def issue_documents(self, channel: DeliveryChannel, at: datetime) -> None:
+        self._record_documents_issued(channel, at)
 
     # -- state
 
-    @event(PreparedAnew)
-    def _prepared_anew(
+    @event(DocumentsPreparedAgain)
+    def _record_documents_prepared_again(
         self, terms: ResultTerms, reasons: Personal, digests: dict[str, str], at: datetime, codes: dict[str, Personal]
     ) -> None:
         self.terms, self.reasons, self.digests, self.codes = terms, reasons, digests, codes
@@ -99,16 +99,16 @@ class Result(Aggregate):
         self.signed_by = self.signed_at = None
         self.numbers, self.channel = {}, None
 
-    @event(Signed)
-    def _signed(self, by: UUID, at: datetime) -> None:
+    @event(DocumentsSigned)
+    def _record_documents_signed(self, by: UUID, at: datetime) -> None:
         self.signed_by, self.signed_at = by, at
 
-    @event(Registered)
-    def _registered(self, numbers: dict[str, str], at: datetime) -> None:
+    @event(DocumentsRegistered)
+    def _record_documents_registered(self, numbers: dict[str, str], at: datetime) -> None:
         self.numbers = numbers
 
-    @event(Issued)
-    def _issued(self, channel: Channel, at: datetime) -> None:
+    @event(DocumentsIssued)
+    def _record_documents_issued(self, channel: DeliveryChannel, at: datetime) -> None:
         self.channel = channel
 
 
@@ -117,10 +117,10 @@ def result_stream_id(application: UUID) -> str:
     return f"result:{application}"
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "result.prepared": Result.Prepared,
-    "result.prepared-anew": Result.PreparedAnew,
-    "result.signed": Result.Signed,
-    "result.registered": Result.Registered,
-    "result.issued": Result.Issued,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "result.prepared": ResultDocuments.DocumentsPrepared,
+    "result.prepared-anew": ResultDocuments.DocumentsPreparedAgain,
+    "result.signed": ResultDocuments.DocumentsSigned,
+    "result.registered": ResultDocuments.DocumentsRegistered,
+    "result.issued": ResultDocuments.DocumentsIssued,
 }

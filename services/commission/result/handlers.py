@@ -4,9 +4,9 @@ from datetime import datetime
 from uuid import UUID
 
 from services.commission.result import documents
-from services.commission.result.access import load_result, require_latest_event, require_secretary
+from services.commission.result.access import load_result_documents, require_latest_event, require_secretary
 from services.commission.result.commands import IssueResult, PrepareResult, RegisterResult, SignResult
-from services.commission.result.domain import Result, result_stream_id
+from services.commission.result.domain import ResultDocuments, result_stream_id
 from services.commission.result.numbers import allocate_document_number
 from services.commission.result.signed_texts import ResultTerms, build_signed_texts, hash_texts, select_result_documents
 from shared.case.case import Case
@@ -19,76 +19,84 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext, BackdatableCommand
 
 
-async def prepare_result(
+async def prepare_result_documents(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: PrepareResult, issuer: DocumentIssuer
 ) -> str:
     """Prepare the result documents from the current protocol."""
-    at, case = await _begin_step(work, acting, application, "prepare-result", command)
-    result = await work.find(Result, result_stream_id(application))
-    decided, reasons = _get_decision_terms(case)
+    at, case = await _begin_result_document_step(work, acting, application, "prepare-result", command)
+    result = await work.find(ResultDocuments, result_stream_id(application))
+    decided, reasons = _get_decision_data_and_reasons(case)
     version_number = len(result.prepared_at) + 1 if result else 1
     stored = await documents.store_result_documents(work, issuer, case, decided, reasons.text, at, version_number)
     codes = {kind: document.code for kind, document in stored.items()}
     terms = decided.model_copy(update={"files": {kind: document.digest for kind, document in stored.items()}})
     text_digests = hash_texts(build_signed_texts(terms, None))
     if result is None:
-        result = Result(terms, reasons, text_digests, at, codes)
+        result = ResultDocuments(terms, reasons, text_digests, at, codes)
     else:
         acting.require_current_version(result)
-        result.prepare_anew(terms, reasons, text_digests, at, codes)
+        result.prepare_documents_again(terms, reasons, text_digests, at, codes)
     if not case.get_steps_of_kind("sign-result"):
-        await issuer.sign(work, case, command.signature, *build_signed_texts(terms, None).values())
-    return _save_result(work, result)
+        await issuer.verify_and_record_signature(
+            work, case, command.signature, *build_signed_texts(terms, None).values()
+        )
+    return _save_result_documents(work, result)
 
 
-async def sign_result(
+async def sign_result_documents(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: SignResult, issuer: DocumentIssuer
 ) -> str:
-    at, case = await _begin_step(work, acting, application, "sign-result", command)
-    result = await load_result(work, application)
+    at, case = await _begin_result_document_step(work, acting, application, "sign-result", command)
+    result = await load_result_documents(work, application)
     acting.require_current_version(result)
-    result.sign(acting.account, command.papers, at)
-    await issuer.sign(work, case, command.signature, *build_signed_texts(result.terms, result.reasons.text).values())
-    return _save_result(work, result)
+    result.sign_documents(acting.account, command.papers, at)
+    await issuer.verify_and_record_signature(
+        work, case, command.signature, *build_signed_texts(result.terms, result.reasons.text).values()
+    )
+    return _save_result_documents(work, result)
 
 
-async def register_result(work: UnitOfWork, acting: ActorContext, application: UUID, command: RegisterResult) -> str:
+async def register_result_documents(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: RegisterResult
+) -> str:
     """Give each result document the next number in the provider's register of outgoing documents."""
-    at, case = await _begin_step(work, acting, application, "register-result", command)
-    result = await load_result(work, application)
+    at, case = await _begin_result_document_step(work, acting, application, "register-result", command)
+    result = await load_result_documents(work, application)
     acting.require_current_version(result)
     day = at.astimezone(case.calendar.zone).date()
     provider = case.procedure.provider
     numbers = {kind: await allocate_document_number(work.store.pool, provider, day) for kind in result.digests}
-    result.register(numbers, at)
-    return _save_result(work, result)
+    result.register_documents(numbers, at)
+    return _save_result_documents(work, result)
 
 
-async def issue_result(work: UnitOfWork, acting: ActorContext, application: UUID, command: IssueResult) -> str:
-    at, _ = await _begin_step(work, acting, application, "issue", command)
-    result = await load_result(work, application)
+async def issue_result_documents(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: IssueResult
+) -> str:
+    at, _ = await _begin_result_document_step(work, acting, application, "issue", command)
+    result = await load_result_documents(work, application)
     acting.require_current_version(result)
-    result.issue(command.channel, at)
-    return _save_result(work, result)
+    result.issue_documents(command.channel, at)
+    return _save_result_documents(work, result)
 
 
-async def _begin_step(
+async def _begin_result_document_step(
     work: UnitOfWork, acting: ActorContext, application: UUID, kind: str, command: BackdatableCommand
 ) -> tuple[datetime, Case]:
     """Check that the case's step of this kind is open for the caller, and return the legal time and the case.
 
     Raises StepNotOpenYet, AlreadyDone, CaseEnded, NotYourProvider, NotYourBody or AssignedToAnother.
     """
-    at, case = command.resolve_time(work), await load_case(work, application)
+    at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(kind)
     case.require_open_step(step.code, acting.caller, at, work.now)
     if step.role == Role.SECRETARY:
         await require_secretary(work, acting.account, case)
-    await acting.act_for_step(work, case, step, at)
+    await acting.set_actor_for_step(work, case, step, at)
     return at, case
 
 
-def _get_decision_terms(case: Case) -> tuple[ResultTerms, Personal]:
+def _get_decision_data_and_reasons(case: Case) -> tuple[ResultTerms, Personal]:
     """Return the body's decision on the application as `ResultTerms`, together with its reasons."""
     decided, drawn = require_latest_event(case, ApplicationDecided), require_latest_event(case, ProtocolDrawn)
     procedure, project = case.procedure, case.registered.project
@@ -100,7 +108,7 @@ def _get_decision_terms(case: Case) -> tuple[ResultTerms, Personal]:
             "number": case.registered.number,
             "papers": select_result_documents(document_codes, decided.step.outcome),
             "outcome": decided.step.outcome,
-            "body": procedure.sitting_body.kind,
+            "body": procedure.deciding_body.kind,
             "protocol_number": drawn.number,
             "protocol_digest": drawn.digest,
             "title": case.corrected_fields.get("project.title") or project.title,
@@ -112,6 +120,6 @@ def _get_decision_terms(case: Case) -> tuple[ResultTerms, Personal]:
     return terms, decided.reasons
 
 
-def _save_result(work: UnitOfWork, result: Result) -> str:
+def _save_result_documents(work: UnitOfWork, result: ResultDocuments) -> str:
     work.save(result)
     return str(result.terms.application)

@@ -5,12 +5,12 @@ from datetime import date
 from shared.kernel.postgres.pool import DbPool
 from shared.procedure.format import Provider
 
-NEXT_NUMBER_SQL = (
+NEXT_DOCUMENT_NUMBER_SQL = (
     "insert into numbers(provider, paper, year, last) values($1, $2, $3, 1)"
     " on conflict (provider, paper, year) do update set last = numbers.last + 1 returning last"
 )
 
-OUTGOING_REGISTER = "outgoing"
+OUTGOING_DOCUMENT_REGISTER_NAME = "outgoing"
 """The name of the single register that all kinds of documents share."""
 
 
@@ -18,5 +18,5 @@ async def allocate_document_number(pool: DbPool, provider: Provider, day: date) 
     """Return the next register number, such as KRG-12/2019. Numbers in the old format (KRG/2019/extract/12) are
     unchanged.
     """
-    last = await pool.fetchval(NEXT_NUMBER_SQL, provider.code, OUTGOING_REGISTER, day.year)
+    last = await pool.fetchval(NEXT_DOCUMENT_NUMBER_SQL, provider.code, OUTGOING_DOCUMENT_REGISTER_NAME, day.year)
     return f"{provider.number_prefix}-{last}/{day.year}"

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 
-from services.commission.result.domain import Result
+from services.commission.result.domain import ResultDocuments
 from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact, StepDone
 from shared.contracts.personal import known_codes
@@ -12,23 +12,25 @@ from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish(event: DomainEvent, result: Result, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def publish_result_document_event(
+    event: DomainEvent, result: ResultDocuments, work: UnitOfWork
+) -> Iterable[tuple[str, PublicFact]]:
     if integration_event := _translate_event(event, result, work):
         yield str(result.terms.application), integration_event
 
 
-def _translate_event(event: DomainEvent, result: Result, work: UnitOfWork) -> PublicFact | None:
+def _translate_event(event: DomainEvent, result: ResultDocuments, work: UnitOfWork) -> PublicFact | None:
     match event:
-        case Result.Prepared(at=at) | Result.PreparedAnew(at=at):
+        case ResultDocuments.DocumentsPrepared(at=at) | ResultDocuments.DocumentsPreparedAgain(at=at):
             step = _build_step_data(result, "prepare-result", at, work, [result.terms.protocol_digest])
             return ResultPrepared(happened_at=at, step=step, papers=result.digests)
-        case Result.Signed(at=at):
+        case ResultDocuments.DocumentsSigned(at=at):
             step = _build_step_data(result, "sign-result", at, work, list(result.digests.values()))
             return ResultSigned(happened_at=at, step=step, papers=result.digests)
-        case Result.Registered(at=at, numbers=numbers):
+        case ResultDocuments.DocumentsRegistered(at=at, numbers=numbers):
             step = _build_step_data(result, "register-result", at, work)
             return ResultRegistered(happened_at=at, step=step, numbers=numbers)
-        case Result.Issued(at=at, channel=channel):
+        case ResultDocuments.DocumentsIssued(at=at, channel=channel):
             step = _build_step_data(result, "issue", at, work)
             papers, numbers = result.digests, result.numbers
             codes = known_codes(result.codes)
@@ -36,6 +38,10 @@ def _translate_event(event: DomainEvent, result: Result, work: UnitOfWork) -> Pu
     return None
 
 
-def _build_step_data(result: Result, kind: str, at: datetime, work: UnitOfWork, pins: Sequence[str] = ()) -> StepDone:
+def _build_step_data(
+    result: ResultDocuments, kind: str, at: datetime, work: UnitOfWork, pins: Sequence[str] = ()
+) -> StepDone:
     case = get_loaded_case(work, result.terms.application)
-    return case.build_step_done(case.get_current_step(kind).code, outcome=result.terms.outcome, at=at, pins=pins)
+    return case.build_step_completion_data(
+        case.get_current_step(kind).code, outcome=result.terms.outcome, at=at, pins=pins
+    )

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from services.commission.result.domain import Result
+from services.commission.result.domain import ResultDocuments
 from services.commission.result.signed_texts import build_signed_texts, hash_texts
 from shared.contracts.schema_names import published_as
 
@@ -33,7 +33,7 @@ class ResultShown(BaseModel):
     version: int
 
 
-def build_result_response(result: Result) -> ResultShown:
+def build_result_response(result: ResultDocuments) -> ResultShown:
     signed_texts = build_signed_texts(result.terms, result.reasons.text)
     current_digests = hash_texts(signed_texts)
     papers = [

@@ -12,8 +12,8 @@ from pydantic import BaseModel, ConfigDict
 from shared.contracts.canonical import canonical, digest_of
 from shared.contracts.common import Digest
 
-COVER_LETTER = "cover-letter"
-REFUSAL = "refusal"
+COVER_LETTER_DOCUMENT_CODE = "cover-letter"
+REFUSAL_DOCUMENT_CODE = "refusal"
 
 
 class ResultTerms(BaseModel):
@@ -46,7 +46,9 @@ def select_result_documents(document_codes: tuple[str, ...], outcome: str) -> tu
     """
     if outcome == "granted":
         return document_codes
-    return tuple(dict.fromkeys(code if code == COVER_LETTER else REFUSAL for code in document_codes))
+    return tuple(
+        dict.fromkeys(code if code == COVER_LETTER_DOCUMENT_CODE else REFUSAL_DOCUMENT_CODE for code in document_codes)
+    )
 
 
 def build_signed_texts(terms: ResultTerms, reasons: str | None) -> dict[str, str]:
@@ -55,11 +57,16 @@ def build_signed_texts(terms: ResultTerms, reasons: str | None) -> dict[str, str
     From format 2 on, each text refers to its document's file, and the reasons appear only in that file.
     """
     texts_by_document = {
-        code: canonical(_build_content(terms, code, reasons)) for code in terms.papers if code != COVER_LETTER
+        code: canonical(_build_signed_document_content(terms, code, reasons))
+        for code in terms.papers
+        if code != COVER_LETTER_DOCUMENT_CODE
     }
-    if COVER_LETTER in terms.papers:
-        texts_by_document[COVER_LETTER] = canonical(
-            {**_build_header(terms, COVER_LETTER), "encloses": hash_texts(texts_by_document)}
+    if COVER_LETTER_DOCUMENT_CODE in terms.papers:
+        texts_by_document[COVER_LETTER_DOCUMENT_CODE] = canonical(
+            {
+                **_build_signed_document_header(terms, COVER_LETTER_DOCUMENT_CODE),
+                "encloses": hash_texts(texts_by_document),
+            }
         )
     return texts_by_document
 
@@ -69,11 +76,15 @@ def hash_texts(texts_by_document: Mapping[str, str]) -> dict[str, str]:
     return {code: digest_of(text) for code, text in texts_by_document.items()}
 
 
-def _build_content(terms: ResultTerms, code: str, reasons: str | None) -> dict[str, object]:
+def _build_signed_document_content(terms: ResultTerms, code: str, reasons: str | None) -> dict[str, object]:
     decision = terms.model_dump(mode="json", exclude={"application", "number", "papers", "form", "files"})
-    return {**_build_header(terms, code), **decision, **({"reasons": reasons} if terms.form == 1 else {})}
+    return {
+        **_build_signed_document_header(terms, code),
+        **decision,
+        **({"reasons": reasons} if terms.form == 1 else {}),
+    }
 
 
-def _build_header(terms: ResultTerms, code: str) -> dict[str, object]:
+def _build_signed_document_header(terms: ResultTerms, code: str) -> dict[str, object]:
     header: dict[str, object] = {"paper": code, "application": str(terms.application), "number": terms.number}
     return header if terms.form == 1 else {**header, "file": terms.files[code]}

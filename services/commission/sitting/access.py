@@ -4,11 +4,11 @@ from collections.abc import Collection, Iterable
 from datetime import datetime
 from uuid import UUID
 
-from services.commission.body.access import load_body, require_body_access
-from services.commission.body.domain import Body
+from services.commission.body.access import load_deciding_body, require_deciding_body_access
+from services.commission.body.domain import DecidingBody
 from services.commission.entitlement.refusals import NothingProposed
 from services.commission.sitting.domain import Sitting
-from shared.case.assignment import may_act
+from shared.case.assignment import is_allowed_by_assignment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.refusals import AssignedToAnother
@@ -29,9 +29,9 @@ async def load_sitting(
     sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
     if acting:
         acting.require_current_version(sitting)
-    cases = [item.application for item in sitting.active_items if only is None or item.application in only]
-    await work.prefetch(map(str, (sitting_id, *cases)), [Body.create_id(sitting.body)])
-    await work.prepare_to_record(str(sitting_id))
+    cases = [item.application for item in sitting.active_agenda_items if only is None or item.application in only]
+    await work.prefetch(map(str, (sitting_id, *cases)), [DecidingBody.create_id(sitting.body)])
+    await work.prepare_to_record_events(str(sitting_id))
     await load_cases(work, cases)
     return sitting
 
@@ -49,43 +49,54 @@ async def load_sittings(work: UnitOfWork, ids: Iterable[UUID]) -> list[Sitting]:
     return [await work.load(Sitting, stream) for stream in streams]
 
 
-async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Caller) -> tuple[Sitting, Body]:
+async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Caller) -> tuple[Sitting, DecidingBody]:
     """Load a sitting and its body for a caller who has access today or had it on the sitting's day.
 
     Raises NotFound or NotYourBody.
     """
     sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
-    body = await load_body(work, sitting.body)
-    require_body_access(caller, body, sitting.to_local_date(work.now), sitting.to_local_date(sitting.starts_at))
+    body = await load_deciding_body(work, sitting.body)
+    require_deciding_body_access(
+        caller, body, sitting.to_local_date(work.now), sitting.to_local_date(sitting.starts_at)
+    )
     return sitting, body
 
 
-async def load_sitting_as_convener(work: UnitOfWork, sitting_id: UUID, acting: ActorContext) -> tuple[Sitting, Body]:
+async def load_sitting_as_convener(
+    work: UnitOfWork, sitting_id: UUID, acting: ActorContext
+) -> tuple[Sitting, DecidingBody]:
     """Load a sitting and its body for the official who convenes sittings at the provider. Raises NotYourProvider."""
     sitting = await load_sitting(work, sitting_id, acting)
-    body = await load_body(work, sitting.body)
+    body = await load_deciding_body(work, sitting.body)
     acting.caller.require_provider_role(sitting.terms.convener, provider=body.provider)
-    acting.act_as(work, sitting.terms.convener, provider=body.provider)
+    acting.set_actor_role(work, sitting.terms.convener, provider=body.provider)
     return sitting, body
 
 
-async def require_case_on_agenda(work: UnitOfWork, acting: ActorContext, sitting: Sitting) -> None:
+async def require_own_case_on_agenda(work: UnitOfWork, acting: ActorContext, sitting: Sitting) -> None:
     """Raise AssignedToAnother unless the caller may act on at least one application on the agenda.
 
     This stops an unrelated executor from postponing or cancelling the sitting.
     """
-    cases, role = await load_cases(work, [item.application for item in sitting.active_items]), sitting.terms.convener
-    if cases and not any([await may_act(work, acting.account, case, role, work.now) for case in cases]):
+    cases, role = (
+        await load_cases(work, [item.application for item in sitting.active_agenda_items]),
+        sitting.terms.convener,
+    )
+    if cases and not any(
+        [await is_allowed_by_assignment(work, acting.account, case, role, work.now) for case in cases]
+    ):
         raise AssignedToAnother
 
 
-async def require_may_schedule(work: UnitOfWork, acting: ActorContext, cases: Iterable[Case], at: datetime) -> None:
+async def require_may_schedule_cases(
+    work: UnitOfWork, acting: ActorContext, cases: Iterable[Case], at: datetime
+) -> None:
     """Raise AssignedToAnother unless the caller may put each of these cases on an agenda or take it off.
 
     The deputy of an absent executor may do so too.
     """
     for case in cases:
-        await acting.act_for_step(work, case, case.get_current_step("convene"), at)
+        await acting.set_actor_for_step(work, case, case.get_current_step("convene"), at)
 
 
 async def require_benefit_proposal(work: UnitOfWork, sitting: Sitting, application: UUID) -> None:
@@ -93,19 +104,19 @@ async def require_benefit_proposal(work: UnitOfWork, sitting: Sitting, applicati
 
     Without a proposal, a positive vote could not be carried out.
     """
-    if sitting.get_item(application).proposed is None and (await load_case(work, application)).procedure.gives:
+    if sitting.get_agenda_item(application).proposed is None and (await load_case(work, application)).procedure.gives:
         raise NothingProposed
 
 
 async def load_sitting_as_secretary(
     work: UnitOfWork, sitting_id: UUID, acting: ActorContext, only: Collection[UUID] | None = None
-) -> tuple[Sitting, Body]:
+) -> tuple[Sitting, DecidingBody]:
     """Load a sitting and its body for the body's current secretary. Raises NotYourBody for any other caller."""
     sitting = await load_sitting(work, sitting_id, acting, only)
-    body = await load_body(work, sitting.body)
+    body = await load_deciding_body(work, sitting.body)
     if not body.is_secretary(acting.account, sitting.to_local_date(work.now)):
         raise NotYourBody(role=Role.SECRETARY)
-    acting.act_as(work, Role.SECRETARY, provider=body.provider)
+    acting.set_actor_role(work, Role.SECRETARY, provider=body.provider)
     return sitting, body
 
 
@@ -114,5 +125,5 @@ async def load_sitting_as_participant(
 ) -> Sitting:
     """Load a sitting for a participant, and attribute the events to the first of these roles that the caller holds."""
     sitting = await load_sitting(work, sitting_id, acting, only)
-    acting.act_as(work, *roles, provider=(await load_body(work, sitting.body)).provider)
+    acting.set_actor_role(work, *roles, provider=(await load_deciding_body(work, sitting.body)).provider)
     return sitting

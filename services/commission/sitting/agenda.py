@@ -8,7 +8,7 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.commission.body.domain import Composition
-from services.commission.body.rules import SittingTerms
+from services.commission.body.rules import SittingRules
 from services.commission.sitting.refusals import (
     BodyWithoutChair,
     ItemDecided,
@@ -19,68 +19,68 @@ from services.commission.sitting.refusals import (
     SittingNotAhead,
     SittingOver,
 )
-from services.commission.sitting.state import AgendaEntry, AgendaItem, Protocol, RemovalReason, RollCall
+from services.commission.sitting.state import AgendaEntry, AgendaItem, AgendaRemovalReason, RollCall, SittingProtocol
 from shared.case.date_plausibility import require_plausible_date
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate
 
 
-class Agenda(Aggregate):
+class SittingAgenda(Aggregate):
     """The part of a sitting that is planned and announced in advance. `Meeting` and `ProtocolSigning` build on it."""
 
     is_cached = True
 
-    class Convened(Aggregate.Created):
+    class SittingConvened(Aggregate.Created):
         sitting: UUID
         body: UUID
         starts_at: datetime
         place: str
-        terms: SittingTerms
+        terms: SittingRules
         agenda: tuple[AgendaEntry, ...]
         composition: Composition
         at: datetime
 
-    class ItemAdded(Aggregate.Event):
+    class AgendaItemAdded(Aggregate.Event):
         entry: AgendaEntry
         at: datetime
 
-    class ItemTakenOff(Aggregate.Event):
+    class AgendaItemRemoved(Aggregate.Event):
         application: UUID
-        why: RemovalReason
+        why: AgendaRemovalReason
         moved_to: UUID | None
         at: datetime
 
-    class Postponed(Aggregate.Event):
+    class SittingPostponed(Aggregate.Event):
         starts_at: datetime | None
         composition: Composition
         reason: str
         at: datetime
 
-    class Cancelled(Aggregate.Event):
+    class SittingCancelled(Aggregate.Event):
         reason: str
         at: datetime
 
     class MemberJoined(Aggregate.Event):
         member: UUID
 
-    class ConvocationDelivered(Aggregate.Event):
+    class InvitationDelivered(Aggregate.Event):
         member: UUID
 
-    class ConvocationOpened(Aggregate.Event):
+    class InvitationOpened(Aggregate.Event):
         member: UUID
 
     @staticmethod
     def create_id(sitting: UUID) -> str:
         return f"sitting:{sitting}"
 
-    @event(Convened)
+    @event(SittingConvened)
     def __init__(
         self,
         sitting: UUID,
         body: UUID,
         starts_at: datetime,
         place: str,
-        terms: SittingTerms,
+        terms: SittingRules,
         agenda: tuple[AgendaEntry, ...],
         composition: Composition,
         at: datetime,
@@ -91,67 +91,69 @@ class Agenda(Aggregate):
         self.delivered_to: set[UUID] = set()
         self.read_by: set[UUID] = set()
         self.roll: RollCall | None = None
-        self.end_reason: RemovalReason | None = None
-        self.protocol: Protocol | None = None
+        self.end_reason: AgendaRemovalReason | None = None
+        self.protocol: SittingProtocol | None = None
         self.protocol_drafted_at: list[datetime] = []
 
     # -- rules
 
-    def add_item(self, entry: AgendaEntry, terms: SittingTerms, at: datetime) -> None:
+    def add_agenda_item(self, entry: AgendaEntry, terms: SittingRules, at: datetime) -> None:
         """Put another application on the agenda, before the sitting begins."""
         if entry.application in self.items and not self.items[entry.application].removal_reason:
             return
-        self._require_not_started()
+        self._require_sitting_not_started()
         if terms != self.terms:
             raise RulesDiffer
-        self._item_added(entry, at)
+        self._record_agenda_item_added(entry, at)
 
-    def take_off(self, application: UUID, why: RemovalReason, at: datetime, moved_to: UUID | None = None) -> None:
+    def remove_agenda_item(
+        self, application: UUID, why: AgendaRemovalReason, at: datetime, moved_to: UUID | None = None
+    ) -> None:
         """Take an undecided item off the agenda, for good or to another sitting; also once the sitting has begun."""
         if application in self.items and self.items[application].removal_reason == why:
             return
-        if self.get_item(application).vote_count:
+        if self.get_agenda_item(application).vote_count:
             raise ItemDecided
-        self._item_taken_off(application, why, moved_to, at)
+        self._record_agenda_item_removed(application, why, moved_to, at)
 
-    def postpone(self, starts_at: datetime | None, composition: Composition, reason: str, at: datetime) -> None:
+    def postpone_sitting(self, starts_at: datetime | None, composition: Composition, reason: str, at: datetime) -> None:
         """Move the sitting to another date, with the body's composition on that date.
 
         Without a date the agenda is emptied.
         """
         if self.end_reason == "postponed" and starts_at is None:
             return
-        self._require_not_started()
+        self._require_sitting_not_started()
         if starts_at is not None:
             validate_sitting_date(self.terms.to_local_time(starts_at), composition, at)
         if starts_at != self.starts_at:
-            self._postponed(starts_at, composition, reason, at)
+            self._record_sitting_postponed(starts_at, composition, reason, at)
 
-    def cancel(self, reason: str, at: datetime) -> None:
+    def cancel_sitting(self, reason: str, at: datetime) -> None:
         if self.end_reason != "cancelled":
-            self._require_not_started()
-            self._cancelled(reason, at)
+            self._require_sitting_not_started()
+            self._record_sitting_cancelled(reason, at)
 
     def invite_new_member(self, member: UUID) -> None:
         """Invite a member who joined the body after the sitting was convened. No step of any case is reopened."""
         if member not in self.composition.members and not self.roll and not self.end_reason:
-            self._member_joined(member)
+            self._record_member_joined(member)
 
-    def mark_convocation_delivered(self, member: UUID) -> None:
+    def mark_invitation_delivered(self, member: UUID) -> None:
         """Record that the convocation was delivered, because it appeared in the member's queue."""
-        self._require_invited(member)
+        self._require_member_invited(member)
         if member not in self.delivered_to:
-            self._convocation_delivered(member)
+            self._record_invitation_delivered(member)
 
-    def mark_convocation_read(self, member: UUID) -> None:
+    def mark_invitation_read(self, member: UUID) -> None:
         """Record that the member has read the convocation, which implies that it was delivered."""
-        self.mark_convocation_delivered(member)
+        self.mark_invitation_delivered(member)
         if member not in self.read_by:
-            self._convocation_opened(member)
+            self._record_invitation_opened(member)
 
     # -- reading
 
-    def get_item(self, application: UUID) -> AgendaItem:
+    def get_agenda_item(self, application: UUID) -> AgendaItem:
         """Return the application's agenda item. Raises NotOnAgenda if it is not, or no longer, on the agenda."""
         if application not in self.items or self.items[application].removal_reason:
             raise NotOnAgenda
@@ -159,9 +161,9 @@ class Agenda(Aggregate):
 
     def as_personal_data(self, application: UUID, text: str) -> Personal:
         """Wrap text about an application so that it is encrypted with the applicant's key. Raises NotOnAgenda."""
-        return Personal(person=self.get_item(application).person, text=text)
+        return Personal(person=self.get_agenda_item(application).person, text=text)
 
-    def get_removal_reason(self, application: UUID) -> RemovalReason | None:
+    def get_removal_reason(self, application: UUID) -> AgendaRemovalReason | None:
         """Return why the application was removed from this agenda, or None if it was not."""
         return self.items[application].removal_reason if application in self.items else None
 
@@ -173,57 +175,61 @@ class Agenda(Aggregate):
         return member in self.composition.members
 
     @property
-    def active_items(self) -> list[AgendaItem]:
+    def active_agenda_items(self) -> list[AgendaItem]:
         return [item for item in self.items.values() if not item.removal_reason]
 
-    def _require_not_started(self) -> None:
+    def _require_sitting_not_started(self) -> None:
         if self.end_reason:
             raise SittingOver
         if self.roll:
             raise RollCallHeld
 
-    def _require_invited(self, member: UUID) -> None:
+    def _require_member_invited(self, member: UUID) -> None:
         if not self.is_invited(member):
             raise NotMember
 
     # -- state
 
-    @event(ItemAdded)
-    def _item_added(self, entry: AgendaEntry, at: datetime) -> None:
+    @event(AgendaItemAdded)
+    def _record_agenda_item_added(self, entry: AgendaEntry, at: datetime) -> None:
         self.items[entry.application] = AgendaItem(entry.application, entry.person, entry.conclusion)
 
-    @event(ItemTakenOff)
-    def _item_taken_off(self, application: UUID, why: RemovalReason, moved_to: UUID | None, at: datetime) -> None:
+    @event(AgendaItemRemoved)
+    def _record_agenda_item_removed(
+        self, application: UUID, why: AgendaRemovalReason, moved_to: UUID | None, at: datetime
+    ) -> None:
         self.items[application].removal_reason = why
 
-    @event(Postponed)
-    def _postponed(self, starts_at: datetime | None, composition: Composition, reason: str, at: datetime) -> None:
+    @event(SittingPostponed)
+    def _record_sitting_postponed(
+        self, starts_at: datetime | None, composition: Composition, reason: str, at: datetime
+    ) -> None:
         if starts_at is None:
-            self._end("postponed")
+            self._end_sitting_and_clear_agenda("postponed")
         else:
             self.starts_at, self.composition = starts_at, composition
             self.delivered_to, self.read_by = set(), set()
 
-    @event(Cancelled)
-    def _cancelled(self, reason: str, at: datetime) -> None:
-        self._end("cancelled")
+    @event(SittingCancelled)
+    def _record_sitting_cancelled(self, reason: str, at: datetime) -> None:
+        self._end_sitting_and_clear_agenda("cancelled")
 
     @event(MemberJoined)
-    def _member_joined(self, member: UUID) -> None:
+    def _record_member_joined(self, member: UUID) -> None:
         members = (*self.composition.members, member)
         self.composition = self.composition.model_copy(update={"members": members})
 
-    @event(ConvocationDelivered)
-    def _convocation_delivered(self, member: UUID) -> None:
+    @event(InvitationDelivered)
+    def _record_invitation_delivered(self, member: UUID) -> None:
         self.delivered_to.add(member)
 
-    @event(ConvocationOpened)
-    def _convocation_opened(self, member: UUID) -> None:
+    @event(InvitationOpened)
+    def _record_invitation_opened(self, member: UUID) -> None:
         self.read_by.add(member)
 
-    def _end(self, why: RemovalReason) -> None:
+    def _end_sitting_and_clear_agenda(self, why: AgendaRemovalReason) -> None:
         self.end_reason = why
-        for item in self.active_items:
+        for item in self.active_agenda_items:
             item.removal_reason = why
 
 
@@ -239,7 +245,7 @@ def validate_sitting_date(starts_at: datetime, composition: Composition, at: dat
         raise BodyWithoutChair
 
 
-def get_common_terms(terms: list[SittingTerms]) -> SittingTerms:
+def get_common_sitting_rules(terms: list[SittingRules]) -> SittingRules:
     """Return the sitting terms that all applications on one agenda share. Raises RulesDiffer if they do not."""
     if any(other != terms[0] for other in terms):
         raise RulesDiffer

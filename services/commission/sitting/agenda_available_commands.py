@@ -3,17 +3,17 @@
 from collections.abc import Iterable
 from uuid import UUID
 
-from services.commission.body.access import find_body_streams
-from services.commission.body.domain import Body
-from services.commission.body.rules import get_sitting_terms
-from services.commission.projections import CONVENE_STEP, make_agenda_key, query_awaiting_sitting
+from services.commission.body.access import find_deciding_body_stream_ids
+from services.commission.body.domain import DecidingBody
+from services.commission.body.rules import get_sitting_rules
+from services.commission.projections import CONVENE_SITTING_STEP_KIND, make_agenda_key, query_cases_awaiting_sitting
 from services.commission.sitting import api
 from services.commission.sitting.access import load_sittings
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.projections import query_sittings
 from services.commission.sitting.state import AgendaItem
 from shared.calendar.reason import format_day
-from shared.case.assignment import may_act
+from shared.case.assignment import is_allowed_by_assignment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.identity.roles import Role
@@ -23,14 +23,14 @@ from shared.texts.languages import Language
 from shared.web.available_commands.offer import Offer
 
 DRY_RUN_START_TIME = "2098-01-01T10:00:00+05:00"
-MAX_TARGET_SITTINGS = 20
+MAX_SITTINGS_OFFERED_FOR_MOVE = 20
 """How many of a body's sittings are considered as targets for moving an application."""
-Choices = dict[str, str]
+ChoiceLabelsByValue = dict[str, str]
 
 
 async def offer_convene_command(work: UnitOfWork, case: Case, caller: Caller, language: Language) -> list[Offer]:
     """Return the command that convenes a sitting for this case, with other waiting cases as agenda choices."""
-    step = next(iter(case.get_steps_of_kind(CONVENE_STEP)), None)
+    step = next(iter(case.get_steps_of_kind(CONVENE_SITTING_STEP_KIND)), None)
     provider, body = case.registered.provider, case.procedure.body
     if (
         step is None
@@ -39,23 +39,35 @@ async def offer_convene_command(work: UnitOfWork, case: Case, caller: Caller, la
         or not caller.has_role(step.role, provider=provider)
     ):
         return []
-    streams = await find_body_streams(work, kind=body.kind, provider=provider)
+    streams = await find_deciding_body_stream_ids(work, kind=body.kind, provider=provider)
     bodies = {stream.removeprefix("body:"): getattr(body.title, language) for stream in streams}
     this_case = {case.subject: f"{case.registered.project.title}, {case.registered.number}"}
     agenda = this_case | await _list_waiting_cases(
-        work, caller, provider, make_agenda_key(body.kind, get_sitting_terms(case))
+        work, caller, provider, make_agenda_key(body.kind, get_sitting_rules(case))
     )
     preset_fields, choices = ({"body": next(iter(bodies))}, {}) if len(bodies) == 1 else ({}, {"body": bodies})
     example = {"starts_at": DRY_RUN_START_TIME, "agenda": [case.subject]}
     schema = {"agenda": {"type": "array", "minItems": 1, "default": [case.subject]}}
     offer = Offer(
-        "convene", api.convene, {}, preset_fields, {**choices, "agenda": agenda}, CONVENE_STEP, example, schema=schema
+        "convene",
+        api.convene_sitting,
+        {},
+        preset_fields,
+        {**choices, "agenda": agenda},
+        CONVENE_SITTING_STEP_KIND,
+        example,
+        schema=schema,
     )
     return [offer] if bodies else []
 
 
 async def offer_agenda_commands(
-    work: UnitOfWork, sitting: Sitting, body: Body, caller: Caller, items: Iterable[AgendaItem], language: Language
+    work: UnitOfWork,
+    sitting: Sitting,
+    body: DecidingBody,
+    caller: Caller,
+    items: Iterable[AgendaItem],
+    language: Language,
 ) -> list[Offer]:
     """Return the commands that change a sitting's date or agenda. Item commands are offered only for `items`."""
     if not caller.has_role(sitting.terms.convener, provider=body.provider):
@@ -65,28 +77,42 @@ async def offer_agenda_commands(
         moment = {"starts_at": {"type": "string", "format": "date-time"}}
         offers.append(
             Offer(
-                "postpone-sitting", api.postpone, path_params, schema=moment, example={"starts_at": DRY_RUN_START_TIME}
+                "postpone-sitting",
+                api.postpone_sitting,
+                path_params,
+                schema=moment,
+                example={"starts_at": DRY_RUN_START_TIME},
             )
         )
-        offers.append(Offer("cancel-sitting", api.cancel, path_params))
+        offers.append(Offer("cancel-sitting", api.cancel_sitting, path_params))
         if waiting := await _list_waiting_cases(work, caller, body.provider, make_agenda_key(body.kind, sitting.terms)):
-            offers.append(Offer("add-item", api.add_item, path_params, choices={"application": waiting}))
+            offers.append(Offer("add-item", api.add_agenda_item, path_params, choices={"application": waiting}))
     for item in [item for item in items if item.vote_count is None]:
         item_params, item_id = {**path_params, "application": item.application}, str(item.application)
         if others := await _list_other_sittings(work, sitting, language):
-            offers.append(Offer("move-item", api.move, item_params, choices={"sitting": others}, item=item_id))
-        offers.append(Offer("take-off-item", api.take_off, item_params, item=item_id))
+            offers.append(
+                Offer(
+                    "move-item",
+                    api.move_item_to_another_sitting,
+                    item_params,
+                    choices={"sitting": others},
+                    item=item_id,
+                )
+            )
+        offers.append(Offer("take-off-item", api.remove_agenda_item, item_params, item=item_id))
     return offers
 
 
-async def _list_waiting_cases(work: UnitOfWork, caller: Caller, provider: str, terms: str) -> Choices:
+async def _list_waiting_cases(work: UnitOfWork, caller: Caller, provider: str, terms: str) -> ChoiceLabelsByValue:
     """Return the cases that wait for a sitting under these terms and that the caller may put on an agenda."""
-    cases = await query_awaiting_sitting(work.store, provider, terms)
+    cases = await query_cases_awaiting_sitting(work.store, provider, terms)
     allowed_by_executor: dict[UUID | None, bool] = {None: True}
     for entry in cases:
         if entry.executor not in allowed_by_executor:
             case = await load_case(work, entry.application)
-            allowed_by_executor[entry.executor] = await may_act(work, caller.account, case, Role.EXECUTOR, work.now)
+            allowed_by_executor[entry.executor] = await is_allowed_by_assignment(
+                work, caller.account, case, Role.EXECUTOR, work.now
+            )
     return {
         str(e.application): f"{e.summary['about']}, {e.summary['number']}"
         for e in cases
@@ -94,9 +120,9 @@ async def _list_waiting_cases(work: UnitOfWork, caller: Caller, provider: str, t
     }
 
 
-async def _list_other_sittings(work: UnitOfWork, sitting: Sitting, language: Language) -> Choices:
+async def _list_other_sittings(work: UnitOfWork, sitting: Sitting, language: Language) -> ChoiceLabelsByValue:
     """Return the body's other sittings that have not begun, as choices."""
-    rows = await query_sittings(work.store.pool, body=sitting.body, after=None, limit=MAX_TARGET_SITTINGS)
+    rows = await query_sittings(work.store.pool, body=sitting.body, after=None, limit=MAX_SITTINGS_OFFERED_FOR_MOVE)
     return {
         str(other.sitting): f"{format_day(at.date(), language)}, {at:%H:%M}, {other.place}"
         for other in await load_sittings(work, [UUID(r["subject"]) for r in rows])

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from uuid import UUID
 
-from services.commission.access import PREFIX
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.sitting import api, protocol_api
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem
@@ -26,12 +26,17 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
         if account in protocol.signers and not (answer and answer.signed):
             step = None if answer else "sign-protocol"  # a member recorded as not signing may still sign
             yield Offer(
-                "sign-protocol", protocol_api.sign, path_params, digest, step_kind=step, documents_to_sign=documents
+                "sign-protocol",
+                protocol_api.sign_sitting_protocol,
+                path_params,
+                digest,
+                step_kind=step,
+                documents_to_sign=documents,
             )
         if account == protocol.approver:
             yield Offer(
                 "approve-protocol",
-                protocol_api.approve,
+                protocol_api.approve_sitting_protocol,
                 path_params,
                 digest,
                 step_kind="approve-protocol",
@@ -41,9 +46,9 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
 
 def iter_protocol_documents(sitting: Sitting) -> Iterator[tuple[str, str]]:
     """Yield the kind and URL of each document that is signed: the protocol and one annex per application."""
-    sitting_url = f"{PREFIX}/sittings/{sitting.sitting}"
+    sitting_url = f"{COMMISSION_API_PREFIX}/sittings/{sitting.sitting}"
     yield "protocol", f"{sitting_url}/protocol/paper"
-    for item in sitting.active_items:
+    for item in sitting.active_agenda_items:
         yield "protocol-annex", f"{sitting_url}/items/{item.application}/paper"
 
 
@@ -74,9 +79,11 @@ def offer_secretary_commands(
         )
         return
     for item in items:
-        yield from _offer_hearing_commands(sitting, item, names, benefit_choices.get(item.application, {}))
+        yield from _offer_discuss_and_close_vote_commands(
+            sitting, item, names, benefit_choices.get(item.application, {})
+        )
     if sitting.protocol is None:
-        yield Offer("draw-protocol", protocol_api.draw_up_protocol, path_params, step_kind="draw-protocol")
+        yield Offer("draw-protocol", protocol_api.draft_sitting_protocol, path_params, step_kind="draw-protocol")
     elif unanswered := {str(m): names[m] for m in sitting.protocol.pending_signers}:
         yield Offer(
             "record-not-signed", protocol_api.record_missing_signature, path_params, choices={"member": unanswered}
@@ -89,7 +96,7 @@ def _offer_roll_call_correction(sitting: Sitting, members: Mapping[str, str], ti
     path_params = {"sitting": sitting.sitting}
     decided = {
         str(i.application): {"title": titles[i.application], **TEXT_SCHEMA}
-        for i in sitting.active_items
+        for i in sitting.active_agenda_items
         if i.vote_count
     }
     reasons = {"reasons": {"type": "object", "properties": decided}} if decided else {}
@@ -102,11 +109,11 @@ def _offer_voting_commands(sitting: Sitting, item: AgendaItem, account: UUID) ->
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     if item.vote_count is None and account not in item.votes:
         if sitting.roll:
-            yield Offer("vote", api.vote, path_params, step_kind="decide", item=item_id)
+            yield Offer("vote", api.vote_on_agenda_item, path_params, step_kind="decide", item=item_id)
         yield Offer("recuse", api.record_recusal, {**path_params, "member": account}, item=item_id)
 
 
-def _offer_hearing_commands(
+def _offer_discuss_and_close_vote_commands(
     sitting: Sitting, item: AgendaItem, names: NamesById, benefit_choices: Mapping[str, str]
 ) -> Iterator[Offer]:
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
@@ -116,7 +123,7 @@ def _offer_hearing_commands(
         if benefit_choices and not item.votes:
             yield Offer(
                 "propose-help",
-                api.record_proposal,
+                api.record_benefit_proposal,
                 path_params,
                 choices={"what": benefit_choices},
                 step_kind="decide",
@@ -140,7 +147,7 @@ def _offer_hearing_commands(
         )
 
 
-def offer_item_corrections(sitting: Sitting, item: AgendaItem, names: NamesById) -> Iterator[Offer]:
+def offer_agenda_item_corrections(sitting: Sitting, item: AgendaItem, names: NamesById) -> Iterator[Offer]:
     """Yield the secretary's commands that correct the note, a vote or the reasons of one agenda item."""
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     if item.note:
@@ -158,4 +165,4 @@ def offer_item_corrections(sitting: Sitting, item: AgendaItem, names: NamesById)
             item=item_id,
         )
     if item.vote_count:
-        yield Offer("correct-reasons", protocol_api.correct_reasons, path_params, item=item_id)
+        yield Offer("correct-reasons", protocol_api.correct_decision_reasons, path_params, item=item_id)

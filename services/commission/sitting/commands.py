@@ -4,27 +4,34 @@ from uuid import UUID
 
 from pydantic import Field
 
-from services.commission.entitlement.commands import Count
+from services.commission.entitlement.commands import BenefitQuantity
 from services.commission.sitting.voting import Choice
-from shared.web.commands import BackdatableCommand, Command, Digest, Instant, Signature, Text
+from shared.web.commands import (
+    BackdatableCommand,
+    Command,
+    LegalDatetime,
+    NonEmptyInputText,
+    Sha256HexDigest,
+    Signature,
+)
 
 
 class ConveneSitting(BackdatableCommand):
     body: UUID
-    starts_at: Instant = Field(examples=["2019-12-10T10:00:00+06:00"])
-    place: Text = Field(examples=["Қарағанды, 3-кабинет"])
+    starts_at: LegalDatetime = Field(examples=["2019-12-10T10:00:00+06:00"])
+    place: NonEmptyInputText = Field(examples=["Қарағанды, 3-кабинет"])
     agenda: tuple[UUID, ...] = Field(
         min_length=1, max_length=200, description="Applications, in the order of the agenda"
     )
 
 
 class PostponeSitting(Command):
-    starts_at: Instant | None = Field(None, description="The new date; null empties the agenda")
-    reason: Text
+    starts_at: LegalDatetime | None = Field(None, description="The new date; null empties the agenda")
+    reason: NonEmptyInputText
 
 
 class CancelSitting(Command):
-    reason: Text
+    reason: NonEmptyInputText
 
 
 class AddItem(BackdatableCommand):
@@ -40,11 +47,11 @@ class CallRoll(BackdatableCommand):
 
 
 class Recuse(Command):
-    reason: Text
+    reason: NonEmptyInputText
 
 
 class Discuss(BackdatableCommand):
-    note: Text
+    note: NonEmptyInputText
 
 
 class ProposeHelp(Command):
@@ -53,7 +60,7 @@ class ProposeHelp(Command):
     """
 
     what: str = Field(max_length=64, examples=["hardship"])
-    count: Count | None = None
+    count: BenefitQuantity | None = None
 
 
 class Vote(Command):
@@ -61,9 +68,11 @@ class Vote(Command):
 
 
 class CloseVote(BackdatableCommand):
-    reasons: Text = Field(description="Why the grant is given or not")
+    reasons: NonEmptyInputText = Field(description="Why the grant is given or not")
     silent: tuple[UUID, ...] = Field((), max_length=1000, description="Present and not voting: counted as abstaining")
-    conclusion: Digest | None = Field(None, description="The version voted on, if a later one has arrived since")
+    conclusion: Sha256HexDigest | None = Field(
+        None, description="The version voted on, if a later one has arrived since"
+    )
 
 
 class DrawProtocol(BackdatableCommand):
@@ -71,41 +80,41 @@ class DrawProtocol(BackdatableCommand):
 
 
 class SignProtocol(BackdatableCommand):
-    digest: Digest
-    dissent: Text | None = Field(None, description="A dissenting opinion, to stand beside the signature")
+    digest: Sha256HexDigest
+    dissent: NonEmptyInputText | None = Field(None, description="A dissenting opinion, to stand beside the signature")
     signature: Signature | None = None
 
 
 class RecordNotSigned(BackdatableCommand):
     member: UUID
-    reason: Text
+    reason: NonEmptyInputText
 
 
 class ApproveProtocol(BackdatableCommand):
-    digest: Digest
+    digest: Sha256HexDigest
     signature: Signature | None = None
 
 
 class CorrectRollCall(Command):
     present: tuple[UUID, ...] = Field(max_length=1000, description="Members who were there")
-    reason: Text
-    reasons: dict[UUID, Text] = Field(
+    reason: NonEmptyInputText
+    reasons: dict[UUID, NonEmptyInputText] = Field(
         {}, description="New reasons, by application, if the correction reverses an outcome"
     )
 
 
 class CorrectNote(Command):
-    note: Text
-    reason: Text
+    note: NonEmptyInputText
+    reason: NonEmptyInputText
 
 
 class CorrectVote(Command):
     member: UUID
     choice: Choice
-    reason: Text
-    reasons: Text | None = Field(None, description="New reasons, if the correction reverses the outcome")
+    reason: NonEmptyInputText
+    reasons: NonEmptyInputText | None = Field(None, description="New reasons, if the correction reverses the outcome")
 
 
 class CorrectReasons(Command):
-    reasons: Text
-    reason: Text
+    reasons: NonEmptyInputText
+    reason: NonEmptyInputText

@@ -5,17 +5,17 @@ The executor convenes, postpones or cancels it and arranges the agenda. Members 
 
 from uuid import UUID, uuid4
 
-from services.commission.body.access import load_body
-from services.commission.body.domain import Body
-from services.commission.body.rules import get_sitting_terms
+from services.commission.body.access import load_deciding_body
+from services.commission.body.domain import DecidingBody
+from services.commission.body.rules import get_sitting_rules
 from services.commission.sitting.access import (
     load_cases,
     load_sitting,
     load_sitting_as_convener,
-    require_case_on_agenda,
-    require_may_schedule,
+    require_may_schedule_cases,
+    require_own_case_on_agenda,
 )
-from services.commission.sitting.agenda import get_common_terms, validate_sitting_date
+from services.commission.sitting.agenda import get_common_sitting_rules, validate_sitting_date
 from services.commission.sitting.commands import AddItem, CancelSitting, ConveneSitting, MoveItem, PostponeSitting
 from services.commission.sitting.conclusions import get_latest_conclusion_digest
 from services.commission.sitting.domain import Sitting
@@ -32,63 +32,63 @@ async def convene_sitting(work: UnitOfWork, acting: ActorContext, command: Conve
 
     See the Karaganda 2019 act, §5.3.
     """
-    at, sitting_id, agenda = command.resolve_time(work), uuid4(), dict.fromkeys(command.agenda)
-    await work.prefetch(map(str, (sitting_id, *agenda)), [Body.create_id(command.body)])
-    body = await load_body(work, command.body)
+    at, sitting_id, agenda = command.resolve_action_time(work), uuid4(), dict.fromkeys(command.agenda)
+    await work.prefetch(map(str, (sitting_id, *agenda)), [DecidingBody.create_id(command.body)])
+    body = await load_deciding_body(work, command.body)
     cases = await load_cases(work, agenda)
     for case in cases:
-        body.require_competence(case.procedure.sitting_body.kind, case.registered.provider)
+        body.require_matching_kind_and_provider(case.procedure.deciding_body.kind, case.registered.provider)
         case.require_open_step(case.get_current_step("convene").code, acting.caller, at, work.now)
-    terms = get_common_terms([get_sitting_terms(case) for case in cases])
-    await require_may_schedule(work, acting, cases, at)
-    composition = body.get_composition(terms.to_local_date(command.starts_at))
+    terms = get_common_sitting_rules([get_sitting_rules(case) for case in cases])
+    await require_may_schedule_cases(work, acting, cases, at)
+    composition = body.get_membership_on_day(terms.to_local_date(command.starts_at))
     validate_sitting_date(terms.to_local_time(command.starts_at), composition, at)
     entries = tuple(_build_agenda_entry(case) for case in cases)
     sitting = Sitting(sitting_id, body.body, command.starts_at, command.place, terms, entries, composition, at)
-    await work.prepare_to_record(str(sitting_id))
-    _save_with_body(work, sitting, body)
+    await work.prepare_to_record_events(str(sitting_id))
+    _save_sitting_and_deciding_body(work, sitting, body)
     return str(sitting_id)
 
 
 async def postpone_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: PostponeSitting) -> str:
     sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
-    await require_case_on_agenda(work, acting, sitting)
-    composition = body.get_composition(sitting.terms.to_local_date(command.starts_at or sitting.starts_at))
-    sitting.postpone(command.starts_at, composition, command.reason, work.now)
-    _save_with_body(work, sitting, body)
+    await require_own_case_on_agenda(work, acting, sitting)
+    composition = body.get_membership_on_day(sitting.terms.to_local_date(command.starts_at or sitting.starts_at))
+    sitting.postpone_sitting(command.starts_at, composition, command.reason, work.now)
+    _save_sitting_and_deciding_body(work, sitting, body)
     return str(sitting_id)
 
 
 async def cancel_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: CancelSitting) -> str:
     sitting, _ = await load_sitting_as_convener(work, sitting_id, acting)
-    await require_case_on_agenda(work, acting, sitting)
-    sitting.cancel(command.reason, work.now)
+    await require_own_case_on_agenda(work, acting, sitting)
+    sitting.cancel_sitting(command.reason, work.now)
     work.save(sitting)
     return str(sitting_id)
 
 
-async def add_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: AddItem) -> str:
-    at = command.resolve_time(work)
+async def add_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: AddItem) -> str:
+    at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
     case = await load_case(work, command.application)
-    body.require_competence(case.procedure.sitting_body.kind, case.registered.provider)
-    if case.application not in {item.application for item in sitting.active_items}:
+    body.require_matching_kind_and_provider(case.procedure.deciding_body.kind, case.registered.provider)
+    if case.application not in {item.application for item in sitting.active_agenda_items}:
         case.require_open_step(case.get_current_step("convene").code, acting.caller, at, work.now)
-    await require_may_schedule(work, acting, [case], at)
-    sitting.add_item(_build_agenda_entry(case), get_sitting_terms(case), at)
+    await require_may_schedule_cases(work, acting, [case], at)
+    sitting.add_agenda_item(_build_agenda_entry(case), get_sitting_rules(case), at)
     work.save(sitting)
     return str(sitting_id)
 
 
-async def take_off_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID) -> str:
+async def remove_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID) -> str:
     sitting, _ = await load_sitting_as_convener(work, sitting_id, acting)
-    await require_may_schedule(work, acting, [await load_case(work, application)], work.now)
-    sitting.take_off(application, "taken-off", work.now)
+    await require_may_schedule_cases(work, acting, [await load_case(work, application)], work.now)
+    sitting.remove_agenda_item(application, "taken-off", work.now)
     work.save(sitting)
     return str(sitting_id)
 
 
-async def move_item(
+async def move_item_to_another_sitting(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: MoveItem
 ) -> str:
     """Move an application to another sitting of the same body. Steps that depended on the first agenda reopen.
@@ -98,42 +98,42 @@ async def move_item(
     sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
     target, case = await load_sitting(work, command.sitting), await load_case(work, application)
     if sitting.get_removal_reason(application) == "moved" and application in {
-        item.application for item in target.active_items
+        item.application for item in target.active_agenda_items
     }:
         return str(command.sitting)
-    _require_movable(sitting, target, case)
-    target_body = await load_body(work, target.body)
-    target_body.require_competence(body.kind, body.provider)
-    await require_may_schedule(work, acting, [case], work.now)
-    sitting.take_off(application, "moved", work.now, moved_to=command.sitting)
-    target.add_item(_build_agenda_entry(case), get_sitting_terms(case), work.now)
+    _require_case_can_change_sitting(sitting, target, case)
+    target_body = await load_deciding_body(work, target.body)
+    target_body.require_matching_kind_and_provider(body.kind, body.provider)
+    await require_may_schedule_cases(work, acting, [case], work.now)
+    sitting.remove_agenda_item(application, "moved", work.now, moved_to=command.sitting)
+    target.add_agenda_item(_build_agenda_entry(case), get_sitting_rules(case), work.now)
     work.save(sitting)
     work.save(target)
     return str(command.sitting)
 
 
-def _require_movable(sitting: Sitting, target: Sitting, case: Case) -> None:
+def _require_case_can_change_sitting(sitting: Sitting, target: Sitting, case: Case) -> None:
     """Check that the case can be moved between these sittings. Raises NotOnAgenda, SameSitting or CaseEnded."""
-    sitting.get_item(case.application)
+    sitting.get_agenda_item(case.application)
     if target.sitting == sitting.sitting:
         raise SameSitting
-    case.require_not_ended()
+    case.require_case_not_ended()
 
 
-async def mark_convocations_delivered(work: UnitOfWork, account: UUID, sittings: list[UUID]) -> str:
+async def mark_invitations_delivered(work: UnitOfWork, account: UUID, sittings: list[UUID]) -> str:
     """Record delivery of the convocations that appeared in the member's queue, for sittings that have not begun."""
     for sitting_id in sittings:
         sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
         if sitting.is_invited(account) and not (sitting.roll or sitting.end_reason):
-            sitting.mark_convocation_delivered(account)
+            sitting.mark_invitation_delivered(account)
             work.save(sitting)
     return ""
 
 
-async def mark_convocation_read(work: UnitOfWork, account: UUID, sitting_id: UUID) -> str:
+async def mark_invitation_read(work: UnitOfWork, account: UUID, sitting_id: UUID) -> str:
     """Record that the member has opened and read the convocation to this sitting."""
     sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
-    sitting.mark_convocation_read(account)
+    sitting.mark_invitation_read(account)
     work.save(sitting)
     return str(sitting_id)
 
@@ -142,7 +142,7 @@ def _build_agenda_entry(case: Case) -> AgendaEntry:
     return AgendaEntry(application=case.application, person=case.person, conclusion=get_latest_conclusion_digest(case))
 
 
-def _save_with_body(work: UnitOfWork, sitting: Sitting, body: Body) -> None:
+def _save_sitting_and_deciding_body(work: UnitOfWork, sitting: Sitting, body: DecidingBody) -> None:
     body.set_sitting_date(sitting.sitting, sitting.terms.to_local_date(sitting.starts_at))
     work.save(sitting)
     work.save(body)

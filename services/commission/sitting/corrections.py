@@ -18,11 +18,13 @@ async def correct_roll_call(work: UnitOfWork, acting: ActorContext, sitting_id: 
     return str(sitting_id)
 
 
-async def correct_note(
+async def correct_discussion_note(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CorrectNote
 ) -> str:
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
-    sitting.correct_note(application, sitting.as_personal_data(application, command.note), command.reason, work.now)
+    sitting.correct_discussion_note(
+        application, sitting.as_personal_data(application, command.note), command.reason, work.now
+    )
     work.save(sitting)
     return str(sitting_id)
 
@@ -38,11 +40,11 @@ async def correct_vote(
     return str(sitting_id)
 
 
-async def correct_reasons(
+async def correct_decision_reasons(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CorrectReasons
 ) -> str:
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
-    sitting.correct_reasons(
+    sitting.correct_decision_reasons(
         application, sitting.as_personal_data(application, command.reasons), command.reason, work.now
     )
     work.save(sitting)

@@ -4,30 +4,30 @@ from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
 
-from services.commission.body.domain import Body, Seat
+from services.commission.body.domain import DecidingBody, Seat
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_text import PROTOCOL_FILE_KEY
-from services.commission.sitting.state import AgendaItem, Protocol, SignerAnswer
-from shared.case.benefit_texts import describe_proposal, get_benefit_definition, get_benefit_unit
+from services.commission.sitting.state import AgendaItem, SignerAnswer, SittingProtocol
+from shared.case.benefit_texts import describe_benefit_proposal, get_benefit_definition, get_benefit_unit
 from shared.case.case import Case
 from shared.contracts.commission import Proposed
-from shared.documents.issuing import DocumentIssuer, document_location
+from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
     SigningMethod,
-    applicant_values,
-    bilingual,
-    build_signature_line,
+    build_applicant_template_values,
+    build_signature_line_values,
     format_amount_in_words,
     format_case_datetime,
+    to_bilingual_text,
 )
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.vault import derive_provider_key_id
 
 
 async def store_protocol_documents(
-    work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, draft: Protocol, body: Body
+    work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, draft: SittingProtocol, body: DecidingBody
 ) -> dict[str, str]:
     """Render and store the protocol and its annexes, and return their digests (annexes by application id).
 
@@ -36,29 +36,33 @@ async def store_protocol_documents(
     cases, version_number = await load_cases(work, sitting.items.keys()), len(sitting.protocol_drafted_at) + 1
     document, location = (
         build_protocol_document(sitting, draft, body, cases, issuer.specimens),
-        document_location(PROTOCOL_FILE_KEY, sitting.sitting, version=version_number),
+        build_document_location(PROTOCOL_FILE_KEY, sitting.sitting, version=version_number),
     )
     files = {
-        PROTOCOL_FILE_KEY: (await issuer.store(work, derive_provider_key_id(body.provider), document, location)).digest
+        PROTOCOL_FILE_KEY: (
+            await issuer.store_document(work, derive_provider_key_id(body.provider), document, location)
+        ).digest
     }
-    active_ids = {item.application for item in sitting.active_items}
+    active_ids = {item.application for item in sitting.active_agenda_items}
     for case in cases:
         if case.application in active_ids:
             document = build_annex_document(sitting, draft, body, case, issuer.specimens)
-            location = document_location(PROTOCOL_FILE_KEY, sitting.sitting, case.application, version=version_number)
-            files[str(case.application)] = (await issuer.store(work, case.person, document, location)).digest
+            location = build_document_location(
+                PROTOCOL_FILE_KEY, sitting.sitting, case.application, version=version_number
+            )
+            files[str(case.application)] = (await issuer.store_document(work, case.person, document, location)).digest
     return files
 
 
 def build_protocol_document(
-    sitting: Sitting, draft: Protocol, body: Body, cases: Sequence[Case], specimen: bool
+    sitting: Sitting, draft: SittingProtocol, body: DecidingBody, cases: Sequence[Case], specimen: bool
 ) -> PdfDocument:
     """Build the printable protocol from `draft`, before or after signing. `cases` are the cases on the agenda."""
     roll, first = sitting.roll_call, cases[0]
     numbers = {case.application: case.registered.number for case in cases}
     values = {
         "number": draft.number,
-        "title": bilingual(first.procedure.sitting_body.title),
+        "title": to_bilingual_text(first.procedure.deciding_body.title),
         "place": sitting.place,
         "begun": format_case_datetime(first, roll.at),
         "members": [
@@ -66,7 +70,9 @@ def build_protocol_document(
         ],
         "presided": _get_member_name(body, sitting.get_presiding_member()),
         "secretary": _get_member_name(body, roll.composition.secretary),
-        "items": [{"number": numbers[item.application], **_describe_decision(item)} for item in sitting.active_items],
+        "items": [
+            {"number": numbers[item.application], **_describe_decision(item)} for item in sitting.active_agenda_items
+        ],
         "taken_off": [
             numbers[i.application] for i in sitting.items.values() if i.removal_reason and i.application in numbers
         ],
@@ -77,14 +83,16 @@ def build_protocol_document(
     return PdfDocument("protocol", first.edition, sitting.to_local_date(roll.at), values, specimen)
 
 
-def build_annex_document(sitting: Sitting, draft: Protocol, body: Body, case: Case, specimen: bool) -> PdfDocument:
+def build_annex_document(
+    sitting: Sitting, draft: SittingProtocol, body: DecidingBody, case: Case, specimen: bool
+) -> PdfDocument:
     """Build the protocol's annex with the discussion, votes and decision on one application."""
-    item, project = sitting.get_item(case.application), case.registered.project
+    item, project = sitting.get_agenda_item(case.application), case.registered.project
     values = {
         "number": draft.number,
-        "place_in_agenda": str([i.application for i in sitting.active_items].index(case.application) + 1),
+        "place_in_agenda": str([i.application for i in sitting.active_agenda_items].index(case.application) + 1),
         "application": case.registered.number,
-        "applicant": applicant_values(case),
+        "applicant": build_applicant_template_values(case),
         "project": case.corrected_fields.get("project.title") or project.title,
         "sum": None if item.proposed else format_amount_in_words(case.amount),
         "proposed": item.proposed and _describe_proposed_benefit(case, item.proposed),
@@ -101,18 +109,22 @@ def build_annex_document(sitting: Sitting, draft: Protocol, body: Body, case: Ca
 
 def _describe_proposed_benefit(case: Case, proposed_benefit: Proposed) -> dict[str, str]:
     definition = get_benefit_definition(case.procedure, proposed_benefit)
-    texts = describe_proposal(definition.title.by_language, get_benefit_unit(definition), proposed_benefit.count)
+    texts = describe_benefit_proposal(
+        definition.title.text_by_language, get_benefit_unit(definition), proposed_benefit.count
+    )
     return {"kk": texts["kk"], "ru": texts["ru"]}
 
 
-def _build_signature_blocks(sitting: Sitting, draft: Protocol, body: Body, case: Case) -> list[dict[str, Any]]:
+def _build_signature_blocks(
+    sitting: Sitting, draft: SittingProtocol, body: DecidingBody, case: Case
+) -> list[dict[str, Any]]:
     """Return the protocol's signature blocks in the order in which the signers answered. The approval comes last."""
     answers = dict(draft.answers)
     if draft.approver and draft.approved_at:
         answers[draft.approver] = SignerAnswer(True, draft.approved_at)
     seated = [_describe_participant(sitting, body, account) for account in answers]
     return [
-        build_signature_line(
+        build_signature_line_values(
             case,
             signer["name"],
             signer["seat"],
@@ -137,12 +149,12 @@ def _describe_decision(item: AgendaItem) -> dict[str, Any]:
     return {"decision": count.outcome, "count": [count.in_favour, count.against, count.abstained]}
 
 
-def _describe_participant(sitting: Sitting, body: Body, account: UUID) -> dict[str, str]:
+def _describe_participant(sitting: Sitting, body: DecidingBody, account: UUID) -> dict[str, str]:
     composition = sitting.roll_call.composition
     seats = {composition.secretary: Seat.SECRETARY, composition.deputy: Seat.DEPUTY, composition.chair: Seat.CHAIR}
     return {"name": _get_member_name(body, account), "seat": seats.get(account, Seat.MEMBER)}
 
 
-def _get_member_name(body: Body, account: UUID | None) -> str:
+def _get_member_name(body: DecidingBody, account: UUID | None) -> str:
     name = body.names.get(account) if account else None
     return (name and name.text) or "–"

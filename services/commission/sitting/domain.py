@@ -13,8 +13,8 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.commission.sitting.agenda import Agenda
-from services.commission.sitting.meeting import Meeting
+from services.commission.sitting.agenda import SittingAgenda
+from services.commission.sitting.meeting import SittingMeeting
 from services.commission.sitting.refusals import ItemsUndecided, NotDiscussed, ProtocolFinal, ReasonsNeeded
 from services.commission.sitting.signing import CorrectionKind, ProtocolSigning
 from services.commission.sitting.state import AgendaItem
@@ -35,7 +35,7 @@ class Sitting(ProtocolSigning):
         reason: str
         at: datetime
 
-    class NoteCorrected(Aggregate.Event):
+    class DiscussionNoteCorrected(Aggregate.Event):
         application: UUID
         note: Personal
         reason: str
@@ -52,27 +52,27 @@ class Sitting(ProtocolSigning):
         self, present: Iterable[UUID], reason: str, at: datetime, reasons: ReasonsByApplication | None = None
     ) -> None:
         """Correct who was present and count each vote again. If the quorum is lost, all decisions are void."""
-        self._require_correctable()
+        self._require_sitting_correctable()
         composition = self.roll_call.composition
-        attendees = self._order_attendees(composition, present)
+        attendees = self._sort_attendees_in_membership_order(composition, present)
         if attendees == self.roll_call.present:
             return
-        decided = [i for i in self.active_items if i.vote_count]
+        decided = [i for i in self.active_agenda_items if i.vote_count]
         silent = {i.application: self._infer_abstentions(i, attendees) for i in decided}
         counts = {i.application: self._count_votes(i, i.votes | silent[i.application], attendees) for i in decided}
         quorum = self._is_quorum_present(composition, attendees)
         if quorum:
-            self._require_reasons_for_reversals(counts, reasons or {})
+            self._require_reasons_for_reversed_decisions(counts, reasons or {})
         self._reopen_protocol("roll-call", reason, at)
-        self._roll_call_corrected(attendees, quorum, reason, at)
+        self._record_roll_call_corrected(attendees, quorum, reason, at)
         if quorum:
-            self._decide_again(counts, reasons or {}, silent)
+            self._record_recounted_decisions(counts, reasons or {}, silent)
 
-    def correct_note(self, application: UUID, note: Personal, reason: str, at: datetime) -> None:
-        self._require_correctable()
+    def correct_discussion_note(self, application: UUID, note: Personal, reason: str, at: datetime) -> None:
+        self._require_sitting_correctable()
         if self._get_discussed_item(application).note != note:
             self._reopen_protocol("note", reason, at)
-            self._note_corrected(application, note, reason)
+            self._record_discussion_note_corrected(application, note, reason)
 
     def correct_vote(
         self,
@@ -84,7 +84,7 @@ class Sitting(ProtocolSigning):
         reasons: Personal | None = None,
     ) -> None:
         """Correct a member's recorded vote. If the item is already decided, count the vote again."""
-        self._require_correctable()
+        self._require_sitting_correctable()
         item = self._get_discussed_item(application)
         self._require_may_vote(item, member, choice)
         if item.votes.get(member) == choice:
@@ -92,34 +92,36 @@ class Sitting(ProtocolSigning):
         new_reasons = {application: reasons} if reasons else {}
         votes = {**item.votes, member: choice}
         counts = {application: self._count_votes(item, votes, self.roll_call.present)} if item.vote_count else {}
-        self._require_reasons_for_reversals(counts, new_reasons)
+        self._require_reasons_for_reversed_decisions(counts, new_reasons)
         self._reopen_protocol("vote", reason, at)
-        self._vote_corrected(application, member, choice, reason)
-        self._decide_again(counts, new_reasons)
+        self._record_vote_corrected(application, member, choice, reason)
+        self._record_recounted_decisions(counts, new_reasons)
 
-    def correct_reasons(self, application: UUID, reasons: Personal, reason: str, at: datetime) -> None:
-        self._require_correctable()
+    def correct_decision_reasons(self, application: UUID, reasons: Personal, reason: str, at: datetime) -> None:
+        self._require_sitting_correctable()
         item = self._get_discussed_item(application)
         if item.vote_count is None:
             raise ItemsUndecided(undecided=1)
         if item.reasons != reasons:
             self._reopen_protocol("reasons", reason, at)
-            self._decide_again({application: item.vote_count}, {application: reasons})
+            self._record_recounted_decisions({application: item.vote_count}, {application: reasons})
 
     # -- helpers
 
-    def _require_correctable(self) -> None:
-        self._require_held()
+    def _require_sitting_correctable(self) -> None:
+        self._require_sitting_was_held()
         if self.protocol and self.protocol.is_final:
             raise ProtocolFinal
 
     def _get_discussed_item(self, application: UUID) -> AgendaItem:
-        item = self.get_item(application)
+        item = self.get_agenda_item(application)
         if item.note is None:
             raise NotDiscussed
         return item
 
-    def _require_reasons_for_reversals(self, counts: Mapping[UUID, Count], reasons: ReasonsByApplication) -> None:
+    def _require_reasons_for_reversed_decisions(
+        self, counts: Mapping[UUID, Count], reasons: ReasonsByApplication
+    ) -> None:
         reversed_items = [
             a for a, new in counts.items() if (old := self.items[a].vote_count) and old.outcome != new.outcome
         ]
@@ -128,14 +130,14 @@ class Sitting(ProtocolSigning):
 
     def _reopen_protocol(self, corrected: CorrectionKind, reason: str, at: datetime) -> None:
         if self.protocol:
-            self._protocol_reopened(corrected, reason, at)
+            self._record_protocol_reopened(corrected, reason, at)
 
     def _infer_abstentions(self, item: AgendaItem, attendees: tuple[UUID, ...]) -> dict[UUID, Choice]:
         """Return an abstention for each present member without a recorded vote, if the rules allow abstaining."""
         non_voters = [m for m in attendees if m not in item.votes and m not in item.recused]
         return dict.fromkeys(non_voters, Choice.ABSTAIN) if self.terms.rules.abstention else {}
 
-    def _decide_again(
+    def _record_recounted_decisions(
         self,
         counts: Mapping[UUID, Count],
         reasons: ReasonsByApplication,
@@ -146,46 +148,46 @@ class Sitting(ProtocolSigning):
             item_reasons, at = reasons.get(application, item.reasons), item.decided_at
             if item_reasons is not None and at is not None:
                 non_voters = tuple((silent or {}).get(application, ()))
-                self._decided(application, count, item_reasons, non_voters, at, item.conclusion)
+                self._record_agenda_item_decided(application, count, item_reasons, non_voters, at, item.conclusion)
 
     # -- state
 
     @event(RollCallCorrected)
-    def _roll_call_corrected(self, present: tuple[UUID, ...], quorum: bool, reason: str, at: datetime) -> None:
+    def _record_roll_call_corrected(self, present: tuple[UUID, ...], quorum: bool, reason: str, at: datetime) -> None:
         self.roll = replace(self.roll_call, present=present, quorum=quorum)
         if not quorum:
-            self._end("no-quorum")
+            self._end_sitting_and_clear_agenda("no-quorum")
 
-    @event(NoteCorrected)
-    def _note_corrected(self, application: UUID, note: Personal, reason: str) -> None:
+    @event(DiscussionNoteCorrected)
+    def _record_discussion_note_corrected(self, application: UUID, note: Personal, reason: str) -> None:
         self.items[application].note = note
 
     @event(VoteCorrected)
-    def _vote_corrected(self, application: UUID, member: UUID, choice: Choice, reason: str) -> None:
+    def _record_vote_corrected(self, application: UUID, member: UUID, choice: Choice, reason: str) -> None:
         self.items[application].votes[member] = choice
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "sitting.convened": Sitting.Convened,
-    "sitting.item-added": Agenda.ItemAdded,
-    "sitting.item-taken-off": Agenda.ItemTakenOff,
-    "sitting.postponed": Agenda.Postponed,
-    "sitting.cancelled": Agenda.Cancelled,
-    "sitting.member-joined": Agenda.MemberJoined,
-    "sitting.convocation-shown": Agenda.ConvocationDelivered,
-    "sitting.convocation-opened": Agenda.ConvocationOpened,
-    "sitting.roll-called": Meeting.RollCalled,
-    "sitting.recused": Meeting.Recused,
-    "sitting.discussed": Meeting.Discussed,
-    "sitting.help-proposed": Meeting.BenefitProposed,
-    "sitting.voted": Meeting.Voted,
-    "sitting.decided": Meeting.Decided,
-    "sitting.protocol-drawn": ProtocolSigning.ProtocolDrawn,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "sitting.convened": Sitting.SittingConvened,
+    "sitting.item-added": SittingAgenda.AgendaItemAdded,
+    "sitting.item-taken-off": SittingAgenda.AgendaItemRemoved,
+    "sitting.postponed": SittingAgenda.SittingPostponed,
+    "sitting.cancelled": SittingAgenda.SittingCancelled,
+    "sitting.member-joined": SittingAgenda.MemberJoined,
+    "sitting.convocation-shown": SittingAgenda.InvitationDelivered,
+    "sitting.convocation-opened": SittingAgenda.InvitationOpened,
+    "sitting.roll-called": SittingMeeting.RollCallTaken,
+    "sitting.recused": SittingMeeting.MemberRecused,
+    "sitting.discussed": SittingMeeting.AgendaItemDiscussed,
+    "sitting.help-proposed": SittingMeeting.BenefitProposed,
+    "sitting.voted": SittingMeeting.MemberVoted,
+    "sitting.decided": SittingMeeting.AgendaItemDecided,
+    "sitting.protocol-drawn": ProtocolSigning.ProtocolDrafted,
     "sitting.protocol-reopened": ProtocolSigning.ProtocolReopened,
     "sitting.protocol-signed": ProtocolSigning.ProtocolSigned,
-    "sitting.protocol-not-signed": ProtocolSigning.ProtocolNotSigned,
+    "sitting.protocol-not-signed": ProtocolSigning.MemberDidNotSignProtocol,
     "sitting.protocol-approved": ProtocolSigning.ProtocolApproved,
     "sitting.roll-call-corrected": Sitting.RollCallCorrected,
-    "sitting.note-corrected": Sitting.NoteCorrected,
+    "sitting.note-corrected": Sitting.DiscussionNoteCorrected,
     "sitting.vote-corrected": Sitting.VoteCorrected,
 }

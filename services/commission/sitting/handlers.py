@@ -4,10 +4,10 @@ from collections.abc import Collection
 from datetime import datetime
 from uuid import UUID
 
-from services.commission.access import SEATED_ROLES
-from services.commission.body.access import load_body
+from services.commission.access import SITTING_PARTICIPANT_ROLES
+from services.commission.body.access import load_deciding_body
 from services.commission.contract.handlers import draft_contract
-from services.commission.entitlement.calculation import validate_proposal
+from services.commission.entitlement.calculation import validate_benefit_proposal
 from services.commission.sitting import documents
 from services.commission.sitting.access import (
     load_cases,
@@ -40,38 +40,42 @@ from shared.kernel.store.vault import derive_provider_key_id
 from shared.web.commands import ActorContext
 
 
-async def call_roll(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: CallRoll) -> str:
-    at = command.resolve_time(work)
+async def record_roll_call(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: CallRoll) -> str:
+    at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting)
-    sitting.call_roll(command.present, body.get_composition(sitting.terms.to_local_date(at)), at)
+    sitting.take_roll_call(command.present, body.get_membership_on_day(sitting.terms.to_local_date(at)), at)
     work.save(sitting)
     return str(sitting_id)
 
 
-async def recuse(
+async def record_member_recusal(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, member: UUID, command: Recuse
 ) -> str:
     """Record a member's recusal from an item. The member does this, or the secretary at the member's request."""
     if member == acting.account:
-        sitting = await load_sitting_as_participant(work, sitting_id, acting, *SEATED_ROLES, only=[application])
+        sitting = await load_sitting_as_participant(
+            work, sitting_id, acting, *SITTING_PARTICIPANT_ROLES, only=[application]
+        )
     else:
         sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     await work.load_person_keys([member])
-    sitting.recuse(application, member, Personal(person=member, text=command.reason))
+    sitting.recuse_member(application, member, Personal(person=member, text=command.reason))
     work.save(sitting)
     return str(sitting_id)
 
 
-async def discuss(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: Discuss) -> str:
-    at = command.resolve_time(work)
+async def record_agenda_item_discussion(
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: Discuss
+) -> str:
+    at = command.resolve_action_time(work)
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     note = sitting.as_personal_data(application, command.note)
-    sitting.discuss(application, note, at, get_latest_conclusion_digest(await load_case(work, application)))
+    sitting.discuss_agenda_item(application, note, at, get_latest_conclusion_digest(await load_case(work, application)))
     await _check_cases_and_save(work, sitting, "sit", at, [application])
     return str(sitting_id)
 
 
-async def propose_help(
+async def propose_benefit(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: ProposeHelp
 ) -> str:
     """Record the benefit on which the body will vote.
@@ -81,15 +85,19 @@ async def propose_help(
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     if (gives := (await load_case(work, application)).procedure.gives) is None:
         raise NoSuchStep
-    sitting.propose_benefit(application, validate_proposal(gives, command.what, command.count))
+    sitting.propose_benefit(application, validate_benefit_proposal(gives, command.what, command.count))
     work.save(sitting)
     return str(sitting_id)
 
 
-async def vote(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: Vote) -> str:
-    sitting = await load_sitting_as_participant(work, sitting_id, acting, *SEATED_ROLES, only=[application])
+async def vote_on_agenda_item(
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: Vote
+) -> str:
+    sitting = await load_sitting_as_participant(
+        work, sitting_id, acting, *SITTING_PARTICIPANT_ROLES, only=[application]
+    )
     await require_benefit_proposal(work, sitting, application)
-    sitting.vote(application, acting.account, command.choice)
+    sitting.cast_vote(application, acting.account, command.choice)
     work.save(sitting)
     return str(sitting_id)
 
@@ -97,7 +105,7 @@ async def vote(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, applica
 async def close_vote(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CloseVote
 ) -> str:
-    at = command.resolve_time(work)
+    at = command.resolve_action_time(work)
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     await require_benefit_proposal(work, sitting, application)
     reasons = sitting.as_personal_data(application, command.reasons)
@@ -110,7 +118,7 @@ async def close_vote(
 async def draft_protocol(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: DrawProtocol, issuer: DocumentIssuer
 ) -> str:
-    at = command.resolve_time(work)
+    at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting, only=())
     protocol = sitting.prepare_protocol(body.sittings[sitting_id].number)
     if sitting.protocol is None:
@@ -124,24 +132,24 @@ async def draft_protocol(
 async def sign_protocol(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: SignProtocol, issuer: DocumentIssuer
 ) -> str:
-    at = command.resolve_time(work)
-    sitting = await load_sitting_as_participant(work, sitting_id, acting, *SEATED_ROLES, only=())
+    at = command.resolve_action_time(work)
+    sitting = await load_sitting_as_participant(work, sitting_id, acting, *SITTING_PARTICIPANT_ROLES, only=())
     await work.load_person_keys([acting.account])
     dissent = Personal(person=acting.account, text=command.dissent) if command.dissent else None
-    sitting.sign(acting.account, command.digest, at, dissent)
+    sitting.sign_protocol(acting.account, command.digest, at, dissent)
     await _record_digital_signature(work, issuer, sitting, command.signature, command.dissent)
     await _check_cases_and_save(work, sitting, "sign-protocol", at)
     await _draft_contracts(work, issuer, sitting, at)
     return str(sitting_id)
 
 
-async def record_not_signed(
+async def record_member_did_not_sign(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: RecordNotSigned, issuer: DocumentIssuer
 ) -> str:
-    at = command.resolve_time(work)
+    at = command.resolve_action_time(work)
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, only=())
     await work.load_person_keys([command.member])
-    sitting.record_not_signed(command.member, Personal(person=command.member, text=command.reason), at)
+    sitting.record_member_did_not_sign(command.member, Personal(person=command.member, text=command.reason), at)
     await _check_cases_and_save(work, sitting, "sign-protocol", at)
     await _draft_contracts(work, issuer, sitting, at)
     return str(sitting_id)
@@ -154,9 +162,11 @@ async def approve_protocol(
 
     See the Karaganda 2019 act, §5.6 and §5.8.
     """
-    at = command.resolve_time(work)
-    sitting = await load_sitting_as_participant(work, sitting_id, acting, Role.CHAIR, *SEATED_ROLES, only=())
-    sitting.approve(acting.account, command.digest, at)
+    at = command.resolve_action_time(work)
+    sitting = await load_sitting_as_participant(
+        work, sitting_id, acting, Role.CHAIR, *SITTING_PARTICIPANT_ROLES, only=()
+    )
+    sitting.approve_protocol(acting.account, command.digest, at)
     await _record_digital_signature(work, issuer, sitting, command.signature)
     await _check_cases_and_save(work, sitting, "approve-protocol", at)
     await _draft_contracts(work, issuer, sitting, at)
@@ -170,9 +180,9 @@ async def _record_digital_signature(
 
     Members sign personally but in an official role, so the proof is kept under the provider's key.
     """
-    if sitting.pending_events and issuer.pen.uses_certificate(signature):
-        office = derive_provider_key_id((await load_body(work, sitting.body)).provider)
-        await issuer.pen.sign(
+    if sitting.pending_events and issuer.pen.requires_certificate_signature(signature):
+        office = derive_provider_key_id((await load_deciding_body(work, sitting.body)).provider)
+        await issuer.pen.verify_and_store_signature(
             work, signature, office, build_protocol_text(sitting, sitting.drafted_protocol), dissent=dissent
         )
 
@@ -182,7 +192,7 @@ async def _draft_contracts(work: UnitOfWork, issuer: DocumentIssuer, sitting: Si
     if sitting.drafted_protocol.is_final:
         granted = [
             item.application
-            for item in sitting.active_items
+            for item in sitting.active_agenda_items
             if item.vote_count and item.vote_count.outcome == "granted"
         ]
         for case in await load_cases(work, granted):
@@ -200,7 +210,7 @@ async def _check_cases_and_save(
     kind. Whether the step is open is checked later, when its integration event is built.
     """
     if sitting.pending_events:
-        for case in await load_cases(work, applications or [item.application for item in sitting.active_items]):
-            case.require_not_ended()
-            case.check_legal_time(at, work.now, case.get_current_step(kind).code)
+        for case in await load_cases(work, applications or [item.application for item in sitting.active_agenda_items]):
+            case.require_case_not_ended()
+            case.check_stated_step_time(at, work.now, case.get_current_step(kind).code)
     work.save(sitting)

@@ -5,22 +5,22 @@ from uuid import UUID
 
 from fastapi import WebSocket
 
-from services.commission.access import VIEWER_ROLES
+from services.commission.access import SITTING_VIEWER_ROLES
 from services.commission.projections import query_docket_entries
 from services.commission.sitting.access import load_sitting_for_reader
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.schemas import SittingShown, build_sitting_response
 from shared.identity.tokens import Caller
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store import access_log
 from shared.texts.languages import Language
 from shared.web.access import require_any_role
-from shared.web.live_socket import Hello, Quiet, Renewed, stream_changes
+from shared.web.live_socket import Hello, Quiet, Renewed, stream_changes_over_websocket
 
 MIN_UPDATE_INTERVAL_SECONDS = 0.2
 """The minimum time between live updates. It is short because about a dozen viewers wait for each other's votes."""
 STREAM_VERSION_SQL = "select max(version) from events where stream = $1"
-MESSAGES = (Hello, Renewed, SittingShown, Quiet)
+WEBSOCKET_MESSAGE_TYPES = (Hello, Renewed, SittingShown, Quiet)
 
 
 @dataclass(slots=True)
@@ -31,7 +31,7 @@ class SittingWatcher:
     client.
     """
 
-    node: Node
+    node: ServiceNode
     sitting: UUID
     caller: Caller
     language: Language
@@ -43,18 +43,18 @@ class SittingWatcher:
 
         Raises WrongRole, NotFound or NotYourBody.
         """
-        require_any_role(caller, VIEWER_ROLES)
-        await load_sitting_for_reader(await self.node.begin_work(), self.sitting, caller)
+        require_any_role(caller, SITTING_VIEWER_ROLES)
+        await load_sitting_for_reader(await self.node.begin_unit_of_work(), self.sitting, caller)
         self.caller = caller
 
-    async def poll_state(self) -> str | None:
+    async def poll_sitting_update(self) -> str | None:
         version = await self.node.store.pool.fetchval(STREAM_VERSION_SQL, Sitting.create_id(self.sitting))
         if version == self.version:
             return None
-        work = await self.node.begin_work()
+        work = await self.node.begin_unit_of_work()
         sitting, body = await load_sitting_for_reader(work, self.sitting, self.caller)
         if new_applications := sitting.items.keys() - self.logged_applications:
-            await access_log.record_access(
+            await access_log.record_personal_data_access(
                 work.store.pool, self.caller.account, new_applications, "WEBSOCKET /sittings/{sitting}/live"
             )
             self.logged_applications |= new_applications
@@ -66,9 +66,9 @@ class SittingWatcher:
 
 
 async def serve_live_sitting(websocket: WebSocket, sitting: UUID) -> None:
-    node: Node = websocket.app.state.node
+    node: ServiceNode = websocket.app.state.node
 
     def create_watcher(hello: Hello, caller: Caller) -> SittingWatcher:
         return SittingWatcher(node, sitting, caller, hello.language or caller.language)
 
-    await stream_changes(websocket, node.store, Hello, create_watcher, MIN_UPDATE_INTERVAL_SECONDS)
+    await stream_changes_over_websocket(websocket, node.store, Hello, create_watcher, MIN_UPDATE_INTERVAL_SECONDS)

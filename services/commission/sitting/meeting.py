@@ -8,7 +8,7 @@ from eventsourcing.domain import event
 
 from services.commission.body.domain import Composition
 from services.commission.entitlement.refusals import ProposedBefore
-from services.commission.sitting.agenda import Agenda
+from services.commission.sitting.agenda import SittingAgenda
 from services.commission.sitting.refusals import (
     AbstentionNotAllowed,
     BeforeRollCall,
@@ -35,21 +35,21 @@ from shared.kernel.commands.aggregate import Aggregate
 from shared.refusal import Refused
 
 
-class Meeting(Agenda):
+class SittingMeeting(SittingAgenda):
     """The part of a sitting that covers the meeting itself, up to the decision on each agenda item."""
 
-    class RollCalled(Aggregate.Event):
+    class RollCallTaken(Aggregate.Event):
         composition: Composition
         present: tuple[UUID, ...]
         quorum: bool
         at: datetime
 
-    class Recused(Aggregate.Event):
+    class MemberRecused(Aggregate.Event):
         application: UUID
         member: UUID
         reason: Personal
 
-    class Discussed(Aggregate.Event):
+    class AgendaItemDiscussed(Aggregate.Event):
         """An item was discussed.
 
         `conclusion` is the digest of the expert conclusion that the body saw and will vote on.
@@ -66,12 +66,12 @@ class Meeting(Agenda):
         application: UUID
         gives: Proposed
 
-    class Voted(Aggregate.Event):
+    class MemberVoted(Aggregate.Event):
         application: UUID
         member: UUID
         choice: Choice
 
-    class Decided(Aggregate.Event):
+    class AgendaItemDecided(Aggregate.Event):
         """The vote on an item was closed and counted.
 
         `silent` lists present members who did not vote; they count as abstaining. `conclusion` is the digest of the
@@ -87,34 +87,36 @@ class Meeting(Agenda):
 
     # -- rules
 
-    def call_roll(self, present: Iterable[UUID], composition: Composition, at: datetime) -> None:
+    def take_roll_call(self, present: Iterable[UUID], composition: Composition, at: datetime) -> None:
         """Record which of that day's members are present. Without a quorum, all items leave the agenda."""
-        attendees = self._order_attendees(composition, present)
+        attendees = self._sort_attendees_in_membership_order(composition, present)
         if self.roll and self.roll.present == attendees:
             return
-        self._require_not_started()
+        self._require_sitting_not_started()
         if at < self.starts_at:
             raise SittingNotBegun(starts_at=self.terms.to_local_time(self.starts_at))
         if composition.chair is None:
             raise BodyWithoutChair
-        self._roll_called(composition, attendees, self._is_quorum_present(composition, attendees), at)
+        self._record_roll_call_taken(composition, attendees, self._is_quorum_present(composition, attendees), at)
 
-    def recuse(self, application: UUID, member: UUID, reason: Personal) -> None:
+    def recuse_member(self, application: UUID, member: UUID, reason: Personal) -> None:
         """Exclude a member from an item. This must happen before the decision and before the member votes on it."""
         item = self._get_undecided_item(application)
         self._require_member(member)
         if member in item.votes:
             raise VotedAlready
         if member not in item.recused:
-            self._recused(application, member, reason)
+            self._record_member_recused(application, member, reason)
 
-    def discuss(self, application: UUID, note: Personal, at: datetime, conclusion: str | None = None) -> None:
+    def discuss_agenda_item(
+        self, application: UUID, note: Personal, at: datetime, conclusion: str | None = None
+    ) -> None:
         """Record the discussion of an item, with a note and the current expert conclusion. Requires a quorum."""
-        item = self._get_item_with_quorum(application)
+        item = self._get_agenda_item_with_quorum(application)
         if at < self.roll_call.at:
             raise BeforeRollCall(at=self.terms.to_local_time(self.roll_call.at))
         if item.note is None:
-            self._discussed(application, note, at, conclusion)
+            self._record_agenda_item_discussed(application, note, at, conclusion)
 
     def propose_benefit(self, application: UUID, gives: Proposed) -> None:
         """Set the benefit on which the body votes. It can be changed until the first vote is cast."""
@@ -123,16 +125,16 @@ class Meeting(Agenda):
             return
         if item.votes:
             raise ProposedBefore
-        self._benefit_proposed(application, gives)
+        self._record_benefit_proposed(application, gives)
 
-    def vote(self, application: UUID, member: UUID, choice: Choice) -> None:
+    def cast_vote(self, application: UUID, member: UUID, choice: Choice) -> None:
         """Record the open vote of a member who is present and not recused. Repeating the same vote changes nothing."""
-        item = self._get_item_with_quorum(application)
+        item = self._get_agenda_item_with_quorum(application)
         self._require_may_vote(item, member, choice)
         if item.votes.get(member, choice) != choice:
             raise VotedAlready
         if member not in item.votes:
-            self._voted(application, member, choice)
+            self._record_member_voted(application, member, choice)
 
     def close_vote(
         self,
@@ -149,7 +151,7 @@ class Meeting(Agenda):
         expert conclusion that the body saw during the discussion. If a later one has arrived since, `conclusion` must
         name the one that the body saw.
         """
-        item = self._get_item_with_quorum(application)
+        item = self._get_agenda_item_with_quorum(application)
         if item.note is None:
             raise NotDiscussed
         if (conclusion or latest_conclusion) != item.conclusion:
@@ -164,7 +166,7 @@ class Meeting(Agenda):
             raise AbstentionNotAllowed
         votes = {**item.votes, **dict.fromkeys(non_voters, Choice.ABSTAIN)}
         count = self._count_votes(item, votes, self.roll_call.present)
-        self._decided(application, count, reasons, non_voters, at, item.conclusion)
+        self._record_agenda_item_decided(application, count, reasons, non_voters, at, item.conclusion)
 
     # -- reading
 
@@ -176,9 +178,9 @@ class Meeting(Agenda):
         return self.roll
 
     @property
-    def current_items(self) -> list[AgendaItem]:
+    def current_agenda_items(self) -> list[AgendaItem]:
         """The agenda items with an open vote, followed by the next item to be discussed."""
-        undecided = [item for item in self.active_items if not item.vote_count]
+        undecided = [item for item in self.active_agenda_items if not item.vote_count]
         return [*(i for i in undecided if i.note), *[i for i in undecided if not i.note][:1]]
 
     def list_voters(self, item: AgendaItem) -> list[UUID]:
@@ -188,7 +190,7 @@ class Meeting(Agenda):
     def is_awaiting_vote(self, item: AgendaItem, member: UUID) -> bool:
         """Return whether the vote on the item is open and this member still has to vote."""
         try:
-            self._require_may_vote(self._get_item_with_quorum(item.application), member, Choice.FOR)
+            self._require_may_vote(self._get_agenda_item_with_quorum(item.application), member, Choice.FOR)
         except Refused:
             return False
         return member not in item.votes
@@ -207,7 +209,9 @@ class Meeting(Agenda):
         if member not in composition.members:
             raise NotMember
 
-    def _order_attendees(self, composition: Composition, present: Iterable[UUID]) -> tuple[UUID, ...]:
+    def _sort_attendees_in_membership_order(
+        self, composition: Composition, present: Iterable[UUID]
+    ) -> tuple[UUID, ...]:
         """Return the present members in membership order. Raises NotMember if one of them is not a member."""
         present_set = set(present)
         if not present_set <= set(composition.members):
@@ -218,12 +222,12 @@ class Meeting(Agenda):
         return has_quorum(self.terms.rules, len(composition.members), len(present))
 
     def _get_undecided_item(self, application: UUID) -> AgendaItem:
-        item = self.get_item(application)
+        item = self.get_agenda_item(application)
         if item.vote_count:
             raise ItemDecided
         return item
 
-    def _get_item_with_quorum(self, application: UUID) -> AgendaItem:
+    def _get_agenda_item_with_quorum(self, application: UUID) -> AgendaItem:
         """Return the undecided item, or raise NoQuorum if too few members take part in it."""
         if self.end_reason:
             raise SittingOver
@@ -252,32 +256,36 @@ class Meeting(Agenda):
 
     # -- state
 
-    @event(RollCalled)
-    def _roll_called(self, composition: Composition, present: tuple[UUID, ...], quorum: bool, at: datetime) -> None:
+    @event(RollCallTaken)
+    def _record_roll_call_taken(
+        self, composition: Composition, present: tuple[UUID, ...], quorum: bool, at: datetime
+    ) -> None:
         self.roll = RollCall(composition, present, quorum, at)
         if not quorum:
-            self._end("no-quorum")
+            self._end_sitting_and_clear_agenda("no-quorum")
 
-    @event(Recused)
-    def _recused(self, application: UUID, member: UUID, reason: Personal) -> None:
+    @event(MemberRecused)
+    def _record_member_recused(self, application: UUID, member: UUID, reason: Personal) -> None:
         self.items[application].recused[member] = reason
 
-    @event(Discussed)
-    def _discussed(self, application: UUID, note: Personal, at: datetime, conclusion: str | None) -> None:
+    @event(AgendaItemDiscussed)
+    def _record_agenda_item_discussed(
+        self, application: UUID, note: Personal, at: datetime, conclusion: str | None
+    ) -> None:
         item = self.items[application]
         item.note, item.discussed_at = note, at
         item.conclusion = conclusion or item.conclusion
 
     @event(BenefitProposed)
-    def _benefit_proposed(self, application: UUID, gives: Proposed) -> None:
+    def _record_benefit_proposed(self, application: UUID, gives: Proposed) -> None:
         self.items[application].proposed = gives
 
-    @event(Voted)
-    def _voted(self, application: UUID, member: UUID, choice: Choice) -> None:
+    @event(MemberVoted)
+    def _record_member_voted(self, application: UUID, member: UUID, choice: Choice) -> None:
         self.items[application].votes[member] = choice
 
-    @event(Decided)
-    def _decided(
+    @event(AgendaItemDecided)
+    def _record_agenda_item_decided(
         self,
         application: UUID,
         count: Count,

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from shared.contracts.commission import SittingScheduled
 from shared.kernel.postgres.pool import DbPool
-from shared.kernel.projections.projection import Projection, prepare_nothing
+from shared.kernel.projections.projection import Projection, load_no_projection_context
 from shared.kernel.store.event_store import EventRow
 
 CREATE_TABLE_SQL = """create table {table}(
@@ -20,16 +20,18 @@ LIST_SITTINGS_SQL = (
 )
 
 
-def is_relevant_event(row: EventRow) -> bool:
+def is_sitting_scheduled_event(row: EventRow) -> bool:
     return row.type == SittingScheduled.name()
 
 
 def project_sitting(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
-    scheduled = [SittingScheduled.model_validate_json(r.data) for r in rows if is_relevant_event(r)]
+    scheduled = [SittingScheduled.model_validate_json(r.data) for r in rows if is_sitting_scheduled_event(r)]
     return [s.model_dump(include={"body", "starts_at", "members"}) | {"subject": subject} for s in scheduled[-1:]]
 
 
-SITTINGS_PROJECTION = Projection("sittings", CREATE_TABLE_SQL, is_relevant_event, prepare_nothing, project_sitting)
+SITTINGS_PROJECTION = Projection(
+    "sittings", CREATE_TABLE_SQL, is_sitting_scheduled_event, load_no_projection_context, project_sitting
+)
 
 
 async def query_sittings(

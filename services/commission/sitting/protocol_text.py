@@ -8,27 +8,27 @@ from collections.abc import Callable
 from typing import Any
 from uuid import UUID
 
-from services.commission.sitting.meeting import Meeting
-from services.commission.sitting.state import AgendaItem, Protocol
+from services.commission.sitting.meeting import SittingMeeting
+from services.commission.sitting.state import AgendaItem, SittingProtocol
 from shared.contracts.canonical import canonical
 from shared.contracts.common import instant
 from shared.contracts.personal import Personal
 
 
-def build_protocol_text(meeting: Meeting, protocol: Protocol) -> str:
+def build_protocol_text(meeting: SittingMeeting, protocol: SittingProtocol) -> str:
     """Return the canonical JSON that is signed. It contains account ids instead of names."""
-    return canonical(PROTOCOL_FORMATS[protocol.form](meeting, protocol))
+    return canonical(PROTOCOL_BUILDERS_BY_FORMAT[protocol.form](meeting, protocol))
 
 
-def build_protocol_content(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
+def build_protocol_content(meeting: SittingMeeting, protocol: SittingProtocol) -> dict[str, Any]:
     """Return the protocol's full content, including the reasons for each decision (Karaganda 2019 act, §5.5).
 
     The reasons are included whether the signed text or its annexes hold them.
     """
-    return PROTOCOL_FORMATS[min(protocol.form, 2)](meeting, protocol)
+    return PROTOCOL_BUILDERS_BY_FORMAT[min(protocol.form, 2)](meeting, protocol)
 
 
-def _build_format_1(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
+def _build_protocol_content_v1(meeting: SittingMeeting, protocol: SittingProtocol) -> dict[str, Any]:
     roll = meeting.roll_call
     return {
         "number": protocol.number,
@@ -41,22 +41,22 @@ def _build_format_1(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
         "present": [str(m) for m in roll.present],
         "presided_by": _serialize_account(meeting.get_presiding_member()),
         "secretary": _serialize_account(roll.composition.secretary),
-        "decided": [_serialize_decision(meeting, item) for item in meeting.active_items],
+        "decided": [_serialize_decision(meeting, item) for item in meeting.active_agenda_items],
         "taken_off": [str(i.application) for i in meeting.items.values() if i.removal_reason],
     }
 
 
-def _serialize_decision(meeting: Meeting, item: AgendaItem) -> dict[str, Any]:
+def _serialize_decision(meeting: SittingMeeting, item: AgendaItem) -> dict[str, Any]:
     voters = meeting.list_voters(item)
     return {
         "application": str(item.application),
         "discussed_at": instant(item.discussed_at) if item.discussed_at else None,
-        "note": _get_text(item.note),
-        "recused": {str(m): _get_text(reason) for m, reason in item.recused.items()},
+        "note": _get_personal_text(item.note),
+        "recused": {str(m): _get_personal_text(reason) for m, reason in item.recused.items()},
         "votes": {str(m): choice.value for m, choice in item.votes.items() if m in voters},
         "count": item.vote_count.model_dump(mode="json") if item.vote_count else None,
         "presided_by": _serialize_account(meeting.get_presiding_member(item)),
-        "reasons": _get_text(item.reasons),
+        "reasons": _get_personal_text(item.reasons),
         "decided_at": instant(item.decided_at) if item.decided_at else None,
     }
 
@@ -65,21 +65,23 @@ def _serialize_account(account: UUID | None) -> str | None:
     return str(account) if account else None
 
 
-def _get_text(value: Personal | None) -> str | None:
+def _get_personal_text(value: Personal | None) -> str | None:
     return value.text if value else None
 
 
-def _build_format_2(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
+def _build_protocol_content_v2(meeting: SittingMeeting, protocol: SittingProtocol) -> dict[str, Any]:
     """Build protocol format 2, which adds to each decision the expert conclusion that the body saw."""
-    decided = [{**_serialize_decision(meeting, item), "conclusion": item.conclusion} for item in meeting.active_items]
-    return {**_build_format_1(meeting, protocol), "decided": decided}
+    decided = [
+        {**_serialize_decision(meeting, item), "conclusion": item.conclusion} for item in meeting.active_agenda_items
+    ]
+    return {**_build_protocol_content_v1(meeting, protocol), "decided": decided}
 
 
-def _build_format_3(meeting: Meeting, protocol: Protocol) -> dict[str, Any]:
+def _build_protocol_content_v3(meeting: SittingMeeting, protocol: SittingProtocol) -> dict[str, Any]:
     """Build protocol format 3, which replaces personal texts with document digests, so that it stays intact after an
     erasure.
     """
-    format_2 = _build_format_2(meeting, protocol)
+    format_2 = _build_protocol_content_v2(meeting, protocol)
     decided = [
         _strip_personal_texts(decision, protocol.files[decision["application"]]) for decision in format_2["decided"]
     ]
@@ -93,9 +95,9 @@ def _strip_personal_texts(decision: dict[str, Any], annex: str) -> dict[str, Any
 
 PROTOCOL_FILE_KEY = "protocol"
 """The key of the protocol's own document in `Protocol.files`; the other keys are those of its annexes."""
-PROTOCOL_FORMATS: dict[int, Callable[[Meeting, Protocol], dict[str, Any]]] = {
-    1: _build_format_1,
-    2: _build_format_2,
-    3: _build_format_3,
+PROTOCOL_BUILDERS_BY_FORMAT: dict[int, Callable[[SittingMeeting, SittingProtocol], dict[str, Any]]] = {
+    1: _build_protocol_content_v1,
+    2: _build_protocol_content_v2,
+    3: _build_protocol_content_v3,
 }
-LATEST_PROTOCOL_FORMAT = max(PROTOCOL_FORMATS)
+LATEST_PROTOCOL_FORMAT = max(PROTOCOL_BUILDERS_BY_FORMAT)

@@ -3,12 +3,12 @@
 from collections.abc import Iterable, Iterator
 from datetime import datetime
 
-from services.commission.sitting.agenda import Agenda
+from services.commission.sitting.agenda import SittingAgenda
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.meeting import Meeting
+from services.commission.sitting.meeting import SittingMeeting
 from services.commission.sitting.signing import ProtocolSigning
 from services.commission.sitting.state import AgendaItem
-from services.commission.steps import complete_or_restate_step, undo_step
+from services.commission.steps import build_new_or_repeated_step_completion, build_step_undo_data
 from shared.case.case import Case
 from shared.case.loading import get_loaded_case
 from shared.contracts.commission import (
@@ -28,30 +28,36 @@ from shared.contracts.common import PublicFact
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-EventsBySubject = Iterator[tuple[str, PublicFact]]
+SubjectAndEventPairs = Iterator[tuple[str, PublicFact]]
 
 
-def publish(event: DomainEvent, sitting: Sitting, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def publish_sitting_event(event: DomainEvent, sitting: Sitting, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     match event:
-        case Agenda.Convened() | Agenda.ItemAdded() | Agenda.ItemTakenOff() | Agenda.Postponed() | Agenda.Cancelled():
-            return _translate_agenda_event(event, sitting, work)
-        case Agenda.MemberJoined():
-            return [_build_sitting_scheduled(sitting, work.now)]
-        case Meeting.RollCalled(quorum=False, at=at):
-            return _unschedule_all(sitting, "no-quorum", at, work)
-        case Meeting.Discussed(application=application):
-            return [_build_sitting_held(sitting, sitting.items[application], work)]
-        case Meeting.Decided():
-            return [_build_application_decided(event, sitting, work)]
-        case Sitting.RollCallCorrected(quorum=False, at=at):
-            return _unschedule_all(sitting, "no-quorum", at, work)
-        case Sitting.RollCallCorrected():
-            return (_build_sitting_held(sitting, item, work) for item in sitting.active_items if item.note)
         case (
-            ProtocolSigning.ProtocolDrawn()
+            SittingAgenda.SittingConvened()
+            | SittingAgenda.AgendaItemAdded()
+            | SittingAgenda.AgendaItemRemoved()
+            | SittingAgenda.SittingPostponed()
+            | SittingAgenda.SittingCancelled()
+        ):
+            return _translate_agenda_event(event, sitting, work)
+        case SittingAgenda.MemberJoined():
+            return [_build_sitting_scheduled_event(sitting, work.now)]
+        case SittingMeeting.RollCallTaken(quorum=False, at=at):
+            return _unschedule_all_applications(sitting, "no-quorum", at, work)
+        case SittingMeeting.AgendaItemDiscussed(application=application):
+            return [_build_sitting_held_event(sitting, sitting.items[application], work)]
+        case SittingMeeting.AgendaItemDecided():
+            return [_build_application_decided_event(event, sitting, work)]
+        case Sitting.RollCallCorrected(quorum=False, at=at):
+            return _unschedule_all_applications(sitting, "no-quorum", at, work)
+        case Sitting.RollCallCorrected():
+            return (_build_sitting_held_event(sitting, item, work) for item in sitting.active_agenda_items if item.note)
+        case (
+            ProtocolSigning.ProtocolDrafted()
             | ProtocolSigning.ProtocolReopened()
             | ProtocolSigning.ProtocolSigned()
-            | ProtocolSigning.ProtocolNotSigned()
+            | ProtocolSigning.MemberDidNotSignProtocol()
             | ProtocolSigning.ProtocolApproved()
         ):
             return _translate_protocol_event(event, sitting, work)
@@ -62,47 +68,49 @@ def publish(event: DomainEvent, sitting: Sitting, work: UnitOfWork) -> Iterable[
 # -- before the sitting
 
 
-def _translate_agenda_event(event: DomainEvent, sitting: Sitting, work: UnitOfWork) -> EventsBySubject:
+def _translate_agenda_event(event: DomainEvent, sitting: Sitting, work: UnitOfWork) -> SubjectAndEventPairs:
     match event:
-        case Agenda.Convened(at=at):
-            yield _build_sitting_scheduled(sitting, at)
-            yield from (_build_application_scheduled(sitting, item, at, work) for item in sitting.items.values())
-        case Agenda.ItemAdded(entry=entry, at=at):
-            yield _build_sitting_scheduled(sitting, at)
-            yield _build_application_scheduled(sitting, sitting.items[entry.application], at, work)
-        case Agenda.ItemTakenOff(application=application, why=why, at=at):
-            yield _build_sitting_scheduled(sitting, at)
+        case SittingAgenda.SittingConvened(at=at):
+            yield _build_sitting_scheduled_event(sitting, at)
+            yield from (_build_application_scheduled_event(sitting, item, at, work) for item in sitting.items.values())
+        case SittingAgenda.AgendaItemAdded(entry=entry, at=at):
+            yield _build_sitting_scheduled_event(sitting, at)
+            yield _build_application_scheduled_event(sitting, sitting.items[entry.application], at, work)
+        case SittingAgenda.AgendaItemRemoved(application=application, why=why, at=at):
+            yield _build_sitting_scheduled_event(sitting, at)
             if why == "taken-off":
-                yield _build_application_unscheduled(sitting, sitting.items[application], at, work)
-        case Agenda.Postponed(starts_at=None, reason=reason, at=at):
+                yield _build_application_unscheduled_event(sitting, sitting.items[application], at, work)
+        case SittingAgenda.SittingPostponed(starts_at=None, reason=reason, at=at):
             yield str(sitting.sitting), SittingCancelled(happened_at=at, reason=reason)
-            yield from _unschedule_all(sitting, "postponed", at, work)
-        case Agenda.Postponed(at=at):
-            yield _build_sitting_scheduled(sitting, at)
-            yield from (_build_application_scheduled(sitting, item, at, work) for item in sitting.active_items)
-        case Agenda.Cancelled(reason=reason, at=at):
+            yield from _unschedule_all_applications(sitting, "postponed", at, work)
+        case SittingAgenda.SittingPostponed(at=at):
+            yield _build_sitting_scheduled_event(sitting, at)
+            yield from (
+                _build_application_scheduled_event(sitting, item, at, work) for item in sitting.active_agenda_items
+            )
+        case SittingAgenda.SittingCancelled(reason=reason, at=at):
             yield str(sitting.sitting), SittingCancelled(happened_at=at, reason=reason)
-            yield from _unschedule_all(sitting, "cancelled", at, work)
+            yield from _unschedule_all_applications(sitting, "cancelled", at, work)
 
 
-def _build_sitting_scheduled(sitting: Sitting, at: datetime) -> tuple[str, PublicFact]:
+def _build_sitting_scheduled_event(sitting: Sitting, at: datetime) -> tuple[str, PublicFact]:
     return str(sitting.sitting), SittingScheduled(
         happened_at=at,
         body=sitting.body,
         starts_at=sitting.starts_at,
         place=sitting.place,
-        agenda=tuple(item.application for item in sitting.active_items),
+        agenda=tuple(item.application for item in sitting.active_agenda_items),
         members=sitting.composition.members,
     )
 
 
-def _build_application_scheduled(
+def _build_application_scheduled_event(
     sitting: Sitting, item: AgendaItem, at: datetime, work: UnitOfWork
 ) -> tuple[str, PublicFact]:
     return str(item.application), ApplicationScheduled(
         happened_at=at,
-        step=complete_or_restate_step(
-            get_loaded_case(work, item.application), "convene", at=at, pins=_get_conclusion_pins(item)
+        step=build_new_or_repeated_step_completion(
+            get_loaded_case(work, item.application), "convene", at=at, pins=_get_expert_conclusion_digests(item)
         ),
         sitting=sitting.sitting,
         body=sitting.body,
@@ -111,27 +119,27 @@ def _build_application_scheduled(
     )
 
 
-def _unschedule_all(sitting: Sitting, why: str, at: datetime, work: UnitOfWork) -> EventsBySubject:
+def _unschedule_all_applications(sitting: Sitting, why: str, at: datetime, work: UnitOfWork) -> SubjectAndEventPairs:
     """Yield `ApplicationUnscheduled` for every application that left the agenda because the sitting ended."""
     yield from (
-        _build_application_unscheduled(sitting, item, at, work)
+        _build_application_unscheduled_event(sitting, item, at, work)
         for item in sitting.items.values()
         if item.removal_reason == why
     )
 
 
-def _build_application_unscheduled(
+def _build_application_unscheduled_event(
     sitting: Sitting, item: AgendaItem, at: datetime, work: UnitOfWork
 ) -> tuple[str, PublicFact]:
     return str(item.application), ApplicationUnscheduled(
         happened_at=at,
-        step=undo_step(get_loaded_case(work, item.application), "convene", at),
+        step=build_step_undo_data(get_loaded_case(work, item.application), "convene", at),
         sitting=sitting.sitting,
         why=item.removal_reason,
     )
 
 
-def _get_conclusion_pins(item: AgendaItem) -> list[str]:
+def _get_expert_conclusion_digests(item: AgendaItem) -> list[str]:
     """Return the digest of the expert conclusion that the body saw, as a list that is empty if there is none."""
     return [item.conclusion] if item.conclusion else []
 
@@ -139,37 +147,39 @@ def _get_conclusion_pins(item: AgendaItem) -> list[str]:
 # -- at the sitting
 
 
-def _build_sitting_held(sitting: Sitting, item: AgendaItem, work: UnitOfWork) -> tuple[str, PublicFact]:
+def _build_sitting_held_event(sitting: Sitting, item: AgendaItem, work: UnitOfWork) -> tuple[str, PublicFact]:
     roll, at = sitting.roll_call, item.discussed_at or sitting.roll_call.at
     return str(item.application), SittingHeld(
         happened_at=at,
-        step=complete_or_restate_step(
-            get_loaded_case(work, item.application), "sit", at=at, pins=_get_conclusion_pins(item)
+        step=build_new_or_repeated_step_completion(
+            get_loaded_case(work, item.application), "sit", at=at, pins=_get_expert_conclusion_digests(item)
         ),
         sitting=sitting.sitting,
         members=len(roll.composition.members),
         present=len(roll.present),
-        recused=_count_recused(sitting, item),
+        recused=_count_recused_members(sitting, item),
     )
 
 
-def _build_application_decided(event: Meeting.Decided, sitting: Sitting, work: UnitOfWork) -> tuple[str, PublicFact]:
+def _build_application_decided_event(
+    event: SittingMeeting.AgendaItemDecided, sitting: Sitting, work: UnitOfWork
+) -> tuple[str, PublicFact]:
     count, item = event.count, sitting.items[event.application]
     return str(event.application), ApplicationDecided(
         happened_at=event.at,
-        step=complete_or_restate_step(
+        step=build_new_or_repeated_step_completion(
             get_loaded_case(work, event.application),
             "decide",
             outcome=count.outcome,
             at=event.at,
-            pins=_get_conclusion_pins(item),
+            pins=_get_expert_conclusion_digests(item),
         ),
         sitting=sitting.sitting,
         tally=Tally(
             in_favour=count.in_favour,
             against=count.against,
             abstained=count.abstained,
-            recused=_count_recused(sitting, item),
+            recused=_count_recused_members(sitting, item),
             chair_broke_tie=count.chair_broke_tie,
         ),
         reasons=event.reasons,
@@ -177,30 +187,30 @@ def _build_application_decided(event: Meeting.Decided, sitting: Sitting, work: U
     )
 
 
-def _count_recused(sitting: Sitting, item: AgendaItem) -> int:
+def _count_recused_members(sitting: Sitting, item: AgendaItem) -> int:
     return len(set(item.recused) & set(sitting.roll_call.present))
 
 
 # -- the protocol: its events are published on each application in it
 
 
-def _translate_protocol_event(event: DomainEvent, sitting: Sitting, work: UnitOfWork) -> EventsBySubject:
+def _translate_protocol_event(event: DomainEvent, sitting: Sitting, work: UnitOfWork) -> SubjectAndEventPairs:
     for item in sitting.items.values():
         if item.vote_count:
             yield from (
-                (str(item.application), event) for event in _translate_for_application(event, sitting, item, work)
+                (str(item.application), event) for event in _translate_event_for_application(event, sitting, item, work)
             )
 
 
-def _translate_for_application(
+def _translate_event_for_application(
     event: DomainEvent, sitting: Sitting, item: AgendaItem, work: UnitOfWork
 ) -> Iterator[PublicFact]:
     case = get_loaded_case(work, item.application)
     outcome = item.vote_count.outcome if item.vote_count else ""
     match event:
-        case ProtocolSigning.ProtocolDrawn(number=number, digest=digest, signers=signers, at=at):
+        case ProtocolSigning.ProtocolDrafted(number=number, digest=digest, signers=signers, at=at):
             parts = {s.code: tuple(map(str, signers)) for s in case.get_steps_of_kind("sign-protocol")}
-            step = complete_or_restate_step(case, "draw-protocol", outcome=outcome, at=at, parts=parts)
+            step = build_new_or_repeated_step_completion(case, "draw-protocol", outcome=outcome, at=at, parts=parts)
             yield ProtocolDrawn(
                 happened_at=at,
                 step=step,
@@ -210,15 +220,17 @@ def _translate_for_application(
                 signers=sitting.terms.signers,
             )
         case ProtocolSigning.ProtocolReopened(corrected=corrected, reason=reason, at=at):
-            step = undo_step(case, "draw-protocol", at)
+            step = build_step_undo_data(case, "draw-protocol", at)
             yield ProtocolReopened(
                 happened_at=at, step=step, sitting=sitting.sitting, corrected=corrected, reason=reason
             )
-        case ProtocolSigning.ProtocolSigned() | ProtocolSigning.ProtocolNotSigned():
-            yield _build_protocol_signed(event, sitting, case)
+        case ProtocolSigning.ProtocolSigned() | ProtocolSigning.MemberDidNotSignProtocol():
+            yield _build_protocol_signed_event(event, sitting, case)
         case ProtocolSigning.ProtocolApproved(at=at) if item.reasons:
             protocol = sitting.drafted_protocol
-            step = complete_or_restate_step(case, "approve-protocol", outcome=outcome, at=at, pins=[protocol.digest])
+            step = build_new_or_repeated_step_completion(
+                case, "approve-protocol", outcome=outcome, at=at, pins=[protocol.digest]
+            )
             yield ProtocolApproved(
                 happened_at=at,
                 step=step,
@@ -229,8 +241,8 @@ def _translate_for_application(
             )
 
 
-def _build_protocol_signed(
-    event: ProtocolSigning.ProtocolSigned | ProtocolSigning.ProtocolNotSigned, sitting: Sitting, case: Case
+def _build_protocol_signed_event(
+    event: ProtocolSigning.ProtocolSigned | ProtocolSigning.MemberDidNotSignProtocol, sitting: Sitting, case: Case
 ) -> ProtocolSigned:
     """Build the event for a signer's answer.
 
@@ -241,11 +253,11 @@ def _build_protocol_signed(
     outcome, pins = ("signed", [digest]) if signed else ("not-signed", [])
     return ProtocolSigned(
         happened_at=event.at,
-        step=complete_or_restate_step(
+        step=build_new_or_repeated_step_completion(
             case, "sign-protocol", outcome=outcome, at=event.at, part=str(event.member), pins=pins
         ),
         sitting=sitting.sitting,
         digest=digest,
         dissent=isinstance(event, ProtocolSigning.ProtocolSigned) and event.dissent is not None,
-        reason=event.reason if isinstance(event, ProtocolSigning.ProtocolNotSigned) else None,
+        reason=event.reason if isinstance(event, ProtocolSigning.MemberDidNotSignProtocol) else None,
     )

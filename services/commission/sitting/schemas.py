@@ -6,21 +6,21 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.commission.body.domain import Body, Composition
+from services.commission.body.domain import Composition, DecidingBody
 from services.commission.projections import DocketEntry
 from services.commission.sitting.conclusions import list_conclusion_versions
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_text import build_protocol_content, build_protocol_text
 from services.commission.sitting.state import AgendaItem
 from services.commission.sitting.voting import Choice, Count
-from shared.case.benefit_texts import describe_proposal
+from shared.case.benefit_texts import describe_benefit_proposal
 from shared.case.case import Case
 from shared.contracts.canonical import digest_of
 from shared.contracts.expertise import ExpertiseCorrected
 from shared.contracts.personal import Personal
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
-from shared.web.codes import ItemState, SittingState
+from shared.texts.texts import get_display_name_for_code
+from shared.web.codes import AgendaItemStateCode, SittingState
 
 PersonalText = str | None
 """Personal text, or None if the person was erased."""
@@ -60,7 +60,7 @@ class ItemShown(BaseModel):
     number: str | None = Field(examples=["KRG/2019/000001"])
     title: str | None = Field(description="The project's title", examples=["Наубайхана"])
     amount: str | None = Field(description="The requested amount in tenge", examples=["3000000.00"])
-    state: ItemState = Field(description="ahead, voting, granted, refused, or as `off`")
+    state: AgendaItemStateCode = Field(description="ahead, voting, granted, refused, or as `off`")
     state_name: str = Field(examples=["Дауыс беру жүріп жатыр"])
     voters: list[UUID] = Field(description="Who may vote on it: present, and not recused")
     off: str | None
@@ -148,7 +148,7 @@ class ConclusionShown(BaseModel):
 
 
 def build_sitting_response(
-    sitting: Sitting, body: Body, cases: Mapping[UUID, DocketEntry], language: Language
+    sitting: Sitting, body: DecidingBody, cases: Mapping[UUID, DocketEntry], language: Language
 ) -> SittingShown:
     """Build the response for one sitting. `cases` holds the docket entries of the applications on its agenda."""
     roll, title = sitting.roll, next((case.summary["body"] for case in cases.values()), None)
@@ -164,11 +164,11 @@ def build_sitting_response(
         read=sorted(sitting.read_by),
         present=list(roll.present) if roll else None,
         quorum=roll.quorum if roll else None,
-        state_name=display_name("sitting-states", get_sitting_state(sitting), language),
+        state_name=get_display_name_for_code("sitting-states", get_sitting_state(sitting), language),
         title=title and title[language],
         names={account: name.text for account, name in body.names.items()},
         items=[
-            _build_item_response(sitting, item, cases.get(item.application), language)
+            _build_agenda_item_response(sitting, item, cases.get(item.application), language)
             for item in sitting.items.values()
         ],
         version=sitting.version,
@@ -181,25 +181,25 @@ def build_sitting_list_entry(sitting: Sitting) -> SittingListed:
         body=sitting.body,
         starts_at=sitting.terms.to_local_time(sitting.starts_at),
         place=sitting.place,
-        agenda=[item.application for item in sitting.active_items],
+        agenda=[item.application for item in sitting.active_agenda_items],
         state=get_sitting_state(sitting),
     )
 
 
-def build_convocation_response(sitting: Sitting, member: UUID) -> Convocation:
+def build_invitation_response(sitting: Sitting, member: UUID) -> Convocation:
     return Convocation(
         sitting=sitting.sitting,
         body=sitting.body,
         starts_at=sitting.terms.to_local_time(sitting.starts_at),
         place=sitting.place,
-        agenda=[item.application for item in sitting.active_items],
+        agenda=[item.application for item in sitting.active_agenda_items],
         state=get_sitting_state(sitting),
         delivered=member in sitting.delivered_to,
         read=member in sitting.read_by,
     )
 
 
-def build_protocol_response(sitting: Sitting, body: Body) -> ProtocolShown:
+def build_protocol_response(sitting: Sitting, body: DecidingBody) -> ProtocolShown:
     """Build the response for a sitting's protocol. Raises NoProtocol if none is drafted."""
     protocol = sitting.drafted_protocol
     signed_text = build_protocol_text(sitting, protocol)
@@ -210,14 +210,14 @@ def build_protocol_response(sitting: Sitting, body: Body) -> ProtocolShown:
         text=signed_text,
         intact=digest_of(signed_text) == protocol.digest,
         content=build_protocol_content(sitting, protocol),
-        signers=[_build_answer_response(sitting, body, member) for member in protocol.signers],
+        signers=[_build_signer_answer_response(sitting, body, member) for member in protocol.signers],
         approver=protocol.approver,
-        approved=protocol.approved,
+        approved=protocol.is_approved,
         version=sitting.version,
     )
 
 
-def build_conclusion_responses(case: Case, item: AgendaItem) -> list[ConclusionShown]:
+def build_expert_conclusion_responses(case: Case, item: AgendaItem) -> list[ConclusionShown]:
     filed = list_conclusion_versions(case)
     seen_index = next((index for index, version in enumerate(filed) if version.digest == item.conclusion), None)
     return [
@@ -239,12 +239,14 @@ def get_sitting_state(sitting: Sitting) -> str:
     if sitting.end_reason:
         return sitting.end_reason
     if sitting.protocol:
-        final = "approved" if sitting.protocol.approved else "signed"
+        final = "approved" if sitting.protocol.is_approved else "signed"
         return final if sitting.protocol.is_final else "recorded"
     return "begun" if sitting.roll else "scheduled"
 
 
-def _build_item_response(sitting: Sitting, item: AgendaItem, case: DocketEntry | None, language: Language) -> ItemShown:
+def _build_agenda_item_response(
+    sitting: Sitting, item: AgendaItem, case: DocketEntry | None, language: Language
+) -> ItemShown:
     summary: dict[str, Any] = case.summary if case else {}
     proposed_benefit = item.proposed
     definition = summary["gives"][proposed_benefit.what] if proposed_benefit and summary else None
@@ -255,32 +257,32 @@ def _build_item_response(sitting: Sitting, item: AgendaItem, case: DocketEntry |
         title=summary.get("about"),
         amount=summary.get("amount"),
         state=state,
-        state_name=display_name("item-states", state, language),
+        state_name=get_display_name_for_code("item-states", state, language),
         voters=sitting.list_voters(item) if sitting.roll else [],
         off=item.removal_reason,
-        recused={member: _get_text(reason) for member, reason in item.recused.items()},
-        note=_get_text(item.note),
-        proposed=describe_proposal(definition["title"], definition["unit"], proposed_benefit.count)[language]
+        recused={member: _get_personal_text(reason) for member, reason in item.recused.items()},
+        note=_get_personal_text(item.note),
+        proposed=describe_benefit_proposal(definition["title"], definition["unit"], proposed_benefit.count)[language]
         if proposed_benefit and definition
         else None,
         discussed_at=item.discussed_at,
         votes=item.votes,
         count=item.vote_count,
-        reasons=_get_text(item.reasons),
+        reasons=_get_personal_text(item.reasons),
         decided_at=item.decided_at,
     )
 
 
-def _build_answer_response(sitting: Sitting, body: Body, member: UUID) -> AnswerShown:
+def _build_signer_answer_response(sitting: Sitting, body: DecidingBody, member: UUID) -> AnswerShown:
     answer = sitting.drafted_protocol.answers.get(member)
     return AnswerShown(
         member=member,
-        name=_get_text(body.names.get(member)),
+        name=_get_personal_text(body.names.get(member)),
         signed=bool(answer and answer.signed),
-        dissent=_get_text(answer.dissent) if answer else None,
-        reason=_get_text(answer.reason) if answer else None,
+        dissent=_get_personal_text(answer.dissent) if answer else None,
+        reason=_get_personal_text(answer.reason) if answer else None,
     )
 
 
-def _get_text(value: Personal | None) -> PersonalText:
+def _get_personal_text(value: Personal | None) -> PersonalText:
     return value.text if value else None

@@ -11,7 +11,7 @@ from uuid import UUID
 from eventsourcing.domain import event
 from pydantic import Field
 
-from services.commission.sitting.meeting import Meeting
+from services.commission.sitting.meeting import SittingMeeting
 from services.commission.sitting.protocol_text import LATEST_PROTOCOL_FORMAT, build_protocol_text
 from services.commission.sitting.refusals import (
     BodyWithoutChair,
@@ -26,7 +26,7 @@ from services.commission.sitting.refusals import (
     SignedAlready,
     SittingOver,
 )
-from services.commission.sitting.state import Protocol, RollCall, SignerAnswer
+from services.commission.sitting.state import RollCall, SignerAnswer, SittingProtocol
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate
@@ -34,10 +34,10 @@ from shared.kernel.commands.aggregate import Aggregate
 CorrectionKind = Literal["roll-call", "note", "vote", "reasons"]
 
 
-class ProtocolSigning(Meeting):
+class ProtocolSigning(SittingMeeting):
     """The part of a sitting that drafts, signs and approves its protocol (Karaganda 2019 act, §5.5 and §5.6)."""
 
-    class ProtocolDrawn(Aggregate.Event):
+    class ProtocolDrafted(Aggregate.Event):
         number: str
         digest: str
         signers: tuple[UUID, ...]
@@ -59,7 +59,7 @@ class ProtocolSigning(Meeting):
         dissent: Personal | None
         at: datetime
 
-    class ProtocolNotSigned(Aggregate.Event):
+    class MemberDidNotSignProtocol(Aggregate.Event):
         member: UUID
         reason: Personal
         at: datetime
@@ -70,48 +70,48 @@ class ProtocolSigning(Meeting):
 
     # -- rules
 
-    def prepare_protocol(self, number: str) -> Protocol:
+    def prepare_protocol(self, number: str) -> SittingProtocol:
         """Return the protocol to be drafted, still without its digest. Every item must be decided or off the agenda.
 
         Raises SittingOver, ItemsUndecided, NothingDecided or BodyWithoutChair.
         """
-        self._require_held()
-        if undecided := [i for i in self.active_items if not i.vote_count]:
+        self._require_sitting_was_held()
+        if undecided := [i for i in self.active_agenda_items if not i.vote_count]:
             raise ItemsUndecided(undecided=len(undecided))
-        if not self.active_items:
+        if not self.active_agenda_items:
             raise NothingDecided
-        return Protocol(number, "", self._list_signers(), self._get_approver(), LATEST_PROTOCOL_FORMAT)
+        return SittingProtocol(number, "", self._list_signers(), self._get_approver(), LATEST_PROTOCOL_FORMAT)
 
     def draft_protocol(self, number: str, files: Mapping[str, str], at: datetime) -> None:
         """Fix the protocol's text, which refers to its documents by digest. Does nothing if it is already drafted."""
         protocol = self.prepare_protocol(number)
         if self.protocol is None:
             digest = digest_of(build_protocol_text(self, replace(protocol, files=files)))
-            self._protocol_drawn(
+            self._record_protocol_drafted(
                 number, digest, protocol.signers, protocol.approver, at, LATEST_PROTOCOL_FORMAT, dict(files)
             )
 
-    def sign(self, member: UUID, digest: str, at: datetime, dissent: Personal | None = None) -> None:
+    def sign_protocol(self, member: UUID, digest: str, at: datetime, dissent: Personal | None = None) -> None:
         """Record a member's signature of the text with this digest, optionally with a dissenting opinion."""
         protocol = self._get_protocol_for_signer(member)
         self._require_current_digest(digest)
         answer = protocol.answers.get(member)
         if answer and answer.signed:
             return
-        if protocol.approved:
+        if protocol.is_approved:
             raise ProtocolFinal
-        self._protocol_signed(member, digest, dissent, at)
+        self._record_protocol_signed(member, digest, dissent, at)
 
-    def record_not_signed(self, member: UUID, reason: Personal, at: datetime) -> None:
+    def record_member_did_not_sign(self, member: UUID, reason: Personal, at: datetime) -> None:
         """Record, with a reason, that a member refuses or is unable to sign the protocol."""
         protocol = self._get_protocol_for_signer(member)
         answer = protocol.answers.get(member)
         if answer and answer.signed:
             raise SignedAlready
         if answer is None:
-            self._protocol_not_signed(member, reason, at)
+            self._record_protocol_not_signed(member, reason, at)
 
-    def approve(self, by: UUID, digest: str, at: datetime) -> None:
+    def approve_protocol(self, by: UUID, digest: str, at: datetime) -> None:
         """Approve the protocol as the presiding member, once every signer has answered."""
         protocol = self.drafted_protocol
         if by != protocol.approver:
@@ -119,13 +119,13 @@ class ProtocolSigning(Meeting):
         self._require_current_digest(digest)
         if protocol.pending_signers:
             raise SignaturesMissing(missing=len(protocol.pending_signers))
-        if not protocol.approved:
-            self._protocol_approved(by, at)
+        if not protocol.is_approved:
+            self._record_protocol_approved(by, at)
 
     # -- reading
 
     @property
-    def drafted_protocol(self) -> Protocol:
+    def drafted_protocol(self) -> SittingProtocol:
         """The sitting's current protocol. Raises NoProtocol if none is drafted."""
         if self.protocol is None:
             raise NoProtocol
@@ -133,7 +133,7 @@ class ProtocolSigning(Meeting):
 
     # -- helpers
 
-    def _require_held(self) -> RollCall:
+    def _require_sitting_was_held(self) -> RollCall:
         if self.end_reason:
             raise SittingOver
         return self.roll_call
@@ -160,7 +160,7 @@ class ProtocolSigning(Meeting):
             raise BodyWithoutChair
         return approver
 
-    def _get_protocol_for_signer(self, member: UUID) -> Protocol:
+    def _get_protocol_for_signer(self, member: UUID) -> SittingProtocol:
         protocol = self.drafted_protocol
         if member not in protocol.signers:
             raise NotSigner
@@ -172,8 +172,8 @@ class ProtocolSigning(Meeting):
 
     # -- state
 
-    @event(ProtocolDrawn)
-    def _protocol_drawn(
+    @event(ProtocolDrafted)
+    def _record_protocol_drafted(
         self,
         number: str,
         digest: str,
@@ -183,21 +183,21 @@ class ProtocolSigning(Meeting):
         form: int,
         files: dict[str, str],
     ) -> None:
-        self.protocol = Protocol(number, digest, signers, approver, form, files)
+        self.protocol = SittingProtocol(number, digest, signers, approver, form, files)
         self.protocol_drafted_at.append(at)
 
     @event(ProtocolReopened)
-    def _protocol_reopened(self, corrected: CorrectionKind, reason: str, at: datetime) -> None:
+    def _record_protocol_reopened(self, corrected: CorrectionKind, reason: str, at: datetime) -> None:
         self.protocol = None
 
     @event(ProtocolSigned)
-    def _protocol_signed(self, member: UUID, digest: str, dissent: Personal | None, at: datetime) -> None:
+    def _record_protocol_signed(self, member: UUID, digest: str, dissent: Personal | None, at: datetime) -> None:
         self.drafted_protocol.answers[member] = SignerAnswer(True, at, dissent)
 
-    @event(ProtocolNotSigned)
-    def _protocol_not_signed(self, member: UUID, reason: Personal, at: datetime) -> None:
+    @event(MemberDidNotSignProtocol)
+    def _record_protocol_not_signed(self, member: UUID, reason: Personal, at: datetime) -> None:
         self.drafted_protocol.answers[member] = SignerAnswer(False, at, reason=reason)
 
     @event(ProtocolApproved)
-    def _protocol_approved(self, by: UUID, at: datetime) -> None:
+    def _record_protocol_approved(self, by: UUID, at: datetime) -> None:
         self.drafted_protocol.approved_at = at

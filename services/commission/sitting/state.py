@@ -13,7 +13,7 @@ from services.commission.sitting.voting import Choice, Count
 from shared.contracts.commission import Proposed
 from shared.contracts.personal import Personal
 
-RemovalReason = Literal["cancelled", "postponed", "no-quorum", "taken-off", "moved", "withdrawn"]
+AgendaRemovalReason = Literal["cancelled", "postponed", "no-quorum", "taken-off", "moved", "withdrawn"]
 
 
 class AgendaEntry(BaseModel):
@@ -51,7 +51,7 @@ class AgendaItem:
     application: UUID
     person: UUID
     conclusion: str | None = None
-    removal_reason: RemovalReason | None = None
+    removal_reason: AgendaRemovalReason | None = None
     recused: dict[UUID, Personal] = field(default_factory=dict)
     note: Personal | None = None
     proposed: Proposed | None = None
@@ -75,7 +75,7 @@ class SignerAnswer:
 
 
 @dataclass(slots=True)
-class Protocol:
+class SittingProtocol:
     """A drafted protocol and its signers' answers.
 
     `form` is the format number of its signed text. `approver` is None if signatures are enough. `files` holds the
@@ -92,7 +92,7 @@ class Protocol:
     approved_at: datetime | None = None
 
     @property
-    def approved(self) -> bool:
+    def is_approved(self) -> bool:
         return self.approved_at is not None
 
     @property
@@ -102,11 +102,11 @@ class Protocol:
     @property
     def awaits_approval(self) -> bool:
         """Whether every signer has answered and only the approval is missing."""
-        return self.approver is not None and not self.approved and not self.pending_signers
+        return self.approver is not None and not self.is_approved and not self.pending_signers
 
     @property
     def is_final(self) -> bool:
         """Whether the protocol can no longer be corrected: it is approved, or it needs no approval and all signers have
         answered.
         """
-        return self.approved or (self.approver is None and not self.pending_signers)
+        return self.is_approved or (self.approver is None and not self.pending_signers)

@@ -27,7 +27,7 @@ class SittingTask:
 
 def iter_pending_tasks(sitting: Sitting, account: UUID, is_secretary: bool) -> Iterator[SittingTask]:
     """Yield the tasks that this account has at the sitting now."""
-    applications, own_part = tuple(item.application for item in sitting.active_items), str(account)
+    applications, own_part = tuple(item.application for item in sitting.active_agenda_items), str(account)
     if not applications:
         return
     if sitting.roll is None:
@@ -36,7 +36,7 @@ def iter_pending_tasks(sitting: Sitting, account: UUID, is_secretary: bool) -> I
         elif sitting.is_invited(account):
             yield SittingTask("sit", Role.MEMBER, applications, own_part, at=sitting.starts_at)
     elif sitting.protocol is None:
-        for item in sitting.active_items:
+        for item in sitting.active_agenda_items:
             if sitting.is_awaiting_vote(item, account):
                 yield SittingTask("decide", Role.MEMBER, (item.application,), own_part, "vote")
         if is_secretary:
@@ -49,11 +49,11 @@ def iter_pending_tasks(sitting: Sitting, account: UUID, is_secretary: bool) -> I
 
 def _get_secretary_task(sitting: Sitting) -> SittingTask:
     """Return the secretary's next task: record the remaining discussions, close the votes, or draft the protocol."""
-    undecided = [item for item in sitting.active_items if item.vote_count is None]
+    undecided = [item for item in sitting.active_agenda_items if item.vote_count is None]
     if undiscussed := [item for item in undecided if item.note is None]:
         kind, command, items = "sit", "discuss", undiscussed
     elif undecided:
         kind, command, items = "decide", "close-vote", undecided
     else:
-        kind, command, items = "draw-protocol", "draw-protocol", sitting.active_items
+        kind, command, items = "draw-protocol", "draw-protocol", sitting.active_agenda_items
     return SittingTask(kind, Role.SECRETARY, tuple(item.application for item in items), command=command)

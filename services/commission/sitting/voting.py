@@ -9,7 +9,7 @@ from pydantic import BaseModel, ConfigDict
 
 from services.commission.body.rules import Rules
 
-Outcome = Literal["granted", "refused"]
+VoteOutcome = Literal["granted", "refused"]
 
 
 class Choice(StrEnum):
@@ -23,7 +23,7 @@ class Count(BaseModel):
 
     model_config = ConfigDict(frozen=True)
 
-    outcome: Outcome
+    outcome: VoteOutcome
     in_favour: int
     against: int
     abstained: int

@@ -6,9 +6,14 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from services.commission.access import PREFIX, SEATED_ROLES
-from services.commission.body.access import load_body
-from services.commission.projections import SIGN_CONTRACT_STEP, DocketEntry, query_on_agenda, query_unsigned_contracts
+from services.commission.access import COMMISSION_API_PREFIX, SITTING_PARTICIPANT_ROLES
+from services.commission.body.access import load_deciding_body
+from services.commission.projections import (
+    SIGN_CONTRACT_STEP,
+    DocketEntry,
+    query_cases_on_agenda,
+    query_unsigned_contracts,
+)
 from services.commission.sitting.access import load_sittings
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.tasks import SittingTask, iter_pending_tasks
@@ -17,13 +22,13 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Page
-from shared.procedure.kinds import PARTY_ROLES
-from shared.web.access import allow
-from shared.web.command_request import begin_read_work
+from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
+from shared.web.access import allow_roles
+from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-router = APIRouter(prefix=PREFIX, tags=["queues"])
+router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["queues"])
 
 
 @router.get(
@@ -35,14 +40,18 @@ router = APIRouter(prefix=PREFIX, tags=["queues"])
 async def list_my_tasks(
     request: Request,
     response: Response,
-    caller: Annotated[Caller, Depends(allow(*SEATED_ROLES, *PARTY_ROLES.values()))],
+    caller: Annotated[
+        Caller, Depends(allow_roles(*SITTING_PARTICIPANT_ROLES, *SIGNER_ROLE_BY_CONTRACT_PARTY.values()))
+    ],
     language: RequestLanguage,
 ) -> Page[Waiting]:
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     response.headers["Reglament-Now"] = work.now.isoformat()
     tasks = [
         build_task_response(
-            SittingTask(SIGN_CONTRACT_STEP, PARTY_ROLES[party], (e.application,), party, SIGN_CONTRACT_STEP),
+            SittingTask(
+                SIGN_CONTRACT_STEP, SIGNER_ROLE_BY_CONTRACT_PARTY[party], (e.application,), party, SIGN_CONTRACT_STEP
+            ),
             [e],
             work.now,
             language,
@@ -51,7 +60,7 @@ async def list_my_tasks(
     ]
     for sitting, entries in await _load_open_sittings(work, caller):
         day = sitting.to_local_date(work.now)
-        secretary = caller.has_role(Role.SECRETARY) and (await load_body(work, sitting.body)).is_secretary(
+        secretary = caller.has_role(Role.SECRETARY) and (await load_deciding_body(work, sitting.body)).is_secretary(
             caller.account, day
         )
         for task in iter_pending_tasks(sitting, caller.account, secretary):
@@ -62,7 +71,7 @@ async def list_my_tasks(
 
 async def _load_open_sittings(work: UnitOfWork, caller: Caller) -> list[tuple[Sitting, list[DocketEntry]]]:
     """Return the unfinished sittings of the caller's providers, each with the docket entries on its agenda."""
-    providers = {g.provider for g in caller.grants if g.role in SEATED_ROLES and g.provider}
-    cases = await query_on_agenda(work.store, providers) if providers else []
+    providers = {g.provider for g in caller.grants if g.role in SITTING_PARTICIPANT_ROLES and g.provider}
+    cases = await query_cases_on_agenda(work.store, providers) if providers else []
     ids = list(dict.fromkeys(e.sitting for e in cases if e.sitting))
     return [(s, [e for e in cases if e.sitting == s.sitting]) for s in await load_sittings(work, ids)]

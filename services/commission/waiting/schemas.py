@@ -5,13 +5,13 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.commission.access import PREFIX
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.projections import DocketEntry
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.tasks import SittingTask
-from shared.texts.commands import command_text
+from shared.texts.commands import get_command_text
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 from shared.web.codes import RoleCode
 
 
@@ -65,17 +65,19 @@ def build_task_response(
         about=first["about"],
         procedure=Procedure(code=first["procedure"]["code"], title=first["procedure"]["title"][language]),
         action=step["action"],
-        title=command_text(task.command, language).title if task.command else step["title"][language],
+        title=get_command_text(task.command, language).title if task.command else step["title"][language],
         step=step["step"],
         kind=task.kind,
         part=task.part,
         role=task.role,
-        role_name=display_name("roles", task.role, language),
+        role_name=get_display_name_for_code("roles", task.role, language),
         paragraph=step["paragraph"],
         since=step["since"],
         due=due,
         overdue=due is not None and due < now,
         sitting=sitting.sitting if sitting else None,
         place=sitting.place if sitting else None,
-        href=f"{PREFIX}/sittings/{sitting.sitting}" if sitting else f"{PREFIX}/contracts/{entries[0].application}",
+        href=f"{COMMISSION_API_PREFIX}/sittings/{sitting.sitting}"
+        if sitting
+        else f"{COMMISSION_API_PREFIX}/contracts/{entries[0].application}",
     )

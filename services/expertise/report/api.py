@@ -5,53 +5,60 @@ from uuid import UUID
 
 from fastapi import APIRouter
 
-from services.expertise.access import PREFIX
+from services.expertise.access import API_PREFIX
 from services.expertise.report import corrections, handlers
 from services.expertise.report.commands import ComputeIncome, CorrectIncome, CorrectReport, FileReport, Inquire, PassOn
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.web.command_execution import Accepted
-from shared.web.command_request import CommandRequest, command_from
+from shared.web.command_request import CommandRequest, command_request_for_roles
 
-router = APIRouter(prefix=PREFIX + "/applications/{application}", tags=["reports"])
+router = APIRouter(prefix=API_PREFIX + "/applications/{application}", tags=["reports"])
 
 
 @router.post("/reports", name="file", status_code=201, summary="File a report with findings")
 async def file_report(
-    application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: FileReport
+    application: UUID, by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)], command: FileReport
 ) -> Accepted:
-    return await by.execute(handlers.file_report, application, command, by.document_press)
+    return await by.execute(handlers.file_report, application, command, by.document_issuer)
 
 
-@router.post("/passed-papers", status_code=201, summary="Pass the documents on to the next office")
-async def pass_on(
-    application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: PassOn
+@router.post("/passed-papers", name="pass_on", status_code=201, summary="Pass the documents on to the next office")
+async def forward_documents(
+    application: UUID, by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)], command: PassOn
 ) -> Accepted:
-    return await by.execute(handlers.pass_on, application, command)
+    return await by.execute(handlers.forward_documents, application, command)
 
 
-@router.post("/inquiries", status_code=201, summary="Record whether a missing document was requested elsewhere")
-async def inquire(
-    application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: Inquire
+@router.post(
+    "/inquiries", name="inquire", status_code=201, summary="Record whether a missing document was requested elsewhere"
+)
+async def record_missing_document_request(
+    application: UUID, by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)], command: Inquire
 ) -> Accepted:
-    return await by.execute(handlers.inquire, application, command)
+    return await by.execute(handlers.record_missing_document_request, application, command)
 
 
-@router.post("/income", status_code=201, summary="Calculate the household's income per head")
-async def compute_income(
-    application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: ComputeIncome
+@router.post("/income", name="compute_income", status_code=201, summary="Calculate the household's income per head")
+async def compute_household_income(
+    application: UUID, by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)], command: ComputeIncome
 ) -> Accepted:
-    return await by.execute(handlers.compute_income, application, command, by.document_press)
+    return await by.execute(handlers.compute_income, application, command, by.document_issuer)
 
 
 @router.post("/reports/corrections", status_code=201, summary="Correct a report, until the application is decided")
 async def correct_report(
-    application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: CorrectReport
+    application: UUID, by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)], command: CorrectReport
 ) -> Accepted:
-    return await by.execute(corrections.correct_report, application, command, by.document_press)
+    return await by.execute(corrections.correct_report, application, command, by.document_issuer)
 
 
-@router.post("/income/corrections", status_code=201, summary="Recalculate the income, until the application is decided")
-async def correct_income(
-    application: UUID, by: Annotated[CommandRequest, command_from(*OFFICIAL_ROLES)], command: CorrectIncome
+@router.post(
+    "/income/corrections",
+    name="correct_income",
+    status_code=201,
+    summary="Recalculate the income, until the application is decided",
+)
+async def correct_household_income(
+    application: UUID, by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)], command: CorrectIncome
 ) -> Accepted:
-    return await by.execute(corrections.correct_income, application, command, by.document_press)
+    return await by.execute(corrections.correct_income, application, command, by.document_issuer)

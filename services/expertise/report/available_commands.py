@@ -5,10 +5,10 @@ from typing import Any
 
 from services.expertise.report import api
 from services.expertise.report.handlers import (
-    COMPUTE_INCOME_STEP,
-    INQUIRE_STEP,
-    PASS_ON_STEP,
-    REPORT_STEP,
+    COMPUTE_INCOME_STEP_KIND,
+    FORWARD_DOCUMENTS_STEP_KIND,
+    REPORT_STEP_KIND,
+    REQUEST_MISSING_DOCUMENT_STEP_KIND,
     list_household_names,
 )
 from shared.case.case import Case
@@ -18,32 +18,40 @@ from shared.texts.languages import Language
 from shared.web.available_commands.offer import Offer
 
 
-def offer_report_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
+def list_report_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
     """Yield at most one command per kind of step.
 
     If the caller may do several such steps, the form lets them choose.
     """
     path_params = {"application": case.application}
-    if step_titles := _get_open_steps(case, caller, REPORT_STEP, language):
+    if step_titles := _get_open_steps(case, caller, REPORT_STEP_KIND, language):
         yield Offer(
-            "file-report", api.file_report, path_params, *_build_step_choice(step_titles), step_kind=REPORT_STEP
+            "file-report", api.file_report, path_params, *_build_step_choice(step_titles), step_kind=REPORT_STEP_KIND
         )
-    if step_titles := _get_open_steps(case, caller, PASS_ON_STEP, language):
-        yield Offer("pass-on", api.pass_on, path_params, *_build_step_choice(step_titles), step_kind=PASS_ON_STEP)
-    if _get_open_steps(case, caller, INQUIRE_STEP, language):
-        yield Offer("inquire", api.inquire, path_params, step_kind=INQUIRE_STEP)
-    if _get_open_steps(case, caller, COMPUTE_INCOME_STEP, language):
+    if step_titles := _get_open_steps(case, caller, FORWARD_DOCUMENTS_STEP_KIND, language):
+        yield Offer(
+            "pass-on",
+            api.forward_documents,
+            path_params,
+            *_build_step_choice(step_titles),
+            step_kind=FORWARD_DOCUMENTS_STEP_KIND,
+        )
+    if _get_open_steps(case, caller, REQUEST_MISSING_DOCUMENT_STEP_KIND, language):
+        yield Offer(
+            "inquire", api.record_missing_document_request, path_params, step_kind=REQUEST_MISSING_DOCUMENT_STEP_KIND
+        )
+    if _get_open_steps(case, caller, COMPUTE_INCOME_STEP_KIND, language):
         yield Offer(
             "compute-income",
-            api.compute_income,
+            api.compute_household_income,
             path_params,
-            step_kind=COMPUTE_INCOME_STEP,
+            step_kind=COMPUTE_INCOME_STEP_KIND,
             **_build_incomes_form(case),
         )
-    if filed := _filter_caller_steps(case, caller, REPORT_STEP, language, case.progress.done):
+    if filed := _filter_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language, case.progress.done):
         yield Offer("correct-report", api.correct_report, path_params, *_build_step_choice(filed))
-    if _filter_caller_steps(case, caller, COMPUTE_INCOME_STEP, language, case.progress.done):
-        yield Offer("correct-income", api.correct_income, path_params, **_build_incomes_form(case))
+    if _filter_steps_allowed_for_caller(case, caller, COMPUTE_INCOME_STEP_KIND, language, case.progress.done):
+        yield Offer("correct-income", api.correct_household_income, path_params, **_build_incomes_form(case))
 
 
 def _build_incomes_form(case: Case) -> dict[str, Any]:
@@ -56,10 +64,10 @@ def _build_incomes_form(case: Case) -> dict[str, Any]:
 
 
 def _get_open_steps(case: Case, caller: Caller, kind: str, language: Language) -> dict[str, str]:
-    return _filter_caller_steps(case, caller, kind, language, case.progress.open_steps)
+    return _filter_steps_allowed_for_caller(case, caller, kind, language, case.progress.open_steps)
 
 
-def _filter_caller_steps(
+def _filter_steps_allowed_for_caller(
     case: Case, caller: Caller, kind: str, language: Language, among: Iterable[OpenStep | StepCompletion]
 ) -> dict[str, str]:
     """Return the titles of the steps of this kind that the caller may do, by step code."""

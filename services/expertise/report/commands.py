@@ -5,16 +5,16 @@ from typing import Annotated
 
 from pydantic import Field
 
-from services.expertise.report.domain import Finding
-from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, BackdatableCommand, Signature, Text
+from services.expertise.report.domain import ReportVerdict
+from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, BackdatableCommand, NonEmptyInputText, Signature
 
 
 class FileReport(BackdatableCommand):
     """Files an official's report. The deciding official or body and the applicant can read the `findings`."""
 
     step: str = Field(max_length=64, description="Which of the steps that ask for a report", examples=["inspection"])
-    outcome: Finding
-    findings: Text
+    outcome: ReportVerdict
+    findings: NonEmptyInputText
     signature: Signature | None = None
 
 
@@ -27,7 +27,7 @@ class PassOn(BackdatableCommand):
 class Inquire(BackdatableCommand):
     """Records whether a missing document was requested from another authority. `asked` says from whom, and what."""
 
-    asked: Text | None = None
+    asked: NonEmptyInputText | None = None
 
 
 Money = Annotated[
@@ -42,17 +42,17 @@ class ComputeIncome(BackdatableCommand):
     """
 
     incomes: dict[str, Money] = Field(max_length=31, examples=[{"0": "171000.00", "1": "0"}])
-    findings: Text
+    findings: NonEmptyInputText
     signature: Signature | None = None
 
 
 class CorrectReport(FileReport):
     """Replaces a whole report. The applicant can also read the `reason`."""
 
-    reason: Text
+    reason: NonEmptyInputText
 
 
 class CorrectIncome(ComputeIncome):
     """Replaces all incomes of a household. The applicant can also read the `reason`."""
 
-    reason: Text
+    reason: NonEmptyInputText

@@ -8,8 +8,8 @@ from uuid import UUID
 
 from services.expertise.report.commands import CorrectIncome, CorrectReport
 from services.expertise.report.documents import build_report_document
-from services.expertise.report.domain import Finding, Report
-from services.expertise.report.handlers import COMPUTE_INCOME_STEP, REPORT_STEP, assess_household_income
+from services.expertise.report.domain import Report, ReportVerdict
+from services.expertise.report.handlers import COMPUTE_INCOME_STEP_KIND, REPORT_STEP_KIND, assess_household_income
 from services.expertise.report.refusals import DecidedOnIt, NothingReported, OutcomeSetTheWay
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -18,7 +18,7 @@ from shared.case.refusals import NoSuchStep
 from shared.case.reports import ReportHistory, collect_reports
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
-from shared.documents.issuing import DocumentIssuer, document_location
+from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.format import Procedure, Step
 from shared.web.commands import ActorContext, BackdatableCommand
@@ -28,7 +28,7 @@ async def correct_report(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectReport, issuer: DocumentIssuer
 ) -> str:
     case = await load_case(work, application)
-    step = next((step for step in case.get_steps_of_kind(REPORT_STEP) if step.code == command.step), None)
+    step = next((step for step in case.get_steps_of_kind(REPORT_STEP_KIND) if step.code == command.step), None)
     if step is None:
         raise NoSuchStep
     await _get_correctable_report(work, acting, case, step, command)
@@ -40,7 +40,7 @@ async def correct_income(
 ) -> str:
     """Recalculate a household's income against the same threshold as the first time, even in a new year."""
     case = await load_case(work, application)
-    step = case.get_current_step(COMPUTE_INCOME_STEP)
+    step = case.get_current_step(COMPUTE_INCOME_STEP_KIND)
     first = (await _get_correctable_report(work, acting, case, step, command)).versions[0]
     outcome, income = await assess_household_income(work, case, command, first.happened_at)
     return await _file_correction(work, acting, case, step, command, outcome, income, issuer)
@@ -54,17 +54,17 @@ async def _get_correctable_report(
     Raises NotYourProvider, CaseEnded, NothingReported or DecidedOnIt.
     """
     acting.caller.require_provider_role(step.role, provider=case.get_step_office(step))
-    case.require_not_ended()
+    case.require_case_not_ended()
     if (history := collect_reports(case).get(step.code)) is None:
         raise NothingReported
     if any(
-        case.progress.get_completion(s.code)
+        case.progress.get_step_completion(s.code)
         for s in case.get_steps_of_kind("determine") or case.get_steps_of_kind("decide")
     ):
         raise DecidedOnIt
-    case.check_legal_time(at := command.resolve_time(work), work.now, step.code)
-    case.require_not_before(history.latest.happened_at, at, case.get_step_action(step.code))
-    await acting.act_for_step(work, case, step, at)
+    case.check_stated_step_time(at := command.resolve_action_time(work), work.now, step.code)
+    case.require_time_not_before(history.latest.happened_at, at, case.get_step_action(step.code))
+    await acting.set_actor_for_step(work, case, step, at)
     return history
 
 
@@ -74,7 +74,7 @@ async def _file_correction(
     case: Case,
     step: Step,
     command: CorrectReport | CorrectIncome,
-    outcome: Finding,
+    outcome: ReportVerdict,
     income: Income | None,
     issuer: DocumentIssuer,
 ) -> str:
@@ -82,21 +82,21 @@ async def _file_correction(
 
     Raises OutcomeSetTheWay if it would change an outcome that decided the case's next steps.
     """
-    history, at = collect_reports(case)[step.code], command.resolve_time(work)
-    if outcome != history.outcome and _outcome_affects_steps(case.procedure, step):
+    history, at = collect_reports(case)[step.code], command.resolve_action_time(work)
+    if outcome != history.outcome and _does_outcome_affect_later_steps(case.procedure, step):
         raise OutcomeSetTheWay
     official = await load_official_name(work, acting.account)
     document = build_report_document(case, step, outcome, command.findings, income, official, at, issuer.specimens)
-    location = document_location("report", case.application, step.code, version=len(history.versions) + 1)
-    await issuer.store_and_sign(work, case, document, location, command.signature)
+    location = build_document_location("report", case.application, step.code, version=len(history.versions) + 1)
+    await issuer.store_and_sign_document(work, case, document, location, command.signature)
     findings, reason = (Personal(person=case.person, text=text) for text in (command.findings, command.reason))
     filed = await work.load(Report, Report.create_id(case.application, step.code))
-    filed.correct(outcome, findings, income, reason, acting.account, at)
+    filed.correct_report(outcome, findings, income, reason, acting.account, at)
     work.save(filed)
     return case.subject
 
 
-def _outcome_affects_steps(procedure: Procedure, step: Step) -> bool:
-    awaited = [after for _, _, other in procedure.located_steps for after in (*other.after, *other.only)]
+def _does_outcome_affect_later_steps(procedure: Procedure, step: Step) -> bool:
+    awaited = [after for _, _, other in procedure.steps_with_key_paths for after in (*other.after, *other.only)]
     awaited += [after for end in procedure.ends for after in end.after]
     return any(after.step == step.code and after.outcome for after in awaited)

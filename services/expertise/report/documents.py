@@ -4,18 +4,18 @@ from datetime import datetime
 from typing import Any
 
 from shared.case.case import Case
-from shared.case.officials import UNKNOWN_NAME
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.contracts.expertise import Income
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
-    applicant_values,
-    bilingual,
-    build_signature_line,
+    build_applicant_template_values,
+    build_signature_line_values,
     format_case_date,
     format_document_date,
+    to_bilingual_text,
 )
-from shared.procedure.display_names import get_display_names, participant_title
-from shared.procedure.figures import load_figures, translate_figure_source
+from shared.procedure.display_names import get_display_names, get_participant_title
+from shared.procedure.figures import load_reference_amounts, translate_reference_amount_source
 from shared.procedure.format import Step
 from shared.texts.amounts import format_money
 
@@ -35,31 +35,31 @@ def build_report_document(
     specimen: bool,
 ) -> PdfDocument:
     """Build the printable report. `official` is the author's name and `at` the time of the report."""
-    role = bilingual(participant_title(case.edition, case.get_step_performer(step)))
+    role = to_bilingual_text(get_participant_title(case.edition, case.get_step_performer(step)))
     values = {
         "number": case.registered.number,
         "application": case.registered.number,
         "day": format_case_date(case, at),
-        "about": bilingual(case.get_step_action(step.code).title),
-        "applicant": applicant_values(case),
-        "unit": bilingual(unit) if (unit := case.edition.act.units.get(case.registered.unit or "")) else None,
-        "household": [relative.name.text or UNKNOWN_NAME for relative in case.registered.household],
+        "about": to_bilingual_text(case.get_step_action(step.code).title),
+        "applicant": build_applicant_template_values(case),
+        "unit": to_bilingual_text(unit) if (unit := case.edition.act.units.get(case.registered.unit or "")) else None,
+        "household": [relative.name.text or UNKNOWN_NAME_PLACEHOLDER for relative in case.registered.household],
         "received": format_document_date(case, case.registered.moments["receipt"]),
-        "service": bilingual(get_display_names(case.edition).service),
+        "service": to_bilingual_text(get_display_names(case.edition).service),
         "project": case.registered.project.title,
         "outcome": outcome,
         "findings": findings,
         "income": income and _format_income_details(income),
         "signers": [{"name": official, "role": role}],
-        "signed": [build_signature_line(case, official, role, at)],
+        "signed": [build_signature_line_values(case, official, role, at)],
         **({"provider": role} if case.get_step_performer(step) != step.role else {}),
     }
-    return PdfDocument(get_report_kind(income), case.edition, case.calendar.local_date(at), values, specimen)
+    return PdfDocument(get_report_kind(income), case.edition, case.calendar.to_local_date(at), values, specimen)
 
 
 def _format_income_details(income: Income) -> dict[str, Any]:
     """Format an income calculation for the document, with sums written in digits."""
-    figure_definition = load_figures().get(income.of)
+    figure_definition = load_reference_amounts().get(income.of)
     return {
         "members": income.members,
         "months": income.months,
@@ -67,6 +67,6 @@ def _format_income_details(income: Income) -> dict[str, Any]:
         "at_most": format_money(income.at_most),
         "percent": income.percent,
         "figure": format_money(income.figure),
-        "of": bilingual(figure_definition.title) if figure_definition else None,
-        "source": bilingual(translate_figure_source(income.of, income.source)),
+        "of": to_bilingual_text(figure_definition.title) if figure_definition else None,
+        "source": to_bilingual_text(translate_reference_amount_source(income.of, income.source)),
     }

@@ -14,8 +14,8 @@ from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-Finding = Literal["positive", "negative"]
-Outcome = Literal["positive", "negative", "done", "complete", "asked"]
+ReportVerdict = Literal["positive", "negative"]
+ReportStepOutcome = Literal["positive", "negative", "done", "complete", "asked"]
 
 
 class Report(Aggregate):
@@ -24,17 +24,17 @@ class Report(Aggregate):
     A step that only passes documents on has no findings.
     """
 
-    class Filed(Aggregate.Created):
+    class ReportCreated(Aggregate.Created):
         application: UUID
         step: str
-        outcome: Outcome
+        outcome: ReportStepOutcome
         findings: Personal | None
         by: UUID
         at: datetime
         income: Income | None = None
 
     class Corrected(Aggregate.Event):
-        outcome: Finding
+        outcome: ReportVerdict
         findings: Personal
         income: Income | None
         reason: Personal
@@ -45,12 +45,12 @@ class Report(Aggregate):
     def create_id(application: UUID, step: str) -> str:
         return f"report:{application}:{step}"
 
-    @event(Filed)
+    @event(ReportCreated)
     def __init__(
         self,
         application: UUID,
         step: str,
-        outcome: Outcome,
+        outcome: ReportStepOutcome,
         findings: Personal | None,
         by: UUID,
         at: datetime,
@@ -59,10 +59,19 @@ class Report(Aggregate):
         self.application, self.step, self.outcome, self.by = application, step, outcome, by
 
     @event(Corrected)
-    def correct(
-        self, outcome: Finding, findings: Personal, income: Income | None, reason: Personal, by: UUID, at: datetime
+    def correct_report(
+        self,
+        outcome: ReportVerdict,
+        findings: Personal,
+        income: Income | None,
+        reason: Personal,
+        by: UUID,
+        at: datetime,
     ) -> None:
         self.outcome, self.by = outcome, by
 
 
-STORED: dict[str, type[DomainEvent]] = {"report.filed": Report.Filed, "report.corrected": Report.Corrected}
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "report.filed": Report.ReportCreated,
+    "report.corrected": Report.Corrected,
+}

@@ -5,44 +5,52 @@ from uuid import UUID
 
 from services.expertise.report.commands import ComputeIncome, FileReport, Inquire, PassOn
 from services.expertise.report.documents import build_report_document
-from services.expertise.report.domain import Finding, Outcome, Report
+from services.expertise.report.domain import Report, ReportStepOutcome, ReportVerdict
 from services.expertise.report.income import assess_income, build_income_details
 from services.expertise.report.refusals import IncomesMissing
 from shared.case.case import Case
-from shared.case.figures import load_entered_figures
+from shared.case.figures import load_entered_reference_amounts
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
 from shared.case.refusals import NoSuchStep
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
-from shared.documents.issuing import DocumentIssuer, document_location
+from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.figures import get_figure
+from shared.procedure.figures import get_reference_amount
 from shared.procedure.format import Step
 from shared.web.commands import ActorContext, BackdatableCommand
 
-REPORT_STEP = "report"
-PASS_ON_STEP = "pass-on"  # noqa: S105 - a step kind, not a password
-INQUIRE_STEP = "inquire"
-COMPUTE_INCOME_STEP = "compute-income"
+REPORT_STEP_KIND = "report"
+FORWARD_DOCUMENTS_STEP_KIND = "pass-on"  # noqa: S105 - a step kind, not a password
+REQUEST_MISSING_DOCUMENT_STEP_KIND = "inquire"
+COMPUTE_INCOME_STEP_KIND = "compute-income"
 
 
 async def file_report(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: FileReport, issuer: DocumentIssuer
 ) -> str:
-    at, case, step = await _begin_step(work, acting, application, command, REPORT_STEP, command.step)
+    at, case, step = await _load_open_step_for_caller(
+        work, acting, application, command, REPORT_STEP_KIND, command.step
+    )
     return await _store_report(work, acting, case, step, at, command.outcome, command, issuer)
 
 
-async def pass_on(work: UnitOfWork, acting: ActorContext, application: UUID, command: PassOn) -> str:
-    at, _, step = await _begin_step(work, acting, application, command, PASS_ON_STEP, command.step)
+async def forward_documents(work: UnitOfWork, acting: ActorContext, application: UUID, command: PassOn) -> str:
+    at, _, step = await _load_open_step_for_caller(
+        work, acting, application, command, FORWARD_DOCUMENTS_STEP_KIND, command.step
+    )
     work.save(Report(application, step.code, "done", None, acting.account, at))
     return str(application)
 
 
-async def inquire(work: UnitOfWork, acting: ActorContext, application: UUID, command: Inquire) -> str:
-    at, case, step = await _begin_step(work, acting, application, command, INQUIRE_STEP)
-    outcome: Outcome = "asked" if command.asked else "complete"
+async def record_missing_document_request(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: Inquire
+) -> str:
+    at, case, step = await _load_open_step_for_caller(
+        work, acting, application, command, REQUEST_MISSING_DOCUMENT_STEP_KIND
+    )
+    outcome: ReportStepOutcome = "asked" if command.asked else "complete"
     asked = _as_personal_data(case, command.asked) if command.asked else None
     work.save(Report(application, step.code, outcome, asked, acting.account, at))
     return case.subject
@@ -52,21 +60,23 @@ async def compute_income(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: ComputeIncome, issuer: DocumentIssuer
 ) -> str:
     """Calculate the household's income per head and file it as a report. Raises IncomesMissing or MissingFigure."""
-    at, case, step = await _begin_step(work, acting, application, command, COMPUTE_INCOME_STEP)
+    at, case, step = await _load_open_step_for_caller(work, acting, application, command, COMPUTE_INCOME_STEP_KIND)
     outcome, income = await assess_household_income(work, case, command, at)
     return await _store_report(work, acting, case, step, at, outcome, command, issuer, income)
 
 
 async def assess_household_income(
     work: UnitOfWork, case: Case, command: ComputeIncome, at: datetime
-) -> tuple[Finding, Income]:
+) -> tuple[ReportVerdict, Income]:
     """Compare the household's income with the threshold in force at `at`. Raises IncomesMissing or MissingFigure."""
     means, members = case.procedure.means, len(list_household_names(case))
     assert means, "lint rejects a procedure that computes an income but defines no threshold"
     if command.incomes.keys() != set(map(str, range(members))):
         raise IncomesMissing(members=members)
-    base_figure = get_figure(
-        means.at_most.of, case.calendar.local_date(at), await load_entered_figures(work, case.edition.act.code)
+    base_figure = get_reference_amount(
+        means.at_most.of,
+        case.calendar.to_local_date(at),
+        await load_entered_reference_amounts(work, case.edition.act.code),
     )
     outcome, per_head = assess_income(means, command.incomes.values(), base_figure)
     return outcome, build_income_details(means, members, _as_personal_data(case, f"{per_head:.2f}"), base_figure)
@@ -77,7 +87,7 @@ def list_household_names(case: Case) -> list[Personal]:
     return [case.registered.applicant.name, *(relative.name for relative in case.registered.household)]
 
 
-async def _begin_step(
+async def _load_open_step_for_caller(
     work: UnitOfWork,
     acting: ActorContext,
     application: UUID,
@@ -90,7 +100,7 @@ async def _begin_step(
     `code` selects one of several steps of this kind. Raises NoSuchStep, AlreadyDone, StepNotOpenYet, CaseEnded,
     NotYourProvider or AssignedToAnother.
     """
-    case, at = await load_case(work, application), command.resolve_time(work)
+    case, at = await load_case(work, application), command.resolve_action_time(work)
     steps = (
         [s for s in case.get_steps_of_kind(kind) if s.code == code]
         if code is not None
@@ -100,7 +110,7 @@ async def _begin_step(
         raise NoSuchStep
     step = steps[0]
     case.require_open_step(step.code, acting.caller, at, work.now)
-    await acting.act_for_step(work, case, step, at)
+    await acting.set_actor_for_step(work, case, step, at)
     return at, case, step
 
 
@@ -110,15 +120,15 @@ async def _store_report(
     case: Case,
     step: Step,
     at: datetime,
-    outcome: Finding,
+    outcome: ReportVerdict,
     command: FileReport | ComputeIncome,
     issuer: DocumentIssuer,
     income: Income | None = None,
 ) -> str:
     official, findings = await load_official_name(work, acting.account), command.findings
     document = build_report_document(case, step, outcome, findings, income, official, at, issuer.specimens)
-    await issuer.store_and_sign(
-        work, case, document, document_location("report", case.application, step.code), command.signature
+    await issuer.store_and_sign_document(
+        work, case, document, build_document_location("report", case.application, step.code), command.signature
     )
     work.save(
         Report(case.application, step.code, outcome, _as_personal_data(case, findings), acting.account, at, income)

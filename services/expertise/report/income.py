@@ -7,11 +7,11 @@ from typing import Literal
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
 from shared.procedure.benefits import Means
-from shared.procedure.figures import Figure, round_to_tiyn
+from shared.procedure.figures import ReferenceAmount, round_to_tiyn
 
 
 def assess_income(
-    means: Means, incomes: Collection[Decimal], base_figure: Figure
+    means: Means, incomes: Collection[Decimal], base_figure: ReferenceAmount
 ) -> tuple[Literal["positive", "negative"], Decimal]:
     """Return whether the income is low enough, and the monthly income per head. `incomes` are the members' totals."""
     total, person_months = sum(incomes, Decimal(0)), len(incomes) * means.months
@@ -19,7 +19,7 @@ def assess_income(
     return "positive" if total * 100 <= limit * person_months else "negative", round_to_tiyn(total / person_months)
 
 
-def build_income_details(means: Means, members: int, per_head: Personal, base_figure: Figure) -> Income:
+def build_income_details(means: Means, members: int, per_head: Personal, base_figure: ReferenceAmount) -> Income:
     """Return the figures behind an income assessment, to be shown with its outcome."""
     percent = means.at_most.percent
     limit = round_to_tiyn(base_figure.tenge * percent / 100)

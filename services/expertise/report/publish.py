@@ -12,8 +12,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 def publish(event: DomainEvent, report: Report, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     match event:
-        case Report.Filed(application=application, at=at):
-            step = get_loaded_case(work, application).build_step_done(event.step, outcome=event.outcome, at=at)
+        case Report.ReportCreated(application=application, at=at):
+            step = get_loaded_case(work, application).build_step_completion_data(
+                event.step, outcome=event.outcome, at=at
+            )
             if event.findings is None or event.outcome == "asked":
                 yield str(application), PapersPassedOn(happened_at=at, step=step, asked=event.findings)
             else:

@@ -5,27 +5,31 @@ from uuid import UUID
 from fastapi import APIRouter, Request
 
 from services.intake.absence import commands, handlers
-from services.intake.absence.domain import Absences
+from services.intake.absence.domain import ExecutorAbsences
 from services.intake.absence.schemas import AbsenceShown
-from services.intake.access import PREFIX, ByHead, HeadCaller
+from services.intake.access import INTAKE_API_PREFIX, OfficeHeadCaller, OfficeHeadCommandRequest
 from shared.identity.roles import Role
-from shared.web.command_execution import Accepted, get_node
+from shared.web.command_execution import Accepted, get_service_node
 
-router = APIRouter(prefix=f"{PREFIX}/executors/{{executor}}", tags=["executors"])
+router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/executors/{{executor}}", tags=["executors"])
 
 
 @router.post("/absences", name="absence", summary="Record that an executor is away, and who acts for them")
-async def record_absence(executor: UUID, by: ByHead, command: commands.RecordAbsence) -> Accepted:
+async def record_absence(executor: UUID, by: OfficeHeadCommandRequest, command: commands.RecordAbsence) -> Accepted:
     return await by.execute(handlers.record_absence, executor, command)
 
 
 @router.post("/return", name="back", summary="Record that an executor returned earlier than planned")
-async def end_absence_early(executor: UUID, by: ByHead, command: commands.RecordReturn) -> Accepted:
-    return await by.execute(handlers.record_return, executor, command)
+async def end_absence_early(executor: UUID, by: OfficeHeadCommandRequest, command: commands.RecordReturn) -> Accepted:
+    return await by.execute(handlers.record_executor_return, executor, command)
 
 
 @router.get("/absences", name="absences", summary="List an executor's absences")
-async def list_absences(request: Request, executor: UUID, provider: str, caller: HeadCaller) -> list[AbsenceShown]:
+async def list_absences(
+    request: Request, executor: UUID, provider: str, caller: OfficeHeadCaller
+) -> list[AbsenceShown]:
     caller.require_provider_role(Role.HEAD, provider=provider)
-    aggregate = await (await get_node(request).begin_work()).find(Absences, Absences.create_id(executor, provider))
+    aggregate = await (await get_service_node(request).begin_unit_of_work()).find(
+        ExecutorAbsences, ExecutorAbsences.create_id(executor, provider)
+    )
     return [AbsenceShown(**period._asdict()) for period in (aggregate.periods if aggregate else [])]

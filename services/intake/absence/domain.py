@@ -17,26 +17,26 @@ class AbsencePeriod(NamedTuple):
     since: date
     until: date
 
-    def covers(self, day: date) -> bool:
+    def includes_day(self, day: date) -> bool:
         return self.since <= day < self.until
 
 
-class Absences(Aggregate):
+class ExecutorAbsences(Aggregate):
     """The absences of one executor of one provider."""
 
-    class Recorded(Aggregate.Created):
+    class FirstAbsenceRecorded(Aggregate.Created):
         executor: UUID
         provider: str
         deputy: UUID
         since: date
         until: date
 
-    class Added(Aggregate.Event):
+    class AbsenceAdded(Aggregate.Event):
         deputy: UUID
         since: date
         until: date
 
-    class ReturnedEarly(Aggregate.Event):
+    class ExecutorReturnedEarly(Aggregate.Event):
         """The executor returned earlier than planned. `day` is the first day back."""
 
         day: date
@@ -45,14 +45,14 @@ class Absences(Aggregate):
     def create_id(executor: UUID, provider: str) -> str:
         return f"absences:{executor}:{provider}"
 
-    @event(Recorded)
+    @event(FirstAbsenceRecorded)
     def __init__(self, executor: UUID, provider: str, deputy: UUID, since: date, until: date) -> None:
         self.executor, self.provider = executor, provider
         self.periods: list[AbsencePeriod] = [AbsencePeriod(deputy, since, until)]
 
     # -- rules
 
-    def add(self, deputy: UUID, since: date, until: date) -> None:
+    def add_absence(self, deputy: UUID, since: date, until: date) -> None:
         """Add an absence, unless the same absence is already recorded.
 
         Raise AwayAlready if it overlaps another absence.
@@ -64,28 +64,28 @@ class Absences(Aggregate):
             (period for period in self.periods if period.since < until and since < period.until), None
         ):
             raise AwayAlready(since=overlapping.since, until=overlapping.until)
-        self._added(deputy, since, until)
+        self._apply_absence_added(deputy, since, until)
 
-    def end_early(self, day: date) -> None:
+    def end_absence_early(self, day: date) -> None:
         """End the absence that covers this day. Do nothing if an absence already ends on this day.
 
         Raise NotAway if no absence covers the day.
         """
         if any(period.until == day for period in self.periods):
             return
-        if not any(period.covers(day) for period in self.periods):
+        if not any(period.includes_day(day) for period in self.periods):
             raise NotAway(day=day)
-        self._returned_early(day)
+        self._apply_returned_early(day)
 
     # -- state
 
-    @event(Added)
-    def _added(self, deputy: UUID, since: date, until: date) -> None:
+    @event(AbsenceAdded)
+    def _apply_absence_added(self, deputy: UUID, since: date, until: date) -> None:
         self.periods.append(AbsencePeriod(deputy, since, until))
 
-    @event(ReturnedEarly)
-    def _returned_early(self, day: date) -> None:
-        self.periods = [period._replace(until=day) if period.covers(day) else period for period in self.periods]
+    @event(ExecutorReturnedEarly)
+    def _apply_returned_early(self, day: date) -> None:
+        self.periods = [period._replace(until=day) if period.includes_day(day) else period for period in self.periods]
 
 
 def validate_absence(executor: UUID, deputy: UUID, since: date, until: date) -> None:
@@ -96,8 +96,8 @@ def validate_absence(executor: UUID, deputy: UUID, since: date, until: date) -> 
         raise BackBeforeAway(since=since)
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "absences.recorded": Absences.Recorded,
-    "absences.added": Absences.Added,
-    "absences.came-back": Absences.ReturnedEarly,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "absences.recorded": ExecutorAbsences.FirstAbsenceRecorded,
+    "absences.added": ExecutorAbsences.AbsenceAdded,
+    "absences.came-back": ExecutorAbsences.ExecutorReturnedEarly,
 }

@@ -6,8 +6,8 @@ The deputy acts on behalf of the absent executor.
 from uuid import UUID
 
 from services.intake.absence.commands import RecordAbsence, RecordReturn
-from services.intake.absence.domain import Absences, validate_absence
-from services.intake.account.accounts import load_by_id
+from services.intake.absence.domain import ExecutorAbsences, validate_absence
+from services.intake.account.accounts import load_account_by_id
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
@@ -22,21 +22,21 @@ async def record_absence(work: UnitOfWork, acting: ActorContext, executor: UUID,
     work.actor = build_event_actor(acting.caller, Role.HEAD, provider=command.provider)
     validate_absence(executor, command.deputy, command.since, command.until)
     for account in (executor, command.deputy):
-        (await load_by_id(work, account)).require_executor_role(command.provider)
-    await work.prepare_to_record(str(executor))
-    absences = await work.find(Absences, Absences.create_id(executor, command.provider))
+        (await load_account_by_id(work, account)).require_executor_role(command.provider)
+    await work.prepare_to_record_events(str(executor))
+    absences = await work.find(ExecutorAbsences, ExecutorAbsences.create_id(executor, command.provider))
     if absences is None:
-        absences = Absences(executor, command.provider, command.deputy, command.since, command.until)
+        absences = ExecutorAbsences(executor, command.provider, command.deputy, command.since, command.until)
     else:
-        absences.add(command.deputy, command.since, command.until)
+        absences.add_absence(command.deputy, command.since, command.until)
     work.save(absences)
     return str(executor)
 
 
-async def record_return(work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordReturn) -> str:
+async def record_executor_return(work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordReturn) -> str:
     work.actor = build_event_actor(acting.caller, Role.HEAD, provider=command.provider)
-    await work.prepare_to_record(str(executor))
-    absences = await work.load(Absences, Absences.create_id(executor, command.provider))
-    absences.end_early(command.day)
+    await work.prepare_to_record_events(str(executor))
+    absences = await work.load(ExecutorAbsences, ExecutorAbsences.create_id(executor, command.provider))
+    absences.end_absence_early(command.day)
     work.save(absences)
     return str(executor)

@@ -10,7 +10,7 @@ from uuid import UUID, uuid4
 from services.intake.account.domain import Account
 from services.intake.account.refusals import UnknownAccount
 from shared.contracts.personal import Personal
-from shared.identity.digests import compute_holder_digest
+from shared.identity.digests import compute_iin_or_bin_digest
 from shared.identity.roles import Grant
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.postgres.pool import DbPool
@@ -38,37 +38,37 @@ select distinct opened.stream from events granted
 
 
 def account_stream_id(secret: bytes, number: str) -> str:
-    return Account.create_id(compute_holder_digest(secret, number))
+    return Account.create_id(compute_iin_or_bin_digest(secret, number))
 
 
-async def find_by_number(work: UnitOfWork, secret: bytes, number: str) -> Account | None:
+async def find_account_by_iin_or_bin(work: UnitOfWork, secret: bytes, number: str) -> Account | None:
     """Return the account with this IIN or BIN, even if it was erased, or None if there is none."""
     return await work.find(Account, account_stream_id(secret, number))
 
 
-async def load_by_id(work: UnitOfWork, account: UUID) -> Account:
+async def load_account_by_id(work: UnitOfWork, account: UUID) -> Account:
     """Load the account with this id.
 
     Raise UnknownAccount if there is none, or if the person was erased and their IIN or BIN has a new account.
     """
-    aggregate = await load_by_current_or_former_id(work, account)
+    aggregate = await load_account_by_current_or_former_id(work, account)
     if aggregate.account != account:
         raise UnknownAccount
     return aggregate
 
 
-async def find_name(work: UnitOfWork, account: UUID | None) -> str | None:
+async def find_account_holder_name(work: UnitOfWork, account: UUID | None) -> str | None:
     """Return the account holder's name, or None if it is unknown.
 
     A generated document then has a blank line on which to write the name.
     """
     with suppress(UnknownAccount):
-        name = (await load_by_id(work, account)).name if account else None
+        name = (await load_account_by_id(work, account)).name if account else None
         return name.text if name else None
     return None
 
 
-async def load_by_current_or_former_id(work: UnitOfWork, account: UUID) -> Account:
+async def load_account_by_current_or_former_id(work: UnitOfWork, account: UUID) -> Account:
     """Load the account that has this id or had it before an erasure. Raise UnknownAccount if there is none."""
     stream = await work.store.pool.fetchval(STREAM_BY_ACCOUNT_ID_SQL, str(account))
     aggregate = await work.find(Account, stream) if stream else None
@@ -102,11 +102,11 @@ async def list_unpublished_officials(work: UnitOfWork) -> list[Account]:
 
 async def resolve_person_id(work: UnitOfWork, secret: bytes, number: str) -> UUID:
     """Return the person id for this IIN or BIN, or a new unused id if the person is unknown or erased."""
-    account = await find_by_number(work, secret, number)
+    account = await find_account_by_iin_or_bin(work, secret, number)
     return account.account if account and not account.erased else uuid4()
 
 
-async def get_or_open_many(work: UnitOfWork, secret: bytes, numbers: Sequence[str]) -> list[Account]:
+async def get_or_open_accounts(work: UnitOfWork, secret: bytes, numbers: Sequence[str]) -> list[Account]:
     """Return the accounts with these IINs, opening any that do not exist. The caller must save them.
 
     Raise Conflict if one of the people is erased concurrently.
@@ -122,18 +122,18 @@ async def get_or_open_many(work: UnitOfWork, secret: bytes, numbers: Sequence[st
     await work.load_person_keys(persons)
     if not all(work.keys.has_key(person) for person in persons):
         raise Conflict
-    return [_open_or_reopen(secret, *entry) for entry in zip(numbers, persons, existing, strict=True)]
+    return [_open_or_reopen_account(secret, *entry) for entry in zip(numbers, persons, existing, strict=True)]
 
 
-def _open_or_reopen(secret: bytes, number: str, person: UUID, existing: Account | None) -> Account:
+def _open_or_reopen_account(secret: bytes, number: str, person: UUID, existing: Account | None) -> Account:
     personal_number = Personal(person=person, text=number)
     if existing is None:
-        return Account(holder=compute_holder_digest(secret, number), account=person, number=personal_number)
-    existing.reopen(person, personal_number)
+        return Account(holder=compute_iin_or_bin_digest(secret, number), account=person, number=personal_number)
+    existing.reopen_erased_account(person, personal_number)
     return existing
 
 
-async def get_or_open(work: UnitOfWork, secret: bytes, number: str, person: UUID | None = None) -> Account:
+async def get_or_open_account(work: UnitOfWork, secret: bytes, number: str, person: UUID | None = None) -> Account:
     """Return the account with this IIN or BIN, or open one with its own encryption key. The caller must save it.
 
     `person` is the id that `resolve_person_id` returned in this unit of work, which reads each stream only once. If
@@ -141,11 +141,11 @@ async def get_or_open(work: UnitOfWork, secret: bytes, number: str, person: UUID
 
     Raise Conflict if the person was erased between reading the account and reading its key.
     """
-    existing = await find_by_number(work, secret, number)
+    existing = await find_account_by_iin_or_bin(work, secret, number)
     if existing and not existing.erased:
         if not work.keys.has_key(existing.account):
             raise Conflict
         return existing
     person = person or uuid4()
     await work.create_person_key(person)
-    return _open_or_reopen(secret, number, person, existing)
+    return _open_or_reopen_account(secret, number, person, existing)

@@ -9,7 +9,7 @@ from time import monotonic
 
 from shared.refusal import TooManyRequests
 
-MAX_TRACKED_KEYS = 100_000
+MAX_RATE_LIMITER_KEYS = 100_000
 
 
 @dataclass
@@ -33,7 +33,7 @@ class AttemptLimiter:
             raise TooManyRequests(retry_after=int(recent[0] + self.window_seconds - monotonic()) + 1)
         self.failures.setdefault(key, deque(maxlen=self.limit)).append(monotonic())
         self.failures.move_to_end(key)
-        if len(self.failures) > MAX_TRACKED_KEYS:
+        if len(self.failures) > MAX_RATE_LIMITER_KEYS:
             self.failures.popitem(last=False)
 
     def record_success(self, key: str) -> None:

@@ -12,13 +12,13 @@ from uuid import uuid4
 from services.intake.account import accounts
 from services.intake.account.commands import LogInByCertificate
 from services.intake.account.refusals import ChallengeOver
-from shared.address import get_public_address
+from shared.address import get_public_base_url
 from shared.contracts.canonical import canonical
 from shared.contracts.common import instant
 from shared.eds.certificates import CertificateHolder
 from shared.eds.command_signer import require_certificate_matches_account
 from shared.eds.notary import SignatureVerifier
-from shared.identity.digests import compute_holder_digest, keyed_digest
+from shared.identity.digests import compute_iin_or_bin_digest, keyed_digest
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 CHALLENGE_LIFETIME = timedelta(minutes=2)
@@ -26,10 +26,10 @@ CONSUME_CHALLENGE_SQL = "insert into challenges(once) values($1) on conflict do 
 DELETE_OLD_CHALLENGES_SQL = "delete from challenges where at < now() - 2 * $1::interval"
 
 
-def create_challenge(secret: bytes) -> str:
+def create_login_challenge_text(secret: bytes) -> str:
     """Return a new challenge text. Its `seal` field is a keyed digest that proves this installation issued it."""
-    payload = {"address": get_public_address() or "", "log-in": str(uuid4()), "at": instant(datetime.now(UTC))}
-    return canonical({**payload, "seal": _compute_mac(secret, payload)})
+    payload = {"address": get_public_base_url() or "", "log-in": str(uuid4()), "at": instant(datetime.now(UTC))}
+    return canonical({**payload, "seal": _compute_challenge_mac(secret, payload)})
 
 
 async def verify_signed_challenge(
@@ -40,25 +40,25 @@ async def verify_signed_challenge(
     Raise ChallengeOver if the challenge is invalid, expired or used, or a signature refusal if the signature is
     invalid.
     """
-    nonce = _read_nonce(secret, command.text)
-    signed = await notary.verify(command.text, command.signature, work.now)
+    nonce = _read_challenge_nonce(secret, command.text)
+    signed = await notary.verify_signature(command.text, command.signature, work.now)
     holder = signed.holder
-    number = command.number or await _default_login_number(work, secret, holder)
-    require_certificate_matches_account(holder, secret, compute_holder_digest(secret, number))
-    await notary.collect_evidence(signed, work.now)
+    number = command.number or await _choose_default_login_iin_or_bin(work, secret, holder)
+    require_certificate_matches_account(holder, secret, compute_iin_or_bin_digest(secret, number))
+    await notary.collect_signature_evidence(signed, work.now)
     await work.store.pool.execute(DELETE_OLD_CHALLENGES_SQL, CHALLENGE_LIFETIME)
     if not await work.store.pool.fetchval(CONSUME_CHALLENGE_SQL, nonce):
         raise ChallengeOver
     return number, _display_name(holder, number)
 
 
-async def _default_login_number(work: UnitOfWork, secret: bytes, holder: CertificateHolder) -> str:
+async def _choose_default_login_iin_or_bin(work: UnitOfWork, secret: bytes, holder: CertificateHolder) -> str:
     """Return the IIN or BIN to log in with when the request names none.
 
     A person who may sign for an organisation logs in as that organisation, unless they are an official here.
     """
-    account = await accounts.find_by_number(work, secret, holder.iin) if holder.iin else None
-    organisation = holder.bin if holder.signs_for_organisation and not (account and account.offices) else None
+    account = await accounts.find_account_by_iin_or_bin(work, secret, holder.iin) if holder.iin else None
+    organisation = holder.bin if holder.signs_for_organisation and not (account and account.official_roles) else None
     return organisation or holder.iin or ""
 
 
@@ -67,19 +67,19 @@ def _display_name(holder: CertificateHolder, number: str) -> str:
     return holder.organisation or holder.name if number == holder.bin else holder.name.title()
 
 
-def _read_nonce(secret: bytes, text: str) -> str:
+def _read_challenge_nonce(secret: bytes, text: str) -> str:
     """Return the challenge's nonce. Raise ChallengeOver if the challenge is malformed, forged or expired."""
     try:
         payload: dict[str, Any] = json.loads(text)
         mac, nonce, issued_at = payload.pop("seal"), str(payload["log-in"]), datetime.fromisoformat(payload["at"])
     except (ValueError, KeyError, TypeError, AttributeError) as error:
         raise ChallengeOver from error
-    if not hmac.compare_digest(str(mac).encode(), _compute_mac(secret, payload).encode()):
+    if not hmac.compare_digest(str(mac).encode(), _compute_challenge_mac(secret, payload).encode()):
         raise ChallengeOver
     if datetime.now(UTC) > issued_at + CHALLENGE_LIFETIME:
         raise ChallengeOver
     return nonce
 
 
-def _compute_mac(secret: bytes, payload: dict[str, Any]) -> str:
+def _compute_challenge_mac(secret: bytes, payload: dict[str, Any]) -> str:
     return keyed_digest(secret, "challenge", canonical(payload))

@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import AfterValidator, BeforeValidator, Field
 
 from services.intake.account.refusals import PasswordTooShort
-from shared.identity.contact import strip_invisible
+from shared.identity.contact import strip_invisible_characters
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
 from shared.identity.roles import Grant
 from shared.texts.languages import Language
@@ -35,9 +35,9 @@ Password = Annotated[
     AfterValidator(_validate_password_length),
     Field(max_length=200, json_schema_extra={"minLength": MIN_PASSWORD_LENGTH}, examples=["correct horse battery"]),
 ]
-Name = Annotated[
+NameText = Annotated[
     str,
-    BeforeValidator(strip_invisible),
+    BeforeValidator(strip_invisible_characters),
     Field(min_length=1, max_length=200, pattern=STORABLE_TEXT_PATTERN, examples=["Асқар Бейсенов"]),
 ]
 EMAIL_CHARACTER_RANGES = r"0-9A-Za-z_\u00C0-\u1FFF\u3040-\uD7FF"
@@ -51,7 +51,7 @@ Email = Annotated[
         max_length=254,
         examples=["askar@example.kz"],
     ),
-    BeforeValidator(strip_invisible),
+    BeforeValidator(strip_invisible_characters),
 ]
 """A single email address. The pattern excludes characters that could add a second recipient."""
 
@@ -81,7 +81,7 @@ class OpenAccount(Command):
     """Open an official's account, or set the name, roles and password of an existing account."""
 
     number: IinOrBin
-    name: Name
+    name: NameText
     language: Language | None = Field(None, description="If null, unchanged; Kazakh for a new account")
     email: Email | None = Field(None, description="Address for emails about sittings")
     password: Password | None = None
@@ -109,7 +109,7 @@ class BecomeOperator(Command):
 
     code: str = Field(max_length=64, examples=["7K3QD-M0XRT-9AB"])
     number: IinOrBin
-    name: Name
+    name: NameText
     password: Password
 
 
@@ -126,7 +126,7 @@ class GiveFirstCode(Command):
     """
 
     number: IinOrBin
-    name: Name
+    name: NameText
     identity_seen: bool = Field(description="The clerk has checked the person's identity")
 
 

@@ -7,10 +7,10 @@ import re
 from typing import NamedTuple
 
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 
 # User-Agent headers also name the browsers they imitate, so order matters: the first match wins.
-DEVICE_BY_PATTERN = {
+DEVICE_BY_USER_AGENT_PATTERN = {
     "iPhone": "iphone",
     "iPad": "ipad",
     "Android.*Mobile": "android-phone",
@@ -20,7 +20,7 @@ DEVICE_BY_PATTERN = {
     "Linux|CrOS": "linux",
     "": "other",
 }
-BROWSER_BY_PATTERN = {
+BROWSER_BY_USER_AGENT_PATTERN = {
     "YaBrowser": "Yandex",
     "Edg": "Edge",
     "OPR": "Opera",
@@ -32,21 +32,24 @@ BROWSER_BY_PATTERN = {
 }
 
 
-class Device(NamedTuple):
+class LoginDevice(NamedTuple):
     """The device type, as a key of the translated device names, and the browser's name, which may be empty."""
 
     device: str
     browser: str
 
-    def describe(self, language: Language) -> str:
-        name = display_name("devices", self.device, language)
+    def describe_device(self, language: Language) -> str:
+        name = get_display_name_for_code("devices", self.device, language)
         return f"{name}, {self.browser}" if self.browser else name
 
 
-def parse_user_agent(user_agent: str) -> Device:
+def parse_user_agent(user_agent: str) -> LoginDevice:
 
-    return Device(_first_match(DEVICE_BY_PATTERN, user_agent), _first_match(BROWSER_BY_PATTERN, user_agent))
+    return LoginDevice(
+        _find_name_by_first_matching_pattern(DEVICE_BY_USER_AGENT_PATTERN, user_agent),
+        _find_name_by_first_matching_pattern(BROWSER_BY_USER_AGENT_PATTERN, user_agent),
+    )
 
 
-def _first_match(names_by_pattern: dict[str, str], text: str) -> str:
+def _find_name_by_first_matching_pattern(names_by_pattern: dict[str, str], text: str) -> str:
     return next(name for pattern, name in names_by_pattern.items() if re.search(pattern, text))

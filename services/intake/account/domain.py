@@ -25,7 +25,7 @@ from shared.identity.roles import Grant, Role
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.texts.languages import Language
 
-APPLICANT_GRANT = Grant(role=Role.APPLICANT)
+APPLICANT_ROLE_GRANT = Grant(role=Role.APPLICANT)
 
 
 class PasswordCode(NamedTuple):
@@ -45,20 +45,20 @@ class PasswordCode(NamedTuple):
 class Account(Aggregate):
     """A user's account: their identity, their roles and the applications they have filed."""
 
-    class Opened(Aggregate.Created):
+    class AccountOpened(Aggregate.Created):
         holder: str
         account: UUID
         number: Personal
 
-    class Reopened(Aggregate.Event):
+    class AccountReopened(Aggregate.Event):
         account: UUID
         number: Personal
 
-    class Named(Aggregate.Event):
+    class HolderNameSet(Aggregate.Event):
         name: Personal
         language: Language
 
-    class ContactSet(Aggregate.Event):
+    class ContactDetailsSet(Aggregate.Event):
         email: Personal
         language: Language
 
@@ -71,16 +71,16 @@ class Account(Aggregate):
         application: UUID | None = None
         first: bool = False
 
-    class Granted(Aggregate.Event):
+    class RoleGranted(Aggregate.Event):
         grant: Grant
 
-    class Revoked(Aggregate.Event):
+    class RoleRevoked(Aggregate.Event):
         grant: Grant
 
-    class Applied(Aggregate.Event):
+    class ApplicationFiled(Aggregate.Event):
         application: UUID
 
-    class Listed(Aggregate.Event):
+    class AddedToRecipientList(Aggregate.Event):
         """The person appears in the given part of a list of people that an organisation proposed."""
 
         application: UUID
@@ -89,7 +89,7 @@ class Account(Aggregate):
     class BecameRepresentative(Aggregate.Event):
         application: UUID
 
-    class Claimed(Aggregate.Event):
+    class AccountClaimed(Aggregate.Event):
         """The holder opened their cabinet.
 
         `application` is the application whose code they used, or None if they used a certificate or a newcomer's code.
@@ -97,7 +97,7 @@ class Account(Aggregate):
 
         application: UUID | None = None
 
-    class Erased(Aggregate.Event):
+    class HolderErased(Aggregate.Event):
         pass
 
     @staticmethod
@@ -105,7 +105,7 @@ class Account(Aggregate):
         """Return the stream id. `holder` is the keyed digest of the IIN or BIN."""
         return f"account:{holder}"
 
-    @event(Opened)
+    @event(AccountOpened)
     def __init__(self, holder: str, account: UUID, number: Personal) -> None:
         self.holder = holder
         self._reset_state(account, number)
@@ -125,39 +125,39 @@ class Account(Aggregate):
         self.claimed = self.erased = False
 
     @property
-    def token_grants(self) -> tuple[Grant, ...]:
+    def access_token_grants(self) -> tuple[Grant, ...]:
         """The grants to put in this account's access token.
 
         They include the applicant role once the cabinet is opened or the person is on a list of people.
         """
-        return (*self.grants, APPLICANT_GRANT) if self.claimed or self.list_part_by_application else self.grants
+        return (*self.grants, APPLICANT_ROLE_GRANT) if self.claimed or self.list_part_by_application else self.grants
 
     @property
-    def offices(self) -> tuple[Role, ...]:
+    def official_roles(self) -> tuple[Role, ...]:
         """The official roles that the account holds, that is, all roles except applicant."""
         return tuple(grant.role for grant in self.grants if grant.role != Role.APPLICANT)
 
     @property
-    def cases(self) -> tuple[UUID, ...]:
+    def related_application_ids(self) -> tuple[UUID, ...]:
         return *self.list_part_by_application, *self.applications, *self.represented_applications
 
     # -- rules
 
-    def reopen(self, account: UUID, number: Personal) -> None:
+    def reopen_erased_account(self, account: UUID, number: Personal) -> None:
         """Reopen an erased account with a new person id. Do nothing if the account is not erased."""
         if self.erased:
-            self._reopened(account, number)
+            self._apply_account_reopened(account, number)
 
     def set_name(self, name: Personal, language: Language) -> None:
         self._require_not_erased()
         if self.name is None or (self.name.text, self.language) != (name.text, language):
-            self._named(name, language)
+            self._apply_holder_name_set(name, language)
 
     def set_contact(self, email: Personal, language: Language) -> None:
         """Set the holder's email address and preferred language. Raise AccountErased if the account is erased."""
         self._require_not_erased()
         if self.email is None or (self.email.text, self.contact_language) != (email.text, language):
-            self._contact_set(email, language)
+            self._apply_contact_details_set(email, language)
 
     def set_password(self, credential: UUID) -> None:
         """Record the id of the new password hash, which is stored separately.
@@ -165,7 +165,7 @@ class Account(Aggregate):
         Raise AccountErased if the account is erased.
         """
         self._require_not_erased()
-        self._password_set(credential)
+        self._apply_password_set(credential)
 
     def issue_password_code(self, code: UUID, until: datetime, application: UUID | None = None) -> None:
         """Issue a one-time code that replaces any earlier code and expires when a password is set.
@@ -173,73 +173,73 @@ class Account(Aggregate):
         Raise AccountErased, or NotAtTheCounter if a clerk issues it to an official.
         """
         self._require_not_erased()
-        if application and self.offices:
+        if application and self.official_roles:
             raise NotAtTheCounter
-        self._password_code_issued(code, until, application, first=False)
+        self._apply_password_code_issued(code, until, application, first=False)
 
-    def issue_newcomer_code(self, code: UUID, until: datetime) -> None:
+    def issue_new_applicant_code(self, code: UUID, until: datetime) -> None:
         """Issue a one-time code to a new applicant. Raise NotAtTheCounter, NoNewcomer or AccountInUse otherwise.
 
         The holder is not notified of this code, so the account must have nothing to reveal. It must have no case and no
         earlier login, which could have left a draft.
         """
-        if self.offices:
+        if self.official_roles:
             raise NotAtTheCounter
-        if self.cases:
+        if self.related_application_ids:
             raise NoNewcomer
         if self.claimed or self.credential:
             raise AccountInUse
-        self._password_code_issued(code, until, None, first=True)
+        self._apply_password_code_issued(code, until, None, first=True)
 
-    def accepts_code(self, code: PasswordCode, now: datetime) -> bool:
+    def is_password_code_valid(self, code: PasswordCode, now: datetime) -> bool:
         """Return whether the one-time code is still valid for this account.
 
         A code from a clerk becomes invalid when the holder gets an official role. A newcomer's code also becomes
         invalid when the holder has a case or has logged in by certificate.
         """
-        invalidated = (code.application and self.offices) or (
-            code.first and (self.offices or self.cases or self.claimed)
+        invalidated = (code.application and self.official_roles) or (
+            code.first and (self.official_roles or self.related_application_ids or self.claimed)
         )
         return now <= code.until and not invalidated
 
-    def grant(self, grant: Grant) -> None:
+    def grant_role(self, grant: Grant) -> None:
         self._require_not_erased()
         if grant not in self.grants:
-            self._granted(grant)
+            self._apply_role_granted(grant)
 
-    def revoke(self, grant: Grant) -> None:
+    def revoke_role(self, grant: Grant) -> None:
         if grant in self.grants:
-            self._revoked(grant)
+            self._apply_role_revoked(grant)
 
     def require_executor_role(self, provider: str) -> None:
         """Raise NotAnExecutor unless the account holds the executor role for this provider."""
         if not any((grant.role, grant.provider) == (Role.EXECUTOR, provider) for grant in self.grants):
             raise NotAnExecutor
 
-    def record_application(self, application: UUID) -> None:
+    def record_filed_application(self, application: UUID) -> None:
         """Record a filed application, so that a concurrent erasure and registration cannot both commit."""
         self._require_not_erased()
-        self._applied(application)
+        self._apply_application_filed(application)
 
-    def record_listing(self, application: UUID, part: int) -> None:
+    def record_recipient_list_entry(self, application: UUID, part: int) -> None:
         """Record that the person is on an application's list of people.
 
         Raise AccountErased if the account is erased.
         """
         self._require_not_erased()
         if application not in self.list_part_by_application:
-            self._listed(application, part)
+            self._apply_added_to_recipient_list(application, part)
 
-    def record_representation(self, application: UUID) -> None:
+    def record_representative_role(self, application: UUID) -> None:
         """Record that the holder represents the applicant in a case. No case data is stored with this account.
 
         Raise AccountErased if the account is erased.
         """
         self._require_not_erased()
         if application not in self.represented_applications:
-            self._became_representative(application)
+            self._apply_became_representative(application)
 
-    def claim(self, application: UUID) -> None:
+    def claim_account(self, application: UUID) -> None:
         """Record that the applicant opened the cabinet with a one-time code.
 
         Raise AlreadyClaimed if it is already open.
@@ -247,7 +247,7 @@ class Account(Aggregate):
         self._require_not_erased()
         if self.claimed:
             raise AlreadyClaimed
-        self._claimed(application)
+        self._apply_account_claimed(application)
 
     def confirm_identity(self) -> None:
         """Open the cabinet without a receipt, because the holder proved their identity by certificate or at the
@@ -256,18 +256,18 @@ class Account(Aggregate):
         An official gets no cabinet until they file an application.
         """
         self._require_not_erased()
-        if not (self.claimed or self.offices):
-            self._claimed(None)
+        if not (self.claimed or self.official_roles):
+            self._apply_account_claimed(None)
 
-    def erase(self) -> None:
+    def mark_as_erased(self) -> None:
         """Mark the account as erased.
 
         Raise StillInOffice if it holds an official role, because decisions name the official who made them.
         """
-        if self.offices:
-            raise StillInOffice(roles=self.offices)
+        if self.official_roles:
+            raise StillInOffice(roles=self.official_roles)
         if not self.erased:
-            self._erased()
+            self._apply_holder_erased()
 
     def _require_not_erased(self) -> None:
         if self.erased:
@@ -275,52 +275,52 @@ class Account(Aggregate):
 
     # -- events
 
-    @event(Reopened)
-    def _reopened(self, account: UUID, number: Personal) -> None:
+    @event(AccountReopened)
+    def _apply_account_reopened(self, account: UUID, number: Personal) -> None:
         self._reset_state(account, number)
 
-    @event(Named)
-    def _named(self, name: Personal, language: Language) -> None:
+    @event(HolderNameSet)
+    def _apply_holder_name_set(self, name: Personal, language: Language) -> None:
         self.name, self.language = name, language
 
-    @event(ContactSet)
-    def _contact_set(self, email: Personal, language: Language) -> None:
+    @event(ContactDetailsSet)
+    def _apply_contact_details_set(self, email: Personal, language: Language) -> None:
         self.email, self.contact_language, self.language = email, language, language
 
     @event(PasswordSet)
-    def _password_set(self, credential: UUID) -> None:
+    def _apply_password_set(self, credential: UUID) -> None:
         self.credential, self.password_code = credential, None
 
     @event(PasswordCodeIssued)
-    def _password_code_issued(self, code: UUID, until: datetime, application: UUID | None, first: bool) -> None:
+    def _apply_password_code_issued(self, code: UUID, until: datetime, application: UUID | None, first: bool) -> None:
         self.password_code = PasswordCode(code, until, application, first)
 
-    @event(Granted)
-    def _granted(self, grant: Grant) -> None:
+    @event(RoleGranted)
+    def _apply_role_granted(self, grant: Grant) -> None:
         self.grants = (*self.grants, grant)
 
-    @event(Revoked)
-    def _revoked(self, grant: Grant) -> None:
+    @event(RoleRevoked)
+    def _apply_role_revoked(self, grant: Grant) -> None:
         self.grants = tuple(g for g in self.grants if g != grant)
 
-    @event(Applied)
-    def _applied(self, application: UUID) -> None:
+    @event(ApplicationFiled)
+    def _apply_application_filed(self, application: UUID) -> None:
         self.applications = (*self.applications, application)
 
-    @event(Listed)
-    def _listed(self, application: UUID, part: int) -> None:
+    @event(AddedToRecipientList)
+    def _apply_added_to_recipient_list(self, application: UUID, part: int) -> None:
         self.list_part_by_application[application] = part
 
     @event(BecameRepresentative)
-    def _became_representative(self, application: UUID) -> None:
+    def _apply_became_representative(self, application: UUID) -> None:
         self.represented_applications = (*self.represented_applications, application)
 
-    @event(Claimed)
-    def _claimed(self, application: UUID | None) -> None:  # noqa: ARG002 - stored only in the event
+    @event(AccountClaimed)
+    def _apply_account_claimed(self, application: UUID | None) -> None:  # noqa: ARG002 - stored only in the event
         self.claimed = True
 
-    @event(Erased)
-    def _erased(self) -> None:
+    @event(HolderErased)
+    def _apply_holder_erased(self) -> None:
         self.erased, self.claimed, self.grants = True, False, ()
         self.credential = self.password_code = None
 
@@ -331,31 +331,31 @@ class FirstOperator(Aggregate):
     Its single stream ensures that the installation code works only once, even for concurrent requests.
     """
 
-    class Appointed(Aggregate.Created):
+    class FirstOperatorAppointed(Aggregate.Created):
         account: UUID
 
     @staticmethod
     def create_id() -> str:
         return "first-operator:"
 
-    @event(Appointed)
+    @event(FirstOperatorAppointed)
     def __init__(self, account: UUID) -> None:
         self.account = account
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "account.opened": Account.Opened,
-    "account.opened-anew": Account.Reopened,
-    "account.named": Account.Named,
-    "account.contact-given": Account.ContactSet,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "account.opened": Account.AccountOpened,
+    "account.opened-anew": Account.AccountReopened,
+    "account.named": Account.HolderNameSet,
+    "account.contact-given": Account.ContactDetailsSet,
     "account.password-set": Account.PasswordSet,
     "account.password-code-given": Account.PasswordCodeIssued,
-    "account.granted": Account.Granted,
-    "account.revoked": Account.Revoked,
-    "account.applied": Account.Applied,
-    "account.listed": Account.Listed,
+    "account.granted": Account.RoleGranted,
+    "account.revoked": Account.RoleRevoked,
+    "account.applied": Account.ApplicationFiled,
+    "account.listed": Account.AddedToRecipientList,
     "account.represents": Account.BecameRepresentative,
-    "account.claimed": Account.Claimed,
-    "account.erased": Account.Erased,
-    "first-operator.made": FirstOperator.Appointed,
+    "account.claimed": Account.AccountClaimed,
+    "account.erased": Account.HolderErased,
+    "first-operator.made": FirstOperator.FirstOperatorAppointed,
 }

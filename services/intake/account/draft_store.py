@@ -12,27 +12,27 @@ from shared.kernel.postgres.pool import DbPool
 from shared.kernel.store.event_store import Conflict
 from shared.kernel.store.vault import KeyRing
 
-DRAFT_RETENTION = timedelta(days=60)
+DRAFT_RETENTION_PERIOD = timedelta(days=60)
 """How long a draft is kept after its last change. The value is an assumption."""
-IS_FILED_SQL = "exists(select from events where stream = 'application:' || drafts.id)"
+DRAFT_IS_FILED_SQL = "exists(select from events where stream = 'application:' || drafts.id)"
 DELETE_EXPIRED_DRAFTS_SQL = "delete from drafts where saved < now() - $1::interval"
-DELETE_FILED_DRAFTS_SQL = f"delete from drafts where account = $1 and {IS_FILED_SQL}"
+DELETE_FILED_DRAFTS_SQL = f"delete from drafts where account = $1 and {DRAFT_IS_FILED_SQL}"
 INSERT_DRAFT_SQL = """insert into drafts(id, account, procedure, sealed) values($1, $2, $3, $4)
   on conflict (account, procedure) do update set procedure = excluded.procedure returning id"""
 UPDATE_DRAFT_SQL = """update drafts set sealed = $3, handed_in = $4, saved = now()
   where id = $1 and account = $2 and saved = $5 returning id"""
 SELECT_DRAFTS_SQL = "select id, account, procedure, sealed, saved from drafts"
-DRAFT_BY_ID_SQL = f"{SELECT_DRAFTS_SQL} where id = $1 and not {IS_FILED_SQL}"
-DRAFTS_BY_ACCOUNT_SQL = f"{SELECT_DRAFTS_SQL} where account = $1 and not {IS_FILED_SQL} order by saved desc"
-SUBMITTED_DRAFTS_SQL = f"select id, account from drafts where handed_in and not {IS_FILED_SQL} order by saved"
+DRAFT_BY_ID_SQL = f"{SELECT_DRAFTS_SQL} where id = $1 and not {DRAFT_IS_FILED_SQL}"
+DRAFTS_BY_ACCOUNT_SQL = f"{SELECT_DRAFTS_SQL} where account = $1 and not {DRAFT_IS_FILED_SQL} order by saved desc"
+SUBMITTED_DRAFTS_SQL = f"select id, account from drafts where handed_in and not {DRAFT_IS_FILED_SQL} order by saved"
 DELETE_DRAFT_SQL = "delete from drafts where id = $1 and account = $2"
 DELETE_ACCOUNT_DRAFTS_SQL = (
     "with scans as (delete from draft_scans where account = $1) delete from drafts where account = $1"
 )
-TRACK_SCAN_SQL = (
+MARK_SCAN_FOR_CLEANUP_SQL = (
     "insert into draft_scans(account, digest) values($1, $2) on conflict (account, digest) do update set seen = now()"
 )
-UNTRACK_SCAN_SQL = "delete from draft_scans where account = $1 and digest = $2"
+EXEMPT_SCAN_FROM_CLEANUP_SQL = "delete from draft_scans where account = $1 and digest = $2"
 
 
 class StoredDraft(NamedTuple):
@@ -45,7 +45,7 @@ class StoredDraft(NamedTuple):
     saved: datetime
 
 
-async def get_or_create(pool: DbPool, keys: KeyRing, account: UUID, procedure: str, content: bytes) -> UUID:
+async def get_or_create_draft(pool: DbPool, keys: KeyRing, account: UUID, procedure: str, content: bytes) -> UUID:
     """Return the id of the account's draft for this procedure, creating the draft if needed.
 
     The account's filed drafts are deleted first.
@@ -57,7 +57,7 @@ async def get_or_create(pool: DbPool, keys: KeyRing, account: UUID, procedure: s
     return draft_id
 
 
-async def save(
+async def update_draft(
     pool: DbPool,
     keys: KeyRing,
     draft: UUID,
@@ -74,40 +74,40 @@ async def save(
         raise Conflict
 
 
-async def find(pool: DbPool, keys: KeyRing, draft: UUID) -> StoredDraft | None:
+async def find_draft(pool: DbPool, keys: KeyRing, draft: UUID) -> StoredDraft | None:
     row = await pool.fetchrow(DRAFT_BY_ID_SQL, draft)
     return _decrypt_row(keys, row) if row else None
 
 
-async def list_for_account(pool: DbPool, keys: KeyRing, account: UUID) -> list[StoredDraft]:
+async def list_account_drafts(pool: DbPool, keys: KeyRing, account: UUID) -> list[StoredDraft]:
     """Return the account's unfiled drafts, most recently changed first."""
     return [_decrypt_row(keys, row) for row in await pool.fetch(DRAFTS_BY_ACCOUNT_SQL, account)]
 
 
-async def list_submitted(pool: DbPool) -> list[tuple[UUID, UUID]]:
+async def list_submitted_drafts(pool: DbPool) -> list[tuple[UUID, UUID]]:
     """Return the draft id and account id of each draft that was submitted but is not filed yet."""
     return [(row["id"], row["account"]) for row in await pool.fetch(SUBMITTED_DRAFTS_SQL)]
 
 
-async def track_scan(pool: DbPool, account: UUID, digest: str) -> None:
+async def mark_scan_for_cleanup(pool: DbPool, account: UUID, digest: str) -> None:
     """Mark a scan as uploaded for a draft, so that it is deleted if it is never filed."""
-    await pool.execute(TRACK_SCAN_SQL, account, digest)
+    await pool.execute(MARK_SCAN_FOR_CLEANUP_SQL, account, digest)
 
 
-async def untrack_scan(pool: DbPool, account: UUID, digest: str) -> None:
+async def exempt_scan_from_cleanup(pool: DbPool, account: UUID, digest: str) -> None:
     """Exempt a scan from cleanup, so that it is kept even if its draft is deleted."""
-    await pool.execute(UNTRACK_SCAN_SQL, account, digest)
+    await pool.execute(EXEMPT_SCAN_FROM_CLEANUP_SQL, account, digest)
 
 
-async def discard(pool: DbPool, draft: UUID, account: UUID) -> None:
+async def delete_draft(pool: DbPool, draft: UUID, account: UUID) -> None:
     await pool.execute(DELETE_DRAFT_SQL, draft, account)
 
 
-async def delete_expired(pool: DbPool) -> None:
-    await pool.execute(DELETE_EXPIRED_DRAFTS_SQL, DRAFT_RETENTION)
+async def delete_expired_drafts(pool: DbPool) -> None:
+    await pool.execute(DELETE_EXPIRED_DRAFTS_SQL, DRAFT_RETENTION_PERIOD)
 
 
-async def delete_for_account(pool: DbPool, account: UUID) -> None:
+async def delete_account_drafts(pool: DbPool, account: UUID) -> None:
     await pool.execute(DELETE_ACCOUNT_DRAFTS_SQL, account)
 
 

@@ -21,7 +21,7 @@ from shared.case.payment_status import (
     ZERO_TENGE,
     calculate_payment_status,
     get_granted_benefit,
-    get_latest_share_changes,
+    get_latest_changes_by_list_recipient,
 )
 from shared.contracts.intake import ApplicantErased
 from shared.contracts.money import Standing
@@ -32,7 +32,7 @@ from shared.web.commands import ActorContext
 
 
 @cache
-def retention_years() -> int:
+def get_case_retention_years() -> int:
     """Return how many years a person's cases are kept after the last one ended. The value is an assumption."""
     data = yaml.safe_load(Path(__file__).with_name("retention.yaml").read_text())
     return int(data["after_last_case"]["years"])
@@ -43,7 +43,7 @@ async def close_account(work: UnitOfWork, account: UUID) -> str:
 
     Raise CasesOpen, GrantRuns, RetentionRuns or StillInOffice if it must stay open.
     """
-    aggregate = await accounts.load_by_current_or_former_id(work, account)
+    aggregate = await accounts.load_account_by_current_or_former_id(work, account)
     if aggregate.erased or aggregate.account != account:
         return str(account)
     cases = [
@@ -57,18 +57,20 @@ async def close_account(work: UnitOfWork, account: UUID) -> str:
     until = max((_add_retention_period(c.progress.ended.at) for c in cases if c.progress.ended), default=work.now)
     if until > work.now:
         raise RetentionRuns(until=until.date())
-    aggregate.erase()
+    aggregate.mark_as_erased()
     work.save(aggregate)
     return str(account)
 
 
 async def _has_active_benefit(work: UnitOfWork, case: Case, account: Account) -> bool:
     if part := account.list_part_by_application.get(case.application):
-        share = get_latest_share_changes(await work.load_events(part_of(case.application, part))).get(account.account)
+        share = get_latest_changes_by_list_recipient(await work.load_events(part_of(case.application, part))).get(
+            account.account
+        )
         return share is not None and _has_unsettled_payments(share.standing)
     if (gives := get_granted_benefit(case)) is None:
         return False
-    benefit_state, today = calculate_payment_status(case, gives), case.calendar.local_date(work.now)
+    benefit_state, today = calculate_payment_status(case, gives), case.calendar.to_local_date(work.now)
     return _has_unsettled_payments(benefit_state) or bool(
         gives.last and today <= gives.last and today < (benefit_state.since or date.max)
     )
@@ -82,12 +84,12 @@ async def delete_personal_data(work: UnitOfWork, account: UUID) -> None:
     """Delete the person's encryption key, then their documents, password hashes, sessions and drafts."""
     await work.vault.delete_key(account)
     await documents.delete_documents(work.store.pool, account)
-    await credentials.delete_for_account(work.store.pool, account)
-    await sessions.delete_for_account(work.store.pool, account)
-    await draft_store.delete_for_account(work.store.pool, account)
+    await credentials.delete_account_password_hashes(work.store.pool, account)
+    await sessions.delete_account_sessions(work.store.pool, account)
+    await draft_store.delete_account_drafts(work.store.pool, account)
 
 
-async def publish_erasure(work: UnitOfWork, _: ActorContext, account: UUID) -> str:
+async def publish_applicant_erased(work: UnitOfWork, _: ActorContext, account: UUID) -> str:
     """Publish `ApplicantErased` to all services, unless it was already published."""
     if not any(row.type == ApplicantErased.name() for row in await work.load_events(str(account))):
         work.record(str(account), ApplicantErased(happened_at=work.now))
@@ -96,6 +98,6 @@ async def publish_erasure(work: UnitOfWork, _: ActorContext, account: UUID) -> s
 
 def _add_retention_period(at: datetime) -> datetime:
     try:
-        return at.replace(year=at.year + retention_years())
+        return at.replace(year=at.year + get_case_retention_years())
     except ValueError:  # 29 February
-        return at.replace(year=at.year + retention_years(), day=28)
+        return at.replace(year=at.year + get_case_retention_years(), day=28)

@@ -4,12 +4,12 @@ A wrong scope would create an account that can never do anything.
 """
 
 from services.intake.account.refusals import BodyMissing, ProviderMissing
-from shared.case.providers import UnknownProvider, load_body_kinds
+from shared.case.providers import UnknownProvider, load_deciding_body_kinds
 from shared.identity.number import InvalidNumber, parse_bin
 from shared.identity.roles import Grant, Role
 from shared.kernel.store.event_store import EventStore
 
-PROVIDER_ROLES = {
+ROLES_REQUIRING_PROVIDER = {
     Role.CHANCELLERY,
     Role.HEAD,
     Role.EXECUTOR,
@@ -21,32 +21,32 @@ PROVIDER_ROLES = {
     Role.REGISTRY_OFFICER,
 }
 """Roles that must name a provider. For members of a body the provider is optional, because their seat defines it."""
-BODY_SEAT_ROLES = {Role.SECRETARY, Role.MEMBER, Role.CHAIR}
+COMMISSION_OR_COUNCIL_ROLES = {Role.SECRETARY, Role.MEMBER, Role.CHAIR}
 
-EVALUATED_BODY_ROLES = {Role.EVALUATED_BODY, Role.REPORTER}
+EVALUATED_STATE_BODY_ROLES = {Role.EVALUATED_BODY, Role.REPORTER}
 """Roles that represent a body under evaluation. A reporter represents one organisation of that body."""
 
 
-async def validate_grant_scope(store: EventStore, grant: Grant, pointer: str = "") -> None:
+async def validate_role_grant_scope(store: EventStore, grant: Grant, pointer: str = "") -> None:
     """Check that the grant names the provider or body that its role needs. `pointer` is the grant's JSON pointer.
 
     Raise ProviderMissing, UnknownProvider or BodyMissing. Raise InvalidNumber if a reporter's organisation has an
     invalid BIN.
     """
     field = f"{pointer}/provider"
-    if grant.role in PROVIDER_ROLES and grant.provider is None:
-        raise ProviderMissing(role=grant.role).for_field(field)
-    if grant.role in EVALUATED_BODY_ROLES and (
+    if grant.role in ROLES_REQUIRING_PROVIDER and grant.provider is None:
+        raise ProviderMissing(role=grant.role).attach_to_field(field)
+    if grant.role in EVALUATED_STATE_BODY_ROLES and (
         grant.body is None or (grant.role is Role.REPORTER and grant.provider is None)
     ):
-        raise BodyMissing(role=grant.role).for_field(f"{pointer}/body")
+        raise BodyMissing(role=grant.role).attach_to_field(f"{pointer}/body")
     if grant.role is Role.REPORTER:
         try:
             parse_bin(grant.provider or "")
         except InvalidNumber as invalid_number:
-            raise invalid_number.for_field(field) from None
-    if grant.role in PROVIDER_ROLES | BODY_SEAT_ROLES and grant.provider is not None:
+            raise invalid_number.attach_to_field(field) from None
+    if grant.role in ROLES_REQUIRING_PROVIDER | COMMISSION_OR_COUNCIL_ROLES and grant.provider is not None:
         try:
-            await load_body_kinds(store, grant.provider)
+            await load_deciding_body_kinds(store, grant.provider)
         except UnknownProvider as unknown_provider:
-            raise unknown_provider.for_field(field) from None
+            raise unknown_provider.attach_to_field(field) from None

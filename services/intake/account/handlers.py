@@ -17,7 +17,7 @@ from services.intake.account.commands import (
     SetPassword,
 )
 from services.intake.account.domain import Account, FirstOperator
-from services.intake.account.grants import validate_grant_scope
+from services.intake.account.grants import validate_role_grant_scope
 from services.intake.account.refusals import (
     AccountThere,
     CodeNotAccepted,
@@ -31,11 +31,11 @@ from services.intake.account.refusals import (
 )
 from services.intake.numbers import find_application_by_number
 from shared.case.loading import load_case
-from shared.case.officials import UNKNOWN_NAME
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.case.representation import get_representative, is_filed_by_representative
 from shared.contracts.intake import Office, OfficialNamed, PasswordCodeGiven
 from shared.contracts.personal import Personal
-from shared.identity.digests import derive_installation_code, derive_one_time_code, is_same_code
+from shared.identity.digests import derive_first_operator_setup_code, derive_one_time_code, is_same_one_time_code
 from shared.identity.guessable import reject_guessable_password
 from shared.identity.passwords import hash_password, verify_password
 from shared.identity.roles import Grant, Role
@@ -49,17 +49,17 @@ PASSWORD_CODE_LIFETIME = timedelta(days=7)
 async def open_account(work: UnitOfWork, _: ActorContext, secret: bytes, command: OpenAccount) -> str:
     """Open or update an account. Raise ProviderMissing, UnknownProvider, BodyMissing or AccountThere."""
     for index, grant in enumerate(command.grants):
-        await validate_grant_scope(work.store, grant, f"/grants/{index}")
-    existing = await accounts.find_by_number(work, secret, command.number)
+        await validate_role_grant_scope(work.store, grant, f"/grants/{index}")
+    existing = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     if command.must_be_new and existing and not existing.erased:
         raise AccountThere
-    account = await accounts.get_or_open(work, secret, command.number)
+    account = await accounts.get_or_open_account(work, secret, command.number)
     language = command.language or account.language
     account.set_name(Personal(person=account.account, text=command.name), language)
     for grant in command.grants:
-        account.grant(grant)
+        account.grant_role(grant)
     if command.email:
-        await _set_contact(work, account, GiveContact(email=command.email, language=language))
+        await _set_contact_details(work, account, GiveContact(email=command.email, language=language))
     if command.password:
         await _set_password(work, account, command.password)
     await publish_official_name(work, account)
@@ -67,12 +67,14 @@ async def open_account(work: UnitOfWork, _: ActorContext, secret: bytes, command
     return str(account.account)
 
 
-async def open_by_certificate(work: UnitOfWork, secret: bytes, number: str, name: str, language: Language) -> str:
+async def open_account_by_certificate(
+    work: UnitOfWork, secret: bytes, number: str, name: str, language: Language
+) -> str:
     """Open or reuse the account of a user who has just logged in by certificate.
 
     An account without a name takes the name from the certificate.
     """
-    account = await accounts.get_or_open(work, secret, number)
+    account = await accounts.get_or_open_account(work, secret, number)
     if account.name is None:
         account.set_name(Personal(person=account.account, text=name), language)
     account.confirm_identity()
@@ -82,31 +84,31 @@ async def open_by_certificate(work: UnitOfWork, secret: bytes, number: str, name
 
 async def grant_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: Grant) -> str:
     """Grant a role. Raise ProviderMissing, UnknownProvider or BodyMissing if the grant's scope is invalid."""
-    await validate_grant_scope(work.store, grant)
-    aggregate = await accounts.load_by_id(work, account)
-    aggregate.grant(grant)
+    await validate_role_grant_scope(work.store, grant)
+    aggregate = await accounts.load_account_by_id(work, account)
+    aggregate.grant_role(grant)
     await publish_official_name(work, aggregate)
     work.save(aggregate)
     return str(account)
 
 
 async def revoke_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: Grant) -> str:
-    aggregate = await accounts.load_by_id(work, account)
-    aggregate.revoke(grant)
+    aggregate = await accounts.load_account_by_id(work, account)
+    aggregate.revoke_role(grant)
     await publish_official_name(work, aggregate)
     work.save(aggregate)
     return str(account)
 
 
-async def set_contact(work: UnitOfWork, _: ActorContext, account: UUID, command: GiveContact) -> str:
-    aggregate = await accounts.load_by_id(work, account)
-    await _set_contact(work, aggregate, command)
+async def set_contact_details(work: UnitOfWork, _: ActorContext, account: UUID, command: GiveContact) -> str:
+    aggregate = await accounts.load_account_by_id(work, account)
+    await _set_contact_details(work, aggregate, command)
     work.save(aggregate)
     return str(account)
 
 
 async def set_password(work: UnitOfWork, _: ActorContext, account: UUID, command: SetPassword) -> str:
-    aggregate = await accounts.load_by_id(work, account)
+    aggregate = await accounts.load_account_by_id(work, account)
     await _set_password(work, aggregate, command.password)
     work.save(aggregate)
     return str(account)
@@ -114,13 +116,13 @@ async def set_password(work: UnitOfWork, _: ActorContext, account: UUID, command
 
 async def issue_password_code(work: UnitOfWork, _: ActorContext, secret: bytes, command: GivePasswordCode) -> str:
     """Issue a one-time code and return the id from which it is derived. Raise NoAccountYet if there is no account."""
-    account = await accounts.find_by_number(work, secret, command.number)
+    account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     if account is None or account.erased:
         raise NoAccountYet
-    return issue_code_for_account(work, account)
+    return issue_password_code_for_account(work, account)
 
 
-def issue_code_for_account(work: UnitOfWork, account: Account) -> str:
+def issue_password_code_for_account(work: UnitOfWork, account: Account) -> str:
     """Issue a one-time password code for the account and return the id from which the code is derived."""
     code = uuid4()
     account.issue_password_code(code, work.now + PASSWORD_CODE_LIFETIME)
@@ -128,7 +130,7 @@ def issue_code_for_account(work: UnitOfWork, account: Account) -> str:
     return str(code)
 
 
-async def issue_code_at_counter(
+async def issue_password_code_at_counter(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: GiveCodeAtTheCounter
 ) -> str:
     """Issue a one-time code that is printed on the receipt. The applicant is notified who issued it and to whom.
@@ -139,61 +141,62 @@ async def issue_code_at_counter(
     case = await load_case(work, application)
     applicant, provider = case.registered.applicant.account, case.registered.provider
     acting.caller.require_provider_role(Role.CHANCELLERY, provider=provider)
-    acting.act_as(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
+    acting.set_actor_role(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
     if not command.identity_seen:
         raise IdentityNotSeen
     representative = get_representative(case) if command.representative else None
     if command.representative and not (representative and representative.until and representative.account):
         raise UnknownAccount
-    account = await accounts.load_by_id(
+    account = await accounts.load_account_by_id(
         work, representative.account if representative and representative.account else applicant
     )
     account.issue_password_code(uuid4(), work.now + PASSWORD_CODE_LIFETIME, application)
     work.save(account)
     names = [
-        await accounts.find_name(work, account_id) or UNKNOWN_NAME for account_id in (acting.account, account.account)
+        await accounts.find_account_holder_name(work, account_id) or UNKNOWN_NAME_PLACEHOLDER
+        for account_id in (acting.account, account.account)
     ]
     clerk, holder = (Personal(person=case.person, text=name) for name in names)
     work.record(case.subject, PasswordCodeGiven(happened_at=work.now, clerk=clerk, holder=holder))
     return case.subject
 
 
-async def issue_newcomer_code(work: UnitOfWork, _: ActorContext, secret: bytes, command: GiveFirstCode) -> str:
+async def issue_new_applicant_code(work: UnitOfWork, _: ActorContext, secret: bytes, command: GiveFirstCode) -> str:
     """Issue a one-time code to a new applicant and return the id from which it is derived.
 
     Raise IdentityNotSeen, NotAtTheCounter, NoNewcomer or AccountInUse.
     """
     if not command.identity_seen:
         raise IdentityNotSeen
-    account, code = await accounts.get_or_open(work, secret, command.number), uuid4()
-    account.issue_newcomer_code(code, work.now + PASSWORD_CODE_LIFETIME)
+    account, code = await accounts.get_or_open_account(work, secret, command.number), uuid4()
+    account.issue_new_applicant_code(code, work.now + PASSWORD_CODE_LIFETIME)
     account.set_name(Personal(person=account.account, text=command.name), account.language)
     work.save(account)
     return str(code)
 
 
-async def choose_password(work: UnitOfWork, secret: bytes, command: ChoosePassword) -> str:
+async def set_password_with_code(work: UnitOfWork, secret: bytes, command: ChoosePassword) -> str:
     """Set a password with a one-time code, which ends all sessions. Raise PasswordCodeNotAccepted for a bad code.
 
     A user who has filed an application has proved their identity, so their cabinet is opened too.
     """
-    account = await accounts.find_by_number(work, secret, command.number)
+    account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     password_code = account.password_code if account else None
-    if account is None or password_code is None or not account.accepts_code(password_code, work.now):
+    if account is None or password_code is None or not account.is_password_code_valid(password_code, work.now):
         raise PasswordCodeNotAccepted
-    if not is_same_code(command.code, derive_one_time_code(secret, password_code.id)):
+    if not is_same_one_time_code(command.code, derive_one_time_code(secret, password_code.id)):
         raise PasswordCodeNotAccepted
     reject_guessable_password(command.password)
     await _set_password(work, account, command.password)
     if (cases := (*account.applications, *account.represented_applications)) and not account.claimed:
-        account.claim(cases[-1])
+        account.claim_account(cases[-1])
     if password_code.first:
         account.confirm_identity()
     work.save(account)
     return str(account.account)
 
 
-async def become_operator(work: UnitOfWork, secret: bytes, command: BecomeOperator, language: Language) -> str:
+async def create_first_operator(work: UnitOfWork, secret: bytes, command: BecomeOperator, language: Language) -> str:
     """Create the first operator with the installation code, which is valid until an operator exists.
 
     A user who already has a password must enter it. Raise OperatorThere, InstallationCodeNotAccepted or
@@ -202,16 +205,16 @@ async def become_operator(work: UnitOfWork, secret: bytes, command: BecomeOperat
     has_operator, _ = await accounts.fetch_staffing_status(work.store.pool)
     if has_operator or await work.find(FirstOperator, FirstOperator.create_id()):
         raise OperatorThere
-    if not is_same_code(command.code, derive_installation_code(secret)):
+    if not is_same_one_time_code(command.code, derive_first_operator_setup_code(secret)):
         raise InstallationCodeNotAccepted
-    account = await accounts.get_or_open(work, secret, command.number)
+    account = await accounts.get_or_open_account(work, secret, command.number)
     if account.credential is None:
         reject_guessable_password(command.password)
         await _set_password(work, account, command.password)
     elif not await _is_password_correct(work, account, command.password):
-        raise OldPasswordWrong().for_field("/password")
+        raise OldPasswordWrong().attach_to_field("/password")
     account.set_name(Personal(person=account.account, text=command.name), language)
-    account.grant(Grant(role=Role.OPERATOR))
+    account.grant_role(Grant(role=Role.OPERATOR))
     await publish_official_name(work, account)
     work.save(FirstOperator(account.account))
     work.save(account)
@@ -224,14 +227,18 @@ async def change_password(work: UnitOfWork, acting: ActorContext, command: Chang
     An applicant who logged in by certificate may set a first password this way, for example to log in on a phone. An
     official needs a code from the operator for the first password.
     """
-    aggregate = await accounts.load_by_id(work, acting.account)
-    if (aggregate.credential or aggregate.offices) and not await _is_password_correct(work, aggregate, command.old):
+    aggregate = await accounts.load_account_by_id(work, acting.account)
+    if (aggregate.credential or aggregate.official_roles) and not await _is_password_correct(
+        work, aggregate, command.old
+    ):
         raise OldPasswordWrong
     if not aggregate.credential:  # the session is the only proof of identity, and a token can outlive its session
         await sessions.fetch_account_id(work.store.pool, acting.caller.session)
     reject_guessable_password(command.new, "/new")
     await _set_password(work, aggregate, command.new)
-    await sessions.allow_credential(work.store.pool, aggregate.account, acting.caller.session, aggregate.credential)
+    await sessions.keep_session_after_password_change(
+        work.store.pool, aggregate.account, acting.caller.session, aggregate.credential
+    )
     work.save(aggregate)
     return str(aggregate.account)
 
@@ -246,7 +253,7 @@ async def claim_account(work: UnitOfWork, secret: bytes, command: ClaimAccount) 
     Raise CodeNotAccepted if the IIN or BIN, the application number or the code is wrong. Raise AlreadyClaimed if the
     cabinet is already open.
     """
-    account = await accounts.find_by_number(work, secret, command.number)
+    account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     application = await find_application_by_number(work, command.application)
     if (
         account is None
@@ -255,17 +262,17 @@ async def claim_account(work: UnitOfWork, secret: bytes, command: ClaimAccount) 
     ):
         raise CodeNotAccepted
     password_code = account.password_code
-    if password_code and is_same_code(command.code, derive_one_time_code(secret, password_code.id)):
-        return await choose_password(work, secret, ChoosePassword(**command.model_dump(exclude={"application"})))
+    if password_code and is_same_one_time_code(command.code, derive_one_time_code(secret, password_code.id)):
+        return await set_password_with_code(work, secret, ChoosePassword(**command.model_dump(exclude={"application"})))
     if (
-        not is_same_code(command.code, derive_one_time_code(secret, application))
+        not is_same_one_time_code(command.code, derive_one_time_code(secret, application))
         or application not in account.applications
     ):
         raise CodeNotAccepted
     if is_filed_by_representative(await load_case(work, application)):
         raise CodeNotAccepted
-    account.claim(application)
-    if account.credential is None and not account.offices:
+    account.claim_account(application)
+    if account.credential is None and not account.official_roles:
         await _set_password(work, account, command.password)
     elif not await _is_password_correct(work, account, command.password):
         raise CodeNotAccepted
@@ -281,15 +288,15 @@ async def publish_official_name(work: UnitOfWork, account: Account, *, held_offi
     """
     published_rows = [row for row in await work.load_events(str(account.account)) if row.type == OfficialNamed.name()]
     last = work.parse_event(OfficialNamed, max(published_rows, key=lambda row: row.version)) if published_rows else None
-    if account.name is None or account.name.text is None or not (account.offices or last or held_office):
+    if account.name is None or account.name.text is None or not (account.official_roles or last or held_office):
         return
     offices = tuple(Office(role=g.role, provider=g.provider) for g in account.grants if g.provider)
     if last is None or (last.called, last.offices) != (account.name, offices):
         work.record(str(account.account), OfficialNamed(happened_at=work.now, called=account.name, offices=offices))
 
 
-async def _set_contact(work: UnitOfWork, account: Account, command: GiveContact) -> None:
-    await work.prepare_to_record(str(account.account))
+async def _set_contact_details(work: UnitOfWork, account: Account, command: GiveContact) -> None:
+    await work.prepare_to_record_events(str(account.account))
     account.set_contact(Personal(person=account.account, text=command.email), command.language)
 
 

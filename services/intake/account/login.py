@@ -13,11 +13,11 @@ from fastapi import Request
 from services.intake.account import accounts, credentials, sessions
 from services.intake.account.attempt_limiter import AttemptLimiter
 from services.intake.account.commands import LogIn, Renew
-from services.intake.account.devices import Device
+from services.intake.account.devices import LoginDevice
 from services.intake.account.domain import Account
 from services.intake.account.refusals import LoginFailed
 from services.intake.account.schemas import Session
-from shared.identity.digests import compute_holder_digest
+from shared.identity.digests import compute_iin_or_bin_digest
 from shared.identity.passwords import verify_password
 from shared.identity.tokens import issue_token
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -35,34 +35,34 @@ class Authenticator:
     token_lifetime: timedelta = timedelta(minutes=15)
     attempts: AttemptLimiter = field(default_factory=AttemptLimiter)
 
-    async def log_in(self, work: UnitOfWork, command: LogIn, device: Device) -> Session:
+    async def log_in(self, work: UnitOfWork, command: LogIn, device: LoginDevice) -> Session:
         """Verify the password and start a session, or raise LoginFailed.
 
         An unknown IIN or BIN gives the same error, after the same time, as a wrong password.
         """
-        attempt_key = compute_holder_digest(self.secret, command.number)
+        attempt_key = compute_iin_or_bin_digest(self.secret, command.number)
         self.attempts.start_attempt(attempt_key)
-        account = await accounts.find_by_number(work, self.secret, command.number)
+        account = await accounts.find_account_by_iin_or_bin(work, self.secret, command.number)
         password_hash = await credentials.fetch_password_hash(work.store.pool, account.credential) if account else None
         if not await verify_password(password_hash, command.password) or account is None or account.erased:
             raise LoginFailed
         self.attempts.record_success(attempt_key)
         return await self.start_session(work, account, device)
 
-    async def start_session(self, work: UnitOfWork, account: Account, device: Device) -> Session:
+    async def start_session(self, work: UnitOfWork, account: Account, device: LoginDevice) -> Session:
         """Start a session for a user who is already authenticated as the account's holder."""
         return self._issue_tokens(account, await sessions.create_session(work.store.pool, account, device), 0)
 
-    async def renew(self, work: UnitOfWork, command: Renew) -> Session:
+    async def refresh_access_token(self, work: UnitOfWork, command: Renew) -> Session:
         """Return an access token with the account's current roles, and the next refresh token.
 
         Raise SessionOver if the session has ended.
         """
         session, renewal_count = sessions.parse_refresh_token(self.key, command.renewal)
-        account = await accounts.load_by_current_or_former_id(
+        account = await accounts.load_account_by_current_or_former_id(
             work, await sessions.fetch_account_id(work.store.pool, session)
         )
-        await sessions.renew(work.store.pool, account, session, renewal_count)
+        await sessions.renew_session(work.store.pool, account, session, renewal_count)
         return self._issue_tokens(account, session, renewal_count + 1)
 
     def _issue_tokens(self, account: Account, session: UUID, renewal_count: int) -> Session:
@@ -70,7 +70,7 @@ class Authenticator:
         token = issue_token(
             self.key,
             account=account.account,
-            grants=account.token_grants,
+            grants=account.access_token_grants,
             language=account.language,
             lifetime=self.token_lifetime,
             session=session,

@@ -84,14 +84,14 @@ def build_account_response(account: Account, *, is_own: bool = False) -> Account
         name=account.name.text if account.name else None,
         language=account.language,
         email=account.email.text if account.email else None,
-        grants=account.token_grants,
+        grants=account.access_token_grants,
         has_password=account.credential is not None,
         claimed=account.claimed,
         erased=account.erased,
     )
 
 
-def build_account_options(accounts: Iterable[Account]) -> list[Option]:
+def build_account_select_options(accounts: Iterable[Account]) -> list[Option]:
     """Return the accounts that have a name as selection options, sorted by name."""
     named = [(a.name.text, a) for a in accounts if a.name and a.name.text]
     return [Option(const=str(a.account), title=name) for name, a in sorted(named, key=lambda pair: pair[0])]

@@ -13,15 +13,15 @@ from uuid import UUID
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.intake.account.devices import Device
+from services.intake.account.devices import LoginDevice
 from services.intake.account.domain import Account
 from services.intake.account.refusals import SessionOver
 from services.intake.account.schemas import SessionShown
 from shared.kernel.postgres.pool import DbPool
 from shared.texts.languages import Language
 
-APPLICANT_SESSION_LIMITS = timedelta(days=30), timedelta(days=7)
-OFFICIAL_SESSION_LIMITS = timedelta(hours=12), timedelta(hours=12)
+APPLICANT_SESSION_TIMEOUTS = timedelta(days=30), timedelta(days=7)
+OFFICIAL_SESSION_TIMEOUTS = timedelta(hours=12), timedelta(hours=12)
 """The maximum lifetime and the maximum idle time of a session."""
 MAX_SESSIONS_PER_ACCOUNT = 50
 """Opening a session beyond this limit ends the account's least recently used session."""
@@ -32,25 +32,29 @@ DELETE_EXCESS_SESSIONS_SQL = (
 )
 INSERT_SESSION_SQL = """insert into sessions(id, account, credentials, device, browser)
   values(gen_random_uuid(), $1, array[$2::uuid], $3, $4) returning id"""
-SESSION_ACCOUNT_SQL = "select account from sessions where id = $1"
-IS_ACTIVE_SQL = (
+SELECT_SESSION_ACCOUNT_SQL = "select account from sessions where id = $1"
+SESSION_IS_ACTIVE_SQL = (
     "account = $1 and $2 = any(credentials) and since > now() - $3::interval and used > now() - $4::interval"
 )
-ACTIVE_SESSIONS_SQL = f"select id, since, used, device, browser from sessions where {IS_ACTIVE_SQL} order by used desc"
+ACTIVE_SESSIONS_SQL = (
+    f"select id, since, used, device, browser from sessions where {SESSION_IS_ACTIVE_SQL} order by used desc"
+)
 # Of two concurrent renewals, the second waits for the row lock and then sees that the token was used just now.
 RENEW_SESSION_SQL = f"""update sessions set renewals = $6 + 1, used = case renewals when $6 then now() else used end
-  where id = $5 and (renewals = $6 or renewals = $6 + 1 and used > now() - interval '30 seconds') and {IS_ACTIVE_SQL}
+  where id = $5 and (renewals = $6 or renewals = $6 + 1 and used > now() - interval '30 seconds') and {SESSION_IS_ACTIVE_SQL}
   returning id"""
-ADD_CREDENTIAL_SQL = "update sessions set credentials = credentials || $3::uuid where id = $1 and account = $2"
+ADD_SESSION_CREDENTIAL_SQL = "update sessions set credentials = credentials || $3::uuid where id = $1 and account = $2"
 DELETE_SESSION_SQL = "delete from sessions where id = $1 and account = $2"
 DELETE_OTHER_SESSIONS_SQL = "delete from sessions where account = $1 and id is distinct from $2"
 DELETE_ACCOUNT_SESSIONS_SQL = "delete from sessions where account = $1"
 
 
-async def create_session(pool: DbPool, account: Account, device: Device) -> UUID:
+async def create_session(pool: DbPool, account: Account, device: LoginDevice) -> UUID:
     """Create a session and return its id. Also delete the sessions of all accounts that have been idle too long."""
-    await pool.execute(DELETE_IDLE_SESSIONS_SQL, max(APPLICANT_SESSION_LIMITS[1], OFFICIAL_SESSION_LIMITS[1]))
-    session_id: UUID = await pool.fetchval(INSERT_SESSION_SQL, account.account, _current_credential(account), *device)
+    await pool.execute(DELETE_IDLE_SESSIONS_SQL, max(APPLICANT_SESSION_TIMEOUTS[1], OFFICIAL_SESSION_TIMEOUTS[1]))
+    session_id: UUID = await pool.fetchval(
+        INSERT_SESSION_SQL, account.account, _get_current_credential_id(account), *device
+    )
     await pool.execute(DELETE_EXCESS_SESSIONS_SQL, account.account, MAX_SESSIONS_PER_ACCOUNT)
     return session_id
 
@@ -76,12 +80,12 @@ def parse_refresh_token(key: Ed25519PrivateKey, text: str) -> tuple[UUID, int]:
 
 async def fetch_account_id(pool: DbPool, session: UUID | None) -> UUID:
     """Return the id of the session's account. Raise SessionOver if the session does not exist."""
-    if account := await pool.fetchval(SESSION_ACCOUNT_SQL, session):
+    if account := await pool.fetchval(SELECT_SESSION_ACCOUNT_SQL, session):
         return UUID(str(account))
     raise SessionOver
 
 
-async def renew(pool: DbPool, account: Account, session: UUID, renewal_count: int) -> None:
+async def renew_session(pool: DbPool, account: Account, session: UUID, renewal_count: int) -> None:
     """Advance the session's renewal count, or end the session and raise SessionOver if the token is not valid.
 
     A refresh token that was used before must have been stolen.
@@ -91,35 +95,39 @@ async def renew(pool: DbPool, account: Account, session: UUID, renewal_count: in
         raise SessionOver
 
 
-async def list_active(pool: DbPool, account: Account, current: UUID | None, language: Language) -> list[SessionShown]:
+async def list_active_sessions(
+    pool: DbPool, account: Account, current: UUID | None, language: Language
+) -> list[SessionShown]:
     """Return the account's active sessions, most recently used first."""
     return [
         SessionShown(
             id=row["id"],
             since=row["since"],
             used=row["used"],
-            device=Device(row["device"], row["browser"]).describe(language),
+            device=LoginDevice(row["device"], row["browser"]).describe_device(language),
             current=row["id"] == current,
         )
         for row in await pool.fetch(ACTIVE_SESSIONS_SQL, *_active_session_params(account))
     ]
 
 
-async def allow_credential(pool: DbPool, account: UUID, session: UUID | None, credential: UUID | None) -> None:
+async def keep_session_after_password_change(
+    pool: DbPool, account: UUID, session: UUID | None, credential: UUID | None
+) -> None:
     """Keep this session valid under a new password, if that takes effect. Other sessions end with the old password."""
-    await pool.execute(ADD_CREDENTIAL_SQL, session, account, credential)
+    await pool.execute(ADD_SESSION_CREDENTIAL_SQL, session, account, credential)
 
 
-async def end(pool: DbPool, account: UUID, session: UUID | None) -> None:
+async def end_session(pool: DbPool, account: UUID, session: UUID | None) -> None:
     """End a session. Do nothing if it has already ended or belongs to another account."""
     await pool.execute(DELETE_SESSION_SQL, session, account)
 
 
-async def end_others(pool: DbPool, account: UUID, session: UUID | None) -> None:
+async def end_other_sessions(pool: DbPool, account: UUID, session: UUID | None) -> None:
     await pool.execute(DELETE_OTHER_SESSIONS_SQL, account, session)
 
 
-async def delete_for_account(pool: DbPool, account: UUID) -> None:
+async def delete_account_sessions(pool: DbPool, account: UUID) -> None:
     await pool.execute(DELETE_ACCOUNT_SESSIONS_SQL, account)
 
 
@@ -127,12 +135,12 @@ def _active_session_params(account: Account) -> tuple[UUID, UUID | None, timedel
     """Return the query parameters of `IS_ACTIVE_SQL` for this account."""
     return (
         account.account,
-        _current_credential(account),
-        *(OFFICIAL_SESSION_LIMITS if account.offices else APPLICANT_SESSION_LIMITS),
+        _get_current_credential_id(account),
+        *(OFFICIAL_SESSION_TIMEOUTS if account.official_roles else APPLICANT_SESSION_TIMEOUTS),
     )
 
 
-def _current_credential(account: Account) -> UUID | None:
+def _get_current_credential_id(account: Account) -> UUID | None:
     """Return the credential id to which the account's sessions are bound, or None if the account is erased.
 
     This is the id of the password hash. If the holder logs in by certificate and has no password, it is the account id.

@@ -2,20 +2,20 @@
 
 from fastapi import APIRouter, Depends, Request, Response, UploadFile
 
-from services.intake.access import PREFIX, ByOperator, OperatorCaller
+from services.intake.access import INTAKE_API_PREFIX, OperatorCaller, OperatorCommandRequest
 from services.intake.act import handlers
 from services.intake.act.commands import AnnounceCall, SetFigure, TakeOver
 from services.intake.act.domain import Act
-from services.intake.act.parsing import parse_act
+from services.intake.act.parsing import parse_act_archive
 from services.intake.act.projections import list_act_responses
-from services.intake.act.schemas import ActAccepted, ActChecked, ActShown, build_check_response
+from services.intake.act.schemas import ActAccepted, ActChecked, ActShown, build_act_validation_response
 from shared.identity.roles import Role
 from shared.refusal import NotFound
 from shared.web import openapi
-from shared.web.access import allow
-from shared.web.command_execution import Accepted, get_node
-from shared.web.command_request import begin_read_work
-from shared.web.idempotency import no_key_needed
+from shared.web.access import allow_roles
+from shared.web.command_execution import Accepted, get_service_node
+from shared.web.command_request import begin_unit_of_work_for_reading
+from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 
@@ -24,36 +24,45 @@ MAX_ARCHIVE_MEGABYTES = 5
 ACT_PARSING_CONCURRENCY_LIMIT = Depends(ConcurrencyLimit(1, retry_after_seconds=2))
 """Parsing an act takes about a second of CPU time and several hundred megabytes, so only one is parsed at a time."""
 
-router = APIRouter(prefix=PREFIX, tags=["acts"])
+router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["acts"])
 
 
 @router.post(
     "/acts/checks",
+    name="check",
     summary="Validate an act and list its open questions, without publishing it",
-    dependencies=[ACT_PARSING_CONCURRENCY_LIMIT, Depends(allow(Role.OPERATOR)), Depends(no_key_needed)],
+    dependencies=[
+        ACT_PARSING_CONCURRENCY_LIMIT,
+        Depends(allow_roles(Role.OPERATOR)),
+        Depends(allow_without_idempotency_key),
+    ],
 )
-async def check(file: UploadFile, language: RequestLanguage) -> ActChecked:
+async def validate_act_archive(file: UploadFile, language: RequestLanguage) -> ActChecked:
     """Validate a ZIP archive of an act's folder. Errors are reported with file and line. Nothing is stored."""
-    return build_check_response(await parse_act(await file.read()), language)
+    return build_act_validation_response(await parse_act_archive(await file.read()), language)
 
 
 @router.post(
-    "/acts", status_code=201, summary="Publish an act atomically", dependencies=[ACT_PARSING_CONCURRENCY_LIMIT]
+    "/acts",
+    name="publish",
+    status_code=201,
+    summary="Publish an act atomically",
+    dependencies=[ACT_PARSING_CONCURRENCY_LIMIT],
 )
-async def publish(file: UploadFile, by: ByOperator, language: RequestLanguage) -> ActAccepted:
+async def publish_act_archive(file: UploadFile, by: OperatorCommandRequest, language: RequestLanguage) -> ActAccepted:
     """Publish an act from a ZIP archive of its folder.
 
     Publishing the same archive again changes nothing. Running cases keep the edition they started with.
     """
     archive = await file.read()
-    act = await parse_act(archive)
+    act = await parse_act_archive(archive)
     accepted = await by.execute(handlers.publish_act, act, archive)
-    return ActAccepted(**accepted.model_dump(), **build_check_response(act, language).model_dump())
+    return ActAccepted(**accepted.model_dump(), **build_act_validation_response(act, language).model_dump())
 
 
-@router.get("/acts", summary="List all acts with their open questions")
-async def list_acts(request: Request, _: OperatorCaller, language: RequestLanguage) -> list[ActShown]:
-    return await list_act_responses(await get_node(request).begin_work(), language)
+@router.get("/acts", name="list_acts", summary="List all acts with their open questions")
+async def list_legal_acts(request: Request, _: OperatorCaller, language: RequestLanguage) -> list[ActShown]:
+    return await list_act_responses(await get_service_node(request).begin_unit_of_work(), language)
 
 
 @router.get(
@@ -65,7 +74,9 @@ async def list_acts(request: Request, _: OperatorCaller, language: RequestLangua
 )
 async def download_act_archive(act: str, request: Request, caller: OperatorCaller) -> Response:
     """Return the ZIP archive from which the act was last published."""
-    archive = (await (await begin_read_work(request, caller)).load(Act, Act.create_id(act))).archive_bytes
+    archive = (
+        await (await begin_unit_of_work_for_reading(request, caller)).load(Act, Act.create_id(act))
+    ).archive_bytes
     if archive is None:
         raise NotFound
     headers = {"Content-Disposition": f'attachment; filename="{act}.zip"'}
@@ -77,7 +88,9 @@ async def download_act_archive(act: str, request: Request, caller: OperatorCalle
     name="take_over",
     summary="Publish a region's own act as an adapted copy of this procedure",
 )
-async def publish_regional_copy(act: str, procedure: str, by: ByOperator, command: TakeOver) -> Accepted:
+async def publish_regional_copy_of_act(
+    act: str, procedure: str, by: OperatorCommandRequest, command: TakeOver
+) -> Accepted:
     """Copy an act for another region, replace the details given in the request, and publish the copy.
 
     The new archive can then be downloaded. It marks every place that should be compared with the region's own text.
@@ -85,17 +98,23 @@ async def publish_regional_copy(act: str, procedure: str, by: ByOperator, comman
     return await by.execute(handlers.adapt_act_for_region, act, procedure, command)
 
 
-@router.post("/procedures/{act}/{procedure}/calls", summary="Announce a call for applications, or move one")
-async def announce_call(act: str, procedure: str, by: ByOperator, command: AnnounceCall) -> Accepted:
+@router.post(
+    "/procedures/{act}/{procedure}/calls", name="announce_call", summary="Announce a call for applications, or move one"
+)
+async def announce_call_for_applications(
+    act: str, procedure: str, by: OperatorCommandRequest, command: AnnounceCall
+) -> Accepted:
     """Publish a new edition of the procedure that contains the call. Cases filed earlier keep their edition."""
-    return await by.execute(handlers.announce_call, f"{act}/{procedure}", command)
+    return await by.execute(handlers.announce_call_for_applications, f"{act}/{procedure}", command)
 
 
-@router.post("/acts/{act}/figures", summary="Set a statutory figure that the act uses, from a given day")
-async def set_figure(act: str, by: ByOperator, command: SetFigure) -> Accepted:
+@router.post(
+    "/acts/{act}/figures", name="set_figure", summary="Set a statutory figure that the act uses, from a given day"
+)
+async def set_reference_amount(act: str, by: OperatorCommandRequest, command: SetFigure) -> Accepted:
     """Set the amount of a figure such as the monthly calculation index (MCI).
 
     It also applies to running cases, but amounts already calculated do not change. To correct a figure, send another
     amount for the same day.
     """
-    return await by.execute(handlers.set_figure, act, command)
+    return await by.execute(handlers.set_reference_amount, act, command)

@@ -23,15 +23,15 @@ from services.intake.act.refusals import (
 ACT_FILE_NAME = "act.yaml"
 ACT_FILE_SUFFIXES = (".yaml", ".yml", ".typ")
 """The file types that make up an act. Other files in the archive are ignored."""
-MAX_FILES = 1000
+MAX_FILES_IN_ARCHIVE = 1000
 MAX_UNPACKED_MEGABYTES = 10
 ZIP_UTF8_FLAG = 0x800
 ZIP_ENCRYPTED_FLAG = 0x1
 
-MAX_NAMES_IN_ERROR = 10
+MAX_FILE_NAMES_IN_ERROR = 10
 
 
-def pack_act(folder: Path) -> bytes:
+def pack_act_archive(folder: Path) -> bytes:
     """Return a ZIP archive of the act's files in this folder."""
     buffer = BytesIO()
     with ZipFile(buffer, "w", ZIP_DEFLATED, strict_timestamps=False) as archive:
@@ -41,19 +41,21 @@ def pack_act(folder: Path) -> bytes:
     return buffer.getvalue()
 
 
-def unpack_act(archive: Path, target: Path) -> None:
+def unpack_act_archive(archive: Path, target: Path) -> None:
     """Extract the act's files into a folder, with `act.yaml` at the top. Raise a refusal if the archive is invalid."""
     try:
         with ZipFile(archive) as zip_file:
-            named_entries = ((_decode_entry_name(entry), entry) for entry in zip_file.infolist() if not entry.is_dir())
+            named_entries = (
+                (_decode_zip_entry_name(entry), entry) for entry in zip_file.infolist() if not entry.is_dir()
+            )
             files = {name: entry for name, entry in named_entries if not _is_junk_file(name)}
             root = _find_act_folder(files)
             wanted = {name: p for name, p in files.items() if _is_act_file(name) and name.is_relative_to(root)}
-            _validate_entries(wanted.values())
+            _validate_zip_entries(wanted.values())
             for name, entry in wanted.items():
                 path = target / name.relative_to(root)
                 path.parent.mkdir(parents=True, exist_ok=True)
-                path.write_bytes(_read_entry(zip_file, entry))
+                path.write_bytes(_read_zip_entry(zip_file, entry))
     except BadZipFile as error:
         raise (BrokenArchive if archive.read_bytes().startswith(b"PK") else NoArchive) from error
     except (NotImplementedError, EOFError, OSError, ValueError, LZMAError, zlib.error) as error:
@@ -74,7 +76,7 @@ def _is_junk_file(name: PurePath) -> bool:
     return any(segment.startswith((".", "~$", "__MACOSX")) for segment in name.parts)
 
 
-def _decode_entry_name(entry: ZipInfo) -> PurePosixPath:
+def _decode_zip_entry_name(entry: ZipInfo) -> PurePosixPath:
     """Return a ZIP entry's path. Without the UTF-8 flag, try UTF-8 first and then the Windows encoding cp866."""
     name = entry.filename
     if not entry.flag_bits & ZIP_UTF8_FLAG:
@@ -92,22 +94,25 @@ def _find_act_folder(names: Collection[PurePosixPath]) -> PurePosixPath:
         (name.parent for name in names if name.name == ACT_FILE_NAME), key=lambda folder: (len(folder.parts), folder)
     )
     if not acts:
-        raise NoActInArchive(file=ACT_FILE_NAME, found=[str(name) for name in sorted(names)[:MAX_NAMES_IN_ERROR]])
+        raise NoActInArchive(file=ACT_FILE_NAME, found=[str(name) for name in sorted(names)[:MAX_FILE_NAMES_IN_ERROR]])
     top_level_acts = [folder for folder in acts if len(folder.parts) == len(acts[0].parts)]
     if len(top_level_acts) > 1:
-        raise SeveralActs(found=[str(folder) for folder in top_level_acts[:MAX_NAMES_IN_ERROR]])
+        raise SeveralActs(found=[str(folder) for folder in top_level_acts[:MAX_FILE_NAMES_IN_ERROR]])
     return acts[0]
 
 
-def _validate_entries(entries: Collection[ZipInfo]) -> None:
+def _validate_zip_entries(entries: Collection[ZipInfo]) -> None:
     """Raise ArchiveTooLarge if the files exceed the limits, or LockedArchive if any file is encrypted."""
-    if len(entries) > MAX_FILES or sum(entry.file_size for entry in entries) > MAX_UNPACKED_MEGABYTES * 1_000_000:
-        raise ArchiveTooLarge(files=MAX_FILES, megabytes=MAX_UNPACKED_MEGABYTES)
+    if (
+        len(entries) > MAX_FILES_IN_ARCHIVE
+        or sum(entry.file_size for entry in entries) > MAX_UNPACKED_MEGABYTES * 1_000_000
+    ):
+        raise ArchiveTooLarge(files=MAX_FILES_IN_ARCHIVE, megabytes=MAX_UNPACKED_MEGABYTES)
     if any(entry.flag_bits & ZIP_ENCRYPTED_FLAG for entry in entries):
         raise LockedArchive
 
 
-def _read_entry(zip_file: ZipFile, entry: ZipInfo) -> bytes:
+def _read_zip_entry(zip_file: ZipFile, entry: ZipInfo) -> bytes:
     """Read at most the declared size of a ZIP entry. Raise BrokenArchive if its checksum does not match."""
     with zip_file.open(entry) as stream:
         content = stream.read(entry.file_size)

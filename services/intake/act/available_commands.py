@@ -6,19 +6,23 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from services.intake.act import api
-from services.intake.act.figures import find_missing_figure_date, list_figure_codes
+from services.intake.act.figures import find_missing_reference_amount_date, list_reference_amount_codes
 from shared.procedure.act import Act, Edition
 from shared.procedure.display_names import get_display_names
-from shared.procedure.figures import EnteredFigures, figure_title
+from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount_title
 from shared.texts.languages import Language
-from shared.web.available_commands.form import get_body_schema
+from shared.web.available_commands.form import get_request_body_schema
 from shared.web.available_commands.offer import Offer
 
 OPTIONAL_FIELD_DEFAULTS: dict[str, Any] = {"also": [], "units": None, "offices": {}}
 
 
 def list_available_commands(
-    edition: Edition, sibling_editions: Iterable[Edition], entered: EnteredFigures, now: datetime, language: Language
+    edition: Edition,
+    sibling_editions: Iterable[Edition],
+    entered: OperatorEnteredReferenceAmounts,
+    now: datetime,
+    language: Language,
 ) -> Iterator[Offer]:
     """Yield the operator's available commands for a procedure.
 
@@ -33,22 +37,22 @@ def list_available_commands(
         }
         yield Offer(
             "announce-call",
-            api.announce_call,
+            api.announce_call_for_applications,
             path_params,
             preset_fields={} if upcoming_calls else {"instead": None},
             choices={"instead": upcoming_calls},
             example={"opens": now.isoformat(), "closes": (now + timedelta(days=1)).isoformat()},
         )
-    for code in list_figure_codes([edition]):
-        since = find_missing_figure_date(edition.act, code, local_now.date(), entered) or local_now.date()
+    for code in list_reference_amount_codes([edition]):
+        since = find_missing_reference_amount_date(edition.act, code, local_now.date(), entered) or local_now.date()
         yield Offer(
             "set-figure",
-            api.set_figure,
+            api.set_reference_amount,
             {"act": act},
             {"figure": code},
             item=code,
             schema={"since": {"type": "string", "format": "date", "default": since.isoformat()}},
-            summary_values={"figure": figure_title(code)},
+            summary_values={"figure": get_reference_amount_title(code)},
         )
     yield _build_regional_copy_command(edition, sibling_editions, language)
 
@@ -59,7 +63,7 @@ def _build_regional_copy_command(edition: Edition, sibling_editions: Iterable[Ed
     schemas = _optional_field_schemas(edition.act, bool(others), language)
     return Offer(
         "take-over-act",
-        api.publish_regional_copy,
+        api.publish_regional_copy_of_act,
         {"act": act, "procedure": procedure},
         preset_fields={name: default for name, default in OPTIONAL_FIELD_DEFAULTS.items() if name not in schemas},
         choices={"also": others},
@@ -70,7 +74,7 @@ def _build_regional_copy_command(edition: Edition, sibling_editions: Iterable[Ed
 
 def _optional_field_schemas(act: Act, has_others: bool, language: Language) -> dict[str, Any]:
     """Return the schemas of the `TakeOver` fields that only some acts need, if this act needs them."""
-    fields = get_body_schema(api.publish_regional_copy)["properties"]
+    fields = get_request_body_schema(api.publish_regional_copy_of_act)["properties"]
     offices = {
         code: fields["name"] | {"title": getattr(office.title, language)}
         for code, office in act.offices.items()

@@ -11,7 +11,7 @@ from shared.procedure.act import Edition
 from shared.procedure.calls import Call, Calls, local_time_to_instant
 
 
-def with_call(edition: Edition, call: Call, instead: str | None = None) -> Edition:
+def copy_edition_with_application_call(edition: Edition, call: Call, instead: str | None = None) -> Edition:
     """Return a copy of the edition with this call added. `instead` is the code of a call that it replaces.
 
     Raise TakesApplicationsAlways if the procedure has no calls, or CallsOverlap.
@@ -19,44 +19,48 @@ def with_call(edition: Edition, call: Call, instead: str | None = None) -> Editi
     if (calls := edition.procedure.calls) is None:
         raise TakesApplicationsAlways
     others = [other for other in calls.announced if other.code != instead]
-    if other := next((other for other in others if _calls_overlap(call, other)), None):
+    if other := next((other for other in others if _do_application_calls_overlap(call, other)), None):
         raise CallsOverlap(
             opens=local_time_to_instant(other.opens, edition.act.zone),
             closes=local_time_to_instant(other.closes, edition.act.zone),
         )
-    return _replace_calls(edition, calls, [*others, call])
+    return _replace_calls_for_applications(edition, calls, [*others, call])
 
 
-def merge_announced_calls(edition: Edition, earlier: Sequence[Edition], announced: Collection[str]) -> Edition:
+def merge_announced_application_calls(
+    edition: Edition, earlier: Sequence[Edition], announced: Collection[str]
+) -> Edition:
     """Return the edition from the files, plus the calls that were `announced` or moved through the API.
 
     A call in the files wins only if it is new. A file that still has a call's old dates does not move the call back.
     """
     if (calls := edition.procedure.calls) is None or not earlier:
         return edition
-    latest_announced = [call for call in list_calls(earlier[-1]) if call.code in announced]
+    latest_announced = [call for call in list_calls_for_applications(earlier[-1]) if call.code in announced]
     outdated = [
         call
         for earlier_edition in earlier
-        for call in list_calls(earlier_edition)
+        for call in list_calls_for_applications(earlier_edition)
         if call.code in {moved.code for moved in latest_announced}
     ]
     from_files = [call for call in calls.announced if call not in outdated]
     retained = [
-        call for call in latest_announced if not any(_calls_overlap(call, file_call) for file_call in from_files)
+        call
+        for call in latest_announced
+        if not any(_do_application_calls_overlap(call, file_call) for file_call in from_files)
     ]
-    return _replace_calls(edition, calls, [*from_files, *retained]) if latest_announced else edition
+    return _replace_calls_for_applications(edition, calls, [*from_files, *retained]) if latest_announced else edition
 
 
-def list_calls(edition: Edition) -> tuple[Call, ...]:
+def list_calls_for_applications(edition: Edition) -> tuple[Call, ...]:
     return edition.procedure.calls.announced if edition.procedure.calls else ()
 
 
-def _calls_overlap(call: Call, other: Call) -> bool:
+def _do_application_calls_overlap(call: Call, other: Call) -> bool:
     return call.code == other.code or (call.opens < other.closes and other.opens < call.closes)
 
 
-def _replace_calls(edition: Edition, calls: Calls, announced: list[Call]) -> Edition:
+def _replace_calls_for_applications(edition: Edition, calls: Calls, announced: list[Call]) -> Edition:
     ordered = tuple(sorted(announced, key=lambda call: call.opens))
     update: dict[str, Any] = {"calls": calls.model_copy(update={"announced": ordered})}
     return edition.model_copy(update={"procedure": edition.procedure.model_copy(update=update)})

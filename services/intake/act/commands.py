@@ -8,16 +8,23 @@ from pydantic import AfterValidator, Field, ValidationInfo, field_validator
 
 from services.intake.act.refusals import InForceBeforeAdopted, RegisteredBeforeAdopted, UnknownZone
 from services.intake.act.units import parse_settlements
-from shared.calendar.calendar import UnknownZone as NoZone
-from shared.calendar.calendar import get_zone
+from shared.calendar.calendar import UnknownTimeZone as NoZone
+from shared.calendar.calendar import get_time_zone
 from shared.procedure.basics import Code, Names
-from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, STORABLE_TEXT_PATTERN, Command, Day, Instant, Text
+from shared.web.commands import (
+    REJECT_THOUSANDS_SEPARATORS,
+    STORABLE_TEXT_PATTERN,
+    Command,
+    LegalDatetime,
+    NonEmptyInputText,
+    PlausibleDate,
+)
 
 
 def _validate_time_zone(zone: str) -> str:
     """Return the time zone name, or raise UnknownZone if there is no such zone."""
     try:
-        get_zone(zone)
+        get_time_zone(zone)
     except NoZone:
         raise UnknownZone from None
     return zone
@@ -32,10 +39,10 @@ class TakeOver(Command):
     number: str = Field(
         min_length=1, max_length=40, pattern=STORABLE_TEXT_PATTERN, description="Act number", examples=["12/3"]
     )
-    adopted: Day = Field(examples=["2027-01-10"])
-    registered: Day = Field(examples=["2027-01-17"])
+    adopted: PlausibleDate = Field(examples=["2027-01-10"])
+    registered: PlausibleDate = Field(examples=["2027-01-17"])
     registered_as: str = Field(min_length=1, max_length=40, pattern=STORABLE_TEXT_PATTERN, examples=["7001"])
-    since: Day = Field(description="First day in force", examples=["2027-02-01"])
+    since: PlausibleDate = Field(description="First day in force", examples=["2027-02-01"])
     zone: Annotated[str, AfterValidator(_validate_time_zone)] = Field("Asia/Almaty", max_length=40)
     also: tuple[Code, ...] = Field((), max_length=50, description="Other procedures of the same act, to copy as well")
     units: str | None = Field(
@@ -62,11 +69,11 @@ class TakeOver(Command):
 
     @field_validator("units")
     @classmethod
-    def validate_units(cls, text: str | None) -> str | None:
+    def validate_settlement_list(cls, text: str | None) -> str | None:
         return text if text and parse_settlements(text) else None
 
     @property
-    def provider(self) -> str:
+    def provider_code(self) -> str:
         """The provider's code, which is the act's code without the year."""
         return self.code.rstrip("0123456789").rstrip("-") or self.code
 
@@ -74,8 +81,8 @@ class TakeOver(Command):
 class AnnounceCall(Command):
     """Announce the period in which applications are accepted."""
 
-    opens: Instant = Field(examples=["2031-03-03T09:00:00+05:00"])
-    closes: Instant = Field(examples=["2031-03-14T17:59:00+05:00"])
+    opens: LegalDatetime = Field(examples=["2031-03-03T09:00:00+05:00"])
+    closes: LegalDatetime = Field(examples=["2031-03-14T17:59:00+05:00"])
     instead: Code | None = Field(None, description="Code of an earlier call to correct or move")
 
 
@@ -86,5 +93,5 @@ class SetFigure(Command):
     tenge: Annotated[
         Decimal, Field(gt=0, max_digits=11, decimal_places=2, examples=["4325"]), REJECT_THOUSANDS_SEPARATORS
     ]
-    since: Day = Field(examples=["2026-01-01"])
-    source: Annotated[Text, Field(max_length=300)] = Field(examples=["Law on the republican budget"])
+    since: PlausibleDate = Field(examples=["2026-01-01"])
+    source: Annotated[NonEmptyInputText, Field(max_length=300)] = Field(examples=["Law on the republican budget"])

@@ -23,14 +23,14 @@ class Act(Aggregate):
     through the API and so are in no file.
     """
 
-    class Started(Aggregate.Created):
+    class ActHistoryStarted(Aggregate.Created):
         code: str
 
-    class Published(Aggregate.Event):
+    class ActArchivePublished(Aggregate.Event):
         archive: Personal
         undecided: tuple[Remark, ...]
 
-    class CallAnnounced(Aggregate.Event):
+    class CallForApplicationsAnnounced(Aggregate.Event):
         procedure: str
         call: str
 
@@ -38,7 +38,7 @@ class Act(Aggregate):
     def create_id(code: str) -> str:
         return f"act:{code}"
 
-    @event(Started)
+    @event(ActHistoryStarted)
     def __init__(self, code: str) -> None:
         self.code = code
         self.archive: Personal | None = None
@@ -50,23 +50,23 @@ class Act(Aggregate):
         """The uploaded ZIP archive, or None if the act was not published from one."""
         return b64decode(self.archive.text) if self.archive and self.archive.text else None
 
-    def publish(self, office: UUID, archive: bytes, undecided: Iterable[Remark]) -> None:
+    def store_published_archive(self, office: UUID, archive: bytes, undecided: Iterable[Remark]) -> None:
         """Store the archive, encrypted with the key of `office`. Do nothing if the archive is unchanged."""
         if self.archive_bytes != archive:
-            self._published(Personal(person=office, text=b64encode(archive).decode()), tuple(undecided))
+            self._apply_archive_published(Personal(person=office, text=b64encode(archive).decode()), tuple(undecided))
 
-    @event(Published)
-    def _published(self, archive: Personal, undecided: tuple[Remark, ...]) -> None:
+    @event(ActArchivePublished)
+    def _apply_archive_published(self, archive: Personal, undecided: tuple[Remark, ...]) -> None:
         self.archive, self.undecided = archive, undecided
 
-    @event(CallAnnounced)
-    def record_call(self, procedure: str, call: str) -> None:
+    @event(CallForApplicationsAnnounced)
+    def record_call_for_applications(self, procedure: str, call: str) -> None:
         """Record that a call was announced through the API. The call's dates are stored in the procedure's editions."""
         self.calls.setdefault(procedure, set()).add(call)
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "act.begun": Act.Started,
-    "act.published": Act.Published,
-    "act.call-announced": Act.CallAnnounced,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "act.begun": Act.ActHistoryStarted,
+    "act.published": Act.ActArchivePublished,
+    "act.call-announced": Act.CallForApplicationsAnnounced,
 }

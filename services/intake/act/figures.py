@@ -6,33 +6,40 @@ from collections.abc import Iterable, Iterator
 from datetime import date, timedelta
 
 from shared.procedure.act import Act, Edition
-from shared.procedure.benefits import MCI
-from shared.procedure.figures import EnteredFigures, Figure, MissingFigure, get_figure
+from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
+from shared.procedure.figures import (
+    MissingFigure,
+    OperatorEnteredReferenceAmounts,
+    ReferenceAmount,
+    get_reference_amount,
+)
 from shared.procedure.format import Procedure
 
-NEXT_YEAR_NOTICE_PERIOD = timedelta(days=21)
+NEXT_YEAR_AMOUNT_REMINDER_PERIOD = timedelta(days=21)
 """How long before New Year the operator is asked for next year's figure. The budget law is published by then."""
 
 
-def list_figure_codes(editions: Iterable[Edition]) -> list[str]:
-    return sorted({code for edition in editions for code in _iter_figure_codes(edition.procedure)})
+def list_reference_amount_codes(editions: Iterable[Edition]) -> list[str]:
+    return sorted({code for edition in editions for code in _iter_reference_amount_codes(edition.procedure)})
 
 
-def _iter_figure_codes(procedure: Procedure) -> Iterator[str]:
+def _iter_reference_amount_codes(procedure: Procedure) -> Iterator[str]:
     if procedure.gives and any(benefit.mci for benefit in procedure.gives.what):
-        yield MCI
+        yield MONTHLY_CALCULATION_INDEX_CODE
     if procedure.means:
         yield procedure.means.at_most.of
 
 
-def find_figure(code: str, day: date, entered: EnteredFigures) -> Figure | None:
+def find_reference_amount(code: str, day: date, entered: OperatorEnteredReferenceAmounts) -> ReferenceAmount | None:
     try:
-        return get_figure(code, day, entered)
+        return get_reference_amount(code, day, entered)
     except MissingFigure:
         return None
 
 
-def find_missing_figure_date(act: Act, code: str, today: date, entered: EnteredFigures) -> date | None:
+def find_missing_reference_amount_date(
+    act: Act, code: str, today: date, entered: OperatorEnteredReferenceAmounts
+) -> date | None:
     """Return 1 January of the year for which the figure is missing and needed now or soon, or None."""
-    needed = (day for day in (today, today + NEXT_YEAR_NOTICE_PERIOD) if act.in_force.includes(day))
-    return next((date(day.year, 1, 1) for day in needed if not find_figure(code, day, entered)), None)
+    needed = (day for day in (today, today + NEXT_YEAR_AMOUNT_REMINDER_PERIOD) if act.in_force.includes_day(day))
+    return next((date(day.year, 1, 1) for day in needed if not find_reference_amount(code, day, entered)), None)

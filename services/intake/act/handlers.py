@@ -6,12 +6,16 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from zoneinfo import ZoneInfo
 
-from services.intake.act.archive import ACT_FILE_NAME, pack_act, unpack_act
-from services.intake.act.calls import list_calls, merge_announced_calls, with_call
+from services.intake.act.archive import ACT_FILE_NAME, pack_act_archive, unpack_act_archive
+from services.intake.act.calls import (
+    copy_edition_with_application_call,
+    list_calls_for_applications,
+    merge_announced_application_calls,
+)
 from services.intake.act.commands import AnnounceCall, SetFigure, TakeOver
 from services.intake.act.domain import Act
-from services.intake.act.figures import list_figure_codes
-from services.intake.act.parsing import ParsedAct, parse_act
+from services.intake.act.figures import list_reference_amount_codes
+from services.intake.act.parsing import ParsedAct, parse_act_archive
 from services.intake.act.refusals import (
     ActOfTheProduct,
     ActThere,
@@ -25,14 +29,24 @@ from services.intake.act.refusals import (
 )
 from services.intake.act.regional_copy import write_regional_copy
 from services.intake.act.remark import Remark
-from services.intake.edition.editions import load_edition_in_force, load_editions, publish_as_latest, publish_edition
+from services.intake.edition.editions import (
+    load_edition_in_force,
+    load_editions,
+    publish_edition,
+    publish_edition_as_latest,
+)
 from services.intake.edition.refusals import NotInForce
-from services.intake.numbers import providers_with_numbers
-from shared.case.figures import figures_subject
+from services.intake.numbers import list_providers_that_issued_numbers
+from shared.case.figures import make_reference_amounts_subject
 from shared.case.loading import load_edition_contents
 from shared.contracts.intake import ActPapersPublished, FigureSet
 from shared.contracts.personal import Personal
-from shared.documents.published import ActDocumentSettings, act_subject, load_document_settings, parse_requisites
+from shared.documents.published import (
+    ActDocumentSettings,
+    build_act_event_subject,
+    load_document_settings,
+    parse_party_details,
+)
 from shared.documents.templates import find_act_folder
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.vault import derive_provider_key_id
@@ -47,7 +61,7 @@ from shared.procedure.editions import (
 )
 from shared.refusal import NotFound
 from shared.texts.languages import LANGUAGES
-from shared.texts.sentences import message_in_language, translate
+from shared.texts.sentences import message_in_language, translate_message
 from shared.web.commands import ActorContext
 
 
@@ -62,16 +76,16 @@ async def adapt_act_for_region(
     if command.code in {edition.act.code for edition in editions}:
         raise ActThere
     same_code_providers = [
-        edition.procedure.provider for edition in editions if edition.procedure.provider.code == command.provider
+        edition.procedure.provider for edition in editions if edition.procedure.provider.code == command.provider_code
     ]
     if same_code_providers and same_code_providers[-1].number_prefix != command.prefix:
         raise ProviderThere(provider=same_code_providers[-1].title, prefix=same_code_providers[-1].number_prefix)
     with TemporaryDirectory(prefix="reglament-act-") as folder:
         source, target = await _locate_act_folder(work, act, Path(folder)), Path(folder) / "own"
         await asyncio.to_thread(write_regional_copy, source, procedure, command, target)
-        archive = pack_act(target)
+        archive = pack_act_archive(target)
     try:
-        return await publish_act(work, acting, await parse_act(archive), archive)
+        return await publish_act(work, acting, await parse_act_archive(archive), archive)
     except PrefixTaken as refused:
         raise LettersTaken(provider=refused.params["provider"]) from None
 
@@ -86,7 +100,7 @@ async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Pat
     if (archive := (await work.load(Act, Act.create_id(code))).archive_bytes) is None:
         raise NotFound
     (temp_dir / "act.zip").write_bytes(archive)
-    unpack_act(temp_dir / "act.zip", temp_dir / "act")
+    unpack_act_archive(temp_dir / "act.zip", temp_dir / "act")
     return temp_dir / "act"
 
 
@@ -96,24 +110,28 @@ async def publish_act(work: UnitOfWork, _: ActorContext, act: ParsedAct, archive
     Raise ActOfTheProduct, PrefixTaken or OfficeTaken.
     """
     aggregate = await work.find(Act, Act.create_id(act.code)) or Act(act.code)
-    await _require_no_collisions(work, act)
+    await _require_unique_act_identifiers(work, act)
     offices = [derive_provider_key_id(located.published.edition.procedure.provider.code) for located in act.editions]
     await work.vault.create_keys(offices)
     await work.load_person_keys(offices)
     for edition in (located.published.edition for located in act.editions):
         previous = await load_editions(work.store, edition.code)
         published = to_published_edition(
-            merge_announced_calls(edition, [p.edition for p in previous], aggregate.calls.get(edition.code, ()))
+            merge_announced_application_calls(
+                edition, [p.edition for p in previous], aggregate.calls.get(edition.code, ())
+            )
         )
         if not previous or previous[-1].digest != published.digest:
-            await publish_as_latest(work, published)
+            await publish_edition_as_latest(work, published)
     await _publish_document_templates(work, act)
-    aggregate.publish(offices[0], archive, [*await _remarks_on_missing_procedures(work, act), *act.undecided])
+    aggregate.store_published_archive(
+        offices[0], archive, [*await _warn_about_missing_procedures(work, act), *act.undecided]
+    )
     work.save(aggregate)
     return act.code
 
 
-async def publish_from_folder(work: UnitOfWork, published: PublishedEdition) -> str:
+async def publish_edition_from_folder(work: UnitOfWork, published: PublishedEdition) -> str:
     """Publish an edition read from a folder, as every startup does, and return its digest.
 
     Changed files do not remove calls that were announced through the API.
@@ -124,11 +142,13 @@ async def publish_from_folder(work: UnitOfWork, published: PublishedEdition) -> 
     aggregate = await work.find(Act, Act.create_id(edition.act.code))
     if aggregate and edition.code in aggregate.calls:
         previous = [p.edition for p in await load_editions(work.store, edition.code)]
-        published = to_published_edition(merge_announced_calls(edition, previous, aggregate.calls[edition.code]))
+        published = to_published_edition(
+            merge_announced_application_calls(edition, previous, aggregate.calls[edition.code])
+        )
     return await publish_edition(work, published)
 
 
-async def _remarks_on_missing_procedures(work: UnitOfWork, act: ParsedAct) -> list[Remark]:
+async def _warn_about_missing_procedures(work: UnitOfWork, act: ParsedAct) -> list[Remark]:
     """Return a remark for each published procedure that the archive lacks.
 
     An operator who deletes a procedure's file might wrongly assume that this ends the procedure.
@@ -140,13 +160,15 @@ async def _remarks_on_missing_procedures(work: UnitOfWork, act: ParsedAct) -> li
         Remark(
             file=ACT_FILE_NAME,
             line=None,
-            says={language: message_in_language(language, translate(what, code=code)) for language in LANGUAGES},
+            says={
+                language: message_in_language(language, translate_message(what, code=code)) for language in LANGUAGES
+            },
         )
         for code in missing
     ]
 
 
-async def _require_no_collisions(work: UnitOfWork, act: ParsedAct) -> None:
+async def _require_unique_act_identifiers(work: UnitOfWork, act: ParsedAct) -> None:
     """Refuse an act whose code is built in, or whose number prefix or offices belong to another provider.
 
     Two providers with one prefix would issue the same application number. A provider that never issued a number can be
@@ -154,7 +176,10 @@ async def _require_no_collisions(work: UnitOfWork, act: ParsedAct) -> None:
     """
     if act.code in map(read_act_code, find_act_folders(BUILT_IN_ACTS_DIR)):
         raise ActOfTheProduct(file=ACT_FILE_NAME, line=act.line, act=act.code)
-    editions, numbered = await load_edition_contents(work.store), await providers_with_numbers(work.store.pool)
+    editions, numbered = (
+        await load_edition_contents(work.store),
+        await list_providers_that_issued_numbers(work.store.pool),
+    )
     last = {edition.code: edition for edition in editions}
     current_providers = [e.procedure.provider for e in last.values() if e.act.code != act.code]
     current_providers += [e.procedure.provider for e in editions if e.procedure.provider.code in numbered]
@@ -175,32 +200,36 @@ def _require_unique_offices(act: ParsedAct, known_editions: Sequence[Edition]) -
     own_editions = [located.published.edition for located in act.editions]
     providers = {edition.procedure.provider.code for edition in own_editions}
     related = {e.act.code for e in known_editions if e.act.code == act.code or e.procedure.provider.code in providers}
-    new_scopes = _grant_scopes(own_editions) - _grant_scopes(e for e in known_editions if e.act.code in related)
+    new_scopes = _collect_role_scope_codes(own_editions) - _collect_role_scope_codes(
+        e for e in known_editions if e.act.code in related
+    )
     for other in known_editions:
-        if shared := sorted(new_scopes & _grant_scopes([other])):
+        if shared := sorted(new_scopes & _collect_role_scope_codes([other])):
             raise OfficeTaken(
                 file=ACT_FILE_NAME, line=act.offices_line, office=shared[0], provider=other.procedure.provider.title
             )
 
 
-def _grant_scopes(editions: Iterable[Edition]) -> set[str]:
+def _collect_role_scope_codes(editions: Iterable[Edition]) -> set[str]:
     """Return the provider and office codes for which roles can be granted under these editions."""
-    return {place for e in editions for place in (e.procedure.provider.code, *e.act.office_scopes())}
+    return {place for e in editions for place in (e.procedure.provider.code, *e.act.list_office_role_scopes())}
 
 
 async def _publish_document_templates(work: UnitOfWork, act: ParsedAct) -> None:
     """Publish the act's document templates and requisites if they differ from the published ones."""
     if await load_document_settings(work, act.code) != ActDocumentSettings(
-        act.templates, parse_requisites(act.requisites)
+        act.templates, parse_party_details(act.requisites)
     ):
         requisites = {
             code: Personal(person=derive_provider_key_id(code), text=text) for code, text in act.requisites.items()
         }
         event = ActPapersPublished(happened_at=work.now, templates=act.templates, requisites=requisites)
-        work.record(act_subject(act.code), event)
+        work.record(build_act_event_subject(act.code), event)
 
 
-async def announce_call(work: UnitOfWork, _: ActorContext, procedure: str, command: AnnounceCall) -> str:
+async def announce_call_for_applications(
+    work: UnitOfWork, _: ActorContext, procedure: str, command: AnnounceCall
+) -> str:
     """Add a call to the edition in force when it opens, and to the latest edition, which remains the latest.
 
     Raise NotInForce, ClosesBeforeItOpens, CallOver, UnknownCall, TakesApplicationsAlways or CallsOverlap.
@@ -220,27 +249,37 @@ async def announce_call(work: UnitOfWork, _: ActorContext, procedure: str, comma
     try:
         edition_at_opening = await load_edition_in_force(work.store, procedure, command.opens)
     except NotInForce as refused:
-        raise refused.for_field("/opens") from None
-    if command.instead and command.instead not in {call.code for p in known_editions for call in list_calls(p.edition)}:
+        raise refused.attach_to_field("/opens") from None
+    if command.instead and command.instead not in {
+        call.code for p in known_editions for call in list_calls_for_applications(p.edition)
+    }:
         raise UnknownCall
     opens, closes = (at.astimezone(zone).replace(tzinfo=None) for at in (command.opens, command.closes))
     call = Call(code=command.instead or str(opens.date()), opens=opens, closes=closes)
-    await publish_as_latest(work, to_published_edition(with_call(edition_at_opening.edition, call, command.instead)))
+    await publish_edition_as_latest(
+        work,
+        to_published_edition(copy_edition_with_application_call(edition_at_opening.edition, call, command.instead)),
+    )
     if edition_at_opening.digest != known_editions[-1].digest:
         last = known_editions[-1].edition
-        await publish_as_latest(
-            work, to_published_edition(with_call(last, call, command.instead) if last.procedure.calls else last)
+        await publish_edition_as_latest(
+            work,
+            to_published_edition(
+                copy_edition_with_application_call(last, call, command.instead) if last.procedure.calls else last
+            ),
         )
-    aggregate.record_call(procedure, call.code)
+    aggregate.record_call_for_applications(procedure, call.code)
     work.save(aggregate)
     return procedure
 
 
-async def set_figure(work: UnitOfWork, _: ActorContext, act: str, command: SetFigure) -> str:
+async def set_reference_amount(work: UnitOfWork, _: ActorContext, act: str, command: SetFigure) -> str:
     """Publish a figure's amount. Raise NotFound if the act does not exist or does not use this figure."""
-    if command.figure not in list_figure_codes(e for e in await load_edition_contents(work.store) if e.act.code == act):
+    if command.figure not in list_reference_amount_codes(
+        e for e in await load_edition_contents(work.store) if e.act.code == act
+    ):
         raise NotFound
-    await work.prepare_to_record(figures_subject(act))
+    await work.prepare_to_record_events(make_reference_amounts_subject(act))
     fields = command.model_dump() | {"tenge": f"{command.tenge:.2f}"}
-    work.record(figures_subject(act), FigureSet(happened_at=work.now, **fields))
+    work.record(make_reference_amounts_subject(act), FigureSet(happened_at=work.now, **fields))
     return act

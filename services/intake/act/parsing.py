@@ -11,14 +11,14 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
-from services.intake.act.archive import ACT_FILE_NAME, unpack_act
+from services.intake.act.archive import ACT_FILE_NAME, unpack_act_archive
 from services.intake.act.refusals import ActTakesTooMuch, WrongAct
 from services.intake.act.remark import Remark
-from services.intake.lint.finding import ProcedureText
-from services.intake.lint.notes import collect_open_questions
-from services.intake.lint.report import load_procedure_texts
-from shared.documents.published import REQUISITES_ADAPTER
-from shared.documents.requisites import ACT_REQUISITES_FILE, read_act_requisites
+from services.intake.lint.finding import ProcedureLintInput
+from services.intake.lint.notes import collect_lint_warnings
+from services.intake.lint.report import load_procedures_for_lint
+from shared.documents.published import PARTY_DETAILS_TYPE_ADAPTER
+from shared.documents.requisites import ACT_PARTY_DETAILS_FILE, read_party_details_from_act_folder
 from shared.documents.templates import ACT_TEMPLATES_DIR
 from shared.kernel.runtime.limited_subprocess import (
     ResourceLimitExceeded,
@@ -28,24 +28,24 @@ from shared.kernel.runtime.limited_subprocess import (
 )
 from shared.procedure import wording
 from shared.procedure.editions import (
-    FileFault,
     InvalidRegulation,
     PublishedEdition,
-    check_no_conflicts,
-    load_wording,
+    RegulationFileFault,
+    check_codes_and_prefixes_are_unique,
+    list_procedure_files,
+    load_act_display_names,
     parse_edition,
-    procedure_files,
     to_published_edition,
 )
 from shared.texts import strict_yaml
 from shared.texts.languages import LANGUAGES
-from shared.texts.sentences import message_in_language, translate
+from shared.texts.sentences import message_in_language, translate_message
 
-PARSING_LIMITS = ResourceLimits(1 << 30, 10)
+ACT_PARSING_RESOURCE_LIMITS = ResourceLimits(1 << 30, 10)
 """Memory and time limits for parsing. The largest known act takes one second, or two with its own templates."""
 
 
-class LocatedEdition(NamedTuple):
+class EditionWithSourceLocation(NamedTuple):
     """An edition ready to publish, with the file and line that define its provider's number prefix."""
 
     published: PublishedEdition
@@ -63,7 +63,7 @@ class ParsedAct:
 
     line: int = 1
     offices_line: int = 1
-    editions: list[LocatedEdition] = field(default_factory=list)
+    editions: list[EditionWithSourceLocation] = field(default_factory=list)
     templates: dict[str, str] = field(default_factory=dict)
     requisites: dict[str, str] = field(default_factory=dict)
     undecided: list[Remark] = field(default_factory=list)
@@ -73,7 +73,7 @@ class ParsedAct:
         return self.editions[0].published.edition.act.code
 
 
-async def parse_act(archive: bytes) -> ParsedAct:
+async def parse_act_archive(archive: bytes) -> ParsedAct:
     """Unpack and parse an act's archive.
 
     Raise WrongAct with all errors in its files, ActTakesTooMuch if a limit is exceeded, or a refusal about the archive
@@ -81,14 +81,14 @@ async def parse_act(archive: bytes) -> ParsedAct:
     """
     parsed, errors = ParsedAct(), list[Remark]()
 
-    async def on_message(message: list[Any]) -> None:
+    async def handle_subprocess_message(message: list[Any]) -> None:
         match message:
             case ["wrong", remark]:
                 errors.append(Remark(**remark))
             case ["undecided", remark]:
                 parsed.undecided.append(Remark(**remark))
             case ["edition", text, file, line]:
-                parsed.editions.append(LocatedEdition(parse_edition(text), file, line))
+                parsed.editions.append(EditionWithSourceLocation(parse_edition(text), file, line))
             case ["act", line, offices_line, templates, requisites]:
                 parsed.line, parsed.offices_line = line, offices_line
                 parsed.templates, parsed.requisites = templates, requisites
@@ -96,9 +96,11 @@ async def parse_act(archive: bytes) -> ParsedAct:
     with TemporaryDirectory(prefix="reglament-act-") as folder:
         archive_path, act = Path(folder) / "act.zip", Path(folder) / "act"
         archive_path.write_bytes(archive)
-        unpack_act(archive_path, act)
+        unpack_act_archive(archive_path, act)
         try:
-            await run_in_subprocess(partial(_parse_in_subprocess, act), on_message, PARSING_LIMITS)
+            await run_in_subprocess(
+                partial(_parse_in_subprocess, act), handle_subprocess_message, ACT_PARSING_RESOURCE_LIMITS
+            )
         except ResourceLimitExceeded:
             raise ActTakesTooMuch from None
     if errors:
@@ -116,61 +118,66 @@ def _parse_in_subprocess(act: Path, send: SendMessage) -> None:
         procedure_texts = _load_valid_procedures(act)
     except InvalidRegulation as error:
         for fault in error.errors:
-            send("wrong", _fault_to_dict(act, fault))
+            send("wrong", _file_error_to_dict(act, fault))
         return
-    for note in collect_open_questions(act, procedure_texts):
-        send("undecided", _fault_to_dict(act, note))
-    act_wording = load_wording(act)
-    for path, text in zip(procedure_files(act), procedure_texts, strict=True):
-        procedure_wording = wording.select_wording(act_wording, text.procedure)
+    for note in collect_lint_warnings(act, procedure_texts):
+        send("undecided", _file_error_to_dict(act, note))
+    act_wording = load_act_display_names(act)
+    for path, text in zip(list_procedure_files(act), procedure_texts, strict=True):
+        procedure_wording = wording.select_used_display_names(act_wording, text.procedure)
         edition = (
             text.edition.model_copy(update={"words": procedure_wording})
             if procedure_wording.model_fields_set
             else text.edition
         )
-        send("edition", to_published_edition(edition).text, path.name, _find_line(path, "provider", "number_prefix"))
+        send(
+            "edition",
+            to_published_edition(edition).text,
+            path.name,
+            _find_yaml_line_number(path, "provider", "number_prefix"),
+        )
     templates = {
         str(path.relative_to(act)): path.read_text(encoding="utf-8")
         for path in (act / ACT_TEMPLATES_DIR).rglob("*.typ")
     }
-    requisites_by_provider = read_act_requisites(act).providers.items()
+    requisites_by_provider = read_party_details_from_act_folder(act).providers.items()
     requisites = {
-        code: REQUISITES_ADAPTER.dump_json(parties, exclude_none=True).decode()
+        code: PARTY_DETAILS_TYPE_ADAPTER.dump_json(parties, exclude_none=True).decode()
         for code, parties in requisites_by_provider
     }
     send(
         "act",
-        _find_line(act / ACT_FILE_NAME, "code"),
-        _find_line(act / ACT_FILE_NAME, "offices") or 1,
+        _find_yaml_line_number(act / ACT_FILE_NAME, "code"),
+        _find_yaml_line_number(act / ACT_FILE_NAME, "offices") or 1,
         templates,
         requisites,
     )
 
 
-def _load_valid_procedures(act: Path) -> Sequence[ProcedureText]:
+def _load_valid_procedures(act: Path) -> Sequence[ProcedureLintInput]:
     """Load the procedures in the act's folder. Raise InvalidRegulation if the act could not run."""
-    procedure_texts = load_procedure_texts(act)
+    procedure_texts = load_procedures_for_lint(act)
     if not procedure_texts:
-        message = translate("there is no procedure beside act.yaml; add its file")
-        raise InvalidRegulation([FileFault(act / ACT_FILE_NAME, None, "", message)])
-    check_no_conflicts((act, text.edition) for text in procedure_texts)
+        message = translate_message("there is no procedure beside act.yaml; add its file")
+        raise InvalidRegulation([RegulationFileFault(act / ACT_FILE_NAME, None, "", message)])
+    check_codes_and_prefixes_are_unique((act, text.edition) for text in procedure_texts)
     if misplaced := list(_find_misplaced_files(act, {text.procedure.code for text in procedure_texts})):
         raise InvalidRegulation(misplaced)
     return procedure_texts
 
 
-def _fault_to_dict(act: Path, fault: FileFault) -> dict[str, object]:
+def _file_error_to_dict(act: Path, fault: RegulationFileFault) -> dict[str, object]:
     location_prefix = f"{fault.key_path}: " if fault.key_path else ""
     says = {language: location_prefix + message_in_language(language, fault.message) for language in LANGUAGES}
     file = ACT_FILE_NAME if fault.path == act else str(fault.path.relative_to(act))
     return {"file": file, "line": fault.line, "says": says}
 
 
-def _find_line(path: Path, *loc: str) -> int | None:
-    return strict_yaml.find_line(path.read_text(encoding="utf-8-sig"), loc)
+def _find_yaml_line_number(path: Path, *loc: str) -> int | None:
+    return strict_yaml.find_line_of_key_path(path.read_text(encoding="utf-8-sig"), loc)
 
 
-def _find_misplaced_files(act: Path, procedures: set[str]) -> Iterator[FileFault]:
+def _find_misplaced_files(act: Path, procedures: set[str]) -> Iterator[RegulationFileFault]:
     """Yield an error for each file in a location that is never read.
 
     Its author would wrongly assume it was published.
@@ -183,15 +190,18 @@ def _find_misplaced_files(act: Path, procedures: set[str]) -> Iterator[FileFault
         )
         is_known_file = (relative_path.parent == Path() and path.suffix == ".yaml") or str(relative_path) in (
             ACT_FILE_NAME,
-            wording.WORDING_FILE,
-            ACT_REQUISITES_FILE,
+            wording.DISPLAY_NAMES_FILE,
+            ACT_PARTY_DETAILS_FILE,
         )
         if relative_path.parent == Path() and path.suffix not in (".yaml", ".typ"):
-            yield FileFault(path, None, "", translate("the file name must end in .yaml; rename it"))
+            yield RegulationFileFault(path, None, "", translate_message("the file name must end in .yaml; rename it"))
         elif not (is_template or is_known_file or relative_path.parts[0] == "cases"):
             message = (
                 "files here are not read; wording belongs in {words}, requisites in {requisites}, templates in papers/"
             )
-            yield FileFault(
-                path, None, "", translate(message, words=wording.WORDING_FILE, requisites=ACT_REQUISITES_FILE)
+            yield RegulationFileFault(
+                path,
+                None,
+                "",
+                translate_message(message, words=wording.DISPLAY_NAMES_FILE, requisites=ACT_PARTY_DETAILS_FILE),
             )

@@ -19,38 +19,47 @@ import yaml
 from services.intake.act.archive import ACT_FILE_NAME
 from services.intake.act.commands import TakeOver
 from services.intake.act.units import parse_settlements
-from services.intake.lint.notes import COPIED_MARKER
+from services.intake.lint.notes import COPIED_LINE_YAML_COMMENT
 from shared.calendar.calendar import get_calendar
 from shared.documents.templates import ACT_TEMPLATES_DIR
 from shared.procedure import wording
-from shared.procedure.editions import load_wording, procedure_files, read_file
-from shared.procedure.figures import load_figures
+from shared.procedure.editions import list_procedure_files, load_act_display_names, read_regulation_file
+from shared.procedure.figures import load_reference_amounts
 from shared.procedure.format import Procedure
 from shared.refusal import NotFound
 from shared.texts import strict_yaml
 from shared.texts.languages import LANGUAGES
-from shared.texts.sentences import message_in_language, translate
+from shared.texts.sentences import message_in_language, translate_message
 
-MAX_LINE_LENGTH = 130
-MAX_INLINE_LENGTH = 115
+MAX_YAML_LINE_LENGTH = 130
+MAX_INLINE_YAML_LENGTH = 115
 """YAML mappings and lists shorter than this many characters are written on one line."""
 
-UNMARKED_ACT_KEYS = ("code", "number", "adopted", "registered", "in_force", "zone", "calendar", "unnamed_part")
-UNMARKED_PROCEDURE_KEYS = ("code", "provider", "demonstration")
+ACT_KEYS_EXEMPT_FROM_REVIEW = (
+    "code",
+    "number",
+    "adopted",
+    "registered",
+    "in_force",
+    "zone",
+    "calendar",
+    "unnamed_part",
+)
+PROCEDURE_KEYS_EXEMPT_FROM_REVIEW = ("code", "provider", "demonstration")
 """Keys that need no comparison with the legal text, because they come from the request or are built in."""
 REGISTER_OUTCOME_PREFIX = "register."
 TOP_LEVEL_KEY_PATTERN = re.compile(r"(\w+):")
-ACTION_LINE_PREFIX = "  - code: "
+YAML_ACTION_LINE_PREFIX = "  - code: "
 
 
-class _Dumper(yaml.SafeDumper):
+class _ReadableYamlDumper(yaml.SafeDumper):
     """A YAML dumper that imitates handwritten files: short values inline, lists indented, no aliases."""
 
     def represent_mapping(self, tag: str, mapping: Any, flow_style: bool | None = None) -> yaml.MappingNode:
-        return super().represent_mapping(tag, mapping, _is_short(mapping))
+        return super().represent_mapping(tag, mapping, _fits_on_one_yaml_line(mapping))
 
     def represent_sequence(self, tag: str, sequence: Any, flow_style: bool | None = None) -> yaml.SequenceNode:
-        return super().represent_sequence(tag, sequence, _is_short(sequence))
+        return super().represent_sequence(tag, sequence, _fits_on_one_yaml_line(sequence))
 
     def increase_indent(self, flow: bool = False, indentless: bool = False) -> None:
         super().increase_indent(flow, False)
@@ -59,8 +68,8 @@ class _Dumper(yaml.SafeDumper):
         return True
 
 
-def _is_short(value: Any) -> bool:
-    return len(json.dumps(value, ensure_ascii=False, default=str)) < MAX_INLINE_LENGTH
+def _fits_on_one_yaml_line(value: Any) -> bool:
+    return len(json.dumps(value, ensure_ascii=False, default=str)) < MAX_INLINE_YAML_LENGTH
 
 
 def write_regional_copy(source: Path, procedure: str, command: TakeOver, target: Path) -> None:
@@ -69,35 +78,41 @@ def write_regional_copy(source: Path, procedure: str, command: TakeOver, target:
     Raise NotFound or InvalidRegulation.
     """
     procedures_by_code = {
-        parsed.code: (path, parsed) for path in procedure_files(source) for parsed in [read_file(path, Procedure)]
+        parsed.code: (path, parsed)
+        for path in list_procedure_files(source)
+        for parsed in [read_regulation_file(path, Procedure)]
     }
     codes = list(dict.fromkeys([procedure, *command.also]))
     if not procedures_by_code.keys() >= set(codes):
         raise NotFound
     act, copied = _load_yaml(source / ACT_FILE_NAME), [procedures_by_code[code][1] for code in codes]
     offices = {
-        c: _regional_code(c, copied[0], command) for c, o in act.get("offices", {}).items() if not o.get("per_unit")
+        c: _prefix_code_with_new_provider(c, copied[0], command)
+        for c, o in act.get("offices", {}).items()
+        if not o.get("per_unit")
     }
-    _write_marked_yaml(
+    _write_yaml_with_review_marks(
         target / ACT_FILE_NAME,
-        _adapt_act(act, copied, command, offices),
-        (*UNMARKED_ACT_KEYS, "units") if command.units else UNMARKED_ACT_KEYS,
+        _adapt_act_for_region(act, copied, command, offices),
+        (*ACT_KEYS_EXEMPT_FROM_REVIEW, "units") if command.units else ACT_KEYS_EXEMPT_FROM_REVIEW,
     )
     for code in codes:
         data = _replace_office_codes(offices, _load_yaml(procedures_by_code[code][0]))
-        _write_marked_yaml(
-            target / f"{code}.yaml", _adapt_procedure(data, act["calendar"], command), UNMARKED_PROCEDURE_KEYS
+        _write_yaml_with_review_marks(
+            target / f"{code}.yaml",
+            _adapt_procedure_for_region(data, act["calendar"], command),
+            PROCEDURE_KEYS_EXEMPT_FROM_REVIEW,
         )
-    words = wording.select_wording(load_wording(source), *copied)
+    words = wording.select_used_display_names(load_act_display_names(source), *copied)
     if wording_data := words.model_dump(mode="json", exclude_unset=True, exclude={"providers"}):
-        _write_marked_yaml(target / wording.WORDING_FILE, wording_data, ())
+        _write_yaml_with_review_marks(target / wording.DISPLAY_NAMES_FILE, wording_data, ())
     for folder in (ACT_TEMPLATES_DIR, *(ACT_TEMPLATES_DIR / code for code in codes)):
         for template in (source / folder).glob("*.typ"):
             (target / folder).mkdir(parents=True, exist_ok=True)
             shutil.copy(template, target / folder)
 
 
-def _regional_code(code: str, copied: Procedure, command: TakeOver) -> str:
+def _prefix_code_with_new_provider(code: str, copied: Procedure, command: TakeOver) -> str:
     """Return an office or settlement code with the new provider's code as its prefix.
 
     Roles are granted by these codes. Without the prefix, two districts would share one akimat, which would decide the
@@ -106,28 +121,30 @@ def _regional_code(code: str, copied: Procedure, command: TakeOver) -> str:
     source_provider = copied.provider.code
     return (
         code
-        if source_provider == command.provider
-        else f"{command.provider}-{code.removeprefix(f'{source_provider}-')}"
+        if source_provider == command.provider_code
+        else f"{command.provider_code}-{code.removeprefix(f'{source_provider}-')}"
     )
 
 
 def _load_yaml(path: Path) -> Any:
-    return strict_yaml.load(path.read_text("utf-8-sig"))
+    return strict_yaml.load_yaml(path.read_text("utf-8-sig"))
 
 
-def _adapt_act(
+def _adapt_act_for_region(
     act: dict[str, Any], copied: Sequence[Procedure], command: TakeOver, offices: Mapping[str, str]
 ) -> dict[str, Any]:
     """Return the act's data with the region's details. `offices` maps the codes of region-wide offices to new codes."""
-    title = translate("Act no. {number}, {day}", number=command.number, day=command.adopted)
+    title = translate_message("Act no. {number}, {day}", number=command.number, day=command.adopted)
     new_codes = {code: offices.get(code, code) for code in act.get("offices", {})} | {
-        copied[0].provider.code: command.provider
+        copied[0].provider.code: command.provider_code
     }
     units = {
-        f"{command.provider}-{code}": names.model_dump()
+        f"{command.provider_code}-{code}": names.model_dump()
         for code, names in parse_settlements(command.units or "").items()
     }
-    source_units = {_regional_code(code, copied[0], command): names for code, names in act.get("units", {}).items()}
+    source_units = {
+        _prefix_code_with_new_provider(code, copied[0], command): names for code, names in act.get("units", {}).items()
+    }
     office_titles = {code: {"title": names.model_dump()} for code, names in command.offices.items() if code in offices}
     overrides = {
         "code": command.code,
@@ -162,20 +179,20 @@ def _replace_office_codes(offices: Mapping[str, str], data: Any, key: str = "") 
     return offices.get(data, data) if key in ("office", "actor") else data
 
 
-def _adapt_procedure(procedure: dict[str, Any], calendar_name: str, command: TakeOver) -> dict[str, Any]:
+def _adapt_procedure_for_region(procedure: dict[str, Any], calendar_name: str, command: TakeOver) -> dict[str, Any]:
     """Return a procedure's data for the new provider, without announced calls and with the region's own figures.
 
     The operator announces calls and enters those figures later.
     """
     procedure["provider"] |= {
-        "code": command.provider,
+        "code": command.provider_code,
         "title": command.name.model_dump(),
         "number_prefix": command.prefix,
     }
     if "calls" in procedure:
         procedure["calls"]["announced"] = []
     if limit := procedure.get("means", {}).get("at_most"):
-        limit["of"] = load_figures()[limit["of"]].elsewhere or limit["of"]
+        limit["of"] = load_reference_amounts()[limit["of"]].elsewhere or limit["of"]
     first_working_day = next(
         day for day in _iter_days(command.since) if get_calendar(command.zone, calendar_name).is_working_day(day)
     )
@@ -188,19 +205,23 @@ def _iter_days(since: date) -> Iterator[date]:
         since += timedelta(days=1)
 
 
-def _write_marked_yaml(path: Path, data: Mapping[str, Any], unmarked_keys: Collection[str]) -> None:
+def _write_yaml_with_review_marks(path: Path, data: Mapping[str, Any], unmarked_keys: Collection[str]) -> None:
     """Write a YAML file and mark each top-level key for review, except `unmarked_keys`.
 
     Each action is marked separately.
     """
     path.parent.mkdir(parents=True, exist_ok=True)
-    text = yaml.dump(dict(data), Dumper=_Dumper, allow_unicode=True, sort_keys=False, width=MAX_LINE_LENGTH)
+    text = yaml.dump(
+        dict(data), Dumper=_ReadableYamlDumper, allow_unicode=True, sort_keys=False, width=MAX_YAML_LINE_LENGTH
+    )
     section, lines = "", list[str]()
     for line in text.splitlines():
         key_match = TOP_LEVEL_KEY_PATTERN.match(line)
         section = key_match[1] if key_match else section
         if key_match and line.endswith(":") and lines:
             lines.append("")
-        marked = (key_match and section != "actions") or (section == "actions" and line.startswith(ACTION_LINE_PREFIX))
-        lines.append(f"{line} {COPIED_MARKER}" if marked and section not in unmarked_keys else line)
+        marked = (key_match and section != "actions") or (
+            section == "actions" and line.startswith(YAML_ACTION_LINE_PREFIX)
+        )
+        lines.append(f"{line} {COPIED_LINE_YAML_COMMENT}" if marked and section not in unmarked_keys else line)
     path.write_text("\n".join(lines) + "\n", encoding="utf-8")

@@ -28,5 +28,5 @@ class Remark(BaseModel):
         """
         message, pointer = TranslatedMessage(**self.says), f"/file/{self.file.replace('~', '~0').replace('/', '~1')}"
         if self.line is None:
-            return InFile(file=self.file, what=message).for_field(pointer)
-        return AtLine(file=self.file, line=self.line, what=message).for_field(f"{pointer}/{self.line}")
+            return InFile(file=self.file, what=message).attach_to_field(pointer)
+        return AtLine(file=self.file, line=self.line, what=message).attach_to_field(f"{pointer}/{self.line}")

@@ -5,16 +5,16 @@ from datetime import date
 
 from pydantic import BaseModel, Field
 
-from services.intake.act.figures import find_figure, find_missing_figure_date
+from services.intake.act.figures import find_missing_reference_amount_date, find_reference_amount
 from services.intake.act.parsing import ParsedAct
 from services.intake.act.remark import Remark
 from services.intake.edition.schemas import ProcedureLine
 from shared.procedure.act import Act
 from shared.procedure.basics import Names
-from shared.procedure.figures import EnteredFigures, figure_title
+from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount_title
 from shared.texts.languages import Language
 from shared.web.command_execution import Accepted
-from shared.web.field_errors import list_refused_fields
+from shared.web.field_errors import list_field_errors_of_refusal
 from shared.web.problem import FieldProblem
 
 
@@ -54,9 +54,9 @@ class ActShown(BaseModel):
     undecided: list[FieldProblem] = Field(description="Findings of `reglament lint` on that archive")
 
 
-def build_check_response(act: ParsedAct, language: Language) -> ActChecked:
+def build_act_validation_response(act: ParsedAct, language: Language) -> ActChecked:
     procedures = [located.published.edition.procedure.code for located in act.editions]
-    return ActChecked(act=act.code, procedures=procedures, undecided=_to_field_problems(act.undecided, language))
+    return ActChecked(act=act.code, procedures=procedures, undecided=_remarks_to_field_errors(act.undecided, language))
 
 
 def build_act_response(
@@ -75,21 +75,23 @@ def build_act_response(
         procedures=procedures,
         figures=figures,
         archive=undecided is not None,
-        undecided=_to_field_problems(undecided or (), language),
+        undecided=_remarks_to_field_errors(undecided or (), language),
     )
 
 
-def build_figure_response(act: Act, code: str, today: date, entered: EnteredFigures) -> FigureShown:
-    current = find_figure(code, today, entered)
+def build_reference_amount_response(
+    act: Act, code: str, today: date, entered: OperatorEnteredReferenceAmounts
+) -> FigureShown:
+    current = find_reference_amount(code, today, entered)
     return FigureShown(
         code=code,
-        title=figure_title(code),
+        title=get_reference_amount_title(code),
         tenge=f"{current.tenge:.2f}" if current else None,
         source=current.source if current else None,
         ahead={day: f"{entry.tenge:.2f}" for day, entry in entered.get(code, {}).items() if day > today},
-        lacking_from=find_missing_figure_date(act, code, today, entered),
+        lacking_from=find_missing_reference_amount_date(act, code, today, entered),
     )
 
 
-def _to_field_problems(undecided: Iterable[Remark], language: Language) -> list[FieldProblem]:
-    return [problem for remark in undecided for problem in list_refused_fields(remark.as_refusal, language)]
+def _remarks_to_field_errors(undecided: Iterable[Remark], language: Language) -> list[FieldProblem]:
+    return [problem for remark in undecided for problem in list_field_errors_of_refusal(remark.as_refusal, language)]

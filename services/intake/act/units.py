@@ -9,7 +9,7 @@ from services.intake.act.refusals import WrongUnit
 from shared.procedure.basics import Names
 from shared.texts.languages import LANGUAGES
 
-TO_LATIN = str.maketrans(
+CYRILLIC_TO_LATIN_TRANSLITERATION = str.maketrans(
     dict(zip("аәбвгғдеёзийкқлмнңоөпрстуұүфхһцыіэ", "aabvggdeeziikqlmnnooprstuuufhhcyie", strict=True))
     | {"ж": "zh", "ч": "ch", "ш": "sh", "щ": "sh", "ю": "yu", "я": "ya", "ъ": "", "ь": ""}
 )
@@ -29,7 +29,7 @@ def parse_settlements(text: str) -> dict[str, Names]:
         if not line.strip():
             continue
         names = [" ".join(name.split()) for name in NAME_SEPARATOR_PATTERN.split(line)]
-        code = "-".join(re.findall("[a-z0-9]+", names[0].lower().translate(TO_LATIN)))
+        code = "-".join(re.findall("[a-z0-9]+", names[0].lower().translate(CYRILLIC_TO_LATIN_TRANSLITERATION)))
         if (
             not code
             or code in settlements

@@ -3,30 +3,34 @@
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from services.intake.access import PREFIX
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.application import api
-from services.intake.application.counter import has_settlement_offices, list_counters, list_grant_scopes
-from services.intake.application.household import needs_household
-from services.intake.people.available_commands import list_people_commands
+from services.intake.application.counter import (
+    has_settlement_offices,
+    list_registering_office_codes,
+    list_role_scopes_for_office,
+)
+from services.intake.application.household import needs_household_data
+from services.intake.people.available_commands import list_recipient_list_commands
 from shared.case import corrections
 from shared.case.case import Case
-from shared.case.refusal_grounds import get_ground_titles
+from shared.case.refusal_grounds import get_refusal_ground_titles
 from shared.case.representation import get_representative
-from shared.case.total_deadline import APPLICANT_STEP_KIND
+from shared.case.total_deadline import BRING_DOCUMENTS_STEP_KIND
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.procedure.act import Edition
-from shared.procedure.display_names import form_field_title, get_display_names, participant_title
+from shared.procedure.display_names import get_display_names, get_form_field_title, get_participant_title
 from shared.procedure.wording import Word
-from shared.texts.commands import choice_titles, load_command_texts
+from shared.texts.commands import get_choice_titles, load_command_texts
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import Offer, forbid_backdating_for_applicant
 from shared.web.available_commands.time_limits import list_time_limit_commands
 
-POWER_OF_ATTORNEY = "power-of-attorney"
+POWER_OF_ATTORNEY_DOCUMENT_CODE = "power-of-attorney"
 EXAMPLE_REPRESENTATIVE = {
-    "representative": {"name": "–", "number": "010101000001", "power_of_attorney": POWER_OF_ATTORNEY},
-    "documents": [{"code": POWER_OF_ATTORNEY, "sheets": 1}],
+    "representative": {"name": "–", "number": "010101000001", "power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE},
+    "documents": [{"code": POWER_OF_ATTORNEY_DOCUMENT_CODE, "sheets": 1}],
 }
 """An example request body with a representative who is not the applicant. The IIN belongs to no real person."""
 HOUSEHOLD_SCHEMA = {"type": "array", "format": "people", "items": {"type": "object"}}
@@ -34,20 +38,22 @@ HOUSEHOLD_SCHEMA = {"type": "array", "format": "people", "items": {"type": "obje
 
 def list_available_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
     path_params = {"application": case.application}
-    package = corrections.get_current_package(case)
+    package = corrections.get_current_application_documents(case)
     titles = {code: getattr(word.title, language) for code, word in get_display_names(case.edition).documents.items()}
-    grounds = get_ground_titles(case, language)
-    yield Offer("admit", api.admit, path_params, step_kind="check")
-    yield Offer("refuse", api.refuse, path_params, choices={"ground": grounds}, step_kind="check")
+    grounds = get_refusal_ground_titles(case, language)
+    yield Offer("admit", api.admit_application, path_params, step_kind="check")
+    yield Offer("refuse", api.refuse_application, path_params, choices={"ground": grounds}, step_kind="check")
     if case.procedure.corrections:
         submitted = {d.code: titles[d.code] for d in package}
-        yield Offer("ask-for-corrections", api.ask_for_corrections, path_params, choices={"documents": submitted})
+        yield Offer(
+            "ask-for-corrections", api.request_document_corrections, path_params, choices={"documents": submitted}
+        )
     yield from _document_submission_commands(case, caller, language)
-    executors = f"{PREFIX}/people?role=executor&provider={case.registered.provider}"
+    executors = f"{INTAKE_API_PREFIX}/people?role=executor&provider={case.registered.provider}"
     example = {"executor": str(caller.account)}
     yield Offer(
         "name-executor",
-        api.name_executor,
+        api.assign_application_executor,
         path_params,
         choices={"executor": executors},
         example=example,
@@ -59,32 +65,37 @@ def list_available_commands(case: Case, caller: Caller, language: Language) -> I
         if paper_only
         else {}
     )
-    yield Offer("send-materials", api.send_materials, path_params, schema=scans, step_kind="send")
-    yield Offer("withdraw", api.ask_to_withdraw, path_params, forbid_backdating_for_applicant(caller))
-    yield from _registration_commands(case, language)
-    yield from list_people_commands(case, language)
+    yield Offer("send-materials", api.send_documents_to_institute, path_params, schema=scans, step_kind="send")
+    yield Offer("withdraw", api.request_application_withdrawal, path_params, forbid_backdating_for_applicant(caller))
+    yield from _iter_registration_commands(case, language)
+    yield from list_recipient_list_commands(case, language)
     yield from list_time_limit_commands(case, language)
 
 
-def _registration_commands(case: Case, language: Language) -> Iterator[Offer]:
+def _iter_registration_commands(case: Case, language: Language) -> Iterator[Offer]:
     """Yield the commands that correct the registration, issue a one-time code and name a representative."""
     path_params = {"application": case.application}
     representative_preset = {} if case.registered.representative else {"representative_name": None}
-    project = {"project": {**build_project_schema(case.edition, language), "required": []}}
+    project = {"project": {**build_application_form_schema(case.edition, language), "required": []}}
     yield Offer(
-        "correct-registration", api.correct, path_params, representative_preset, schema=project, example={"name": "–"}
+        "correct-registration",
+        api.correct_application_registration,
+        path_params,
+        representative_preset,
+        schema=project,
+        example={"name": "–"},
     )
     representative = get_representative(case)
     code_preset = {} if representative and representative.until else {"representative": False}
-    yield Offer("give-code", api.give_code, path_params, code_preset)
-    if POWER_OF_ATTORNEY in [document.code for document in case.procedure.documents]:
+    yield Offer("give-code", api.issue_password_code_on_receipt, path_params, code_preset)
+    if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in case.procedure.documents]:
         power_of_attorney_schema = {
-            "documents": build_documents_schema(case.edition, language, [POWER_OF_ATTORNEY], [], case)
+            "documents": build_documents_schema(case.edition, language, [POWER_OF_ATTORNEY_DOCUMENT_CODE], [], case)
         }
-        preset = {"power_of_attorney": POWER_OF_ATTORNEY}
+        preset = {"power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE}
         yield Offer(
             "name-representative",
-            api.name_representative,
+            api.set_applicant_representative,
             path_params,
             preset,
             schema=power_of_attorney_schema,
@@ -96,7 +107,7 @@ def _document_submission_commands(case: Case, caller: Caller, language: Language
     """Yield the commands for submitting corrected documents, or documents that a later step requires."""
     path_params, preset = {"application": case.application}, forbid_backdating_for_applicant(caller)
 
-    def form_options(codes: Iterable[str]) -> dict[str, Any]:
+    def build_document_form_options(codes: Iterable[str]) -> dict[str, Any]:
         schema = build_documents_schema(case.edition, language, codes, codes, case) | (
             {"paper": False} if preset else {}
         )
@@ -106,43 +117,51 @@ def _document_submission_commands(case: Case, caller: Caller, language: Language
         }
 
     if pending := corrections.find_unanswered_correction_request(case):
-        yield Offer("correct-package", api.correct_package, path_params, preset, **form_options(pending[1].documents))
-    if any(opened.step.kind == APPLICANT_STEP_KIND for opened in case.progress.open_steps):
-        required_codes = case.get_current_step(APPLICANT_STEP_KIND).documents
+        yield Offer(
+            "correct-package",
+            api.submit_corrected_documents,
+            path_params,
+            preset,
+            **build_document_form_options(pending[1].documents),
+        )
+    if any(opened.step.kind == BRING_DOCUMENTS_STEP_KIND for opened in case.progress.open_steps):
+        required_codes = case.get_current_step(BRING_DOCUMENTS_STEP_KIND).documents
         yield Offer(
             "bring-documents",
             api.submit_requested_documents,
             path_params,
             preset,
-            step_kind=APPLICANT_STEP_KIND,
-            **form_options(required_codes),
+            step_kind=BRING_DOCUMENTS_STEP_KIND,
+            **build_document_form_options(required_codes),
         )
-        yield Offer("record-missed", api.record_missed, path_params, step_kind=APPLICANT_STEP_KIND)
+        yield Offer(
+            "record-missed", api.record_documents_not_submitted, path_params, step_kind=BRING_DOCUMENTS_STEP_KIND
+        )
 
 
 def build_register_command(edition: Edition, caller: Caller, now: str, language: Language) -> Offer:
     procedure = edition.procedure
     codes, compared = [d.code for d in procedure.documents], bool(procedure.originals)
     required = [d.code for d in procedure.documents if d.required]
-    unit, counter = _settlement_and_counter_choices(edition, caller, language)
-    household = needs_household(procedure)
+    unit, counter = _list_settlement_and_counter_choices(edition, caller, language)
+    household = needs_household_data(procedure)
     benefits = procedure.gives.what if procedure.people and procedure.gives else ()
     benefit_titles = {benefit.code: getattr(benefit.title, language) for benefit in benefits}
     optional_choices = {"unit": unit, "counter": counter, "what": benefit_titles}
     return Offer(
         "register",
-        api.register,
+        api.register_paper_application,
         {},
         preset_fields={
             "procedure": edition.code,
-            "power_of_attorney": POWER_OF_ATTORNEY,
+            "power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE,
             **{name: None for name, choices in optional_choices.items() if not choices},
             **({} if household else {"household": []}),
         },
-        choices={"kind": choice_titles(procedure.applicants, language), **optional_choices},
+        choices={"kind": get_choice_titles(procedure.applicants, language), **optional_choices},
         schema={
             "receipt": {"type": "string", "format": "date-time", "default": now},
-            "project": build_project_schema(edition, language),
+            "project": build_application_form_schema(edition, language),
             "documents": {**build_documents_schema(edition, language, codes, required), "compared": compared},
             **({"unit": {"type": "string"}} if unit else {}),
             **({"what": {"type": "string"}} if benefit_titles else {}),
@@ -158,27 +177,28 @@ def build_register_command(edition: Edition, caller: Caller, now: str, language:
     )
 
 
-def _settlement_and_counter_choices(
+def _list_settlement_and_counter_choices(
     edition: Edition, caller: Caller, language: Language
 ) -> tuple[dict[str, str], dict[str, str]]:
     """Return the settlements that the caller can choose from, and the counters if the caller works at several."""
 
-    def is_clerk_at(counter: str, unit: str | None = None) -> bool:
+    def is_clerk_at_counter(counter: str, unit: str | None = None) -> bool:
         return any(
-            caller.has_role(Role.CHANCELLERY, provider=scope) for scope in list_grant_scopes(edition, counter, unit)
+            caller.has_role(Role.CHANCELLERY, provider=scope)
+            for scope in list_role_scopes_for_office(edition, counter, unit)
         )
 
-    counters = [code for code in list_counters(edition) if is_clerk_at(code)]
+    counters = [code for code in list_registering_office_codes(edition) if is_clerk_at_counter(code)]
     units = {
         unit: title
-        for unit, title in settlement_titles(edition, language).items()
-        if any(is_clerk_at(counter, unit) for counter in counters)
+        for unit, title in get_settlement_names(edition, language).items()
+        if any(is_clerk_at_counter(counter, unit) for counter in counters)
     }
-    titles = {code: getattr(participant_title(edition, code), language) for code in counters}
+    titles = {code: getattr(get_participant_title(edition, code), language) for code in counters}
     return units, titles if len(titles) > 1 else {}
 
 
-def settlement_titles(edition: Edition, language: Language) -> dict[str, str]:
+def get_settlement_names(edition: Edition, language: Language) -> dict[str, str]:
     """Return the settlements' names by code, or nothing if the applicant's settlement is irrelevant to the
     procedure.
     """
@@ -186,13 +206,13 @@ def settlement_titles(edition: Edition, language: Language) -> dict[str, str]:
     return {code: getattr(title, language) for code, title in units.items()}
 
 
-def build_project_schema(edition: Edition, language: Language) -> dict[str, Any]:
+def build_application_form_schema(edition: Edition, language: Language) -> dict[str, Any]:
     """Return the JSON Schema of the procedure's form, with the act's titles and hints."""
     form, words = edition.procedure.form.project, get_display_names(edition).fields
     properties = {
         name: {
             **field_schema,
-            **_title_and_hint(words.get(name) or Word(title=form_field_title(edition, name)), language),
+            **_get_field_title_and_hint(words.get(name) or Word(title=get_form_field_title(edition, name)), language),
         }
         for name, field_schema in form["properties"].items()
     }
@@ -205,11 +225,14 @@ def build_documents_schema(
 ) -> dict[str, Any]:
     """Return the form schema for these documents, each a scan or a number of sheets. `upload` is the URL for scans."""
     words = get_display_names(edition).documents
-    options = [{"const": code, **_title_and_hint(words[code], language), "needed": code in required} for code in codes]
-    upload = f"{PREFIX}/applications/{case.subject}/documents" if case else f"{PREFIX}/documents"
+    options = [
+        {"const": code, **_get_field_title_and_hint(words[code], language), "needed": code in required}
+        for code in codes
+    ]
+    upload = f"{INTAKE_API_PREFIX}/applications/{case.subject}/documents" if case else f"{INTAKE_API_PREFIX}/documents"
     return {"type": "array", "format": "documents", "items": {"oneOf": options}, "upload": upload}
 
 
-def _title_and_hint(word: Word, language: Language) -> dict[str, str]:
+def _get_field_title_and_hint(word: Word, language: Language) -> dict[str, str]:
     hint = {"description": getattr(word.hint, language)} if word.hint else {}
     return {"title": getattr(word.title, language), **hint}

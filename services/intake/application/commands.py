@@ -7,37 +7,39 @@ from uuid import UUID
 
 from pydantic import BeforeValidator, ConfigDict, Field, JsonValue, model_validator
 
-from services.intake.account.commands import Email, IinOrBin, Name
+from services.intake.account.commands import Email, IinOrBin, NameText
 from services.intake.application.refusals import ScanOrSheets
 from shared.contracts.common import Digest
-from shared.identity.contact import normalize_phone, strip_invisible
+from shared.identity.contact import normalize_phone, strip_invisible_characters
 from shared.texts.languages import Language
-from shared.web.commands import STORABLE_TEXT_PATTERN, Command, Instant, Signature, Text
+from shared.web.commands import STORABLE_TEXT_PATTERN, Command, LegalDatetime, NonEmptyInputText, Signature
 
 Phone = Annotated[
     str, BeforeValidator(normalize_phone), Field(pattern=r"^\+[1-9][0-9]{7,14}$", examples=["+77015550123"])
 ]
 ScanDigest = Annotated[Digest, Field(examples=["9f86d081884c7d659a2feaa0c55ad015" * 2])]
-CodeInput = Annotated[str, Field(max_length=64, pattern=r"^[a-z0-9-]+$")]
+ProcedureDefinedCode = Annotated[str, Field(max_length=64, pattern=r"^[a-z0-9-]+$")]
 """A code from a request. Only its syntax is checked here; the procedure defines which codes exist."""
-FormField = Annotated[str, BeforeValidator(strip_invisible), Field(max_length=2000, pattern=STORABLE_TEXT_PATTERN)]
+FormField = Annotated[
+    str, BeforeValidator(strip_invisible_characters), Field(max_length=2000, pattern=STORABLE_TEXT_PATTERN)
+]
 """A field of the procedure's form, which may be left empty."""
-Reasons = Annotated[
+ReasonsText = Annotated[
     str,
-    BeforeValidator(strip_invisible),
+    BeforeValidator(strip_invisible_characters),
     Field(
         min_length=1, max_length=10_000, pattern=STORABLE_TEXT_PATTERN, examples=["The business plan lacks the budget."]
     ),
 ]
 EffectiveTime = Annotated[
-    Instant | None, Field(description="Legal time of an action first done on paper; defaults to now")
+    LegalDatetime | None, Field(description="Legal time of an action first done on paper; defaults to now")
 ]
 
 
 class ApplicantGiven(Command):
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
     number: IinOrBin
-    name: Name
+    name: NameText
     phone: Phone
     email: Email | None = Field(None, description="If absent, notices go to the cabinet and on paper")
     language: Language
@@ -46,9 +48,9 @@ class ApplicantGiven(Command):
 class RepresentativeGiven(Command):
     """The applicant's representative. `power_of_attorney` is the code of that document in the package."""
 
-    name: Name
+    name: NameText
     number: IinOrBin
-    power_of_attorney: CodeInput = "power-of-attorney"
+    power_of_attorney: ProcedureDefinedCode = "power-of-attorney"
     until: date | None = Field(
         None,
         lt=date(2099, 1, 1),
@@ -61,10 +63,10 @@ class RelativeGiven(Command):
     """A member of the applicant's household."""
 
     number: IinOrBin
-    name: Name
+    name: NameText
 
 
-DIGEST_OR_SHEETS_SCHEMA: list[JsonValue] = [
+SCAN_OR_PAGE_COUNT_SCHEMA: list[JsonValue] = [
     {"required": [name], "properties": {name: {"type": kind}}}
     for name, kind in (("digest", "string"), ("sheets", "integer"))
 ]
@@ -76,15 +78,15 @@ class DocumentGiven(Command):
     `compared` means that the clerk compared it with the original and returned the original.
     """
 
-    model_config = ConfigDict(json_schema_extra={"oneOf": DIGEST_OR_SHEETS_SCHEMA})
+    model_config = ConfigDict(json_schema_extra={"oneOf": SCAN_OR_PAGE_COUNT_SCHEMA})
 
-    code: CodeInput = Field(examples=["business-plan"])
+    code: ProcedureDefinedCode = Field(examples=["business-plan"])
     digest: ScanDigest | None = None
     sheets: Annotated[int, Field(ge=1, le=10_000, examples=[12])] | None = None
     compared: bool = False
 
     @model_validator(mode="after")
-    def require_scan_or_sheets(self) -> Self:
+    def require_scan_or_page_count(self) -> Self:
         if (self.digest is None) == (self.sheets is None):
             raise ScanOrSheets
         return self
@@ -98,7 +100,7 @@ class RegisterApplication(Command):
     """
 
     procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
-    receipt: Instant = Field(examples=["2019-11-25T10:05:00+06:00"])
+    receipt: LegalDatetime = Field(examples=["2019-11-25T10:05:00+06:00"])
     at: EffectiveTime = None
     applicant: ApplicantGiven
     representative: RepresentativeGiven | None = None
@@ -108,9 +110,11 @@ class RegisterApplication(Command):
     )
     consent: bool = Field(description="Consent to the processing of personal data")
     documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
-    unit: CodeInput | None = None
-    counter: CodeInput | None = None
-    what: CodeInput | None = Field(None, description="For a list of people: code of the benefit they will receive")
+    unit: ProcedureDefinedCode | None = None
+    counter: ProcedureDefinedCode | None = None
+    what: ProcedureDefinedCode | None = Field(
+        None, description="For a list of people: code of the benefit they will receive"
+    )
     household: tuple[RelativeGiven, ...] = Field(
         (), max_length=30, description="Household members, if the procedure needs them"
     )
@@ -119,12 +123,12 @@ class RegisterApplication(Command):
 class CorrectRegistration(Command):
     """Correct data-entry errors in a registration. Only the given fields change. `reason` must not name any person."""
 
-    reason: Annotated[Text, Field(max_length=300, examples=["misspelt at the counter"])]
-    name: Name | None = None
+    reason: Annotated[NonEmptyInputText, Field(max_length=300, examples=["misspelt at the counter"])]
+    name: NameText | None = None
     phone: Phone | None = None
     email: Email | None = None
     language: Language | None = None
-    representative_name: Name | None = None
+    representative_name: NameText | None = None
     project: dict[str, FormField] | None = Field(None, examples=[{"title": "Наубайхана мен дүкен"}])
     at: EffectiveTime = None
 
@@ -152,8 +156,8 @@ class NameExecutor(Command):
 class AskForCorrections(Command):
     """Ask the applicant to correct documents. `reasons` is sent to the applicant. Time limits are paused meanwhile."""
 
-    documents: tuple[CodeInput, ...] = Field(min_length=1, max_length=100, examples=[["business-plan"]])
-    reasons: Reasons
+    documents: tuple[ProcedureDefinedCode, ...] = Field(min_length=1, max_length=100, examples=[["business-plan"]])
+    reasons: ReasonsText
     at: EffectiveTime = None
 
 
@@ -191,8 +195,8 @@ class Refuse(Command):
     `ground` is the code of one of the procedure's refusal grounds. `reasons` is sent to the applicant.
     """
 
-    ground: CodeInput = Field(examples=["incomplete-package"])
-    reasons: Reasons
+    ground: ProcedureDefinedCode = Field(examples=["incomplete-package"])
+    reasons: ReasonsText
     at: EffectiveTime = None
     signature: Signature | None = None
 
@@ -203,7 +207,7 @@ class SendMaterials(Command):
     `scans` maps each paper-only document to the digest of its uploaded scan.
     """
 
-    scans: dict[CodeInput, ScanDigest] = Field(default_factory=dict, max_length=100)
+    scans: dict[ProcedureDefinedCode, ScanDigest] = Field(default_factory=dict, max_length=100)
     at: EffectiveTime = None
 
 

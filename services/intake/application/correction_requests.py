@@ -16,7 +16,7 @@ from services.intake.application.handlers import (
     save_application,
 )
 from services.intake.application.refusals import AnswerTooLate, AskedTooOften, NothingAsked
-from services.intake.application.registration import DocumentFiled
+from services.intake.application.registration import StoredFiledDocument
 from shared.calendar.deadline import compute_deadline
 from shared.case import corrections
 from shared.case.case import Case
@@ -24,11 +24,11 @@ from shared.case.refusals import NotProvidedFor
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.procedure.time_limit_changes import Corrections
-from shared.refusal import raise_together
+from shared.refusal import raise_combined_refusals
 from shared.web.commands import ActorContext
 
 
-async def ask_for_corrections(
+async def request_document_corrections(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: AskForCorrections
 ) -> str:
     """Ask the applicant to correct documents.
@@ -41,15 +41,17 @@ async def ask_for_corrections(
     case.require_open_step(rules.during, None, at, work.now)
     if len(corrections.list_correction_requests(case)) >= rules.times:
         raise AskedTooOften(times=rules.times, paragraph=rules.paragraph)
-    raise_together(submission.check_unknown_documents(command.documents, case.edition))
+    raise_combined_refusals(submission.check_unknown_documents(command.documents, case.edition))
     application = await work.load(Application, Application.create_id(case.application))
     await authorize_official(work, caller, case, rules.role, at)
     until = compute_deadline(at, rules.term, case.calendar).at
-    application.ask_for_corrections(command.documents, command.reasons, at, until)
+    application.request_document_corrections(command.documents, command.reasons, at, until)
     return save_application(work, application)
 
 
-async def correct_package(work: UnitOfWork, acting: ActorContext, application_id: UUID, command: CorrectPackage) -> str:
+async def accept_corrected_documents(
+    work: UnitOfWork, acting: ActorContext, application_id: UUID, command: CorrectPackage
+) -> str:
     """Accept the applicant's corrected documents.
 
     Raise NothingAsked, AnswerTooLate, or a refusal about the documents.
@@ -61,18 +63,18 @@ async def correct_package(work: UnitOfWork, acting: ActorContext, application_id
     if pending is None:
         raise NothingAsked
     request, request_event = pending
-    case.require_not_before(request.at, at, case.get_step_action(rules.during))
+    case.require_time_not_before(request.at, at, case.get_step_action(rules.during))
     if at > request_event.until:
         raise AnswerTooLate(until=case.format_local_time(request_event.until), paragraph=rules.paragraph)
     filed = await validate_submitted_documents(work, case, request_event.documents, command.documents)
     application = await work.load(Application, Application.create_id(case.application))
-    application.correct_package(request.id, filed, channel, at)
+    application.record_corrected_documents(request.id, filed, channel, at)
     return save_application(work, application)
 
 
 async def validate_submitted_documents(
     work: UnitOfWork, case: Case, required_codes: Collection[str], submitted: Collection[DocumentGiven]
-) -> tuple[DocumentFiled, ...]:
+) -> tuple[StoredFiledDocument, ...]:
     """Check the submitted documents against the required codes and return them with their scans' metadata.
 
     Raise a refusal if a document is unknown, missing or not uploaded.
@@ -81,7 +83,7 @@ async def validate_submitted_documents(
         work.store.pool, case.person, [d.digest for d in submitted if d.digest]
     )
     codes = [d.code for d in submitted]
-    raise_together(
+    raise_combined_refusals(
         (
             *submission.check_unknown_documents(codes, case.edition),
             *submission.check_missing_documents(required_codes, codes, case.edition),

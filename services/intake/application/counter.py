@@ -7,11 +7,11 @@ from services.intake.application.refusals import UnitMissing
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.procedure.act import Edition
-from shared.procedure.format import PROVIDER
+from shared.procedure.format import PROVIDER_OFFICE_CODE
 from shared.refusal import Refused
 
 
-def check_settlement(unit: str | None, edition: Edition) -> Iterator[Refused]:
+def check_applicant_settlement(unit: str | None, edition: Edition) -> Iterator[Refused]:
     """Yield UnitMissing if each settlement has its own office and the application names no known settlement."""
     if has_settlement_offices(edition) and unit not in edition.act.units:
         yield UnitMissing(units=list(edition.act.units.values()))
@@ -27,25 +27,29 @@ def has_settlement_offices(edition: Edition) -> bool:
     return any(office.per_unit and code in office_codes for code, office in edition.act.offices.items())
 
 
-def list_counters(edition: Edition) -> tuple[str, ...]:
+def list_registering_office_codes(edition: Edition) -> tuple[str, ...]:
     """Return the codes of the offices that can register an application, or the provider if the step lists none."""
     step = next(step for _, step in edition.procedure.steps.values() if step.kind == "register")
-    return step.office if isinstance(step.office, tuple) else (PROVIDER,)
+    return step.office if isinstance(step.office, tuple) else (PROVIDER_OFFICE_CODE,)
 
 
-def list_grant_scopes(edition: Edition, office: str, unit: str | None = None) -> list[str]:
+def list_role_scopes_for_office(edition: Edition, office: str, unit: str | None = None) -> list[str]:
     """Return the codes for which roles are granted at this office of the act, or at the provider.
 
     The result covers every settlement, unless `unit` names one.
     """
-    if office == PROVIDER:
+    if office == PROVIDER_OFFICE_CODE:
         return [edition.procedure.provider.code]
     act = edition.act
-    return [act.office_scope(office, unit)] if unit in act.units else act.office_scopes(office_code=office)
+    return (
+        [act.get_office_role_scope(office, unit)]
+        if unit in act.units
+        else act.list_office_role_scopes(office_code=office)
+    )
 
 
-def find_caller_counter(caller: Caller, edition: Edition, role: Role, command: RegisterApplication) -> str:
+def find_clerk_registering_office(caller: Caller, edition: Edition, role: Role, command: RegisterApplication) -> str:
     """Return the provider or office at which the caller may register the application, or an empty string."""
-    counters = [code for code in list_counters(edition) if command.counter in (None, code)]
-    scopes = (scope for code in counters for scope in list_grant_scopes(edition, code, command.unit))
+    counters = [code for code in list_registering_office_codes(edition) if command.counter in (None, code)]
+    scopes = (scope for code in counters for scope in list_role_scopes_for_office(edition, code, command.unit))
     return next((scope for scope in scopes if caller.has_role(role, provider=scope)), "")

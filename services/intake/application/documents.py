@@ -6,22 +6,22 @@ from typing import Any
 
 from services.intake.application.domain import SignedApplication
 from services.intake.application.receipt import ReceiptCode
-from services.intake.application.registration import APPLICATION_FORM, ProjectFiled
+from services.intake.application.registration import APPLICATION_FORM_DOCUMENT_CODE, StoredFormAnswers
 from services.intake.application.submission import PAPER_CHANNEL
 from shared.case.case import Case
 from shared.case.total_deadline import get_current_total_deadline
 from shared.contracts.intake import Document
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
-    applicant_values,
-    bilingual,
-    build_signature_line,
+    build_applicant_template_values,
+    build_signature_line_values,
     format_amount_in_words,
     format_case_datetime,
     format_local_date,
+    to_bilingual_text,
 )
 from shared.identity.roles import Role
-from shared.procedure.display_names import form_field_title, get_display_names, participant_title
+from shared.procedure.display_names import get_display_names, get_form_field_title, get_participant_title
 
 
 def build_receipt(case: Case, clerk: str | None, code: ReceiptCode | None, specimen: bool) -> PdfDocument:
@@ -33,15 +33,15 @@ def build_receipt(case: Case, clerk: str | None, code: ReceiptCode | None, speci
     at_the_counter = registered.channel == PAPER_CHANNEL
     values = {
         "number": registered.number,
-        "service": bilingual(get_display_names(case.edition).service),
-        "applicant": applicant_values(case),
+        "service": to_bilingual_text(get_display_names(case.edition).service),
+        "applicant": build_applicant_template_values(case),
         "received": format_case_datetime(case, registered.moments["receipt"]),
         "registered": format_case_datetime(case, registered.happened_at),
-        "documents": [_document_row(case, document) for document in registered.documents],
-        "terms": _deadline_rows(case),
+        "documents": [_build_document_table_row(case, document) for document in registered.documents],
+        "terms": _build_receipt_deadline_rows(case),
         "cabinet": code and code.code,
         "cabinet_for": code and code.holder,
-        "clerk": {"name": clerk, "role": bilingual(participant_title(case.edition, register.role))}
+        "clerk": {"name": clerk, "role": to_bilingual_text(get_participant_title(case.edition, register.role))}
         if at_the_counter
         else None,
     }
@@ -54,30 +54,39 @@ def build_application_form(case: Case, specimen: bool) -> PdfDocument:
     Rendering it again for the same case gives identical bytes.
     """
     registered, titles = case.registered, get_display_names(case.edition).documents
-    answers = ProjectFiled.model_validate(registered.project).as_form()
+    answers = StoredFormAnswers.model_validate(registered.project).as_flat_form_answers()
     if registered.household:
         answers["household"] = ", ".join(
             f"{member.name.text} ({member.number.text})" for member in registered.household
         )
     unit = case.edition.act.units.get(registered.unit or "")
     settlement_answer = (
-        [{"title": bilingual(form_field_title(case.edition, "unit")), "text": bilingual(unit)}] if unit else []
+        [{"title": to_bilingual_text(get_form_field_title(case.edition, "unit")), "text": to_bilingual_text(unit)}]
+        if unit
+        else []
     )
     representative = registered.representative
     values = {
         "number": None,
         "application": case.subject,
-        "service": bilingual(get_display_names(case.edition).service),
-        "procedure": bilingual(get_display_names(case.edition).short),
-        "applicant": {**applicant_values(case), "phone": registered.applicant.phone.text},
+        "service": to_bilingual_text(get_display_names(case.edition).service),
+        "procedure": to_bilingual_text(get_display_names(case.edition).short),
+        "applicant": {**build_applicant_template_values(case), "phone": registered.applicant.phone.text},
         "representative": representative
         and {
             "name": representative.name.text,
             "until": representative.until and format_local_date(representative.until),
             "signs": representative.signs,
         },
-        "answers": [*settlement_answer, *(_answer_row(case, field, text) for field, text in answers.items())],
-        "documents": [bilingual(titles[d.code].title) for d in registered.documents if d.code != APPLICATION_FORM],
+        "answers": [
+            *settlement_answer,
+            *(_build_form_answer_row(case, field, text) for field, text in answers.items()),
+        ],
+        "documents": [
+            to_bilingual_text(titles[d.code].title)
+            for d in registered.documents
+            if d.code != APPLICATION_FORM_DOCUMENT_CODE
+        ],
     }
     return PdfDocument("application", case.edition, _local_date(case, registered.happened_at), values, specimen)
 
@@ -85,31 +94,38 @@ def build_application_form(case: Case, specimen: bool) -> PdfDocument:
 def build_signed_application_form(case: Case, signed_application: SignedApplication, specimen: bool) -> PdfDocument:
     """Build the application form of a filed online application, with the applicant's signature."""
     document, at = build_application_form(case, specimen), case.registered.moments["receipt"]
-    name, role = applicant_values(case)["name"], bilingual(participant_title(case.edition, Role.APPLICANT))
-    values = {**document.values, "signed": [build_signature_line(case, name, role, at)]}
+    name, role = (
+        build_applicant_template_values(case)["name"],
+        to_bilingual_text(get_participant_title(case.edition, Role.APPLICANT)),
+    )
+    values = {**document.values, "signed": [build_signature_line_values(case, name, role, at)]}
     return replace(document, values=values, signed_text=signed_application.text)
 
 
-def _answer_row(case: Case, field: str, text: str) -> dict[str, Any]:
+def _build_form_answer_row(case: Case, field: str, text: str) -> dict[str, Any]:
     return {
-        "title": bilingual(form_field_title(case.edition, field)),
+        "title": to_bilingual_text(get_form_field_title(case.edition, field)),
         "text": format_amount_in_words(text) if field == "amount" else {"kk": text, "ru": text},
     }
 
 
-def _document_row(case: Case, document: Document) -> dict[str, Any]:
+def _build_document_table_row(case: Case, document: Document) -> dict[str, Any]:
     titles = get_display_names(case.edition).documents
-    return {"title": bilingual(titles[document.code].title), "sheets": document.sheets, "compared": document.compared}
+    return {
+        "title": to_bilingual_text(titles[document.code].title),
+        "sheets": document.sheets,
+        "compared": document.compared,
+    }
 
 
-def _deadline_rows(case: Case) -> list[dict[str, Any]]:
+def _build_receipt_deadline_rows(case: Case) -> list[dict[str, Any]]:
     """Return the receipt's rows for the registration deadline and the deadline of the whole service."""
     registered, total = case.registered, case.procedure.total
     deadlines: list[tuple[Any, datetime | None, str | None]] = []
     if registered.step:
         deadlines.append(
             (
-                bilingual(case.get_step_action(registered.step.step).title),
+                to_bilingual_text(case.get_step_action(registered.step.step).title),
                 registered.step.due,
                 registered.step.paragraph,
             )

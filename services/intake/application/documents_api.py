@@ -4,15 +4,15 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response, UploadFile
 
-from services.intake.access import PREFIX
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
 from services.intake.application import documents
 from services.intake.application.domain import Application
 from services.intake.application.queries_api import (
-    CaseReader,
+    CallerAllowedToReadCases,
     find_last_actor,
-    find_receipt_code,
+    find_one_time_code_for_receipt,
     is_counter_clerk,
     load_case_for_reader,
     read_case,
@@ -22,14 +22,14 @@ from services.intake.application.submission import PORTAL_CHANNEL
 from shared.case.case import Case
 from shared.case.read_access import require_read_access
 from shared.contracts.intake import ApplicationRefused, ApplicationRegistered
-from shared.documents.decisions import build_refusal
-from shared.documents.issuing import document_location
+from shared.documents.decisions import build_refusal_document
+from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
-from shared.documents.seal import public_key
+from shared.documents.seal import derive_pdf_seal_public_key
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.web.access import allow_anyone
-from shared.web.command_execution import get_node
+from shared.web.command_execution import get_service_node
 from shared.web.documents import (
     PDF_ROUTE_OPTIONS,
     PaperChecked,
@@ -41,36 +41,42 @@ from shared.web.documents import (
     verify_document,
 )
 from shared.web.documents_by_code import DocumentFinder, load_case_anonymously
-from shared.web.idempotency import no_key_needed
+from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 
-router = APIRouter(prefix=f"{PREFIX}/applications", tags=["applications"])
-verification_router = APIRouter(prefix=f"{PREFIX}/papers", tags=["papers"])
+router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
+verification_router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/papers", tags=["papers"])
 
 
 @verification_router.get(
-    "/key", summary="Get the public key that verifies issued documents", dependencies=[Depends(allow_anyone)]
+    "/key",
+    name="show_key",
+    summary="Get the public key that verifies issued documents",
+    dependencies=[Depends(allow_anyone)],
 )
-async def show_key(request: Request) -> PaperKey:
-    return PaperKey(key=public_key(get_installation_secret(request)))
+async def get_document_verification_key(request: Request) -> PaperKey:
+    return PaperKey(key=derive_pdf_seal_public_key(get_installation_secret(request)))
 
 
 @verification_router.post(
     "/checks",
+    name="check_paper",
     summary="Check that a document was issued here and is unchanged",
-    dependencies=[Depends(allow_anyone), Depends(no_key_needed)],
+    dependencies=[Depends(allow_anyone), Depends(allow_without_idempotency_key)],
 )
-async def check_paper(request: Request, file: UploadFile) -> PaperChecked:
+async def verify_issued_document(request: Request, file: UploadFile) -> PaperChecked:
     """Verify an uploaded PDF. No login is needed and nothing is stored."""
     return verify_document(await file.read(), get_installation_secret(request))
 
 
 @router.get("/{application}/papers", name="printable", summary="List the documents I can print")
 async def list_printable_documents(
-    request: Request, application: UUID, caller: CaseReader, language: RequestLanguage
+    request: Request, application: UUID, caller: CallerAllowedToReadCases, language: RequestLanguage
 ) -> list[PaperListed]:
-    case, base_url = await read_case(request, application), f"{PREFIX}/applications/{application}"
-    await require_read_access(get_node(request).store, case, caller, await get_node(request).clock.now())
+    case, base_url = await read_case(request, application), f"{INTAKE_API_PREFIX}/applications/{application}"
+    await require_read_access(
+        get_service_node(request).store, case, caller, await get_service_node(request).clock.now()
+    )
     from_home = case.registered.channel == PORTAL_CHANNEL
     refused = case.get_latest_event(ApplicationRefused) is not None
     kinds = [*(["application"] if from_home else []), "receipt", *(["refusal"] if refused else [])]
@@ -83,23 +89,23 @@ async def list_printable_documents(
     summary="Get the signed online application as a PDF",
     **PDF_ROUTE_OPTIONS,
 )
-async def download_application(request: Request, application: UUID, caller: CaseReader) -> Response:
+async def download_application(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
     case = await load_case_for_reader(request, application, caller)
     return await issue_and_serve_pdf(
-        request, await _load_application_form(request, case), document_location("application", application)
+        request, await _load_application_form(request, case), build_document_location("application", application)
     )
 
 
 @router.get("/{application}/receipt/paper", name="receipt_paper", summary="The receipt to print", **PDF_ROUTE_OPTIONS)
-async def download_receipt(request: Request, application: UUID, caller: CaseReader) -> Response:
+async def download_receipt(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
     """Return the receipt as a PDF. It includes the one-time code for the cabinet only if the caller works at the
     counter.
     """
     case = await load_case_for_reader(request, application, caller)
     document = await _load_receipt(
-        request, case, await find_receipt_code(request, case) if is_counter_clerk(caller, case) else None
+        request, case, await find_one_time_code_for_receipt(request, case) if is_counter_clerk(caller, case) else None
     )
-    return await issue_and_serve_pdf(request, document, document_location("receipt", application))
+    return await issue_and_serve_pdf(request, document, build_document_location("receipt", application))
 
 
 @router.get(
@@ -108,16 +114,16 @@ async def download_receipt(request: Request, application: UUID, caller: CaseRead
     summary="The reasoned refusal after the check, to print",
     **PDF_ROUTE_OPTIONS,
 )
-async def download_refusal(request: Request, application: UUID, caller: CaseReader) -> Response:
+async def download_refusal_document(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
     case = await load_case_for_reader(request, application, caller)
     return await issue_and_serve_pdf(
-        request, await _load_refusal(request, case), document_location("refusal", application)
+        request, await _load_refusal_document(request, case), build_document_location("refusal", application)
     )
 
 
 async def _load_application_form(request: Request, case: Case) -> PdfDocument:
     """Return the signed application form. Raise NotFound if the application was filed at the counter."""
-    work = await get_node(request).begin_work()
+    work = await get_service_node(request).begin_unit_of_work()
     signed_application = (await work.load(Application, Application.create_id(case.application))).signed
     if signed_application is None:
         raise NotFound
@@ -125,38 +131,48 @@ async def _load_application_form(request: Request, case: Case) -> PdfDocument:
 
 
 async def _load_receipt(request: Request, case: Case, code: ReceiptCode | None) -> PdfDocument:
-    work = await get_node(request).begin_work()
-    clerk = await accounts.find_name(work, await find_last_actor(request, case.application, ApplicationRegistered))
+    work = await get_service_node(request).begin_unit_of_work()
+    clerk = await accounts.find_account_holder_name(
+        work, await find_last_actor(request, case.application, ApplicationRegistered)
+    )
     return documents.build_receipt(case, clerk, code, is_demo_installation(request))
 
 
-async def _load_refusal(request: Request, case: Case) -> PdfDocument:
+async def _load_refusal_document(request: Request, case: Case) -> PdfDocument:
     """Return the refusal document. Raise NotFound if the application was not refused."""
     if (refused := case.get_latest_event(ApplicationRefused)) is None:
         raise NotFound
-    work = await get_node(request).begin_work()
-    official = await accounts.find_name(work, await find_last_actor(request, case.application, ApplicationRefused))
+    work = await get_service_node(request).begin_unit_of_work()
+    official = await accounts.find_account_holder_name(
+        work, await find_last_actor(request, case.application, ApplicationRefused)
+    )
     reasons = refused.reasons.text
-    return build_refusal(
+    return build_refusal_document(
         case, "check", refused.ground, reasons, official, refused.happened_at, is_demo_installation(request)
     )
 
 
-async def _application_by_code(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
+async def _load_form_for_verification_code(
+    request: Request, work: UnitOfWork, _: int | None, application: str
+) -> PdfDocument:
     return await _load_application_form(request, await load_case_anonymously(request, work, application))
 
 
-async def _receipt_by_code(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
+async def _load_receipt_for_verification_code(
+    request: Request, work: UnitOfWork, _: int | None, application: str
+) -> PdfDocument:
     """Return the receipt without the one-time code that opens the cabinet."""
     return await _load_receipt(request, await load_case_anonymously(request, work, application), None)
 
 
-async def _refusal_by_code(request: Request, work: UnitOfWork, _: int | None, application: str) -> PdfDocument:
-    return await _load_refusal(request, await load_case_anonymously(request, work, application))
+async def _load_refusal_for_verification_code(
+    request: Request, work: UnitOfWork, _: int | None, application: str
+) -> PdfDocument:
+    return await _load_refusal_document(request, await load_case_anonymously(request, work, application))
 
 
 DOCUMENT_FINDERS: dict[str, DocumentFinder] = {
-    "application": _application_by_code,
-    "receipt": _receipt_by_code,
-    "refusal": _refusal_by_code,
+    "application": _load_form_for_verification_code,
+    "receipt": _load_receipt_for_verification_code,
+    "refusal": _load_refusal_for_verification_code,
 }

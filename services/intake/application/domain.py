@@ -14,11 +14,11 @@ from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict
 
 from services.intake.application.refusals import NothingToCorrect
-from services.intake.application.registration import DocumentFiled, Registration, RepresentativeFiled
+from services.intake.application.registration import Registration, StoredFiledDocument, StoredRepresentative
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-RequestChannel = Literal["cabinet", "chancellery"]
+ApplicantRequestChannel = Literal["cabinet", "chancellery"]
 
 
 class SignedApplication(BaseModel):
@@ -33,13 +33,13 @@ class SignedApplication(BaseModel):
 class Application(Aggregate):
     """An application while the intake service handles it, from registration to the check of documents."""
 
-    class Registered(Aggregate.Created):
+    class ApplicationCreated(Aggregate.Created):
         application: UUID
         registration: Registration
         consent: bool
         signed: SignedApplication | None = None
 
-    class Corrected(Aggregate.Event):
+    class RegistrationFieldCorrected(Aggregate.Event):
         field: str
         was: Personal
         now: Personal
@@ -52,15 +52,15 @@ class Application(Aggregate):
         at: datetime
         until: datetime
 
-    class PackageCorrected(Aggregate.Event):
+    class CorrectedDocumentsSubmitted(Aggregate.Event):
         """The applicant submitted corrected documents. `request` is the id of the event that requested them."""
 
         request: UUID
-        documents: tuple[DocumentFiled, ...]
-        through: RequestChannel
+        documents: tuple[StoredFiledDocument, ...]
+        through: ApplicantRequestChannel
         at: datetime
 
-    class LaterDocumentsRecorded(Aggregate.Event):
+    class FollowUpDocumentsRecorded(Aggregate.Event):
         """The applicant submitted documents for a later step, or missed the deadline.
 
         `outcome` is "done" or "missed".
@@ -68,33 +68,33 @@ class Application(Aggregate):
 
         step: str
         outcome: str
-        documents: tuple[DocumentFiled, ...]
+        documents: tuple[StoredFiledDocument, ...]
         at: datetime
 
     class RepresentativeNamed(Aggregate.Event):
         """A representative was named. `representative` is None if the power of attorney was revoked."""
 
-        representative: RepresentativeFiled | None
-        documents: tuple[DocumentFiled, ...]
+        representative: StoredRepresentative | None
+        documents: tuple[StoredFiledDocument, ...]
         at: datetime
 
-    class ExecutorNamed(Aggregate.Event):
+    class ExecutorAppointed(Aggregate.Event):
         executor: UUID
         at: datetime
 
-    class Admitted(Aggregate.Event):
+    class AdmittedAfterCheck(Aggregate.Event):
         step: str
         at: datetime
         people: int | None = None
 
-    class Refused(Aggregate.Event):
+    class RefusedAfterCheck(Aggregate.Event):
         step: str
         ground: str
         reasons: Personal
         at: datetime
         code: Personal | None = None
 
-    class MaterialsForwarded(Aggregate.Event):
+    class DocumentsSentToInstitute(Aggregate.Event):
         """The materials were sent to the national institute.
 
         `digests` lists everything sent. It is None in old events, which means every scan of the package.
@@ -104,15 +104,15 @@ class Application(Aggregate):
         at: datetime
         digests: tuple[str, ...] | None = None
 
-    class WithdrawalAsked(Aggregate.Event):
-        through: RequestChannel
+    class ApplicantAskedToWithdraw(Aggregate.Event):
+        through: ApplicantRequestChannel
         at: datetime
 
     @staticmethod
     def create_id(application: UUID) -> str:
         return f"application:{application}"
 
-    @event(Registered)
+    @event(ApplicationCreated)
     def __init__(
         self, application: UUID, registration: Registration, consent: bool, signed: SignedApplication | None = None
     ) -> None:
@@ -124,7 +124,7 @@ class Application(Aggregate):
 
     # -- rules
 
-    def correct(self, field: str, new_value: str, reason: str, at: datetime) -> None:
+    def correct_registration_field(self, field: str, new_value: str, reason: str, at: datetime) -> None:
         """Correct a data-entry error.
 
         The old value stays in the events. Raise NothingToCorrect for an unknown field.
@@ -133,108 +133,114 @@ class Application(Aggregate):
             raise NothingToCorrect
         old_value = self.fields[field]
         if old_value != new_value:
-            self._corrected(field, self._as_personal(old_value), self._as_personal(new_value), reason, at)
+            self._apply_field_corrected(
+                field, self._wrap_as_personal_data(old_value), self._wrap_as_personal_data(new_value), reason, at
+            )
 
-    def ask_for_corrections(self, documents: tuple[str, ...], reasons: str, at: datetime, until: datetime) -> None:
+    def request_document_corrections(
+        self, documents: tuple[str, ...], reasons: str, at: datetime, until: datetime
+    ) -> None:
         """Ask the applicant to correct these documents by the deadline `until`."""
-        self._corrections_requested(documents, self._as_personal(reasons), at, until)
+        self._apply_corrections_requested(documents, self._wrap_as_personal_data(reasons), at, until)
 
-    def correct_package(
-        self, request: UUID, documents: tuple[DocumentFiled, ...], through: RequestChannel, at: datetime
+    def record_corrected_documents(
+        self, request: UUID, documents: tuple[StoredFiledDocument, ...], through: ApplicantRequestChannel, at: datetime
     ) -> None:
         """Record the corrected documents that the applicant submitted in answer to a request."""
-        self._package_corrected(request, documents, through, at)
+        self._apply_corrected_documents(request, documents, through, at)
 
-    def record_later_documents(self, step: str, documents: tuple[DocumentFiled, ...], at: datetime) -> None:
+    def record_follow_up_documents(self, step: str, documents: tuple[StoredFiledDocument, ...], at: datetime) -> None:
         """Record the documents that a later step requires.
 
         No documents means that the applicant missed the deadline.
         """
-        self._later_documents_recorded(step, "done" if documents else "missed", documents, at)
+        self._apply_follow_up_documents(step, "done" if documents else "missed", documents, at)
 
-    def name_representative(
-        self, representative: RepresentativeFiled | None, documents: tuple[DocumentFiled, ...], at: datetime
+    def set_representative(
+        self, representative: StoredRepresentative | None, documents: tuple[StoredFiledDocument, ...], at: datetime
     ) -> None:
-        self._representative_named(representative, documents, at)
+        self._apply_representative_named(representative, documents, at)
 
-    def name_executor(self, executor: UUID, at: datetime, *, step_is_open: bool = False) -> None:
+    def assign_executor(self, executor: UUID, at: datetime, *, step_is_open: bool = False) -> None:
         """Assign or reassign the executor. While the assignment step is open, naming the same executor also counts."""
         if step_is_open or executor != self.executor:
-            self._executor_named(executor, at)
+            self._apply_executor_appointed(executor, at)
 
-    def admit(self, step: str, at: datetime, people: int | None) -> None:
+    def admit_application(self, step: str, at: datetime, people: int | None) -> None:
         """Admit the application. `people` is the number of people, if the application is for a list."""
-        self._admitted(step, at, people)
+        self._apply_application_admitted(step, at, people)
 
-    def refuse(self, step: str, ground: str, reasons: str, at: datetime, code: Personal) -> None:
+    def refuse_application(self, step: str, ground: str, reasons: str, at: datetime, code: Personal) -> None:
         """Refuse the application. `code` is the verification code printed on the refusal document."""
-        self._refused(step, ground, self._as_personal(reasons), at, code)
+        self._apply_application_refused(step, ground, self._wrap_as_personal_data(reasons), at, code)
 
-    def send(self, step: str, digests: tuple[str, ...], at: datetime) -> None:
+    def send_documents_to_institute(self, step: str, digests: tuple[str, ...], at: datetime) -> None:
         """Send the materials on to the national institute."""
-        self._materials_forwarded(step, at, digests)
+        self._apply_documents_sent_to_institute(step, at, digests)
 
-    def ask_to_withdraw(self, through: RequestChannel, at: datetime, *, already_pending: bool) -> None:
+    def request_withdrawal(self, through: ApplicantRequestChannel, at: datetime, *, already_pending: bool) -> None:
         """Record a withdrawal request, unless an earlier request is still unanswered."""
         if not already_pending:
-            self._withdrawal_asked(through, at)
+            self._apply_withdrawal_requested(through, at)
 
-    def _as_personal(self, text: str) -> Personal:
+    def _wrap_as_personal_data(self, text: str) -> Personal:
         return Personal(person=self.person, text=text)
 
     # -- events
 
-    @event(Corrected)
-    def _corrected(self, field: str, was: Personal, now: Personal, reason: str, at: datetime) -> None:
+    @event(RegistrationFieldCorrected)
+    def _apply_field_corrected(self, field: str, was: Personal, now: Personal, reason: str, at: datetime) -> None:
         self.fields[field] = now.text or ""
 
     @event(CorrectionsRequested)
-    def _corrections_requested(
+    def _apply_corrections_requested(
         self, documents: tuple[str, ...], reasons: Personal, at: datetime, until: datetime
     ) -> None: ...
 
-    @event(PackageCorrected)
-    def _package_corrected(
-        self, request: UUID, documents: tuple[DocumentFiled, ...], through: RequestChannel, at: datetime
+    @event(CorrectedDocumentsSubmitted)
+    def _apply_corrected_documents(
+        self, request: UUID, documents: tuple[StoredFiledDocument, ...], through: ApplicantRequestChannel, at: datetime
     ) -> None: ...
 
-    @event(LaterDocumentsRecorded)
-    def _later_documents_recorded(
-        self, step: str, outcome: str, documents: tuple[DocumentFiled, ...], at: datetime
+    @event(FollowUpDocumentsRecorded)
+    def _apply_follow_up_documents(
+        self, step: str, outcome: str, documents: tuple[StoredFiledDocument, ...], at: datetime
     ) -> None: ...
 
     @event(RepresentativeNamed)
-    def _representative_named(
-        self, representative: RepresentativeFiled | None, documents: tuple[DocumentFiled, ...], at: datetime
+    def _apply_representative_named(
+        self, representative: StoredRepresentative | None, documents: tuple[StoredFiledDocument, ...], at: datetime
     ) -> None: ...
 
-    @event(ExecutorNamed)
-    def _executor_named(self, executor: UUID, at: datetime) -> None:
+    @event(ExecutorAppointed)
+    def _apply_executor_appointed(self, executor: UUID, at: datetime) -> None:
         self.executor = executor
 
-    @event(Admitted)
-    def _admitted(self, step: str, at: datetime, people: int | None) -> None: ...
+    @event(AdmittedAfterCheck)
+    def _apply_application_admitted(self, step: str, at: datetime, people: int | None) -> None: ...
 
-    @event(Refused)
-    def _refused(self, step: str, ground: str, reasons: Personal, at: datetime, code: Personal) -> None: ...
+    @event(RefusedAfterCheck)
+    def _apply_application_refused(
+        self, step: str, ground: str, reasons: Personal, at: datetime, code: Personal
+    ) -> None: ...
 
-    @event(MaterialsForwarded)
-    def _materials_forwarded(self, step: str, at: datetime, digests: tuple[str, ...]) -> None: ...
+    @event(DocumentsSentToInstitute)
+    def _apply_documents_sent_to_institute(self, step: str, at: datetime, digests: tuple[str, ...]) -> None: ...
 
-    @event(WithdrawalAsked)
-    def _withdrawal_asked(self, through: RequestChannel, at: datetime) -> None: ...
+    @event(ApplicantAskedToWithdraw)
+    def _apply_withdrawal_requested(self, through: ApplicantRequestChannel, at: datetime) -> None: ...
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "application.registered": Application.Registered,
-    "application.corrected": Application.Corrected,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "application.registered": Application.ApplicationCreated,
+    "application.corrected": Application.RegistrationFieldCorrected,
     "application.corrections-asked": Application.CorrectionsRequested,
-    "application.package-corrected": Application.PackageCorrected,
-    "application.brought": Application.LaterDocumentsRecorded,
+    "application.package-corrected": Application.CorrectedDocumentsSubmitted,
+    "application.brought": Application.FollowUpDocumentsRecorded,
     "application.representative-named": Application.RepresentativeNamed,
-    "application.executor-named": Application.ExecutorNamed,
-    "application.admitted": Application.Admitted,
-    "application.refused": Application.Refused,
-    "application.sent": Application.MaterialsForwarded,
-    "application.asked-to-withdraw": Application.WithdrawalAsked,
+    "application.executor-named": Application.ExecutorAppointed,
+    "application.admitted": Application.AdmittedAfterCheck,
+    "application.refused": Application.RefusedAfterCheck,
+    "application.sent": Application.DocumentsSentToInstitute,
+    "application.asked-to-withdraw": Application.ApplicantAskedToWithdraw,
 }

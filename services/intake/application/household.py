@@ -5,15 +5,15 @@ from uuid import UUID
 
 from services.intake.application.commands import RegisterApplication, RelativeGiven
 from services.intake.application.refusals import HouseholdNotAsked, NamedTwice, NotOfTheHousehold
-from services.intake.application.registration import Registration, RelativeFiled
+from services.intake.application.registration import Registration, StoredHouseholdMember
 from shared.contracts.personal import Personal
 from shared.identity.digests import compute_person_pseudonym
-from shared.identity.number import find_number_warning
+from shared.identity.number import find_iin_or_bin_warning
 from shared.procedure.format import Procedure
 from shared.refusal import Refused
 
 
-def needs_household(procedure: Procedure) -> bool:
+def needs_household_data(procedure: Procedure) -> bool:
     """Return whether the procedure considers the household's income or the benefits it has received."""
     return bool(procedure.means or (procedure.gives and any(benefit.family for benefit in procedure.gives.what)))
 
@@ -22,18 +22,18 @@ def check_household(
     relatives: Sequence[RelativeGiven], applicant_number: str, procedure: Procedure
 ) -> Iterator[Refused]:
     """Yield refusals for a household that the procedure does not need, or that has a BIN or the same person twice."""
-    if relatives and not needs_household(procedure):
+    if relatives and not needs_household_data(procedure):
         yield HouseholdNotAsked()
     seen = {applicant_number}
     for index, relative in enumerate(relatives):
         if relative.number in seen:
-            yield NamedTwice().for_field(f"/household/{index}/number")
-        elif find_number_warning(relative.number, "legal-entity") is None:
-            yield NotOfTheHousehold().for_field(f"/household/{index}/number")
+            yield NamedTwice().attach_to_field(f"/household/{index}/number")
+        elif find_iin_or_bin_warning(relative.number, "legal-entity") is None:
+            yield NotOfTheHousehold().attach_to_field(f"/household/{index}/number")
         seen.add(relative.number)
 
 
-def with_household(
+def add_household_to_registration(
     draft: Registration, secret: bytes, command: RegisterApplication, procedure: Procedure
 ) -> Registration:
     """Return the registration with its household members and marks.
@@ -43,11 +43,13 @@ def with_household(
     if procedure.gives is None:
         return draft
     person, mark = draft.applicant.person, compute_person_pseudonym(secret, command.applicant.number)
-    household = tuple(_build_relative(person, secret, member.number, member.name) for member in command.household)
+    household = tuple(
+        _build_household_member(person, secret, member.number, member.name) for member in command.household
+    )
     applicant = draft.applicant.model_copy(update={"mark": mark})
     return draft.model_copy(update={"applicant": applicant, "household": household})
 
 
-def _build_relative(person: UUID, secret: bytes, number: str, name: str) -> RelativeFiled:
+def _build_household_member(person: UUID, secret: bytes, number: str, name: str) -> StoredHouseholdMember:
     fields = {"number": Personal(person=person, text=number), "name": Personal(person=person, text=name)}
-    return RelativeFiled(**fields, mark=compute_person_pseudonym(secret, number))
+    return StoredHouseholdMember(**fields, mark=compute_person_pseudonym(secret, number))

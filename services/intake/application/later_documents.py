@@ -14,7 +14,7 @@ from services.intake.application.handlers import (
     save_application,
 )
 from services.intake.application.refusals import StillTheirTurn
-from shared.case.total_deadline import APPLICANT_STEP_KIND
+from shared.case.total_deadline import BRING_DOCUMENTS_STEP_KIND
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.command_execution import build_event_actor
@@ -30,26 +30,28 @@ async def submit_documents(
     """
     case = await load_current_case(work, acting, application_id)
     _, at = authorize_applicant_request(work, acting.caller, case, command.at)
-    step = case.get_current_step(APPLICANT_STEP_KIND)
+    step = case.get_current_step(BRING_DOCUMENTS_STEP_KIND)
     case.require_open_step(step.code, None, at, work.now)
     filed = await validate_submitted_documents(work, case, step.documents, command.documents)
     application = await work.load(Application, Application.create_id(case.application))
-    application.record_later_documents(step.code, filed, at)
+    application.record_follow_up_documents(step.code, filed, at)
     return save_application(work, application)
 
 
-async def record_missed(work: UnitOfWork, acting: ActorContext, application_id: UUID, _: RecordMissed) -> str:
+async def record_documents_not_submitted(
+    work: UnitOfWork, acting: ActorContext, application_id: UUID, _: RecordMissed
+) -> str:
     """Record that the applicant missed the deadline. An official of the provider does this.
 
     Raise StillTheirTurn if the deadline has not passed.
     """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     role = build_event_actor(caller, *OFFICIAL_ROLES, provider=case.registered.provider).role
-    step = case.get_current_step(APPLICANT_STEP_KIND)
+    step = case.get_current_step(BRING_DOCUMENTS_STEP_KIND)
     deadline = case.calculate_deadline(case.require_open_step(step.code, None, work.now, work.now))
     if deadline and work.now <= deadline.at:
         raise StillTheirTurn(until=case.format_local_time(deadline.at))
     application = await work.load(Application, Application.create_id(case.application))
     await authorize_official(work, caller, case, role, work.now)
-    application.record_later_documents(step.code, (), work.now)
+    application.record_follow_up_documents(step.code, (), work.now)
     return save_application(work, application)

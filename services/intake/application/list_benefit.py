@@ -21,13 +21,13 @@ def find_benefit(code: str | None, procedure: Procedure) -> What | None:
     return procedure.gives.find_benefit(code) if procedure.people and procedure.gives else None
 
 
-def benefit_day_start(benefit: What, receipt: datetime, calendar: Calendar) -> datetime:
+def get_commemorative_day_start(benefit: What, receipt: datetime, calendar: Calendar) -> datetime:
     """Return the local midnight at which the benefit's commemorative day begins.
 
     This is the day in the year of receipt, since a list may arrive late, unless next year's is nearer.
     """
     month, day = map(int, (benefit.day or "01-01").split("-"))
-    received = calendar.local_date(receipt)
+    received = calendar.to_local_date(receipt)
     nearest = min(
         (date(received.year + years_ahead, month, day) for years_ahead in (0, 1)),
         key=lambda candidate: abs(candidate - received),

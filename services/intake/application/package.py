@@ -17,7 +17,7 @@ from shared.identity.digests import keyed_digest
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
-def package_digest(
+def compute_document_package_digest(
     secret: bytes, number: str, procedure: str, documents: Iterable[DocumentGiven], benefit_code: str | None = None
 ) -> str:
     """Return a keyed digest of the applicant's IIN or BIN, the procedure and the set of documents.
@@ -29,15 +29,15 @@ def package_digest(
     return keyed_digest(secret, "package", number, procedure, *sorted(contents), *filter(None, [benefit_code]))
 
 
-class Package(Aggregate):
+class DocumentPackage(Aggregate):
     """A set of documents filed for a procedure, and the application that used it most recently."""
 
-    class Taken(Aggregate.Created):
+    class PackageFirstUsed(Aggregate.Created):
         package: str
         application: UUID
         number: str
 
-    class TakenAgain(Aggregate.Event):
+    class PackageReused(Aggregate.Event):
         application: UUID
         number: str
 
@@ -45,19 +45,22 @@ class Package(Aggregate):
     def create_id(package: str) -> str:
         return f"package:{package}"
 
-    @event(Taken)
+    @event(PackageFirstUsed)
     def __init__(self, package: str, application: UUID, number: str) -> None:
         self.application, self.number = application, number
 
-    def require_free(self, *, ended: bool) -> None:
+    def require_previous_case_ended(self, *, ended: bool) -> None:
         """Raise SamePackage unless the case that last used the package has ended."""
         if not ended:
             raise SamePackage(number=self.number)
 
-    @event(TakenAgain)
-    def take(self, application: UUID, number: str) -> None:
+    @event(PackageReused)
+    def assign_to_application(self, application: UUID, number: str) -> None:
         """Assign the package to another application. Call `require_free` first."""
         self.application, self.number = application, number
 
 
-STORED: dict[str, type[DomainEvent]] = {"package.taken": Package.Taken, "package.taken-again": Package.TakenAgain}
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "package.taken": DocumentPackage.PackageFirstUsed,
+    "package.taken-again": DocumentPackage.PackageReused,
+}

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from services.intake.application.domain import Application
-from services.intake.application.registration import DocumentFiled, Registration
+from services.intake.application.registration import Registration, StoredFiledDocument
 from shared.case.case import Case, encode_deadline_reasons
 from shared.case.total_deadline import calculate_total_deadline
 from shared.contracts.common import PublicFact
@@ -25,67 +25,70 @@ from shared.contracts.intake import (
 )
 from shared.contracts.personal import known_codes
 from shared.kernel.commands.aggregate import DomainEvent
-from shared.procedure.format import PROVIDER
+from shared.procedure.format import PROVIDER_OFFICE_CODE
 
 
 def translate_application_event(event: DomainEvent, application: Application, case: Case) -> Iterable[PublicFact]:
     match event:
-        case Application.Registered():
-            yield build_registered(event.registration, case)
-        case Application.Corrected():
+        case Application.ApplicationCreated():
+            yield build_application_registered_event(event.registration, case)
+        case Application.RegistrationFieldCorrected():
             yield RegistrationCorrected(
                 happened_at=event.at, field=event.field, was=event.was, now=event.now, reason=event.reason
             )
         case Application.CorrectionsRequested():
             yield CorrectionsAsked(
                 happened_at=event.at,
-                rests_on=case.custody_dependencies,
+                rests_on=case.handover_dependency_ids,
                 until=event.until,
                 documents=event.documents,
                 reasons=event.reasons,
             )
-        case Application.PackageCorrected():
-            yield build_package_corrected(event, case)
-        case Application.LaterDocumentsRecorded():
-            step = case.build_step_done(event.step, outcome=event.outcome, at=event.at)
+        case Application.CorrectedDocumentsSubmitted():
+            yield build_package_corrected_event(event, case)
+        case Application.FollowUpDocumentsRecorded():
+            step = case.build_step_completion_data(event.step, outcome=event.outcome, at=event.at)
             yield PapersBrought(happened_at=event.at, step=step, documents=to_public_documents(event.documents))
         case Application.RepresentativeNamed():
-            yield build_representative_named(event)
-        case Application.ExecutorNamed():
-            yield build_executor_assigned(event, case)
-        case Application.Admitted():
-            step = case.build_step_done(event.step, outcome="admitted", at=event.at)
+            yield build_representative_named_event(event)
+        case Application.ExecutorAppointed():
+            yield build_executor_assigned_event(event, case)
+        case Application.AdmittedAfterCheck():
+            step = case.build_step_completion_data(event.step, outcome="admitted", at=event.at)
             yield ApplicationAdmitted(happened_at=event.at, step=step, people=event.people)
-        case Application.Refused():
-            yield build_application_refused(event, case)
-        case Application.MaterialsForwarded():
+        case Application.RefusedAfterCheck():
+            yield build_application_refused_event(event, case)
+        case Application.DocumentsSentToInstitute():
             digests = event.digests if event.digests is not None else application.digests
-            step = case.build_step_done(event.step, at=event.at, pins=digests)
+            step = case.build_step_completion_data(event.step, at=event.at, pins=digests)
             yield MaterialsSent(happened_at=event.at, step=step, digests=digests)
-        case Application.WithdrawalAsked():
+        case Application.ApplicantAskedToWithdraw():
             yield WithdrawalRequested(happened_at=event.at, asked_through=event.through)
 
 
-def to_public_documents(filed: Iterable[DocumentFiled]) -> tuple[Document, ...]:
+def to_public_documents(filed: Iterable[StoredFiledDocument]) -> tuple[Document, ...]:
     return tuple(Document.model_validate(d, from_attributes=True) for d in filed)
 
 
-def build_package_corrected(event: Application.PackageCorrected, case: Case) -> PackageCorrected:
+def build_package_corrected_event(event: Application.CorrectedDocumentsSubmitted, case: Case) -> PackageCorrected:
     return PackageCorrected(
         happened_at=event.at,
-        rests_on=case.custody_dependencies,
+        rests_on=case.handover_dependency_ids,
         stopped_by=event.request,
         documents=to_public_documents(event.documents),
         handed_in_through=event.through,
     )
 
 
-def build_application_refused(event: Application.Refused, case: Case) -> ApplicationRefused:
-    step, codes = case.build_step_done(event.step, outcome="refused", at=event.at), known_codes({"refusal": event.code})
+def build_application_refused_event(event: Application.RefusedAfterCheck, case: Case) -> ApplicationRefused:
+    step, codes = (
+        case.build_step_completion_data(event.step, outcome="refused", at=event.at),
+        known_codes({"refusal": event.code}),
+    )
     return ApplicationRefused(happened_at=event.at, step=step, ground=event.ground, reasons=event.reasons, codes=codes)
 
 
-def build_representative_named(event: Application.RepresentativeNamed) -> RepresentativeNamed:
+def build_representative_named_event(event: Application.RepresentativeNamed) -> RepresentativeNamed:
     representative = event.representative
     return RepresentativeNamed(
         happened_at=event.at,
@@ -94,15 +97,15 @@ def build_representative_named(event: Application.RepresentativeNamed) -> Repres
     )
 
 
-def build_registered(registration: Registration, case: Case) -> AnyRegistered:
+def build_application_registered_event(registration: Registration, case: Case) -> AnyRegistered:
     """Build the registration's integration event, with the completed step and the deadline of the whole service."""
     total = calculate_total_deadline(case, registration.moments["receipt"])
     step = case.get_current_step("register")
-    taken_by = (registration.received_by or PROVIDER).partition("/")[0]
-    completed_step = case.build_step_done(
+    taken_by = (registration.received_by or PROVIDER_OFFICE_CODE).partition("/")[0]
+    completed_step = case.build_step_completion_data(
         step.code, outcome=taken_by if taken_by in step.outcomes else "done", at=registration.happened_at
     )
-    return to_public_registration(registration).model_copy(
+    return registration_to_integration_event(registration).model_copy(
         update={
             "step": completed_step,
             "total_due": total and total.at,
@@ -111,7 +114,7 @@ def build_registered(registration: Registration, case: Case) -> AnyRegistered:
     )
 
 
-def to_public_registration(registration: Registration) -> AnyRegistered:
+def registration_to_integration_event(registration: Registration) -> AnyRegistered:
     """Convert a registration to its integration event, in the original schema if the data fits, since more consumers
     know it.
     """
@@ -121,9 +124,9 @@ def to_public_registration(registration: Registration) -> AnyRegistered:
     )
 
 
-def build_executor_assigned(event: Application.ExecutorNamed, case: Case) -> ExecutorAssigned:
+def build_executor_assigned_event(event: Application.ExecutorAppointed, case: Case) -> ExecutorAssigned:
     """Build `ExecutorAssigned`. The first assignment completes the step; a reassignment leaves the step as it is."""
     step = case.get_current_step("assign").code
     opened = case.progress.get_open_step(step)
-    completed_step = case.build_step_done(step, at=event.at) if opened else None
+    completed_step = case.build_step_completion_data(step, at=event.at) if opened else None
     return ExecutorAssigned(happened_at=event.at, step=completed_step, executor=event.executor)

@@ -7,7 +7,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request, Response
 from pydantic_core import from_json
 
-from services.intake.access import PREFIX, OfficialCaller
+from services.intake.access import INTAKE_API_PREFIX, OfficialCaller
 from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
 from services.intake.application.receipt import Receipt, ReceiptCode, build_receipt_response
@@ -15,7 +15,7 @@ from services.intake.application.schemas import ApplicationShown, build_applicat
 from shared.case.case import Case
 from shared.case.corrections import EVENTS_WITH_DOCUMENTS
 from shared.case.loading import load_case
-from shared.case.read_access import READER_ROLES, require_read_access
+from shared.case.read_access import APPLICATION_READER_ROLES, require_read_access
 from shared.case.representation import can_act_for_applicant, get_representative, is_filed_by_representative
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import ApplicationRegistered, MaterialsSent
@@ -25,8 +25,8 @@ from shared.identity.tokens import Caller, NotYourProvider
 from shared.kernel.store import documents
 from shared.kernel.subscriptions.subscription import DependencyMissing
 from shared.refusal import NotFound, NotOpenYet
-from shared.web.access import allow
-from shared.web.command_execution import get_node
+from shared.web.access import allow_roles
+from shared.web.command_execution import get_service_node
 from shared.web.command_request import log_data_access
 from shared.web.etag import format_etag
 from shared.web.language import RequestLanguage
@@ -34,10 +34,10 @@ from shared.web.openapi import describe_file_response
 from shared.web.operations.events import FactShown, list_subject_events
 from shared.web.read_your_writes import ReadYourWrites
 
-CaseReader = Annotated[Caller, Depends(allow(*READER_ROLES))]
-EventHistoryReader = Annotated[Caller, Depends(allow(Role.AUDITOR, Role.HEAD, Role.OPERATOR))]
+CallerAllowedToReadCases = Annotated[Caller, Depends(allow_roles(*APPLICATION_READER_ROLES))]
+CallerAllowedToReadEvents = Annotated[Caller, Depends(allow_roles(Role.AUDITOR, Role.HEAD, Role.OPERATOR))]
 
-router = APIRouter(prefix=f"{PREFIX}/applications", tags=["applications"])
+router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
 
 @router.get(
@@ -47,7 +47,7 @@ router = APIRouter(prefix=f"{PREFIX}/applications", tags=["applications"])
     dependencies=[Depends(ReadYourWrites())],
 )
 async def get_application(
-    request: Request, response: Response, application: UUID, caller: CaseReader, language: RequestLanguage
+    request: Request, response: Response, application: UUID, caller: CallerAllowedToReadCases, language: RequestLanguage
 ) -> ApplicationShown:
     case = await load_case_for_reader(request, application, caller)
     body = build_application_response(case, language)
@@ -63,7 +63,7 @@ async def get_receipt(
 ) -> Receipt:
     case = await _load_case_for_clerk(request, application, caller)
     clerk = await find_last_actor(request, application, ApplicationRegistered)
-    return build_receipt_response(case, clerk, await find_receipt_code(request, case), language)
+    return build_receipt_response(case, clerk, await find_one_time_code_for_receipt(request, case), language)
 
 
 @router.get(
@@ -73,33 +73,33 @@ async def get_receipt(
     response_class=Response,
     responses=describe_file_response(*documents.MEDIA_TYPE_BY_MAGIC_BYTES.values()),
 )
-async def download_scan(request: Request, application: UUID, digest: str, caller: CaseReader) -> Response:
+async def download_scan(request: Request, application: UUID, digest: str, caller: CallerAllowedToReadCases) -> Response:
     case = await load_case_for_reader(request, application, caller)
-    if digest not in case_scan_digests(case):
+    if digest not in collect_case_scan_digests(case):
         raise NotFound
     return await build_scan_response(request, case.person, digest)
 
 
 @router.get("/{application}/facts", name="facts", summary="List its integration events, with personal fields encrypted")
 async def list_application_events(
-    request: Request, application: UUID, caller: EventHistoryReader, language: RequestLanguage
+    request: Request, application: UUID, caller: CallerAllowedToReadEvents, language: RequestLanguage
 ) -> list[FactShown]:
     case = await read_case(request, application)
     if not any(caller.has_role(role) for role in (Role.AUDITOR, Role.OPERATOR)):
         caller.require_provider_role(Role.HEAD, provider=case.registered.provider)
     await log_data_access(request, caller, [application])
-    return await list_subject_events(get_node(request), str(application), language)
+    return await list_subject_events(get_service_node(request), str(application), language)
 
 
 async def build_scan_response(request: Request, person: UUID, digest: str) -> Response:
     """Return a response with the decrypted content of a person's scan. Raise NotFound if there is no such scan."""
-    node = get_node(request)
+    node = get_service_node(request)
     stored = await documents.load_document(node.store.pool, await node.vault.load_keys([person]), person, digest)
     headers = {"Cache-Control": "private, no-store", "X-Content-Type-Options": "nosniff"}
     return Response(stored.content, media_type=stored.media_type, headers=headers)
 
 
-def case_scan_digests(case: Case) -> set[str]:
+def collect_case_scan_digests(case: Case) -> set[str]:
     """Return the digests of all scans in a case: the original ones, later ones, and those made for the materials."""
     sent = case.get_latest_event(MaterialsSent)
     scanned = sent.digests if sent else ()
@@ -129,27 +129,35 @@ async def _load_case_for_clerk(request: Request, application: UUID, caller: Call
 
 async def find_last_actor(request: Request, application: UUID, event: type[CaseFact]) -> UUID | None:
     """Return the account that caused the latest event of this type, or None if the system did."""
-    rows = [r for r in await get_node(request).store.read_subjects([str(application)]) if r.type == event.name()]
+    rows = [
+        r
+        for r in await get_service_node(request).store.read_integration_events_about([str(application)])
+        if r.type == event.name()
+    ]
     account = from_json(max(rows, key=lambda r: r.version).meta).get("account")
     return UUID(account) if account else None
 
 
-async def find_receipt_code(request: Request, case: Case) -> ReceiptCode | None:
+async def find_one_time_code_for_receipt(request: Request, case: Case) -> ReceiptCode | None:
     """Return the one-time code to print on the receipt, or None.
 
     This is the latest valid code issued at the counter, or else the application's original code if it is unused.
     """
-    work, secret, valid_codes = await get_node(request).begin_work(), get_installation_secret(request), []
+    work, secret, valid_codes = (
+        await get_service_node(request).begin_unit_of_work(),
+        get_installation_secret(request),
+        [],
+    )
     representative, applicant = get_representative(case), case.registered.applicant.account
     for holder in (applicant, representative.account if representative and representative.until else None):
-        account = await accounts.load_by_current_or_former_id(work, holder) if holder else None
+        account = await accounts.load_account_by_current_or_former_id(work, holder) if holder else None
         code = account.password_code if account and account.account == holder else None
-        if account and code and code.application == case.application and account.accepts_code(code, work.now):
+        if account and code and code.application == case.application and account.is_password_code_valid(code, work.now):
             name = account.name.text if account.name else None
             valid_codes.append((code.until, ReceiptCode(derive_one_time_code(secret, code.id), name)))
     if valid_codes:
         return max(valid_codes, key=itemgetter(0))[1]
-    account = await accounts.load_by_current_or_former_id(work, applicant)
+    account = await accounts.load_account_by_current_or_former_id(work, applicant)
     usable = account.account == applicant and not (
         account.claimed or account.erased or is_filed_by_representative(case)
     )
@@ -162,8 +170,8 @@ async def load_case_for_reader(request: Request, application: UUID, caller: Call
     Log the access unless the caller is the applicant or their representative.
     """
     case = await read_case(request, application)
-    now = await get_node(request).clock.now()
-    await require_read_access(get_node(request).store, case, caller, now)
+    now = await get_service_node(request).clock.now()
+    await require_read_access(get_service_node(request).store, case, caller, now)
     if not can_act_for_applicant(case, caller.account, now):
         await log_data_access(request, caller, [application])
     return case
@@ -171,6 +179,6 @@ async def load_case_for_reader(request: Request, application: UUID, caller: Call
 
 async def read_case(request: Request, application: UUID) -> Case:
     try:
-        return await load_case(await get_node(request).begin_work(), application)
+        return await load_case(await get_service_node(request).begin_unit_of_work(), application)
     except DependencyMissing as waiting:
         raise NotOpenYet from waiting

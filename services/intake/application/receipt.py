@@ -9,10 +9,10 @@ from services.intake.application.schemas import Deadline, render_deadline_reason
 from shared.case.case import Case
 from shared.contracts.common import StepDone
 from shared.contracts.intake import Document
-from shared.identity.number import find_number_warning
+from shared.identity.number import find_iin_or_bin_warning
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 
 
 class ReceiptCode(NamedTuple):
@@ -60,26 +60,26 @@ def build_receipt_response(case: Case, clerk: UUID | None, code: ReceiptCode | N
         registered_at=registered.happened_at,
         registered_by=clerk,
         documents=registered.documents,
-        register_by=_step_deadline(case, registered.step, language) if registered.step else None,
-        total=_total_deadline(case, language) if registered.total_due else None,
+        register_by=_build_step_deadline(case, registered.step, language) if registered.step else None,
+        total=_build_total_deadline(case, language) if registered.total_due else None,
         code=code and code.code,
         code_for=code and code.holder,
-        warning=_number_warning(case, language),
+        warning=_get_iin_or_bin_warning(case, language),
     )
 
 
-def _number_warning(case: Case, language: Language) -> str | None:
+def _get_iin_or_bin_warning(case: Case, language: Language) -> str | None:
     applicant = case.registered.applicant
-    warning_code = find_number_warning(applicant.number.text, applicant.kind) if applicant.number.text else None
-    return display_name("number-warnings", warning_code, language) if warning_code else None
+    warning_code = find_iin_or_bin_warning(applicant.number.text, applicant.kind) if applicant.number.text else None
+    return get_display_name_for_code("number-warnings", warning_code, language) if warning_code else None
 
 
-def _step_deadline(case: Case, step: StepDone, language: Language) -> Deadline:
+def _build_step_deadline(case: Case, step: StepDone, language: Language) -> Deadline:
     because = render_deadline_reasons(case, step.because, language)
     return Deadline(action=step.action, paragraph=step.paragraph, due=step.due, because=because)
 
 
-def _total_deadline(case: Case, language: Language) -> Deadline:
+def _build_total_deadline(case: Case, language: Language) -> Deadline:
     time_limit, registered = case.procedure.total, case.registered
     because = render_deadline_reasons(case, registered.total_because, language)
     paragraph = time_limit.paragraph if time_limit else None

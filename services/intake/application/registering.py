@@ -8,19 +8,19 @@ from uuid import UUID, uuid4
 from services.intake.account import accounts
 from services.intake.application import submission
 from services.intake.application.commands import RegisterApplication
-from services.intake.application.counter import find_caller_counter
+from services.intake.application.counter import find_clerk_registering_office
 from services.intake.application.domain import Application, SignedApplication
-from services.intake.application.household import with_household
-from services.intake.application.package import Package, package_digest
-from services.intake.application.publish import to_public_registration
-from services.intake.application.registration import APPLICATION_FORM, DocumentFiled, Registration
+from services.intake.application.household import add_household_to_registration
+from services.intake.application.package import DocumentPackage, compute_document_package_digest
+from services.intake.application.publish import registration_to_integration_event
+from services.intake.application.registration import APPLICATION_FORM_DOCUMENT_CODE, Registration, StoredFiledDocument
 from services.intake.application.representatives import (
     link_representative_account,
     resolve_representative_account,
     validate_representative,
 )
 from services.intake.edition import editions
-from services.intake.numbers import next_number
+from services.intake.numbers import issue_next_application_number
 from shared.case.case import Case
 from shared.case.date_plausibility import require_plausible_date
 from shared.case.events import CaseEvent
@@ -55,21 +55,21 @@ async def complete_registration(
 
     All checks that can refuse run before a number, an encryption key or an account is created.
     """
-    package_key = _compute_package_key(secret, command)
-    package_aggregate = await _load_reusable_package(work, package_key)
+    package_key = _compute_document_package_key(secret, command)
+    package_aggregate = await _load_reusable_document_package(work, package_key)
     day = draft.happened_at.astimezone(case.calendar.zone).date()
-    number = await next_number(work.store.pool, case.procedure.provider, day)
-    filed_documents = _with_rendered_form(draft.documents, signed.file) if signed else draft.documents
+    number = await issue_next_application_number(work.store.pool, case.procedure.provider, day)
+    filed_documents = _replace_form_with_rendered_pdf(draft.documents, signed.file) if signed else draft.documents
     registration = draft.model_copy(update={"number": number, "documents": filed_documents})
-    case.registered = to_public_registration(registration)
-    account = await accounts.get_or_open(work, secret, command.applicant.number, case.person)
-    if not account.offices:  # a clerk must not rename an official who is also an applicant
+    case.registered = registration_to_integration_event(registration)
+    account = await accounts.get_or_open_account(work, secret, command.applicant.number, case.person)
+    if not account.official_roles:  # a clerk must not rename an official who is also an applicant
         account.set_name(draft.applicant.name, command.applicant.language)
-    account.record_application(case.application)
+    account.record_filed_application(case.application)
     if package_aggregate:
-        package_aggregate.take(case.application, number)
+        package_aggregate.assign_to_application(case.application, number)
     else:
-        package_aggregate = Package(package=package_key, application=case.application, number=number)
+        package_aggregate = DocumentPackage(package=package_key, application=case.application, number=number)
     work.actor = replace(work.actor, on_behalf=case.person)
     work.loaded_subjects[case.subject] = case
     if command.representative and registration.representative:
@@ -81,12 +81,14 @@ async def complete_registration(
     return case.subject
 
 
-def _with_rendered_form(package: Iterable[DocumentFiled], form_digest: str) -> tuple[DocumentFiled, ...]:
+def _replace_form_with_rendered_pdf(
+    package: Iterable[StoredFiledDocument], form_digest: str
+) -> tuple[StoredFiledDocument, ...]:
     """Return the package with the application-form document replaced by the PDF rendered from the applicant's
     answers.
     """
-    form = DocumentFiled(code=APPLICATION_FORM, digest=form_digest, media_type="application/pdf")
-    return tuple(form if document.code == APPLICATION_FORM else document for document in package)
+    form = StoredFiledDocument(code=APPLICATION_FORM_DOCUMENT_CODE, digest=form_digest, media_type="application/pdf")
+    return tuple(form if document.code == APPLICATION_FORM_DOCUMENT_CODE else document for document in package)
 
 
 async def prepare_registration(
@@ -107,12 +109,12 @@ async def prepare_registration(
     procedure = published.edition.procedure
     step = next(step for _, step in procedure.steps.values() if step.kind == "register")
     provider, channel = procedure.provider.code, submission.PAPER_CHANNEL if caller else submission.PORTAL_CHANNEL
-    counter_scope = find_caller_counter(caller, published.edition, step.role, command) if caller else provider
+    counter_scope = find_clerk_registering_office(caller, published.edition, step.role, command) if caller else provider
     system_actor = replace(SYSTEM_ACTOR, provider=provider)
     work.actor = build_event_actor(caller, step.role, provider=counter_scope) if caller else system_actor
     submission.validate_submission(command, published.edition, channel)
     number = command.applicant.number
-    package_stream = Package.create_id(_compute_package_key(secret, command))
+    package_stream = DocumentPackage.create_id(_compute_document_package_key(secret, command))
     await work.prefetch((), [accounts.account_stream_id(secret, number), package_stream])
     person = await accounts.resolve_person_id(work, secret, number)
     scans = [d.digest for d in command.documents if d.digest]
@@ -122,10 +124,10 @@ async def prepare_registration(
     )
     draft = submission.build_registration(command, published, person, at, stored_scans, represented_by, channel)
     draft = draft.model_copy(update={"received_by": None if counter_scope == provider else counter_scope})
-    draft = with_household(draft, secret, command, procedure)
-    case = _provisional_case(work, application or uuid4(), to_public_registration(draft), published)
+    draft = add_household_to_registration(draft, secret, command, procedure)
+    case = _build_provisional_case(work, application or uuid4(), registration_to_integration_event(draft), published)
     _validate_receipt_time(case, command.receipt, work.now)
-    validate_representative(command.representative, number, case.calendar.local_date(at))
+    validate_representative(command.representative, number, case.calendar.to_local_date(at))
     case.require_open_step(step.code, caller, at, work.now)
     return case, draft
 
@@ -133,27 +135,33 @@ async def prepare_registration(
 def _validate_receipt_time(case: Case, receipt: datetime, now: datetime) -> None:
     """Refuse a time of receipt that is in the future or implausible."""
     if receipt > now:
-        raise InTheFuture(stated=case.format_local_time(receipt), now=case.format_local_time(now)).for_field("/receipt")
+        raise InTheFuture(stated=case.format_local_time(receipt), now=case.format_local_time(now)).attach_to_field(
+            "/receipt"
+        )
     require_plausible_date(receipt, now, "/receipt")
 
 
-def _compute_package_key(secret: bytes, command: RegisterApplication) -> str:
-    return package_digest(secret, command.applicant.number, command.procedure, command.documents, command.what)
+def _compute_document_package_key(secret: bytes, command: RegisterApplication) -> str:
+    return compute_document_package_digest(
+        secret, command.applicant.number, command.procedure, command.documents, command.what
+    )
 
 
-async def _load_reusable_package(work: UnitOfWork, package_key: str) -> Package | None:
+async def _load_reusable_document_package(work: UnitOfWork, package_key: str) -> DocumentPackage | None:
     """Return the package if an ended case used it, or None if it is new.
 
     Raise SamePackage if that case is still open.
     """
-    aggregate = await work.find(Package, Package.create_id(package_key))
+    aggregate = await work.find(DocumentPackage, DocumentPackage.create_id(package_key))
     if aggregate:
         earlier = await load_case(work, aggregate.application)
-        aggregate.require_free(ended=earlier.progress.ended is not None)
+        aggregate.require_previous_case_ended(ended=earlier.progress.ended is not None)
     return aggregate
 
 
-def _provisional_case(work: UnitOfWork, application: UUID, draft: AnyRegistered, published: PublishedEdition) -> Case:
+def _build_provisional_case(
+    work: UnitOfWork, application: UUID, draft: AnyRegistered, published: PublishedEdition
+) -> Case:
     """Build a temporary case from the draft registration, before the registration event exists."""
     receipt = CaseEvent(UUID(int=0), work.service.name, 0, draft.name(), draft)
     return Case(work.service.name, str(application), [receipt], draft, published)

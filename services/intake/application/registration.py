@@ -14,10 +14,10 @@ from shared.contracts.common import Instant
 from shared.contracts.personal import Personal
 from shared.texts.languages import Language
 
-COMMON_PROJECT_FIELDS = ("title", "kind_of_activity", "amount")
+COMMON_APPLICATION_FORM_FIELDS = ("title", "kind_of_activity", "amount")
 """The project fields that most procedures' forms have. Other fields are specific to one procedure."""
 
-APPLICATION_FORM = "application-form"
+APPLICATION_FORM_DOCUMENT_CODE = "application-form"
 """The document code of the application form.
 
 For an online application it is rendered from the answers, not uploaded.
@@ -30,7 +30,7 @@ class Filed(BaseModel):
     model_config = ConfigDict(frozen=True, extra="ignore", from_attributes=True)
 
 
-class ApplicantFiled(Filed):
+class StoredApplicant(Filed):
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
     account: UUID
     person: UUID
@@ -42,13 +42,13 @@ class ApplicantFiled(Filed):
     mark: str | None = None
 
 
-class RelativeFiled(Filed):
+class StoredHouseholdMember(Filed):
     number: Personal
     name: Personal
     mark: str
 
 
-class RepresentativeFiled(Filed):
+class StoredRepresentative(Filed):
     name: Personal
     number: Personal
     power_of_attorney: str
@@ -57,7 +57,7 @@ class RepresentativeFiled(Filed):
     signs: bool = False
 
 
-class ProjectFiled(Filed):
+class StoredFormAnswers(Filed):
     """The stored answers to the procedure's form.
 
     `amount` is in tenge with two decimals. `other` holds all other fields.
@@ -68,13 +68,13 @@ class ProjectFiled(Filed):
     amount: str | None = None
     other: dict[str, str] = {}
 
-    def as_form(self) -> dict[str, str]:
+    def as_flat_form_answers(self) -> dict[str, str]:
         """Return the project as a flat dictionary of strings, in the shape of the procedure's form."""
-        named = {name: getattr(self, name) for name in COMMON_PROJECT_FIELDS}
+        named = {name: getattr(self, name) for name in COMMON_APPLICATION_FORM_FIELDS}
         return {name: text for name, text in named.items() if text is not None} | self.other
 
 
-class DocumentFiled(Filed):
+class StoredFiledDocument(Filed):
     """A filed document: either a scan, identified by its digest, or a number of paper sheets."""
 
     code: str
@@ -85,12 +85,12 @@ class DocumentFiled(Filed):
     compared: bool = False
 
 
-class CorrectableFields(Filed):
+class CorrectableRegistrationFields(Filed):
     """The parts of a registration that a clerk can correct."""
 
-    applicant: ApplicantFiled
-    representative: RepresentativeFiled | None = None
-    project: ProjectFiled
+    applicant: StoredApplicant
+    representative: StoredRepresentative | None = None
+    project: StoredFormAnswers
 
     def as_flat_fields(self) -> dict[str, str]:
         """Return each correctable value as text, keyed by its dotted field name.
@@ -104,12 +104,12 @@ class CorrectableFields(Filed):
             "applicant.email": applicant.email.text,
             "applicant.language": applicant.language,
             **({"representative.name": representative.name.text} if representative else {}),
-            **{f"project.{name}": text for name, text in self.project.as_form().items()},
+            **{f"project.{name}": text for name, text in self.project.as_flat_form_answers().items()},
         }
         return {field: text or "" for field, text in fields.items()}
 
 
-class Registration(CorrectableFields):
+class Registration(CorrectableRegistrationFields):
     """The data of a registered application, as stored in its domain event.
 
     `step`, `ends` and the total deadline are always empty here. Only the integration event fills them in.
@@ -124,10 +124,10 @@ class Registration(CorrectableFields):
     procedure: str
     provider: str
     channel: Literal["paper", "portal"]
-    documents: tuple[DocumentFiled, ...]
+    documents: tuple[StoredFiledDocument, ...]
     received_by: str | None = None
     unit: str | None = None
     what: str | None = None
-    household: tuple[RelativeFiled, ...] = ()
+    household: tuple[StoredHouseholdMember, ...] = ()
     total_due: None = None
     total_because: tuple[()] = ()

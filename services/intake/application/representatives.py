@@ -17,17 +17,17 @@ from services.intake.application.refusals import (
     PowerOfAttorneyMissing,
     RepresentsThemselves,
 )
-from services.intake.application.registration import RepresentativeFiled
+from services.intake.application.registration import StoredRepresentative
 from shared.case.representation import get_representative
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
-from shared.refusal import raise_together
+from shared.refusal import raise_combined_refusals
 from shared.web.commands import ActorContext
 
 
-async def name_representative(
+async def set_representative(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, secret: bytes, command: NameRepresentative
 ) -> str:
     """Record at the counter who represents the applicant from now on.
@@ -37,22 +37,24 @@ async def name_representative(
     case = await load_current_case(work, acting, application_id)
     provider, applicant = case.registered.provider, case.registered.applicant.account
     acting.caller.require_provider_role(Role.CHANCELLERY, provider=provider)
-    acting.act_as(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
+    acting.set_actor_role(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
     require_running_case(case, work.now, work.now)
     representative, codes = command.representative, [document.code for document in command.documents]
     if representative is None and get_representative(case) is None:
         raise NobodyNamed
     if representative and representative.power_of_attorney not in codes:
         raise PowerOfAttorneyMissing
-    validate_representative(representative, case.registered.applicant.number.text, case.calendar.local_date(work.now))
-    raise_together(submission.check_unknown_documents(codes, case.edition))
+    validate_representative(
+        representative, case.registered.applicant.number.text, case.calendar.to_local_date(work.now)
+    )
+    raise_combined_refusals(submission.check_unknown_documents(codes, case.edition))
     stored_scans = await documents.find_stored_documents(
         work.store.pool, case.person, [d.digest for d in command.documents if d.digest]
     )
     account = await resolve_representative_account(work, secret, representative) if representative else None
     filed = submission.build_representative(representative, case.person, account) if representative else None
     application = await work.load(Application, Application.create_id(case.application))
-    application.name_representative(
+    application.set_representative(
         filed, submission.build_filed_documents(command.documents, stored_scans, case.edition), work.now
     )
     if representative and filed:
@@ -79,17 +81,17 @@ async def resolve_representative_account(
     """
     if representative.until:
         return await accounts.resolve_person_id(work, secret, representative.number)
-    existing = await accounts.find_by_number(work, secret, representative.number)
+    existing = await accounts.find_account_by_iin_or_bin(work, secret, representative.number)
     return existing.account if existing and not existing.erased else None
 
 
 async def link_representative_account(
-    work: UnitOfWork, secret: bytes, application: UUID, representative: RepresentativeGiven, filed: RepresentativeFiled
+    work: UnitOfWork, secret: bytes, application: UUID, representative: RepresentativeGiven, filed: StoredRepresentative
 ) -> None:
     """Open the representative's account and link it to the application, if the power of attorney has an end date."""
     if representative.until:
-        account = await accounts.get_or_open(work, secret, representative.number, filed.account)
-        if not account.offices:
+        account = await accounts.get_or_open_account(work, secret, representative.number, filed.account)
+        if not account.official_roles:
             account.set_name(Personal(person=account.account, text=representative.name), account.language)
-        account.record_representation(application)
+        account.record_representative_role(application)
         work.save(account)

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.intake.application.registration import CorrectableFields
+from services.intake.application.registration import CorrectableRegistrationFields
 from shared.case.case import Case, decode_deadline_reasons
 from shared.case.outcome_deadlines import ByOutcome, build_outcome_deadlines
 from shared.case.progress import OpenStep
@@ -19,7 +19,7 @@ from shared.contracts.intake import Document, RegistrationCorrected
 from shared.contracts.schema_names import published_as
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
-from shared.web.codes import RoleCode, RunningOrEndCode
+from shared.web.codes import CaseRunningOrEndCode, RoleCode
 
 PersonalText = str | None
 """A personal value. It is None if the person was erased."""
@@ -91,7 +91,7 @@ class ApplicationShown(BaseModel):
     received_at: AwareDatetime
     registered_at: AwareDatetime
     total_due: AwareDatetime | None
-    state: RunningOrEndCode = Field(examples=["running"])
+    state: CaseRunningOrEndCode = Field(examples=["running"])
     custodian: str
     way: list[Stop]
     open: list[StepShown]
@@ -99,27 +99,27 @@ class ApplicationShown(BaseModel):
     version: int
 
 
-def case_version(case: Case) -> int:
+def get_case_version(case: Case) -> int:
     """Return the case's version: the number of events that intake has about the application."""
     return len(case.events)
 
 
-def list_corrections(case: Case) -> list[RegistrationCorrected]:
+def list_registration_corrections(case: Case) -> list[RegistrationCorrected]:
     """Return all corrections of the registration, oldest first."""
     events = sorted(case.events.values(), key=lambda f: f.version)
     return [f.body for f in events if isinstance(f.body, RegistrationCorrected)]
 
 
-def current_field_values(case: Case) -> dict[str, str]:
+def get_corrected_registration_fields(case: Case) -> dict[str, str]:
     """Return the registration's correctable fields with all corrections applied."""
-    return CorrectableFields.model_validate(case.registered).as_flat_fields() | {
+    return CorrectableRegistrationFields.model_validate(case.registered).as_flat_fields() | {
         field: text or "" for field, text in case.corrected_fields.items()
     }
 
 
 def build_application_response(case: Case, language: Language) -> ApplicationShown:
     registered, progress = case.registered, case.progress
-    fields = current_field_values(case)
+    fields = get_corrected_registration_fields(case)
     return ApplicationShown(
         id=case.application,
         number=registered.number,
@@ -128,7 +128,7 @@ def build_application_response(case: Case, language: Language) -> ApplicationSho
         edition=registered.edition,
         provider=registered.provider,
         channel=registered.channel,
-        applicant=_build_applicant(case, fields),
+        applicant=_build_applicant_response(case, fields),
         representative=_build_representative(case),
         project={name.removeprefix("project."): v for name, v in fields.items() if name.startswith("project.")},
         documents=[
@@ -141,9 +141,9 @@ def build_application_response(case: Case, language: Language) -> ApplicationSho
         state=progress.ended.outcome if progress.ended else "running",
         custodian=progress.custodian,
         way=[Stop.model_validate(localize_names(stop, language)) for stop in build_action_timeline(case)],
-        open=[_build_step(case, open_step, language) for open_step in progress.open_steps],
-        corrections=[_build_correction(c) for c in list_corrections(case)],
-        version=case_version(case),
+        open=[_build_open_step_response(case, open_step, language) for open_step in progress.open_steps],
+        corrections=[_build_correction_response(c) for c in list_registration_corrections(case)],
+        version=get_case_version(case),
     )
 
 
@@ -152,7 +152,7 @@ def render_deadline_reasons(case: Case, because: Iterable[Because], language: La
     return [reason.render(language, case.calendar.zone) for reason in decode_deadline_reasons(because)]
 
 
-def _build_applicant(case: Case, fields: dict[str, str]) -> ApplicantShown:
+def _build_applicant_response(case: Case, fields: dict[str, str]) -> ApplicantShown:
     filed = case.registered.applicant
     values = {name: fields[f"applicant.{name}"] or None for name in ("name", "phone", "email", "language")}
     return ApplicantShown(kind=filed.kind, account=filed.account, number=filed.number.text, **values)
@@ -171,13 +171,13 @@ def _build_representative(case: Case) -> RepresentativeShown | None:
     )
 
 
-def _build_correction(event: RegistrationCorrected) -> CorrectionShown:
+def _build_correction_response(event: RegistrationCorrected) -> CorrectionShown:
     return CorrectionShown(
         field=event.field, was=event.was.text, now=event.now.text, reason=event.reason, at=event.happened_at
     )
 
 
-def _build_step(case: Case, open_step: OpenStep, language: Language) -> StepShown:
+def _build_open_step_response(case: Case, open_step: OpenStep, language: Language) -> StepShown:
     deadline = case.calculate_deadline(open_step)
     return StepShown(
         step=open_step.step.code,

@@ -12,7 +12,11 @@ from services.intake.application.commands import (
     RegisterApplication,
     RepresentativeGiven,
 )
-from services.intake.application.project import build_project, check_form, check_occurrence_date
+from services.intake.application.project import (
+    build_stored_form_answers,
+    check_form_answers,
+    check_qualifying_event_date,
+)
 from services.intake.application.refusals import (
     ApplicantNotEligible,
     ChannelNotOffered,
@@ -25,7 +29,12 @@ from services.intake.application.refusals import (
     PowerOfAttorneyMissing,
     UnknownDocuments,
 )
-from services.intake.application.registration import ApplicantFiled, DocumentFiled, Registration, RepresentativeFiled
+from services.intake.application.registration import (
+    Registration,
+    StoredApplicant,
+    StoredFiledDocument,
+    StoredRepresentative,
+)
 from shared.contracts.intake import Document
 from shared.contracts.personal import Personal
 from shared.kernel.store.documents import StoredDocument
@@ -34,19 +43,21 @@ from shared.procedure.basics import Names
 from shared.procedure.calls import Call, local_time_to_instant
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import PublishedEdition
-from shared.refusal import Refused, raise_together
+from shared.refusal import Refused, raise_combined_refusals
 
-Channel = Literal["paper", "portal"]
-PAPER_CHANNEL: Channel = "paper"
-PORTAL_CHANNEL: Channel = "portal"
+SubmissionChannel = Literal["paper", "portal"]
+PAPER_CHANNEL: SubmissionChannel = "paper"
+PORTAL_CHANNEL: SubmissionChannel = "portal"
 
 
-def validate_submission(command: RegisterApplication, edition: Edition, channel: Channel) -> None:
+def validate_submission(command: RegisterApplication, edition: Edition, channel: SubmissionChannel) -> None:
     """Raise one refusal that lists every way in which the application violates the procedure's rules."""
-    raise_together(_iter_violations(command, edition, channel))
+    raise_combined_refusals(_iter_submission_errors(command, edition, channel))
 
 
-def _iter_violations(command: RegisterApplication, edition: Edition, channel: Channel) -> Iterator[Refused]:
+def _iter_submission_errors(
+    command: RegisterApplication, edition: Edition, channel: SubmissionChannel
+) -> Iterator[Refused]:
     procedure, submitted_codes = edition.procedure, {d.code for d in command.documents}
     if not command.consent:
         yield ConsentNeeded()
@@ -63,10 +74,10 @@ def _iter_violations(command: RegisterApplication, edition: Edition, channel: Ch
         yield OriginalsNotCompared(
             codes=document_titles((c for c in not_compared if c in get_display_names(edition).documents), edition)
         )
-    yield from counter.check_settlement(command.unit, edition)
+    yield from counter.check_applicant_settlement(command.unit, edition)
     yield from household.check_household(command.household, command.applicant.number, procedure)
     yield from list_benefit.check_benefit_choice(command, procedure)
-    yield from [*check_form(procedure, command.project)] or check_occurrence_date(
+    yield from [*check_form_answers(procedure, command.project)] or check_qualifying_event_date(
         edition, command.project, command.receipt
     )
 
@@ -107,17 +118,17 @@ def build_registration(
     at: datetime,
     stored_scans: dict[str, StoredDocument],
     represented_by: UUID | None,
-    channel: Channel,
+    channel: SubmissionChannel,
 ) -> Registration:
     """Build the registration without its number. `represented_by` is the representative's account.
 
     Raise DocumentsNotUploaded or NoCallOpen.
     """
     edition, procedure, moments = published.edition, published.edition.procedure, {"receipt": command.receipt}
-    if call := find_open_call(published, command.receipt):
+    if call := find_open_call_for_applications(published, command.receipt):
         moments["call-close"] = local_time_to_instant(call.closes, edition.act.zone)
     if benefit := list_benefit.find_benefit(command.what, procedure):
-        moments["day"] = list_benefit.benefit_day_start(benefit, command.receipt, edition.provider_calendar)
+        moments["day"] = list_benefit.get_commemorative_day_start(benefit, command.receipt, edition.provider_calendar)
     return Registration(
         happened_at=at,
         moments=moments,
@@ -128,7 +139,7 @@ def build_registration(
         channel=channel,
         applicant=_build_applicant(command.applicant, person),
         representative=command.representative and build_representative(command.representative, person, represented_by),
-        project=build_project(command.project),
+        project=build_stored_form_answers(command.project),
         documents=build_filed_documents(command.documents, stored_scans, edition),
         unit=command.unit if counter.has_settlement_offices(edition) else None,
         what=benefit.code if benefit else None,
@@ -137,13 +148,15 @@ def build_registration(
 
 def build_filed_documents(
     submitted: Iterable[DocumentGiven], stored_scans: dict[str, StoredDocument], edition: Edition
-) -> tuple[DocumentFiled, ...]:
+) -> tuple[StoredFiledDocument, ...]:
     """Return the documents with the stored metadata of their scans. Raise DocumentsNotUploaded if a scan is missing."""
-    raise_together(check_scans_uploaded({d.code: d.digest for d in submitted if d.digest}, stored_scans, edition))
+    raise_combined_refusals(
+        check_scans_uploaded({d.code: d.digest for d in submitted if d.digest}, stored_scans, edition)
+    )
     return tuple(_build_document(d, stored_scans) for d in submitted)
 
 
-def collect_material_digests(
+def collect_document_scan_digests(
     package: Iterable[Document], scans: Mapping[str, str], stored_scans: Mapping[str, StoredDocument], edition: Edition
 ) -> tuple[str, ...]:
     """Return the digest of each document of the package, in order.
@@ -153,13 +166,13 @@ def collect_material_digests(
     digests = {d.code: d.digest or scans.get(d.code) for d in package}
     if scans.keys() - digests.keys():
         raise UnknownDocuments(known=document_titles(digests, edition))
-    raise_together(check_scans_uploaded(scans, stored_scans, edition))
+    raise_combined_refusals(check_scans_uploaded(scans, stored_scans, edition))
     if missing := [code for code, digest in digests.items() if digest is None]:
         raise DocumentsWithoutScan(codes=document_titles(missing, edition))
     return tuple(digest for digest in digests.values() if digest)
 
 
-def find_open_call(published: PublishedEdition, receipt: datetime) -> Call | None:
+def find_open_call_for_applications(published: PublishedEdition, receipt: datetime) -> Call | None:
     """Return the call that was open at the time of receipt, or None if the procedure accepts applications at any time.
 
     Raise NoCallOpen, with the dates of the next call, if no call was open.
@@ -167,25 +180,25 @@ def find_open_call(published: PublishedEdition, receipt: datetime) -> Call | Non
     calls, zone = published.edition.procedure.calls, published.edition.act.zone
     if calls is None:
         return None
-    if call := calls.find_open(receipt, zone):
+    if call := calls.find_open_application_period(receipt, zone):
         return call
-    next_call = calls.find_next(receipt, zone)
+    next_call = calls.find_next_application_period(receipt, zone)
     opens, closes = (
         (local_time_to_instant(at, zone) for at in (next_call.opens, next_call.closes)) if next_call else ("-", "-")
     )
     raise NoCallOpen(opens=opens, closes=closes, paragraph=calls.paragraph)
 
 
-def _build_document(submitted: DocumentGiven, stored_scans: dict[str, StoredDocument]) -> DocumentFiled:
+def _build_document(submitted: DocumentGiven, stored_scans: dict[str, StoredDocument]) -> StoredFiledDocument:
     if submitted.digest is None:
-        return DocumentFiled(code=submitted.code, sheets=submitted.sheets, compared=submitted.compared)
+        return StoredFiledDocument(code=submitted.code, sheets=submitted.sheets, compared=submitted.compared)
     scan = stored_scans[submitted.digest]
     scan_fields = {"digest": scan.digest, "media_type": scan.media_type, "size": scan.size}
-    return DocumentFiled(code=submitted.code, compared=submitted.compared, **scan_fields)
+    return StoredFiledDocument(code=submitted.code, compared=submitted.compared, **scan_fields)
 
 
-def _build_applicant(submitted: ApplicantGiven, person: UUID) -> ApplicantFiled:
-    return ApplicantFiled(
+def _build_applicant(submitted: ApplicantGiven, person: UUID) -> StoredApplicant:
+    return StoredApplicant(
         kind=submitted.kind,
         account=person,
         person=person,
@@ -197,14 +210,14 @@ def _build_applicant(submitted: ApplicantGiven, person: UUID) -> ApplicantFiled:
     )
 
 
-def build_representative(submitted: RepresentativeGiven, person: UUID, account: UUID | None) -> RepresentativeFiled:
+def build_representative(submitted: RepresentativeGiven, person: UUID, account: UUID | None) -> StoredRepresentative:
     """Build the stored representative.
 
     Their data is encrypted with their own key if they can act online, and otherwise with the key of the applicant
     (`person`).
     """
     key_owner = account if account and submitted.until else person
-    return RepresentativeFiled(
+    return StoredRepresentative(
         name=Personal(person=key_owner, text=submitted.name),
         number=Personal(person=key_owner, text=submitted.number),
         power_of_attorney=submitted.power_of_attorney,

@@ -16,7 +16,7 @@ from shared.kernel.store import documents
 from shared.web.commands import ActorContext
 
 
-async def store_scan_by_number(
+async def store_scan_by_iin_or_bin(
     work: UnitOfWork, acting: ActorContext, secret: bytes, number: str, content: bytes
 ) -> str:
     """Store a scan for the holder of this IIN or BIN and return its digest.
@@ -26,7 +26,7 @@ async def store_scan_by_number(
     is_official = any(acting.caller.has_role(role) for role in OFFICIAL_ROLES)
     if not is_official and await accounts.resolve_person_id(work, secret, number) != acting.account:
         raise UnknownAccount
-    account = await accounts.get_or_open(work, secret, number)
+    account = await accounts.get_or_open_account(work, secret, number)
     digest = await store_scan(work, account.account, content)
     work.save(account)
     return digest
@@ -47,5 +47,5 @@ async def store_scan(work: UnitOfWork, person: UUID, content: bytes) -> str:
     """
     await work.load_person_keys([person])
     digest = (await documents.store_document(work.store.pool, work.keys, person, content)).digest
-    await draft_store.untrack_scan(work.store.pool, person, digest)
+    await draft_store.exempt_scan_from_cleanup(work.store.pool, person, digest)
     return digest

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response, UploadFile
 
-from services.intake.access import PREFIX
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account.login import get_installation_secret
 from services.intake.application.queries_api import build_scan_response
 from services.intake.draft import commands, filing, handlers
@@ -15,22 +15,22 @@ from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.store import documents
 from shared.refusal import NotFound
-from shared.web.access import allow
-from shared.web.command_execution import Accepted, get_node
-from shared.web.command_request import CommandRequest, command_from, plain_command_from
+from shared.web.access import allow_roles
+from shared.web.command_execution import Accepted, get_service_node
+from shared.web.command_request import CommandRequest, command_request_for_roles, command_request_without_dry_run
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
-ApplicantCaller = Annotated[Caller, Depends(allow(Role.APPLICANT))]
-ByApplicant = Annotated[CommandRequest, command_from(Role.APPLICANT)]
-ByApplicantNoDryRun = Annotated[CommandRequest, plain_command_from(Role.APPLICANT)]
+ApplicantCaller = Annotated[Caller, Depends(allow_roles(Role.APPLICANT))]
+ApplicantCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.APPLICANT)]
+ApplicantRequestWithoutDryRun = Annotated[CommandRequest, command_request_without_dry_run(Role.APPLICANT)]
 
-router = APIRouter(prefix=f"{PREFIX}/drafts", tags=["drafts"])
+router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/drafts", tags=["drafts"])
 
 
-@router.post("", status_code=201, summary="Start a draft application, or resume the existing one")
-async def begin(by: ByApplicant, command: commands.BeginApplication) -> Accepted:
+@router.post("", name="begin", status_code=201, summary="Start a draft application, or resume the existing one")
+async def start_draft_application(by: ApplicantCommandRequest, command: commands.BeginApplication) -> Accepted:
     return await by.execute(handlers.start_draft, command)
 
 
@@ -38,44 +38,58 @@ async def begin(by: ByApplicant, command: commands.BeginApplication) -> Accepted
 async def list_my_drafts(request: Request, caller: ApplicantCaller, language: RequestLanguage) -> list[DraftLine]:
     return [
         build_draft_summary(current_draft, language)
-        for current_draft in await handlers.list_own_drafts(await get_node(request).begin_work(), caller.account)
+        for current_draft in await handlers.list_own_drafts(
+            await get_service_node(request).begin_unit_of_work(), caller.account
+        )
     ]
 
 
 @router.get("/{draft}", name="show", summary="Get a draft with its answers and missing parts")
 async def get_draft(request: Request, draft: UUID, caller: ApplicantCaller, language: RequestLanguage) -> DraftShown:
-    work = await get_node(request).begin_work()
+    work = await get_service_node(request).begin_unit_of_work()
     current_draft = await handlers.load_own_draft(work, caller.account, draft)
     scans = await documents.find_stored_documents(
         work.store.pool, caller.account, [*current_draft.content.documents.values()]
     )
     calls, zone = current_draft.edition.procedure.calls, current_draft.edition.act.zone
-    call = (calls.find_open(work.now, zone), calls.find_next(work.now, zone)) if calls else (None, None)
+    call = (
+        (calls.find_open_application_period(work.now, zone), calls.find_next_application_period(work.now, zone))
+        if calls
+        else (None, None)
+    )
     return build_draft_response(current_draft, scans, call, language)
 
 
-@router.post("/{draft}/own-data", summary="Set the applicant's details")
-async def give_own_data(draft: UUID, by: ByApplicant, command: commands.GiveOwnData) -> Accepted:
+@router.post("/{draft}/own-data", name="give_own_data", summary="Set the applicant's details")
+async def set_draft_applicant_details(
+    draft: UUID, by: ApplicantCommandRequest, command: commands.GiveOwnData
+) -> Accepted:
     return await by.execute(handlers.set_applicant_details, draft, command)
 
 
-@router.post("/{draft}/project", summary="Set the answers to the procedure's form")
-async def give_project(draft: UUID, by: ByApplicant, command: commands.GiveProject) -> Accepted:
-    return await by.execute(handlers.set_project, draft, command)
+@router.post("/{draft}/project", name="give_project", summary="Set the answers to the procedure's form")
+async def set_draft_form_answers(draft: UUID, by: ApplicantCommandRequest, command: commands.GiveProject) -> Accepted:
+    return await by.execute(handlers.set_form_answers, draft, command)
 
 
-@router.post("/{draft}/package", summary="Attach or remove documents")
-async def give_documents(draft: UUID, by: ByApplicant, command: commands.GiveDocuments) -> Accepted:
+@router.post("/{draft}/package", name="give_documents", summary="Attach or remove documents")
+async def update_draft_documents(draft: UUID, by: ApplicantCommandRequest, command: commands.GiveDocuments) -> Accepted:
     return await by.execute(handlers.update_documents, draft, command)
 
 
-@router.post("/{draft}/representative", summary="Set or remove the applicant's representative")
-async def give_representative(draft: UUID, by: ByApplicant, command: commands.GiveRepresentative) -> Accepted:
+@router.post(
+    "/{draft}/representative", name="give_representative", summary="Set or remove the applicant's representative"
+)
+async def set_draft_representative(
+    draft: UUID, by: ApplicantCommandRequest, command: commands.GiveRepresentative
+) -> Accepted:
     return await by.execute(handlers.set_representative, draft, command)
 
 
-@router.post("/{draft}/documents", status_code=201, summary="Upload a scan: PDF, JPEG or PNG, 20 MB at most")
-async def upload(draft: UUID, by: ByApplicantNoDryRun, file: UploadFile) -> Accepted:
+@router.post(
+    "/{draft}/documents", name="upload", status_code=201, summary="Upload a scan: PDF, JPEG or PNG, 20 MB at most"
+)
+async def upload_draft_scan(draft: UUID, by: ApplicantRequestWithoutDryRun, file: UploadFile) -> Accepted:
     content = await file.read()
     documents.detect_media_type(content)
     return await by.execute(handlers.store_draft_scan, draft, content)
@@ -89,7 +103,9 @@ async def upload(draft: UUID, by: ByApplicantNoDryRun, file: UploadFile) -> Acce
     responses=describe_file_response(*documents.MEDIA_TYPE_BY_MAGIC_BYTES.values()),
 )
 async def download_scan(request: Request, draft: UUID, digest: str, caller: ApplicantCaller) -> Response:
-    current_draft = await handlers.load_own_draft(await get_node(request).begin_work(), caller.account, draft)
+    current_draft = await handlers.load_own_draft(
+        await get_service_node(request).begin_unit_of_work(), caller.account, draft
+    )
     if digest not in current_draft.content.documents.values():
         raise NotFound
     return await build_scan_response(request, caller.account, digest)
@@ -97,7 +113,7 @@ async def download_scan(request: Request, draft: UUID, digest: str, caller: Appl
 
 @router.get("/{draft}/paper", name="paper", summary="Preview the application form to be signed", **PDF_ROUTE_OPTIONS)
 async def download_draft_application(request: Request, draft: UUID, caller: ApplicantCaller) -> Response:
-    work = await get_node(request).begin_work()
+    work = await get_service_node(request).begin_unit_of_work()
     current_draft = await handlers.load_own_draft(work, caller.account, draft)
     return await serve_pdf(
         request,
@@ -109,19 +125,21 @@ async def download_draft_application(request: Request, draft: UUID, caller: Appl
 
 
 @router.post("/{draft}/filing", name="file", summary="Sign the application and file it")
-async def sign_and_file(request: Request, draft: UUID, by: ByApplicant, command: commands.FileApplication) -> Accepted:
+async def sign_and_file_application(
+    request: Request, draft: UUID, by: ApplicantCommandRequest, command: commands.FileApplication
+) -> Accepted:
     """Sign and file the application. It gets its number immediately.
 
     If the certification authority does not respond, the application counts as submitted and is registered later.
     `after` is then empty.
     """
-    at = await get_node(request).clock.now()
+    at = await get_service_node(request).clock.now()
     try:
-        return await by.execute(filing.file_application, draft, command, at, by.document_press)
+        return await by.execute(filing.file_application, draft, command, at, by.document_issuer)
     except RevocationUnknown:
-        return await by.execute(filing.submit_pending, draft, command, at, by.document_press)
+        return await by.execute(filing.store_pending_submission, draft, command, at, by.document_issuer)
 
 
-@router.post("/{draft}/end", summary="Discard a draft")
-async def discard(draft: UUID, by: ByApplicant, command: commands.DiscardDraft) -> Accepted:
-    return await by.execute(handlers.discard, draft, command)
+@router.post("/{draft}/end", name="discard", summary="Discard a draft")
+async def discard_draft(draft: UUID, by: ApplicantCommandRequest, command: commands.DiscardDraft) -> Accepted:
+    return await by.execute(handlers.discard_draft, draft, command)

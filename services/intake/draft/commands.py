@@ -8,19 +8,19 @@ from typing import Annotated, Literal
 
 from pydantic import Field
 
-from services.intake.account.commands import Email, Name
+from services.intake.account.commands import Email, NameText
 from services.intake.application.commands import (
-    CodeInput,
     FormField,
     Phone,
+    ProcedureDefinedCode,
     RelativeGiven,
     RepresentativeGiven,
     ScanDigest,
 )
 from shared.texts.languages import Language
-from shared.web.commands import Command, Digest, Signature
+from shared.web.commands import Command, Sha256HexDigest, Signature
 
-ExpectedDigest = Digest | None
+ExpectedDraftDigest = Sha256HexDigest | None
 
 
 class BeginApplication(Command):
@@ -32,25 +32,25 @@ class BeginApplication(Command):
 class ScanGiven(Command):
     """A scan attached to a draft, identified by the digest that its upload returned."""
 
-    code: CodeInput = Field(examples=["business-plan"])
+    code: ProcedureDefinedCode = Field(examples=["business-plan"])
     digest: ScanDigest
 
 
 class GiveOwnData(Command):
     """Set the applicant's details in a draft. The IIN or BIN comes from the account."""
 
-    digest: ExpectedDigest = None
+    digest: ExpectedDraftDigest = None
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
-    name: Name
+    name: NameText
     phone: Phone
     email: Email
     language: Language
-    unit: CodeInput | None = None
+    unit: ProcedureDefinedCode | None = None
     household: tuple[RelativeGiven, ...] = Field((), max_length=30)
 
 
 class GiveProject(Command):
-    digest: ExpectedDigest = None
+    digest: ExpectedDraftDigest = None
     project: dict[str, FormField] = Field(
         description="Answers to the procedure's form", examples=[{"title": "Наубайхана"}]
     )
@@ -63,20 +63,20 @@ class GiveDocuments(Command):
     """
 
     documents: tuple[ScanGiven, ...] = Field((), max_length=100)
-    removed: Annotated[tuple[CodeInput, ...], Field(max_length=100)] = ()
+    removed: Annotated[tuple[ProcedureDefinedCode, ...], Field(max_length=100)] = ()
 
 
 class GiveRepresentative(Command):
     """Set the draft's representative. Omit `representative` to remove them."""
 
-    digest: ExpectedDigest = None
+    digest: ExpectedDraftDigest = None
     representative: RepresentativeGiven | None = None
 
 
 class FileApplication(Command):
     """Sign and file a draft. `digest` is the digest of the whole draft as the client last read it."""
 
-    digest: Digest
+    digest: Sha256HexDigest
     consent: bool = Field(description="Consent to the processing of personal data")
     signature: Signature | None = None
 

@@ -6,7 +6,7 @@ from typing import Any
 from pydantic import BaseModel, ConfigDict
 
 from services.intake.application.commands import RegisterApplication
-from services.intake.application.registration import APPLICATION_FORM
+from services.intake.application.registration import APPLICATION_FORM_DOCUMENT_CODE
 from services.intake.draft.refusals import DraftIncomplete
 from shared.contracts.canonical import canonical, digest_of
 from shared.procedure.format import Document, Procedure
@@ -15,7 +15,7 @@ from shared.texts.texts import RenderedProblem
 
 
 def documents_to_upload(procedure: Procedure) -> list[Document]:
-    return [document for document in procedure.documents if document.code != APPLICATION_FORM]
+    return [document for document in procedure.documents if document.code != APPLICATION_FORM_DOCUMENT_CODE]
 
 
 class PendingSubmission(BaseModel):
@@ -48,7 +48,7 @@ class DraftContent(BaseModel):
     handed_in: PendingSubmission | None = None
     refused: dict[Language, RenderedProblem] | None = None
 
-    def digest(self, part: str | None = None) -> str:
+    def compute_content_digest(self, part: str | None = None) -> str:
         """Return the digest of one section, or of all the content that will be filed."""
         data = self.model_dump(mode="json", exclude={"handed_in", "refused"})
         return digest_of(canonical({"said": data[part] if part else data}))
@@ -64,7 +64,7 @@ class DraftContent(BaseModel):
         documents = {code: digest for code, digest in self.documents.items() if code in accepted_codes}
         return self.model_copy(update={"documents": documents})
 
-    def missing_parts(self, procedure: Procedure) -> dict[str, list[str]]:
+    def find_incomplete_sections(self, procedure: Procedure) -> dict[str, list[str]]:
         """Return the incomplete sections. The entry for `documents` lists the codes of the missing documents."""
         required = [document.code for document in documents_to_upload(procedure) if document.required]
         if self.representative:
@@ -75,12 +75,16 @@ class DraftContent(BaseModel):
         empty: dict[str, list[str]] = {name: [] for name in ("applicant", "project") if getattr(self, name) is None}
         return empty | ({"documents": absent} if absent else {})
 
-    def as_command(self, procedure: Procedure, code: str, number: str, at: datetime) -> RegisterApplication:
+    def to_registration_command(
+        self, procedure: Procedure, code: str, number: str, at: datetime
+    ) -> RegisterApplication:
         """Convert the content to a registration command. Raise DraftIncomplete if a required section is missing."""
-        if self.applicant is None or self.project is None or self.missing_parts(procedure):
+        if self.applicant is None or self.project is None or self.find_incomplete_sections(procedure):
             raise DraftIncomplete
         documents = [{"code": code, "digest": digest} for code, digest in self.documents.items()]
-        rendered_form = [{"code": d.code, "sheets": 1} for d in procedure.documents if d.code == APPLICATION_FORM]
+        rendered_form = [
+            {"code": d.code, "sheets": 1} for d in procedure.documents if d.code == APPLICATION_FORM_DOCUMENT_CODE
+        ]
         applicant_fields = {name: value for name, value in self.applicant.items() if name not in ("unit", "household")}
         return RegisterApplication.model_validate(
             {

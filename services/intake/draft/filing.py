@@ -17,25 +17,25 @@ from services.intake.application.domain import Application, SignedApplication
 from services.intake.application.registering import complete_registration, prepare_registration
 from services.intake.draft.commands import FileApplication
 from services.intake.draft.content import PendingSubmission
-from services.intake.draft.handlers import Draft, load_editable_draft, load_own_draft, save_draft
+from services.intake.draft.handlers import LoadedDraftApplication, load_editable_draft, load_own_draft, save_draft
 from services.intake.draft.scan_cleanup import delete_orphaned_scans
 from shared.contracts.canonical import canonical
-from shared.documents.codes import derive_document_code
-from shared.documents.issuing import DocumentIssuer, document_location
+from shared.documents.codes import derive_document_lookup_code
+from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.eds.command_signer import CommandSigner
 from shared.eds.evidence import MAX_OCSP_WAIT
 from shared.eds.notary import SignatureVerifier
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.refusal import NotFound, Refused
 from shared.texts.languages import LANGUAGES
-from shared.texts.texts import problem_text
+from shared.texts.texts import render_problem_text
 from shared.web.commands import ActorContext
 
 RETRY_INTERVAL_SECONDS = 20
-MIN_TRANSIENT_STATUS = 500
+MIN_TRANSIENT_HTTP_STATUS = 500
 """A refusal with this HTTP status or a higher one is a transient error, not a verdict on the application."""
 
 
@@ -51,10 +51,10 @@ async def file_application(
     if existing and existing.person == acting.account:
         return str(draft)
     current_draft = await load_editable_draft(work, acting, draft, expected_digest=command.digest)
-    return await _register(work, current_draft, command.consent, command.signature, at, press)
+    return await _register_signed_draft(work, current_draft, command.consent, command.signature, at, press)
 
 
-async def submit_pending(
+async def store_pending_submission(
     work: UnitOfWork, acting: ActorContext, draft: UUID, command: FileApplication, at: datetime, press: DocumentIssuer
 ) -> str:
     """Store a signed draft as submitted at `at`, because the certification authority did not respond.
@@ -64,33 +64,33 @@ async def submit_pending(
     if (await load_own_draft(work, acting.account, draft)).content.handed_in:
         return str(draft)
     current_draft = await load_editable_draft(work, acting, draft, expected_digest=command.digest)
-    case, _ = await prepare_registration(work, press.pen.secret, current_draft.as_command(at), None, draft)
-    form = await press.render(
-        work, documents.build_application_form(case, press.specimens), document_location("application", draft)
+    case, _ = await prepare_registration(work, press.pen.secret, current_draft.to_registration_command(at), None, draft)
+    form = await press.render_document(
+        work, documents.build_application_form(case, press.specimens), build_document_location("application", draft)
     )
     pending = PendingSubmission(at=at, signature=command.signature or "", edition=case.digest, paper=form)
     return await save_draft(work, current_draft, handed_in=pending)
 
 
-async def run_filing_loop(node: Node, secret: bytes, notary: SignatureVerifier) -> None:
+async def run_submission_retry_loop(node: ServiceNode, secret: bytes, notary: SignatureVerifier) -> None:
     """Run the background loop that retries pending submissions and deletes expired drafts and their scans."""
     press = DocumentIssuer(CommandSigner(notary, secret), isinstance(node.clock, DemonstrationClock))
     while True:
         await retry_pending_submissions(node, press)
-        await draft_store.delete_expired(node.store.pool)
+        await draft_store.delete_expired_drafts(node.store.pool)
         await delete_orphaned_scans(node)
         await asyncio.sleep(RETRY_INTERVAL_SECONDS)
 
 
-async def retry_pending_submissions(node: Node, press: DocumentIssuer) -> None:
+async def retry_pending_submissions(node: ServiceNode, press: DocumentIssuer) -> None:
     """Try again to register each submitted draft. Return refused drafts to their applicants, with the reason."""
-    for draft, account in await draft_store.list_submitted(node.store.pool):
+    for draft, account in await draft_store.list_submitted_drafts(node.store.pool):
         try:
             await node.execute(partial(_retry_submission, draft=draft, account=account, press=press), SYSTEM_ACTOR)
         except Refused as refused:
             with suppress(NotFound):  # another worker filed it, or its owner was erased
                 await node.execute(
-                    partial(_return_to_applicant, draft=draft, account=account, refused=refused), SYSTEM_ACTOR
+                    partial(_return_draft_to_applicant, draft=draft, account=account, refused=refused), SYSTEM_ACTOR
                 )
 
 
@@ -99,37 +99,47 @@ async def _retry_submission(work: UnitOfWork, draft: UUID, account: UUID, press:
     if (pending := current_draft.content.handed_in) is None:
         return ""
     applicant_press = replace(press, pen=replace(press.pen, holder=current_draft.account.holder))
-    return await _register(work, current_draft, True, pending.signature, pending.at, applicant_press)
+    return await _register_signed_draft(work, current_draft, True, pending.signature, pending.at, applicant_press)
 
 
-async def _return_to_applicant(work: UnitOfWork, draft: UUID, account: UUID, refused: Refused) -> str:
+async def _return_draft_to_applicant(work: UnitOfWork, draft: UUID, account: UUID, refused: Refused) -> str:
     """Return a submitted draft to the applicant with the refusal, unless the error is transient and retries remain."""
     current_draft = await load_own_draft(work, account, draft)
     pending = current_draft.content.handed_in
-    if pending and (refused.status < MIN_TRANSIENT_STATUS or work.now > pending.at + MAX_OCSP_WAIT):
-        messages = {language: problem_text(refused.code(), language, refused.params) for language in LANGUAGES}
+    if pending and (refused.status < MIN_TRANSIENT_HTTP_STATUS or work.now > pending.at + MAX_OCSP_WAIT):
+        messages = {language: render_problem_text(refused.code(), language, refused.params) for language in LANGUAGES}
         await save_draft(work, current_draft, handed_in=None, refused=messages)
     return ""
 
 
-async def preview_application_form(work: UnitOfWork, secret: bytes, draft: Draft, specimen: bool) -> PdfDocument:
+async def preview_application_form(
+    work: UnitOfWork, secret: bytes, draft: LoadedDraftApplication, specimen: bool
+) -> PdfDocument:
     """Return the application form as it would be signed now. Raise DraftIncomplete or a registration refusal."""
-    command = draft.as_command(work.now)
+    command = draft.to_registration_command(work.now)
     case, _ = await prepare_registration(work, secret, command, None, draft.id)
     return replace(
         documents.build_application_form(case, specimen),
-        code=derive_document_code(secret, document_location("application", draft.id)),
+        code=derive_document_lookup_code(secret, build_document_location("application", draft.id)),
     )
 
 
-async def _register(
-    work: UnitOfWork, draft: Draft, consent: bool, signature: str | None, at: datetime, press: DocumentIssuer
+async def _register_signed_draft(
+    work: UnitOfWork,
+    draft: LoadedDraftApplication,
+    consent: bool,
+    signature: str | None,
+    at: datetime,
+    press: DocumentIssuer,
 ) -> str:
-    command, pending = draft.as_command(at).model_copy(update={"consent": consent}), draft.content.handed_in
+    command, pending = (
+        draft.to_registration_command(at).model_copy(update={"consent": consent}),
+        draft.content.handed_in,
+    )
     signed_edition = draft.published if pending and pending.edition else None
     case, registration = await prepare_registration(work, press.pen.secret, command, None, draft.id, signed_edition)
     form = pending.paper if pending and pending.paper else documents.build_application_form(case, press.specimens)
-    stored_form = await press.store(work, case.person, form, document_location("application", draft.id))
+    stored_form = await press.store_document(work, case.person, form, build_document_location("application", draft.id))
     text = canonical(
         {
             "application": case.subject,
@@ -139,6 +149,6 @@ async def _register(
             "documents": draft.content.documents,
         }
     )
-    await press.pen.sign(work, signature, case.person, text, received_at=at)
+    await press.pen.verify_and_store_signature(work, signature, case.person, text, received_at=at)
     signed = SignedApplication(text=text, file=stored_form.digest)
     return await complete_registration(work, press.pen.secret, command, case, registration, signed)

@@ -8,7 +8,7 @@ from services.intake.account import accounts, draft_store
 from services.intake.account.domain import Account
 from services.intake.application import counter, household, submission
 from services.intake.application.commands import RegisterApplication
-from services.intake.application.project import check_form
+from services.intake.application.project import check_form_answers
 from services.intake.application.refusals import ApplicantNotEligible, ChannelNotOffered
 from services.intake.application.representatives import validate_representative
 from services.intake.application.uploads import store_scan
@@ -27,11 +27,11 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.procedure.act import Edition
 from shared.procedure.editions import PublishedEdition
-from shared.refusal import NotFound, Refused, raise_together
+from shared.refusal import NotFound, Refused, raise_combined_refusals
 from shared.web.commands import ActorContext
 
 
-class Draft(NamedTuple):
+class LoadedDraftApplication(NamedTuple):
     """A draft application with its owner's account and its edition.
 
     `published` is the edition in force now, or the one signed if the draft was submitted. `saved` is the system time of
@@ -48,12 +48,14 @@ class Draft(NamedTuple):
     def edition(self) -> Edition:
         return self.published.edition
 
-    def as_command(self, at: datetime) -> RegisterApplication:
+    def to_registration_command(self, at: datetime) -> RegisterApplication:
         """Return the registration command for this draft, as received at `at`.
 
         Raise DraftIncomplete if parts are missing.
         """
-        return self.content.as_command(self.edition.procedure, self.edition.code, self.account.number.text or "", at)
+        return self.content.to_registration_command(
+            self.edition.procedure, self.edition.code, self.account.number.text or "", at
+        )
 
 
 async def start_draft(work: UnitOfWork, acting: ActorContext, command: BeginApplication) -> str:
@@ -61,40 +63,44 @@ async def start_draft(work: UnitOfWork, acting: ActorContext, command: BeginAppl
 
     Raise UnknownProcedure, NotInForce or ChannelNotOffered.
     """
-    account = await accounts.load_by_id(work, acting.account)
+    account = await accounts.load_account_by_id(work, acting.account)
     procedure = (await load_edition_in_force(work.store, command.procedure, work.now)).edition.procedure
     if submission.PORTAL_CHANNEL not in procedure.channels:
         raise ChannelNotOffered(channel=submission.PORTAL_CHANNEL, offered=procedure.channels)
     await work.load_person_keys([account.account])
     empty = DraftContent().model_dump_json().encode()
-    return str(await draft_store.get_or_create(work.store.pool, work.keys, account.account, command.procedure, empty))
+    return str(
+        await draft_store.get_or_create_draft(work.store.pool, work.keys, account.account, command.procedure, empty)
+    )
 
 
-async def load_own_draft(work: UnitOfWork, account: UUID, draft: UUID) -> Draft:
+async def load_own_draft(work: UnitOfWork, account: UUID, draft: UUID) -> LoadedDraftApplication:
     """Load one of the account's drafts.
 
     Raise NotFound if it does not exist, belongs to another account or was filed.
     """
-    owner = await accounts.load_by_id(work, account)
+    owner = await accounts.load_account_by_id(work, account)
     await work.load_person_keys([account])
-    stored = await draft_store.find(work.store.pool, work.keys, draft)
+    stored = await draft_store.find_draft(work.store.pool, work.keys, draft)
     if stored is None or stored.account != account or stored.content is None:
         raise NotFound
     return await _build_draft(work, owner, stored, stored.content)
 
 
-async def list_own_drafts(work: UnitOfWork, account: UUID) -> list[Draft]:
+async def list_own_drafts(work: UnitOfWork, account: UUID) -> list[LoadedDraftApplication]:
     """Return the account's drafts, most recently changed first."""
     await work.load_person_keys([account])
-    stored_drafts = await draft_store.list_for_account(work.store.pool, work.keys, account)
+    stored_drafts = await draft_store.list_account_drafts(work.store.pool, work.keys, account)
     return [
-        await _build_draft(work, await accounts.load_by_id(work, account), k, k.content)
+        await _build_draft(work, await accounts.load_account_by_id(work, account), k, k.content)
         for k in stored_drafts
         if k.content
     ]
 
 
-async def _build_draft(work: UnitOfWork, owner: Account, stored: draft_store.StoredDraft, content: bytes) -> Draft:
+async def _build_draft(
+    work: UnitOfWork, owner: Account, stored: draft_store.StoredDraft, content: bytes
+) -> LoadedDraftApplication:
     """Combine a stored draft with its edition.
 
     This works after the act has ended too, so the draft can still be discarded.
@@ -102,7 +108,7 @@ async def _build_draft(work: UnitOfWork, owner: Account, stored: draft_store.Sto
     editions, parsed = await load_editions(work.store, stored.procedure), DraftContent.model_validate_json(content)
     signed = [candidate for candidate in editions if parsed.handed_in and candidate.digest == parsed.handed_in.edition]
     published, _ = select_current_edition(signed or editions, work.now)
-    return Draft(
+    return LoadedDraftApplication(
         stored.id, owner, published, parsed.without_obsolete_documents(published.edition.procedure), stored.saved
     )
 
@@ -111,17 +117,17 @@ async def set_applicant_details(work: UnitOfWork, acting: ActorContext, draft: U
     current = await load_editable_draft(work, acting, draft, "applicant", command.digest)
     procedure, errors = current.edition.procedure, list[Refused]()
     if command.kind not in procedure.applicants:
-        errors.append(ApplicantNotEligible(kind=command.kind, allowed=procedure.applicants).for_field("/kind"))
-    errors += counter.check_settlement(command.unit, current.edition)
+        errors.append(ApplicantNotEligible(kind=command.kind, allowed=procedure.applicants).attach_to_field("/kind"))
+    errors += counter.check_applicant_settlement(command.unit, current.edition)
     errors += household.check_household(command.household, current.account.number.text or "", procedure)
-    raise_together(errors)
+    raise_combined_refusals(errors)
     return await save_draft(work, current, applicant=command.model_dump(mode="json", exclude={"digest"}))
 
 
-async def set_project(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveProject) -> str:
+async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveProject) -> str:
     """Save the answers to the procedure's form. Raise FormNotMet if they do not fit the form."""
     current = await load_editable_draft(work, acting, draft, "project", command.digest)
-    raise_together(check_form(current.edition.procedure, command.project))
+    raise_combined_refusals(check_form_answers(current.edition.procedure, command.project))
     return await save_draft(work, current, project=command.project)
 
 
@@ -129,9 +135,9 @@ async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, 
     """Attach and remove the draft's documents. Raise UnknownDocuments or DocumentsNotUploaded."""
     current = await load_editable_draft(work, acting, draft)
     attached = {document.code: document.digest for document in command.documents}
-    raise_together(submission.check_unknown_documents([*attached, *command.removed], current.edition))
+    raise_combined_refusals(submission.check_unknown_documents([*attached, *command.removed], current.edition))
     stored_scans = await documents.find_stored_documents(work.store.pool, acting.account, [*attached.values()])
-    raise_together(submission.check_scans_uploaded(attached, stored_scans, current.edition))
+    raise_combined_refusals(submission.check_scans_uploaded(attached, stored_scans, current.edition))
     remaining = {code: digest for code, digest in current.content.documents.items() if code not in command.removed}
     return await save_draft(work, current, documents=remaining | attached)
 
@@ -140,7 +146,7 @@ async def set_representative(work: UnitOfWork, acting: ActorContext, draft: UUID
     """Set or remove the draft's representative. Raise RepresentsThemselves or PowerOfAttorneyEnded."""
     current = await load_editable_draft(work, acting, draft, "representative", command.digest)
     validate_representative(
-        command.representative, current.account.number.text, current.edition.provider_calendar.local_date(work.now)
+        command.representative, current.account.number.text, current.edition.provider_calendar.to_local_date(work.now)
     )
     representative = command.representative
     return await save_draft(work, current, representative=representative and representative.model_dump(mode="json"))
@@ -150,19 +156,19 @@ async def store_draft_scan(work: UnitOfWork, acting: ActorContext, draft: UUID, 
     """Store a scan uploaded for a draft and return its digest."""
     await load_editable_draft(work, acting, draft)
     digest = await store_scan(work, acting.account, content)
-    await draft_store.track_scan(work.store.pool, acting.account, digest)
+    await draft_store.mark_scan_for_cleanup(work.store.pool, acting.account, digest)
     return digest
 
 
-async def discard(work: UnitOfWork, acting: ActorContext, draft: UUID, _: DiscardDraft) -> str:
+async def discard_draft(work: UnitOfWork, acting: ActorContext, draft: UUID, _: DiscardDraft) -> str:
     await load_editable_draft(work, acting, draft)
-    await draft_store.discard(work.store.pool, draft, acting.account)
+    await draft_store.delete_draft(work.store.pool, draft, acting.account)
     return str(draft)
 
 
 async def load_editable_draft(
     work: UnitOfWork, acting: ActorContext, draft: UUID, part: str | None = None, expected_digest: str | None = None
-) -> Draft:
+) -> LoadedDraftApplication:
     """Load a draft for editing. Raise DraftHandedIn if it was already submitted.
 
     Raise DraftChanged if `expected_digest` differs from the digest of the section `part`, or of the whole draft if no
@@ -171,16 +177,16 @@ async def load_editable_draft(
     current = await load_own_draft(work, acting.account, draft)
     if current.content.handed_in:
         raise DraftHandedIn
-    if expected_digest and expected_digest != current.content.digest(part):
+    if expected_digest and expected_digest != current.content.compute_content_digest(part):
         raise DraftChanged
     return current
 
 
-async def save_draft(work: UnitOfWork, draft: Draft, **parts: Any) -> str:
+async def save_draft(work: UnitOfWork, draft: LoadedDraftApplication, **parts: Any) -> str:
     """Save the draft with these sections replaced, and clear the reason of any earlier refusal."""
     content = draft.content.model_copy(update={"refused": None, **parts})
     text, is_pending = content.model_dump_json().encode(), content.handed_in is not None
-    await draft_store.save(
+    await draft_store.update_draft(
         work.store.pool,
         work.keys,
         draft.id,

@@ -9,10 +9,10 @@ from uuid import UUID
 
 from services.intake.account import accounts, draft_store
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 
-SCAN_CHECK_INTERVAL = timedelta(days=1)
-CLAIM_DUE_SCANS_SQL = """update draft_scans set seen = now() where (account, digest) in (
+ORPHANED_SCAN_CHECK_INTERVAL = timedelta(days=1)
+CLAIM_SCANS_FOR_CLEANUP_CHECK_SQL = """update draft_scans set seen = now() where (account, digest) in (
     select account, digest from draft_scans where seen < now() - $1::interval limit 100 for update skip locked
   ) returning account, digest, seen"""
 SCAN_IS_REFERENCED_SQL = "select exists(select from events where subject = any($1::text[]) and strpos(data, $2) > 0)"
@@ -23,31 +23,33 @@ DELETE_SCAN_SQL = (
 """Deletes a scan, unless it was uploaded again during the check."""
 
 
-async def delete_orphaned_scans(node: Node) -> None:
-    for account, digest, checked_at in await node.store.pool.fetch(CLAIM_DUE_SCANS_SQL, SCAN_CHECK_INTERVAL):
+async def delete_orphaned_scans(node: ServiceNode) -> None:
+    for account, digest, checked_at in await node.store.pool.fetch(
+        CLAIM_SCANS_FOR_CLEANUP_CHECK_SQL, ORPHANED_SCAN_CHECK_INTERVAL
+    ):
         # Check drafts first, in a separate read: a draft that is filed meanwhile is then found among the applications.
-        if await _is_in_a_draft(await node.begin_work(), account, digest):
+        if await _is_scan_used_by_draft(await node.begin_unit_of_work(), account, digest):
             continue
-        if await _is_filed(await node.begin_work(), account, digest):
-            await draft_store.untrack_scan(node.store.pool, account, digest)
+        if await _is_scan_used_by_application(await node.begin_unit_of_work(), account, digest):
+            await draft_store.exempt_scan_from_cleanup(node.store.pool, account, digest)
         else:
             await node.store.pool.execute(DELETE_SCAN_SQL, account, digest, checked_at)
 
 
-async def _is_in_a_draft(work: UnitOfWork, account: UUID, digest: str) -> bool:
+async def _is_scan_used_by_draft(work: UnitOfWork, account: UUID, digest: str) -> bool:
     """Return whether any of the account's stored drafts contains the scan.
 
     This checks the raw content, because a document that today's edition omits may be required again by a later edition.
     """
     await work.load_person_keys([account])
-    stored_drafts = await draft_store.list_for_account(work.store.pool, work.keys, account)
+    stored_drafts = await draft_store.list_account_drafts(work.store.pool, work.keys, account)
     return any(draft.content is None or digest.encode() in draft.content for draft in stored_drafts)
 
 
-async def _is_filed(work: UnitOfWork, account: UUID, digest: str) -> bool:
+async def _is_scan_used_by_application(work: UnitOfWork, account: UUID, digest: str) -> bool:
     """Return whether any of the account's applications uses the scan.
 
     Identical files are stored once, even if the same file was also uploaded at the counter.
     """
-    applications = (await accounts.load_by_current_or_former_id(work, account)).applications
+    applications = (await accounts.load_account_by_current_or_former_id(work, account)).applications
     return bool(await work.store.pool.fetchval(SCAN_IS_REFERENCED_SQL, [*map(str, applications)], digest))

@@ -6,20 +6,20 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.intake.application.available_commands import POWER_OF_ATTORNEY, settlement_titles
+from services.intake.application.available_commands import POWER_OF_ATTORNEY_DOCUMENT_CODE, get_settlement_names
 from services.intake.draft.content import documents_to_upload
-from services.intake.draft.handlers import Draft
+from services.intake.draft.handlers import LoadedDraftApplication
 from shared.kernel.store.documents import StoredDocument
 from shared.procedure.act import Edition
 from shared.procedure.calls import Call, local_time_to_instant
-from shared.procedure.display_names import form_field_title, get_display_names
-from shared.texts.commands import choice_titles, command_text, field_texts
+from shared.procedure.display_names import get_display_names, get_form_field_title
+from shared.texts.commands import get_choice_titles, get_command_field_texts, get_command_text
 from shared.texts.languages import Language
 from shared.web.available_commands.schemas import Blocked, Said
 
-SectionState = Literal["done", "asked", "if-any"]
+DraftSectionState = Literal["done", "asked", "if-any"]
 APPLICANT_FIELDS = ("kind", "name", "phone", "email", "language", "unit", "household")
-COMMAND_BY_SECTION = {
+COMMAND_BY_DRAFT_SECTION = {
     "applicant": "give-own-data",
     "project": "give-project",
     "documents": "give-documents",
@@ -56,7 +56,7 @@ class PartShown(BaseModel):
 
     command: str = Field(examples=["give-project"])
     title: str = Field(examples=["Project"])
-    state: SectionState
+    state: DraftSectionState
     says: list[Said]
 
 
@@ -71,7 +71,7 @@ class DraftShown(DraftLine):
     closes: AwareDatetime | None = Field(description="When the open call closes")
 
 
-def build_draft_summary(draft: Draft, language: Language) -> DraftLine:
+def build_draft_summary(draft: LoadedDraftApplication, language: Language) -> DraftLine:
     content, edition = draft.content, draft.edition
     return DraftLine(
         id=draft.id,
@@ -84,16 +84,19 @@ def build_draft_summary(draft: Draft, language: Language) -> DraftLine:
 
 
 def build_draft_response(
-    draft: Draft, scans: dict[str, StoredDocument], call: tuple[Call | None, Call | None], language: Language
+    draft: LoadedDraftApplication,
+    scans: dict[str, StoredDocument],
+    call: tuple[Call | None, Call | None],
+    language: Language,
 ) -> DraftShown:
     """Build the full response for a draft. `scans` is keyed by digest. `call` is the open call and the next call."""
     content, edition = draft.content, draft.edition
-    missing, zone = content.missing_parts(edition.procedure), edition.act.zone
+    missing, zone = content.find_incomplete_sections(edition.procedure), edition.act.zone
     open_call, next_call = call
     return DraftShown(
         **build_draft_summary(draft, language).model_dump(),
-        digest=content.digest(),
-        parts=_build_sections(draft, missing, language),
+        digest=content.compute_content_digest(),
+        parts=_build_draft_sections(draft, missing, language),
         documents=_build_documents(draft, missing.get("documents", ()), scans, language),
         complete=not missing,
         opens=local_time_to_instant(next_call.opens, zone) if next_call and not open_call else None,
@@ -101,30 +104,35 @@ def build_draft_response(
     )
 
 
-def _build_sections(draft: Draft, missing: dict[str, list[str]], language: Language) -> list[PartShown]:
-    content, state = draft.content, {part: "asked" if part in missing else "done" for part in COMMAND_BY_SECTION}
+def _build_draft_sections(
+    draft: LoadedDraftApplication, missing: dict[str, list[str]], language: Language
+) -> list[PartShown]:
+    content, state = draft.content, {part: "asked" if part in missing else "done" for part in COMMAND_BY_DRAFT_SECTION}
     answers = {
-        "applicant": _applicant_answers(draft.edition, content.applicant, language),
-        "project": _project_answers(draft.edition, content.project, language),
+        "applicant": _format_applicant_answers(draft.edition, content.applicant, language),
+        "project": _format_application_form_answers(draft.edition, content.project, language),
         "documents": [],
-        "representative": _representative_answers(content.representative, language),
+        "representative": _format_representative_answers(content.representative, language),
     }
     if not content.representative:
         state["representative"] = "if-any"
     return [
-        PartShown(command=command, title=command_text(command, language).title, state=state[part], says=answers[part])
-        for part, command in COMMAND_BY_SECTION.items()
-        if part != "representative" or any(item.code == POWER_OF_ATTORNEY for item in draft.edition.procedure.documents)
+        PartShown(
+            command=command, title=get_command_text(command, language).title, state=state[part], says=answers[part]
+        )
+        for part, command in COMMAND_BY_DRAFT_SECTION.items()
+        if part != "representative"
+        or any(item.code == POWER_OF_ATTORNEY_DOCUMENT_CODE for item in draft.edition.procedure.documents)
     ]
 
 
-def _applicant_answers(edition: Edition, answers: dict[str, Any] | None, language: Language) -> list[Said]:
+def _format_applicant_answers(edition: Edition, answers: dict[str, Any] | None, language: Language) -> list[Said]:
     if answers is None:
         return []
     display_values = answers | {
-        name: choice_titles([answers[name]], language)[answers[name]] for name in ("kind", "language")
+        name: get_choice_titles([answers[name]], language)[answers[name]] for name in ("kind", "language")
     }
-    display_values["unit"] = settlement_titles(edition, language).get(answers["unit"])
+    display_values["unit"] = get_settlement_names(edition, language).get(answers["unit"])
     display_values["household"] = ", ".join(item["name"] for item in answers["household"])
     return [
         Said(title=_field_title("give-own-data", name, language), value=display_values[name], format=None)
@@ -133,10 +141,12 @@ def _applicant_answers(edition: Edition, answers: dict[str, Any] | None, languag
     ]
 
 
-def _project_answers(edition: Edition, answers: dict[str, str] | None, language: Language) -> list[Said]:
+def _format_application_form_answers(
+    edition: Edition, answers: dict[str, str] | None, language: Language
+) -> list[Said]:
     return [
         Said(
-            title=getattr(form_field_title(edition, name), language),
+            title=getattr(get_form_field_title(edition, name), language),
             value=text,
             format="money" if name == "amount" else None,
         )
@@ -145,7 +155,7 @@ def _project_answers(edition: Edition, answers: dict[str, str] | None, language:
     ]
 
 
-def _representative_answers(answers: dict[str, Any] | None, language: Language) -> list[Said]:
+def _format_representative_answers(answers: dict[str, Any] | None, language: Language) -> list[Said]:
     display_values = (
         {"representative": answers["name"], "number": answers["number"], "until": answers["until"]} if answers else {}
     )
@@ -157,11 +167,11 @@ def _representative_answers(answers: dict[str, Any] | None, language: Language) 
 
 
 def _field_title(command: str, field: str, language: Language) -> str:
-    return str(field_texts(command, field, language)["title"])
+    return str(get_command_field_texts(command, field, language)["title"])
 
 
 def _build_documents(
-    draft: Draft, missing_codes: Iterable[str], scans: dict[str, StoredDocument], language: Language
+    draft: LoadedDraftApplication, missing_codes: Iterable[str], scans: dict[str, StoredDocument], language: Language
 ) -> list[ScanShown]:
     titles, attached = get_display_names(draft.edition).documents, draft.content.documents
     accepted = documents_to_upload(draft.edition.procedure)

@@ -4,8 +4,8 @@ from typing import Any
 
 from pydantic_core import from_json
 
-from shared.calendar.calendar import calendar_release
-from shared.calendar.rules import CalendarRules, get_rules
+from shared.calendar.calendar import get_calendar_data_version
+from shared.calendar.rules import CalendarRules, get_calendar_rules
 from shared.contracts.intake import CalendarPublished
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -17,22 +17,22 @@ async def publish_calendar(work: UnitOfWork, name: str) -> str:
     """
     rows = sorted(await work.load_events(name), key=lambda row: row.version)
     history = [work.parse_event(CalendarPublished, row) for row in rows]
-    last, current = (history[-1] if history else None), get_rules(name)
-    if last is None or last.release != calendar_release(name):
+    last, current = (history[-1] if history else None), get_calendar_rules(name)
+    if last is None or last.release != get_calendar_data_version(name):
         previous = from_json(last.rules) if last else {}
         event = CalendarPublished(
             happened_at=work.now,
-            release=calendar_release(name),
+            release=get_calendar_data_version(name),
             replaces=last and last.release,
-            confirmed=_newly_confirmed_years(current, previous),
-            corrected=_newly_corrected_days(current, previous),
+            confirmed=_find_newly_confirmed_calendar_years(current, previous),
+            corrected=_find_newly_corrected_calendar_days(current, previous),
             rules=current.model_dump_json(by_alias=True),
         )
         work.record(name, event)
     return name
 
 
-def _newly_confirmed_years(current: CalendarRules, previous: dict[str, Any]) -> dict[str, str]:
+def _find_newly_confirmed_calendar_years(current: CalendarRules, previous: dict[str, Any]) -> dict[str, str]:
     """Return the source of each year whose confirmation is new, extended or from another source since the last
     release.
     """
@@ -40,7 +40,7 @@ def _newly_confirmed_years(current: CalendarRules, previous: dict[str, Any]) -> 
     return {str(y): s.source for y, s in current.confirmed.items() if before.get(str(y)) != (str(s.until), s.source)}
 
 
-def _newly_corrected_days(current: CalendarRules, previous: dict[str, Any]) -> dict[str, str]:
+def _find_newly_corrected_calendar_days(current: CalendarRules, previous: dict[str, Any]) -> dict[str, str]:
     """Return the source of each day that was corrected since the last release."""
     before = [(c["day"], c["working"]) for c in previous.get("corrections", [])]
     return {str(c.day): c.source for c in current.corrections if (str(c.day), c.working) not in before}

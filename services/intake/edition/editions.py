@@ -24,9 +24,9 @@ async def publish_edition(work: UnitOfWork, published: PublishedEdition) -> str:
     return published.digest
 
 
-async def publish_as_latest(work: UnitOfWork, published: PublishedEdition) -> None:
+async def publish_edition_as_latest(work: UnitOfWork, published: PublishedEdition) -> None:
     """Publish an edition as the latest one, even if it was published before and then replaced."""
-    await work.prepare_to_record(published.digest)
+    await work.prepare_to_record_events(published.digest)
     event = EditionPublished(happened_at=work.now, procedure=published.edition.code, edition=published.text)
     work.record(published.digest, event)
 
@@ -46,12 +46,12 @@ async def load_edition_in_force(store: EventStore, procedure: str, at: datetime)
     editions = await load_editions(store, procedure)
     if not editions:
         raise UnknownProcedure
-    editions = _exclude_ended(editions, local_day(editions[-1], at))
-    candidates = [p for p in editions if p.edition.act.in_force.includes(local_day(p, at))]
+    editions = _exclude_ended_editions(editions, get_date_in_act_time_zone(editions[-1], at))
+    candidates = [p for p in editions if p.edition.act.in_force.includes_day(get_date_in_act_time_zone(p, at))]
     if not candidates:
         raise NotInForce(
             procedure=get_display_names(editions[-1].edition).short,
-            day=local_day(editions[-1], at),
+            day=get_date_in_act_time_zone(editions[-1], at),
             in_force=sorted({_format_validity_period(p) for p in editions}),
         )
     return candidates[-1]
@@ -74,13 +74,14 @@ def select_current_edition(
 
     The day defaults to today.
     """
-    day = on or local_day(editions[-1], now)
+    day = on or get_date_in_act_time_zone(editions[-1], now)
     return next(
-        (p for p in reversed(_exclude_ended(editions, day)) if p.edition.act.in_force.includes(day)), editions[-1]
+        (p for p in reversed(_exclude_ended_editions(editions, day)) if p.edition.act.in_force.includes_day(day)),
+        editions[-1],
     ), day
 
 
-def _exclude_ended(editions: list[PublishedEdition], day: date) -> list[PublishedEdition]:
+def _exclude_ended_editions(editions: list[PublishedEdition], day: date) -> list[PublishedEdition]:
     """Return the editions that no later edition has ended by this day.
 
     An act is first published without an end date. A later edition adds the date, which also ends the earlier editions.
@@ -89,11 +90,11 @@ def _exclude_ended(editions: list[PublishedEdition], day: date) -> list[Publishe
     return [
         p
         for i, p in enumerate(editions)
-        if not any(_has_ended_earlier_edition(later, acts[i], day) for later in acts[i + 1 :])
+        if not any(_is_ended_by_later_edition(later, acts[i], day) for later in acts[i + 1 :])
     ]
 
 
-def _has_ended_earlier_edition(later: Act, earlier: Act, day: date) -> bool:
+def _is_ended_by_later_edition(later: Act, earlier: Act, day: date) -> bool:
     """Return whether the later edition's end date has ended the earlier edition by this day.
 
     A temporary amendment ends only itself. A repeal ends every edition that began before it.
@@ -102,7 +103,7 @@ def _has_ended_earlier_edition(later: Act, earlier: Act, day: date) -> bool:
     return until is not None and since < until <= day and (bool(later.repealed_by) or since == later.in_force.since)
 
 
-def local_day(published: PublishedEdition, at: datetime) -> date:
+def get_date_in_act_time_zone(published: PublishedEdition, at: datetime) -> date:
     """Return the date of this instant in the act's time zone."""
     return at.astimezone(ZoneInfo(published.edition.act.zone)).date()
 

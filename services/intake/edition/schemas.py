@@ -13,7 +13,7 @@ from shared.procedure.display_names import (
     format_action_time_limits,
     format_time_limit,
     get_display_names,
-    participant_title,
+    get_participant_title,
 )
 from shared.procedure.editions import PublishedEdition
 from shared.procedure.format import Action, Procedure
@@ -77,17 +77,20 @@ class ProcedureShown(ProcedureLine):
 
 
 def build_procedure_summary(published: PublishedEdition, day: date, now: datetime) -> ProcedureLine:
-    return ProcedureLine(**_summary_fields(published, day, now))
+    return ProcedureLine(**_build_procedure_summary_fields(published, day, now))
 
 
 def build_procedure_response(published: PublishedEdition, day: date, now: datetime) -> ProcedureShown:
     edition = published.edition
     return ProcedureShown(
-        **_summary_fields(published, day, now), **_detail_fields(edition), act=edition.act, procedure=edition.procedure
+        **_build_procedure_summary_fields(published, day, now),
+        **_build_procedure_detail_fields(edition),
+        act=edition.act,
+        procedure=edition.procedure,
     )
 
 
-def _summary_fields(published: PublishedEdition, day: date, now: datetime) -> dict[str, Any]:
+def _build_procedure_summary_fields(published: PublishedEdition, day: date, now: datetime) -> dict[str, Any]:
     act, procedure, words = published.edition.act, published.edition.procedure, get_display_names(published.edition)
     return {
         "code": published.edition.code,
@@ -99,35 +102,35 @@ def _summary_fields(published: PublishedEdition, day: date, now: datetime) -> di
         "total": format_time_limit(procedure.total.term) if procedure.total else None,
         "channels": procedure.channels,
         "interval": act.in_force,
-        "in_force": act.in_force.includes(day),
-        "calls": _open_and_future_calls(published.edition, now),
+        "in_force": act.in_force.includes_day(day),
+        "calls": _list_unclosed_application_calls(published.edition, now),
     }
 
 
-def _open_and_future_calls(edition: Edition, now: datetime) -> list[CallShown] | None:
+def _list_unclosed_application_calls(edition: Edition, now: datetime) -> list[CallShown] | None:
     if (calls := edition.procedure.calls) is None:
         return None
-    all_calls = (_build_call(call, edition.act.zone) for call in calls.announced)
+    all_calls = (_build_application_call_response(call, edition.act.zone) for call in calls.announced)
     return [call for call in all_calls if call.closes > now]
 
 
-def _build_call(call: Call, zone: str) -> CallShown:
+def _build_application_call_response(call: Call, zone: str) -> CallShown:
     return CallShown(
         code=call.code, opens=local_time_to_instant(call.opens, zone), closes=local_time_to_instant(call.closes, zone)
     )
 
 
-def _detail_fields(edition: Edition) -> dict[str, Any]:
+def _build_procedure_detail_fields(edition: Edition) -> dict[str, Any]:
     procedure, words = edition.procedure, get_display_names(edition)
     is_required = {d.code: d.required for d in procedure.documents}
     return {
         "documents": [{"code": c, "required": is_required[c], **w.model_dump()} for c, w in words.documents.items()],
         "fields": words.fields,
         "gives": [describe_benefit_option(benefit) for benefit in (procedure.gives.what if procedure.gives else ())],
-        "steps": [_build_action(edition, action) for action in procedure.actions],
+        "steps": [_build_procedure_action_response(edition, action) for action in procedure.actions],
     }
 
 
-def _build_action(edition: Edition, action: Action) -> Ahead:
-    actor = participant_title(edition, action.responsible_actor)
+def _build_procedure_action_response(edition: Edition, action: Action) -> Ahead:
+    actor = get_participant_title(edition, action.responsible_actor)
     return Ahead(title=action.title, who=actor, term=format_action_time_limits(action), paragraph=action.paragraph)

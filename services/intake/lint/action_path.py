@@ -6,7 +6,7 @@ from shared.procedure.format import Action, Moment, Procedure
 
 
 @dataclass(frozen=True)
-class ActionPath:
+class ProcedureDurationCalculator:
     """The actions that follow a starting moment, each timed from its own start. Calls for applications take no time.
 
     `durations` gives each action's time limit in one common unit. An action that is not in it takes no time.
@@ -20,41 +20,48 @@ class ActionPath:
     def sequential_duration(self) -> int:
         """Return the total duration if all actions on the path run one after another."""
         return sum(
-            count for code, count in self.durations.items() if self._end_offset(self._find_action(code)) is not None
+            count
+            for code, count in self.durations.items()
+            if self._compute_action_end_offset(self._find_action(code)) is not None
         )
 
     def critical_path_duration(self) -> int:
         """Return the duration until the last action ends, if parallel actions run at the same time."""
-        return max((self._end_offset(self._find_action(code)) or 0 for code in self.durations), default=0)
+        return max(
+            (self._compute_action_end_offset(self._find_action(code)) or 0 for code in self.durations), default=0
+        )
 
-    def with_duration(self, code: str, count: int) -> "ActionPath":
+    def copy_with_action_duration(self, code: str, count: int) -> "ProcedureDurationCalculator":
         """Return the same path with a different duration for one action."""
-        return ActionPath(self.procedure, self.since, self.durations | {code: count})
+        return ProcedureDurationCalculator(self.procedure, self.since, self.durations | {code: count})
 
     def _find_action(self, code: str) -> Action:
         return next(a for a in self.procedure.actions if a.code == code)
 
-    def _end_offset(self, action: Action) -> int | None:
+    def _compute_action_end_offset(self, action: Action) -> int | None:
         """Return the time from the path's start to the action's end, or None if the action is not on the path."""
         if action.code not in self._ends:
             self._ends[action.code] = 0  # a moment within the action itself adds nothing
-            start = self._start_offset(action)
+            start = self._compute_action_start_offset(action)
             self._ends[action.code] = None if start is None else start + self.durations.get(action.code, 0)
         return self._ends[action.code]
 
-    def _start_offset(self, action: Action) -> int | None:
-        if action.runs_from and self._is_path_start(action.runs_from):
+    def _compute_action_start_offset(self, action: Action) -> int | None:
+        if action.runs_from and self._is_overall_starting_point(action.runs_from):
             return 0
         predecessors = [self.procedure.steps[code][0] for code in _preceding_steps(action)]
         if not predecessors:
             return 0 if self.since.moment == "receipt" else None
-        return max((end for end in map(self._end_offset, predecessors) if end is not None), default=None)
+        return max((end for end in map(self._compute_action_end_offset, predecessors) if end is not None), default=None)
 
-    def _is_path_start(self, moment: Moment) -> bool:
-        return moment == self.since or _step_of_moment(moment) == _step_of_moment(self.since) is not None
+    def _is_overall_starting_point(self, moment: Moment) -> bool:
+        return (
+            moment == self.since
+            or _get_time_limit_start_step(moment) == _get_time_limit_start_step(self.since) is not None
+        )
 
 
-def _step_of_moment(moment: Moment | None) -> str | None:
+def _get_time_limit_start_step(moment: Moment | None) -> str | None:
     return (moment.first or moment.latest) if moment else None
 
 
@@ -63,7 +70,7 @@ def _preceding_steps(action: Action) -> list[str]:
     for.
     """
     if action.runs_from and action.runs_from.moment != "ready":
-        step = _step_of_moment(action.runs_from)
+        step = _get_time_limit_start_step(action.runs_from)
         return [step] if step else []
     own_steps = {s.code for s in action.steps}
     return [a.step for s in action.steps for a in s.after if a.step not in own_steps]

@@ -2,20 +2,20 @@
 
 from collections.abc import Iterator
 
-from services.intake.lint.finding import ProcedureText
+from services.intake.lint.finding import ProcedureLintInput
 from shared.procedure.calls import local_time_to_instant
-from shared.procedure.checks import Fault
-from shared.texts.sentences import translate
+from shared.procedure.checks import RegulationFault
+from shared.texts.sentences import translate_message
 
 
-def find_calls_closing_after_hours(text: ProcedureText) -> Iterator[Fault]:
+def find_application_calls_closing_late(text: ProcedureLintInput) -> Iterator[RegulationFault]:
     """Yield a fault for each call that closes after the end of a working day.
 
     For time limits, such a call counts as closing on the next working day.
     """
     calls, calendar = text.procedure.calls, text.edition.provider_calendar
     for i, call in enumerate(calls.announced if calls else ()):
-        spans = calendar.working_time(call.closes.date())
+        spans = calendar.get_working_intervals(call.closes.date())
         if spans and local_time_to_instant(call.closes, text.act.zone) >= spans[-1].end:
             message = "the call {call} closes after working hours, so time limits run from the next working day; close it earlier"
-            yield Fault(("calls", "announced", i, "closes"), translate(message, call=call.code))
+            yield RegulationFault(("calls", "announced", i, "closes"), translate_message(message, call=call.code))

@@ -6,11 +6,11 @@ from typing import Any
 
 from pydantic import BaseModel
 
-from services.intake.lint.finding import ProcedureText
+from services.intake.lint.finding import ProcedureLintInput
 
 
 @dataclass(frozen=True, slots=True)
-class SubItemCoverage:
+class SubparagraphCoverage:
     """A sub-item of the act's text, with the paths of the data entries that cite it."""
 
     procedure: str
@@ -19,23 +19,23 @@ class SubItemCoverage:
     entries: tuple[str, ...]
 
 
-def list_sub_item_coverage(text: ProcedureText) -> list[SubItemCoverage]:
+def list_subparagraph_coverage(text: ProcedureLintInput) -> list[SubparagraphCoverage]:
     """Return each sub-item that the act lists for this procedure, with the data entries that cite it."""
     citations = list_citations(text)
     return [
-        SubItemCoverage(text.code, section.about, item, tuple(f for f, p in citations if p == item))
+        SubparagraphCoverage(text.code, section.about, item, tuple(f for f, p in citations if p == item))
         for section in text.act.sections
         if section.procedure == text.procedure.code
         for item in (f"{section.paragraph}.{n}" for n in range(1, section.items + 1))
     ]
 
 
-def find_invalid_citations(text: ProcedureText) -> list[tuple[str, str]]:
+def find_invalid_citations(text: ProcedureLintInput) -> list[tuple[str, str]]:
     """Return the data entries that cite a paragraph which the act does not have."""
     return [(entry, paragraph) for entry, paragraph in list_citations(text) if not _paragraph_exists(text, paragraph)]
 
 
-def list_citations(text: ProcedureText) -> list[tuple[str, str]]:
+def list_citations(text: ProcedureLintInput) -> list[tuple[str, str]]:
     """Return the path and the cited paragraph of every data entry of the procedure that cites one."""
     participants = text.procedure.participants
     numbered = [
@@ -58,7 +58,7 @@ def _iter_citations(value: Any, name: str) -> Iterator[tuple[str, str]]:
             yield from _iter_citations(item, f"{name}.{getattr(item, 'code', n)}")
 
 
-def _paragraph_exists(text: ProcedureText, paragraph: str) -> bool:
+def _paragraph_exists(text: ProcedureLintInput, paragraph: str) -> bool:
     part, _, number = paragraph.rpartition(" §")
     top_number, _, item = number.removeprefix("§").partition(".")
     last = text.act.paragraphs.get(part or text.act.unnamed_part, 0)

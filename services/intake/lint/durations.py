@@ -3,9 +3,9 @@
 from typing import NamedTuple
 
 from services.intake.lint.phrases import describe_time_limit
-from shared.calendar.term import Term, Unit
+from shared.calendar.term import Term, TimeLimitUnit
 
-BASE_UNITS: dict[Unit, tuple[Unit, int]] = {
+TIME_UNIT_CONVERSIONS: dict[TimeLimitUnit, tuple[TimeLimitUnit, int]] = {
     "minutes": ("minutes", 1),
     "hours": ("minutes", 60),
     "working_days": ("working_days", 1),
@@ -16,12 +16,12 @@ BASE_UNITS: dict[Unit, tuple[Unit, int]] = {
 
 
 class Duration(NamedTuple):
-    scale: Unit
+    scale: TimeLimitUnit
     number: int
 
 
 def to_duration(term: Term) -> Duration:
-    scale, factor = BASE_UNITS[term.unit]
+    scale, factor = TIME_UNIT_CONVERSIONS[term.unit]
     return Duration(scale, factor * term.count)
 
 
@@ -30,12 +30,12 @@ def time_limits_differ(term: Term | None, other: Term | None) -> bool:
     return (term and to_duration(term)) != (other and to_duration(other))
 
 
-def duration_in_unit(scale: Unit, term: Term | None) -> int:
+def duration_in_unit(scale: TimeLimitUnit, term: Term | None) -> int:
     """Return the time limit's length in this base unit, or 0 if it has another base unit."""
     duration = to_duration(term) if term else None
     return duration.number if duration and duration.scale == scale else 0
 
 
-def format_for_key(term: Term | None) -> str:
+def format_time_limit_for_finding_key(term: Term | None) -> str:
     """Format a time limit for use in a finding's key, for example `3-working-days`."""
     return describe_time_limit(term).replace(" ", "-")

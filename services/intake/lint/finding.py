@@ -8,7 +8,7 @@ from shared.procedure.format import Action, Contradiction, Procedure
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class LintFinding:
     """A contradiction that a lint rule found in an act's text.
 
     `message` describes it and `paragraphs` says where it is. `numbers` holds the compared values, so that different
@@ -39,7 +39,7 @@ class Finding:
 
 
 @dataclass(frozen=True)
-class ProcedureText:
+class ProcedureLintInput:
     """The input of a lint rule: a procedure, its act, and the act's other procedures."""
 
     act: Act
@@ -54,10 +54,10 @@ class ProcedureText:
     def edition(self) -> Edition:
         return Edition(act=self.act, procedure=self.procedure)
 
-    def action_of(self, step: str) -> Action:
+    def get_action_for_step(self, step: str) -> Action:
         return self.procedure.steps[step][0]
 
     def make_finding(
         self, rule: str, subject: str, message: str, *paragraphs: str | None, numbers: str = ""
-    ) -> Finding:
-        return Finding(self.code, rule, subject, message, tuple(p for p in paragraphs if p), numbers)
+    ) -> LintFinding:
+        return LintFinding(self.code, rule, subject, message, tuple(p for p in paragraphs if p), numbers)

@@ -8,24 +8,24 @@ from typing import Any
 from pydantic import BaseModel
 
 from services.intake.lint import coverage
-from services.intake.lint.calls import find_calls_closing_after_hours
-from services.intake.lint.finding import Finding, ProcedureText
+from services.intake.lint.calls import find_application_calls_closing_late
+from services.intake.lint.finding import LintFinding, ProcedureLintInput
 from services.intake.lint.report import lint_procedure
-from shared.procedure.checks import Fault
-from shared.procedure.editions import FileFault, locate_fault, procedure_files
+from shared.procedure.checks import RegulationFault
+from shared.procedure.editions import RegulationFileFault, add_line_number_to_fault, list_procedure_files
 from shared.procedure.format import Procedure
-from shared.procedure.wording import WORDING_FILE
-from shared.texts.sentences import translate
+from shared.procedure.wording import DISPLAY_NAMES_FILE
+from shared.texts.sentences import translate_message
 
 YamlPath = tuple[str | int, ...]
 """A location in a YAML file, as a sequence of keys and indexes."""
-COPIED_MARKER = "# taken over"
+COPIED_LINE_YAML_COMMENT = "# taken over"
 """Marks a line that was copied from another act and not yet compared with this act's text.
 
 It is a YAML comment, so deleting it does not change the edition.
 """
-MARKED_LINE_PATTERN = re.compile(rf"\s*(?:- )?(?:code: )?(?P<what>[^\s:]+).*\s{COPIED_MARKER}\s*")
-DEFAULT_PATH_BY_RULE: dict[str, YamlPath] = {
+COPIED_YAML_LINE_PATTERN = re.compile(rf"\s*(?:- )?(?:code: )?(?P<what>[^\s:]+).*\s{COPIED_LINE_YAML_COMMENT}\s*")
+DEFAULT_YAML_PATH_BY_LINT_RULE: dict[str, YamlPath] = {
     "unlisted-actor": ("participants",),
     "parties-without-signature": ("result",),
     "sum": ("total",),
@@ -33,55 +33,55 @@ DEFAULT_PATH_BY_RULE: dict[str, YamlPath] = {
 """Where to report findings that concern no single action or step. Findings of other rules are reported at `actions`."""
 
 
-def collect_open_questions(folder: Path, texts: Sequence[ProcedureText]) -> Iterator[FileFault]:
+def collect_lint_warnings(folder: Path, texts: Sequence[ProcedureLintInput]) -> Iterator[RegulationFileFault]:
     """Yield all open questions about the act in a folder. `texts` are its procedures, in the order of their files."""
     yield from find_copied_lines(folder)
-    for path, text in zip(procedure_files(folder), texts, strict=True):
+    for path, text in zip(list_procedure_files(folder), texts, strict=True):
         undeclared = (
-            Fault(_locate_finding(text.procedure, finding), finding.message)
-            for finding in lint_procedure(text).undeclared
+            RegulationFault(_locate_finding(text.procedure, finding), finding.message)
+            for finding in lint_procedure(text).unexplained_findings
         )
         yield from (
-            locate_fault(path, fault)
-            for fault in (*undeclared, *_invalid_citation_faults(text), *find_calls_closing_after_hours(text))
+            add_line_number_to_fault(path, fault)
+            for fault in (*undeclared, *_iter_invalid_citation_errors(text), *find_application_calls_closing_late(text))
         )
 
 
-def find_copied_lines(folder: Path) -> Iterator[FileFault]:
+def find_copied_lines(folder: Path) -> Iterator[RegulationFileFault]:
     """Yield a note for each line that is still marked as copied from another act."""
-    for path in (folder / "act.yaml", *procedure_files(folder), *folder.glob(WORDING_FILE)):
+    for path in (folder / "act.yaml", *list_procedure_files(folder), *folder.glob(DISPLAY_NAMES_FILE)):
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
-            if match := MARKED_LINE_PATTERN.fullmatch(line):
-                message = translate("copied from another act: compare it, then delete the note")
-                yield FileFault(path, number, match["what"], message)
+            if match := COPIED_YAML_LINE_PATTERN.fullmatch(line):
+                message = translate_message("copied from another act: compare it, then delete the note")
+                yield RegulationFileFault(path, number, match["what"], message)
 
 
-def _invalid_citation_faults(text: ProcedureText) -> Iterator[Fault]:
+def _iter_invalid_citation_errors(text: ProcedureLintInput) -> Iterator[RegulationFault]:
     for entry, paragraph in coverage.find_invalid_citations(text):
-        message = translate(
+        message = translate_message(
             "{paragraph} isn't in the act; correct it, or correct the number of paragraphs in act.yaml",
             paragraph=paragraph,
         )
-        yield Fault(_resolve_path(text.procedure, entry.split(".")), message)
+        yield RegulationFault(_resolve_yaml_path(text.procedure, entry.split(".")), message)
 
 
-def _locate_finding(procedure: Procedure, finding: Finding) -> YamlPath:
+def _locate_finding(procedure: Procedure, finding: LintFinding) -> YamlPath:
     """Return the YAML path of the action or step that a finding concerns."""
     name = finding.subject.partition(":")[0]
     actions = [("actions", i) for i, action in enumerate(procedure.actions) if action.code == name]
-    steps = [loc for loc, _, step in procedure.located_steps if name in (step.code, step.kind)]
+    steps = [loc for loc, _, step in procedure.steps_with_key_paths if name in (step.code, step.kind)]
     portal = [("portal", i) for i, step in enumerate(procedure.portal) if step.code == name]
-    return next(iter([*actions, *steps, *portal]), DEFAULT_PATH_BY_RULE.get(finding.rule, ("actions",)))
+    return next(iter([*actions, *steps, *portal]), DEFAULT_YAML_PATH_BY_LINT_RULE.get(finding.rule, ("actions",)))
 
 
-def _resolve_path(value: Any, names: Sequence[str]) -> YamlPath:
+def _resolve_yaml_path(value: Any, names: Sequence[str]) -> YamlPath:
     """Convert a path of field names and entry codes to a YAML path, as far as it exists."""
     if not names:
         return ()
     name, *rest = names
     if isinstance(value, BaseModel) and name in type(value).model_fields:
-        return (type(value).model_fields[name].alias or name, *_resolve_path(getattr(value, name), rest))
+        return (type(value).model_fields[name].alias or name, *_resolve_yaml_path(getattr(value, name), rest))
     if isinstance(value, tuple):
         index = next((i for i, item in enumerate(value) if getattr(item, "code", str(i)) == name), None)
-        return () if index is None else (index, *_resolve_path(value[index], rest))
+        return () if index is None else (index, *_resolve_yaml_path(value[index], rest))
     return ()

@@ -5,17 +5,17 @@ They compare time limits, actors and starting moments, and check that each list 
 
 from collections.abc import Iterator
 
-from services.intake.lint.durations import format_for_key, time_limits_differ
-from services.intake.lint.finding import Finding, ProcedureText
-from services.intake.lint.phrases import describe_moment, describe_time_limit
+from services.intake.lint.durations import format_time_limit_for_finding_key, time_limits_differ
+from services.intake.lint.finding import LintFinding, ProcedureLintInput
+from services.intake.lint.phrases import describe_time_limit, describe_time_limit_start
 from shared.calendar.term import Term
 from shared.procedure.basics import After
 from shared.procedure.format import Action
 from shared.procedure.text_details import Place
-from shared.texts.sentences import translate
+from shared.texts.sentences import translate_message
 
 
-def find_conflicting_time_limits(text: ProcedureText) -> Iterator[Finding]:
+def find_conflicting_time_limits(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each action whose time limit differs between places, or appears only in a later place.
 
     Time limits that apply to a single outcome are compared in the same way.
@@ -23,22 +23,24 @@ def find_conflicting_time_limits(text: ProcedureText) -> Iterator[Finding]:
     for action in text.procedure.actions:
         stated_limits = [(action.term, action.paragraph), *((p.term, p.paragraph) for p in action.also if p.term)]
         yield from _compare_time_limits(text, action.code, stated_limits)
-        for outcome in dict.fromkeys(o.outcome for mention in action.descriptions for o in mention.other_terms):
-            places = [(_time_limit_for_outcome(outcome, mention), mention.paragraph) for mention in action.descriptions]
+        for outcome in dict.fromkeys(o.outcome for mention in action.legal_descriptions for o in mention.other_terms):
+            places = [
+                (_time_limit_for_outcome(outcome, mention), mention.paragraph) for mention in action.legal_descriptions
+            ]
             stated_limits = [places[0], *(place for place in places[1:] if place[0])]
             yield from _compare_time_limits(text, f"{action.code}:{outcome}", stated_limits)
 
 
 def _compare_time_limits(
-    text: ProcedureText, subject: str, stated_limits: list[tuple[Term | None, str | None]]
-) -> Iterator[Finding]:
+    text: ProcedureLintInput, subject: str, stated_limits: list[tuple[Term | None, str | None]]
+) -> Iterator[LintFinding]:
     if any(time_limits_differ(term, stated_limits[0][0]) for term, _ in stated_limits):
         terms = [
-            translate("{term} in {paragraph}", term=describe_time_limit(term), paragraph=place)
+            translate_message("{term} in {paragraph}", term=describe_time_limit(term), paragraph=place)
             for term, place in stated_limits
         ]
-        message = translate("{subject} has several time limits: {terms}", subject=subject, terms=terms)
-        numbers = "/".join(format_for_key(term) for term, _ in stated_limits)
+        message = translate_message("{subject} has several time limits: {terms}", subject=subject, terms=terms)
+        numbers = "/".join(format_time_limit_for_finding_key(term) for term, _ in stated_limits)
         yield text.make_finding("two-terms", subject, message, *(p for _, p in stated_limits), numbers=numbers)
 
 
@@ -48,31 +50,34 @@ def _time_limit_for_outcome(outcome: After, mention: Action | Place) -> Term | N
     return next((o.term for o in mention.other_terms if o.outcome == outcome), None)
 
 
-def find_conflicting_actors(text: ProcedureText) -> Iterator[Finding]:
+def find_conflicting_actors(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each action that the text assigns to two different actors."""
     for action in text.procedure.actions:
         for place in action.also:
             if place.actor and place.actor != action.actor:
                 template = "{action} is of {actor} in {paragraph} but of {other} in {place}"
                 params = {"actor": action.actor, "paragraph": action.paragraph, "place": place.paragraph}
-                message = translate(template, action=action.code, other=place.actor, **params)
+                message = translate_message(template, action=action.code, other=place.actor, **params)
                 yield text.make_finding("two-actors", action.code, message, action.paragraph, place.paragraph)
 
 
-def find_conflicting_start_moments(text: ProcedureText) -> Iterator[Finding]:
+def find_conflicting_time_limit_starts(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each action whose time limit runs from two different moments."""
     for action in text.procedure.actions:
         for place in action.also:
             if place.runs_from and place.runs_from != action.runs_from:
                 template = "{action} runs from {moment} in {paragraph} but from {other} in {place}"
-                params = {"moment": describe_moment(action.runs_from), "other": describe_moment(place.runs_from)}
-                message = translate(
+                params = {
+                    "moment": describe_time_limit_start(action.runs_from),
+                    "other": describe_time_limit_start(place.runs_from),
+                }
+                message = translate_message(
                     template, action=action.code, paragraph=action.paragraph, place=place.paragraph, **params
                 )
                 yield text.make_finding("two-moments", action.code, message, action.paragraph, place.paragraph)
 
 
-def find_incomplete_action_lists(text: ProcedureText) -> Iterator[Finding]:
+def find_incomplete_action_lists(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each list of actions or results that is shorter than another.
 
     A list's length is the number of its sub-items in the act, or of the actions that cite it. Lists with no action in
@@ -80,7 +85,7 @@ def find_incomplete_action_lists(text: ProcedureText) -> Iterator[Finding]:
     """
     described, main_sections = (
         _actions_by_section(text),
-        {_section_of(a.paragraph) for a in text.procedure.actions if a.paragraph},
+        {_get_section_of_paragraph(a.paragraph) for a in text.procedure.actions if a.paragraph},
     )
     parts = (
         {s for s in main_sections if all(described[s].isdisjoint(described[o]) for o in main_sections - {s})}
@@ -95,23 +100,23 @@ def find_incomplete_action_lists(text: ProcedureText) -> Iterator[Finding]:
         if number < max_count and section not in parts:
             fullest = sorted(s for s, n in numbers.items() if n == max_count) or sorted(main_sections)
             template = "{section} has {number} actions, {fullest} has {most}"
-            message = translate(template, section=section, number=number, fullest=fullest, most=max_count)
+            message = translate_message(template, section=section, number=number, fullest=fullest, most=max_count)
             yield text.make_finding(
                 "fewer-actions", section, message, section, *sorted(main_sections), numbers=f"{number}/{max_count}"
             )
 
 
-def _actions_by_section(text: ProcedureText) -> dict[str, set[str]]:
+def _actions_by_section(text: ProcedureLintInput) -> dict[str, set[str]]:
     """Return, for each section of the act, the actions that it describes or gives the result of."""
     by_section: dict[str, set[str]] = {}
     for action in text.procedure.actions:
-        places = [mention.paragraph for mention in action.descriptions] + (
+        places = [mention.paragraph for mention in action.legal_descriptions] + (
             [action.result.paragraph] if action.result else []
         )
         for paragraph in filter(None, places):
-            by_section.setdefault(_section_of(paragraph), set()).add(action.code)
+            by_section.setdefault(_get_section_of_paragraph(paragraph), set()).add(action.code)
     return by_section
 
 
-def _section_of(paragraph: str) -> str:
+def _get_section_of_paragraph(paragraph: str) -> str:
     return paragraph.partition(".")[0]

@@ -5,42 +5,42 @@ Rationale: docs/decisions/0013-detect-contradictions-with-lint-rules.md
 
 from collections.abc import Callable, Iterator
 
-from services.intake.lint.finding import Finding, ProcedureText
+from services.intake.lint.finding import LintFinding, ProcedureLintInput
 from services.intake.lint.restatements import (
     find_conflicting_actors,
-    find_conflicting_start_moments,
+    find_conflicting_time_limit_starts,
     find_conflicting_time_limits,
     find_incomplete_action_lists,
 )
-from services.intake.lint.totals import find_total_mismatches
+from services.intake.lint.totals import find_total_time_limit_mismatches
 from shared.identity.roles import Role
 from shared.procedure.format import Action
-from shared.procedure.kinds import APPLICANT
-from shared.texts.sentences import translate
+from shared.procedure.kinds import APPLICANT_PARTY_CODE
+from shared.texts.sentences import translate_message
 
-Rule = Callable[[ProcedureText], Iterator[Finding]]
+LintRule = Callable[[ProcedureLintInput], Iterator[LintFinding]]
 
 
-def find_self_starting_actions(text: ProcedureText) -> Iterator[Finding]:
+def find_self_starting_actions(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each action that the text says is started by its own result."""
     for action in text.procedure.actions:
         if action.result and action.code in action.result.started_actions:
-            message = translate("the result of {action} is said to start {action} itself", action=action.code)
+            message = translate_message("the result of {action} is said to start {action} itself", action=action.code)
             yield text.make_finding("own-result", action.code, message, action.result.paragraph)
 
 
-def find_actions_without_trigger(text: ProcedureText) -> Iterator[Finding]:
+def find_actions_without_trigger(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each action that no result starts, if the text names a trigger for other actions."""
     results = [(a, a.result) for a in text.procedure.actions if a.result]
     started = {code for action, result in results for code in result.started_actions if code != action.code}
     for action in text.procedure.actions[1:] if started else ():
         if action.paragraph and action.code not in started:
-            message = translate("no result is said to start {action}", action=action.code)
+            message = translate_message("no result is said to start {action}", action=action.code)
             section = results[0][1].paragraph.rpartition(".")[0]
             yield text.make_finding("no-trigger", action.code, message, section)
 
 
-def find_trigger_and_start_mismatches(text: ProcedureText) -> Iterator[Finding]:
+def find_trigger_and_start_mismatches(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each action that one action's result starts, but whose time limit runs from another
     action.
     """
@@ -48,46 +48,48 @@ def find_trigger_and_start_mismatches(text: ProcedureText) -> Iterator[Finding]:
         grounds = [a for a in text.procedure.actions if a.result and started.code in a.result.started_actions]
         moment = started.runs_from
         step = moment and (moment.first or moment.latest)
-        if step and any(g is not started for g in grounds) and text.action_of(step) not in grounds:
+        if step and any(g is not started for g in grounds) and text.get_action_for_step(step) not in grounds:
             template = "{action} is started by {grounds}, but its time limit runs from {step}"
-            message = translate(template, action=started.code, grounds=[g.code for g in grounds], step=step)
+            message = translate_message(template, action=started.code, grounds=[g.code for g in grounds], step=step)
             location = (g.result.paragraph for g in grounds if g.result)
             yield text.make_finding("ground-and-term", started.code, message, *location, started.paragraph)
 
 
-def find_unreachable_start_moments(text: ProcedureText) -> Iterator[Finding]:
+def find_unreachable_time_limit_starts(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each time limit that runs from a step which no action in the text performs."""
     presumed = [s.code for _, s in text.procedure.steps.values() if s.assumed and not s.automatic]
     moments = [a.runs_from.latest for a in text.procedure.actions if a.runs_from and a.runs_from.latest]
     for step in dict.fromkeys(m for m in moments if m in presumed):
         counting = [a for a in text.procedure.actions if a.runs_from and a.runs_from.latest == step]
         template = "{action} runs from {step}, which no action performs; other assumed steps: {others}"
-        message = translate(template, action=counting[0].code, step=step, others=[s for s in presumed if s != step])
+        message = translate_message(
+            template, action=counting[0].code, step=step, others=[s for s in presumed if s != step]
+        )
         yield text.make_finding("moment-never-made", step, message, *(a.paragraph for a in counting))
 
 
-def find_endings_without_action(text: ProcedureText) -> Iterator[Finding]:
+def find_case_outcomes_without_action(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each outcome that the text promises but that none of its actions leads to."""
     for end in text.procedure.ends:
         for after in end.after:
             action, step = text.procedure.steps[after.step]
             if step.assumed:
                 template = "the end {outcome} is promised in {paragraph}, but no action has {step}"
-                message = translate(template, outcome=end.outcome, paragraph=end.paragraph, step=step.code)
+                message = translate_message(template, outcome=end.outcome, paragraph=end.paragraph, step=step.code)
                 yield text.make_finding("branch-without-action", step.code, message, end.paragraph, action.paragraph)
 
 
-def find_unlisted_actors(text: ProcedureText) -> Iterator[Finding]:
+def find_unlisted_actors(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each actor who is missing from the text's list of participants."""
     participants = text.procedure.participants
     for actor, location in _first_action_by_actor(text).items() if participants else ():
         if participants and actor not in participants.listed:
             template = "{actor} takes part in {action}, but isn't listed in {paragraph}"
-            message = translate(template, actor=actor, action=location, paragraph=participants.paragraph)
+            message = translate_message(template, actor=actor, action=location, paragraph=participants.paragraph)
             yield text.make_finding("unlisted-actor", actor, message, participants.paragraph)
 
 
-def _first_action_by_actor(text: ProcedureText) -> dict[str, str]:
+def _first_action_by_actor(text: ProcedureLintInput) -> dict[str, str]:
     """Map each actor in the text to the first action they take part in.
 
     Actors include contract parties, roles of steps with their own paragraph, and roles that a sibling procedure lists
@@ -95,28 +97,28 @@ def _first_action_by_actor(text: ProcedureText) -> dict[str, str]:
     """
     by_actor: dict[str, str] = {}
     for action in text.procedure.actions:
-        parties = [p for s in action.steps for p in s.parts if p not in ("provider", APPLICANT)]
+        parties = [p for s in action.steps for p in s.parts if p not in ("provider", APPLICANT_PARTY_CODE)]
         named = [s.role for s in action.steps if s.paragraph and s.role is not Role.SYSTEM]
-        for actor in (action.actor, *parties, *named, *_roles_listed_by_siblings(text, action)):
+        for actor in (action.actor, *parties, *named, *_get_roles_listed_by_other_procedures(text, action)):
             by_actor.setdefault(str(actor), action.code)
     return {actor: location for actor, location in by_actor.items() if actor != "provider"}
 
 
-def _roles_listed_by_siblings(text: ProcedureText, action: Action) -> list[str]:
+def _get_roles_listed_by_other_procedures(text: ProcedureLintInput, action: Action) -> list[str]:
     listed_roles = {str(w) for s in text.siblings if s.participants for w in s.participants.listed}
     return [s.role for s in action.steps if s.role in listed_roles]
 
 
-def find_untimed_outcomes(text: ProcedureText) -> Iterator[Finding]:
+def find_outcomes_without_time_limit(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each action that has a time limit for one outcome only."""
     for action in text.procedure.actions:
         if action.term_for:
             template = "the time limit of {action} applies only to {outcome}; other outcomes have none"
-            message = translate(template, action=action.code, outcome=str(action.term_for))
+            message = translate_message(template, action=action.code, outcome=str(action.term_for))
             yield text.make_finding("untimed-outcome", action.code, message, action.paragraph)
 
 
-def find_total_and_call_mismatches(text: ProcedureText) -> Iterator[Finding]:
+def find_total_time_limit_start_mismatches(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding if the total time limit runs from receipt while an action runs from the close of the call."""
     total = text.procedure.total
     for action in text.procedure.actions:
@@ -129,20 +131,20 @@ def find_total_and_call_mismatches(text: ProcedureText) -> Iterator[Finding]:
             template = (
                 "the total runs from the receipt, but {action} from the close of the call: a long call exceeds it"
             )
-            message = translate(template, action=action.code)
+            message = translate_message(template, action=action.code)
             yield text.make_finding("total-and-call", action.code, message, total.paragraph, action.paragraph)
 
 
-def find_unsigned_contract(text: ProcedureText) -> Iterator[Finding]:
+def find_unsigned_contract(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding if the procedure's result is a contract but no action has the parties sign it."""
     procedure = text.procedure
     if procedure.result == "contract" and not any(s.kind == "sign-contract" for _, s in procedure.steps.values()):
-        message = translate("the result is a contract, but no action has its parties sign it")
+        message = translate_message("the result is a contract, but no action has its parties sign it")
         location = procedure.given.paragraph if procedure.given else None
         yield text.make_finding("parties-without-signature", "contract", message, location)
 
 
-def find_unsigned_result(text: ProcedureText) -> Iterator[Finding]:
+def find_unsigned_result(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding if the result is issued without the head's signature, although a sibling procedure requires
     it.
     """
@@ -150,36 +152,36 @@ def find_unsigned_result(text: ProcedureText) -> Iterator[Finding]:
     signing = [s for s in text.siblings if any(step.kind == "sign-result" for _, step in s.steps.values())]
     if "issue" in kinds and "sign-result" not in kinds and signing:
         action = next(a for a, s in text.procedure.steps.values() if s.kind == "issue")
-        message = translate(
+        message = translate_message(
             "the result is issued without the head's signature, which {sister} has", sister=signing[0].code
         )
         yield text.make_finding("unsigned-result", "issue", message, action.paragraph)
 
 
-def find_missing_portal_branches(text: ProcedureText) -> Iterator[Finding]:
+def find_missing_portal_branches(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each yes/no condition in the portal flow that has no branch for one of its answers."""
     for step in text.procedure.portal:
         branches = {str(w) for s in text.procedure.portal for w in s.after}
         missing = [a for a in ("yes", "no") if f"{step.code}.{a}" not in branches]
         if step.kind == "condition" and missing:
-            message = translate("condition {step} has no branch for {answers}", step=step.code, answers=missing)
+            message = translate_message("condition {step} has no branch for {answers}", step=step.code, answers=missing)
             yield text.make_finding("portal-branch", step.code, message, step.paragraph)
 
 
-RULES: tuple[Rule, ...] = (
+PROCEDURE_LINT_RULES: tuple[LintRule, ...] = (
     find_conflicting_time_limits,
     find_conflicting_actors,
-    find_conflicting_start_moments,
+    find_conflicting_time_limit_starts,
     find_incomplete_action_lists,
-    find_total_mismatches,
+    find_total_time_limit_mismatches,
     find_self_starting_actions,
     find_actions_without_trigger,
     find_trigger_and_start_mismatches,
-    find_unreachable_start_moments,
-    find_endings_without_action,
+    find_unreachable_time_limit_starts,
+    find_case_outcomes_without_action,
     find_unlisted_actors,
-    find_untimed_outcomes,
-    find_total_and_call_mismatches,
+    find_outcomes_without_time_limit,
+    find_total_time_limit_start_mismatches,
     find_unsigned_contract,
     find_unsigned_result,
     find_missing_portal_branches,

@@ -6,34 +6,42 @@ the text.
 
 from collections.abc import Iterator
 
-from services.intake.lint.action_path import ActionPath
+from services.intake.lint.action_path import ProcedureDurationCalculator
 from services.intake.lint.durations import duration_in_unit, time_limits_differ, to_duration
-from services.intake.lint.finding import Finding, ProcedureText
+from services.intake.lint.finding import LintFinding, ProcedureLintInput
 from services.intake.lint.phrases import describe_time_limit
-from shared.calendar.term import UNITS, Term
-from shared.case.total_deadline import APPLICANT_STEP_KIND
+from shared.calendar.term import TIME_LIMIT_UNITS, Term
+from shared.case.total_deadline import BRING_DOCUMENTS_STEP_KIND
 from shared.procedure.format import Action, Procedure, Total
 from shared.procedure.text_details import OtherTerm
-from shared.texts.sentences import TranslatedMessage, translate
+from shared.texts.sentences import TranslatedMessage, translate_message
 
 
-def find_total_mismatches(text: ProcedureText) -> Iterator[Finding]:
+def find_total_time_limit_mismatches(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding if any way of adding the time limits differs from the stated total, or if no total is stated."""
     procedure = text.procedure
     if procedure.total is None:
-        sum_in_words = _describe_sum(procedure)
-        message = translate("no total time limit is stated; the actions add up to {sum}", sum=sum_in_words)
+        sum_in_words = _describe_time_limit_sum(procedure)
+        message = translate_message("no total time limit is stated; the actions add up to {sum}", sum=sum_in_words)
         yield text.make_finding(
-            "no-total", "total", message, *_action_sections(procedure), numbers=" ".join(sum_in_words).replace(" ", "-")
+            "no-total",
+            "total",
+            message,
+            *_find_paragraphs_listing_actions(procedure),
+            numbers=" ".join(sum_in_words).replace(" ", "-"),
         )
-    elif _is_comparable(procedure, procedure.total):
+    elif _are_time_units_comparable(procedure, procedure.total):
         stated = to_duration(procedure.total.term).number
         mismatches = {
-            method: count for method, count in compute_totals(procedure, procedure.total).items() if count != stated
+            method: count
+            for method, count in compute_total_duration_variants(procedure, procedure.total).items()
+            if count != stated
         }
         if mismatches:
-            counted = [translate("{count} {way}", count=count, way=method) for method, count in mismatches.items()]
-            message = translate(
+            counted = [
+                translate_message("{count} {way}", count=count, way=method) for method, count in mismatches.items()
+            ]
+            message = translate_message(
                 "the total is said to be {stated}; it is {others}",
                 stated=describe_time_limit(procedure.total.term),
                 others=counted,
@@ -46,38 +54,46 @@ def find_total_mismatches(text: ProcedureText) -> Iterator[Finding]:
             yield text.make_finding("sum", "total", message, *paragraphs, numbers=numbers)
 
 
-def explain_uncompared_total(text: ProcedureText) -> Iterator[TranslatedMessage]:
+def explain_incomparable_total_time_limit(text: ProcedureLintInput) -> Iterator[TranslatedMessage]:
     """Yield an explanation if the stated total cannot be compared with the actions because their units differ."""
     total = text.procedure.total
-    if total and not _is_comparable(text.procedure, total):
+    if total and not _are_time_units_comparable(text.procedure, total):
         template = "the total, {total}: the actions use other units, {sum}"
-        yield translate(template, total=describe_time_limit(total.term), sum=_describe_sum(text.procedure))
+        yield translate_message(
+            template, total=describe_time_limit(total.term), sum=_describe_time_limit_sum(text.procedure)
+        )
 
 
-def compute_totals(procedure: Procedure, total: Total) -> dict[TranslatedMessage, int]:
+def compute_total_duration_variants(procedure: Procedure, total: Total) -> dict[TranslatedMessage, int]:
     """Return the total that each way of adding the time limits gives.
 
     An action timed for only one outcome runs in parallel to the main path. So do actions off the critical path, if that
     path matches the stated total.
     """
     scale, stated = to_duration(total.term)
-    path = ActionPath(
+    path = ProcedureDurationCalculator(
         procedure,
         total.runs_from,
-        {a.code: duration_in_unit(scale, a.term) for a in _actions_counted_in_total(procedure) if not a.term_for},
+        {
+            a.code: duration_in_unit(scale, a.term)
+            for a in _list_actions_in_total_time_limit(procedure)
+            if not a.term_for
+        },
     )
     measure = (
-        ActionPath.critical_path_duration if path.critical_path_duration() == stated else ActionPath.sequential_duration
+        ProcedureDurationCalculator.critical_path_duration
+        if path.critical_path_duration() == stated
+        else ProcedureDurationCalculator.sequential_duration
     )
     totals = {
-        translate("when all actions are added"): measure(path),
-        translate("on the path"): path.critical_path_duration(),
+        translate_message("when all actions are added"): measure(path),
+        translate_message("on the path"): path.critical_path_duration(),
     }
     if refusals := sum(duration_in_unit(scale, a.term) for a in procedure.actions if a.term_for):
-        totals[translate("with the refusal's time limit added")] = measure(path) + refusals
+        totals[translate_message("with the refusal's time limit added")] = measure(path) + refusals
     for source, action, term in _alternative_time_limits(procedure):
-        totals[translate("with the time limit of {place}", place=source)] = measure(
-            path.with_duration(action.code, duration_in_unit(scale, term))
+        totals[translate_message("with the time limit of {place}", place=source)] = measure(
+            path.copy_with_action_duration(action.code, duration_in_unit(scale, term))
         )
     return totals
 
@@ -92,36 +108,43 @@ def _alternative_time_limits(procedure: Procedure) -> Iterator[tuple[str, Action
                 (p.paragraph, action, p.term) for p in action.also if p.term and time_limits_differ(p.term, action.term)
             )
             yield from (
-                (str(o.outcome), action, o.term) for o in action.other_terms if _case_continues_after(procedure, o)
+                (str(o.outcome), action, o.term)
+                for o in action.other_terms
+                if _case_continues_after_outcome(procedure, o)
             )
 
 
-def _case_continues_after(procedure: Procedure, other: OtherTerm) -> bool:
+def _case_continues_after_outcome(procedure: Procedure, other: OtherTerm) -> bool:
     following = [(s, a) for _, s in procedure.steps.values() for a in s.after if a.step == other.outcome.step]
     return any(s.kind != "notify" and a.outcome in (None, other.outcome.outcome) for s, a in following)
 
 
-def _is_comparable(procedure: Procedure, total: Total) -> bool:
+def _are_time_units_comparable(procedure: Procedure, total: Total) -> bool:
     """Return whether the actions use the same base unit as the total. Minutes and hours next to days count as zero."""
     scale = to_duration(total.term).scale
-    return {to_duration(a.term).scale for a in _actions_counted_in_total(procedure) if a.term} <= {scale, "minutes"}
+    return {to_duration(a.term).scale for a in _list_actions_in_total_time_limit(procedure) if a.term} <= {
+        scale,
+        "minutes",
+    }
 
 
-def _actions_counted_in_total(procedure: Procedure) -> list[Action]:
+def _list_actions_in_total_time_limit(procedure: Procedure) -> list[Action]:
     """Return the actions that count towards the total.
 
     Time spent waiting for the applicant's documents does not count.
     """
-    return [action for action in procedure.actions if all(step.kind != APPLICANT_STEP_KIND for step in action.steps)]
+    return [
+        action for action in procedure.actions if all(step.kind != BRING_DOCUMENTS_STEP_KIND for step in action.steps)
+    ]
 
 
-def _describe_sum(procedure: Procedure) -> list[TranslatedMessage]:
+def _describe_time_limit_sum(procedure: Procedure) -> list[TranslatedMessage]:
     """Return the sum of all actions' time limits in words, one phrase per unit."""
-    terms = [a.term for a in _actions_counted_in_total(procedure) if a.term and a.term_for is None]
-    units = {unit: sum(t.count for t in terms if t.unit == unit) for unit in reversed(UNITS)}
+    terms = [a.term for a in _list_actions_in_total_time_limit(procedure) if a.term and a.term_for is None]
+    units = {unit: sum(t.count for t in terms if t.unit == unit) for unit in reversed(TIME_LIMIT_UNITS)}
     return [describe_time_limit(Term(**{unit: count})) for unit, count in units.items() if count]
 
 
-def _action_sections(procedure: Procedure) -> list[str]:
+def _find_paragraphs_listing_actions(procedure: Procedure) -> list[str]:
     """Return the paragraphs of the act that list the actions."""
     return sorted({(a.paragraph or "").rpartition(".")[0] for a in procedure.actions} - {""})

@@ -15,12 +15,12 @@ from shared.case.refusals import UnknownApplication
 from shared.case.representation import can_act_for_applicant
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller, NotYourProvider
-from shared.web.access import allow
+from shared.web.access import allow_roles
 
-ListReader = Annotated[Caller, Depends(allow(*OFFICIAL_ROLES, Role.APPLICANT, Role.AUDITOR))]
+CallerAllowedToReadRecipients = Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Role.APPLICANT, Role.AUDITOR))]
 
 
-def require_list_access(case: Case, caller: Caller, now: datetime) -> None:
+def require_recipient_list_access(case: Case, caller: Caller, now: datetime) -> None:
     """Check that the caller may read the list.
 
     Otherwise raise NotYourProvider for an official, or UnknownApplication.

@@ -6,17 +6,22 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, File, Query, Request, Response, UploadFile
 
-from services.intake.access import PREFIX, ByOfficial, OfficialCaller
+from services.intake.access import INTAKE_API_PREFIX, OfficialCaller, OfficialCommandRequest
 from services.intake.account.login import get_installation_secret
 from services.intake.people import handlers
-from services.intake.people.access import ListReader, require_list_access
+from services.intake.people.access import CallerAllowedToReadRecipients, require_recipient_list_access
 from services.intake.people.commands import StrikePerson
-from services.intake.people.documents import build_letters
-from services.intake.people.queries import ListState, load_excluded_page, load_list_state, load_page
+from services.intake.people.documents import build_recipient_letters
+from services.intake.people.queries import (
+    RecipientListState,
+    load_excluded_recipient_page,
+    load_recipient_list_state,
+    load_recipient_page,
+)
 from services.intake.people.refusals import WrongList
-from services.intake.people.schemas import PeopleShown, build_people_page
-from services.intake.people.template import build_people_template
-from services.intake.people.upload import ListUpload
+from services.intake.people.schemas import PeopleShown, build_recipient_page_response
+from services.intake.people.template import build_recipient_xlsx_template
+from services.intake.people.upload import RecipientListUpload
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.documents.published import load_document_settings
@@ -27,93 +32,117 @@ from shared.tables.check import WrongTable
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
 from shared.web.command_execution import Accepted
-from shared.web.command_request import begin_read_work, log_data_access
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
 from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import build_cell_errors_response
 
-MAX_TABLE_MEGABYTES = 60
-UPLOAD_LIMITS_MEGABYTES = {f"{PREFIX}/applications/[^/]+/people": MAX_TABLE_MEGABYTES}
+MAX_SPREADSHEET_MEGABYTES = 60
+UPLOAD_LIMITS_MEGABYTES = {f"{INTAKE_API_PREFIX}/applications/[^/]+/people": MAX_SPREADSHEET_MEGABYTES}
 UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 """Limits concurrent list uploads per process. Each takes seconds of CPU time and space for its file."""
-UnitIndex = Annotated[int | None, Query(ge=1, description="Position in the list's `units`, from 1")]
+SettlementIndexQuery = Annotated[int | None, Query(ge=1, description="Position in the list's `units`, from 1")]
 PageNumber = Annotated[int, Query(ge=1)]
 
-router = APIRouter(prefix=PREFIX + "/applications/{application}", tags=["people"])
+router = APIRouter(prefix=INTAKE_API_PREFIX + "/applications/{application}", tags=["people"])
 
 
 @router.post(
     "/people",
+    name="propose",
     status_code=201,
     summary="Send the list of people as XLSX or CSV",
     dependencies=[Depends(UPLOAD_CONCURRENCY_LIMIT)],
 )
-async def propose(
-    application: UUID, request: Request, by: ByOfficial, table: Annotated[UploadFile, File()]
+async def upload_recipient_list(
+    application: UUID, request: Request, by: OfficialCommandRequest, table: Annotated[UploadFile, File()]
 ) -> Accepted:
     """Import the whole table, or import nothing and return the list of errors.
 
     Sending the same file again is safe and resumes an interrupted import.
     """
     if by.optional_key is None:
-        return await by.execute(handlers.probe_table_upload, application)
+        return await by.execute(handlers.dry_run_recipient_list_upload, application)
     try:
-        return await ListUpload(by, get_installation_secret(request), application).import_table(table)
+        return await RecipientListUpload(by, get_installation_secret(request), application).import_spreadsheet(table)
     except WrongTable as error:
         return build_cell_errors_response(request, WrongList(problems=len(error.checked.problems)), error)  # type: ignore[return-value]
 
 
-@router.post("/people/struck", status_code=201, summary="Strike a person from the list")
-async def strike(application: UUID, request: Request, by: ByOfficial, command: StrikePerson) -> Accepted:
-    return await by.execute(handlers.strike, get_installation_secret(request), application, command)
+@router.post("/people/struck", name="strike", status_code=201, summary="Strike a person from the list")
+async def exclude_person_from_recipient_list(
+    application: UUID, request: Request, by: OfficialCommandRequest, command: StrikePerson
+) -> Accepted:
+    return await by.execute(handlers.exclude_recipient, get_installation_secret(request), application, command)
 
 
 @router.get("/people", name="people", summary="Get a page of the people on the list")
-async def list_people(
+async def list_benefit_recipients(
     application: UUID,
     request: Request,
-    caller: ListReader,
+    caller: CallerAllowedToReadRecipients,
     language: RequestLanguage,
-    unit: UnitIndex = None,
+    unit: SettlementIndexQuery = None,
     page: PageNumber = 1,
 ) -> PeopleShown:
-    work, case, state = await _load_list_for_reader(request, application, caller)
-    positions = state.positions(unit)
-    return build_people_page(case, state, await load_page(work, state, positions, page), page, len(positions), language)
-
-
-@router.get("/people/repeated", name="repeated", summary="List people who were in the table more than once")
-async def list_repeated_people(
-    application: UUID, request: Request, caller: ListReader, language: RequestLanguage, page: PageNumber = 1
-) -> PeopleShown:
-    work, case, state = await _load_list_for_reader(request, application, caller)
-    positions = state.people_list.repeated
-    on_page = await load_page(work, state, positions, page) if positions else []
-    return build_people_page(case, state, on_page, page, len(positions), language)
-
-
-@router.get("/people/struck", name="struck", summary="List people who get no benefit, with the reason")
-async def list_struck_people(
-    application: UUID, request: Request, caller: ListReader, language: RequestLanguage, page: PageNumber = 1
-) -> PeopleShown:
-    work, case, state = await _load_list_for_reader(request, application, caller)
-    return build_people_page(
-        case, state, await load_excluded_page(work, state, page), page, len(state.exclusions), language
+    work, case, state = await _load_recipient_list_for_reader(request, application, caller)
+    positions = state.get_recipient_positions(unit)
+    return build_recipient_page_response(
+        case, state, await load_recipient_page(work, state, positions, page), page, len(positions), language
     )
 
 
-@router.get("/people/letters", summary="Print letters to the beneficiaries on a page of the list", **PDF_ROUTE_OPTIONS)
-async def print_letters(
-    application: UUID, request: Request, caller: OfficialCaller, unit: UnitIndex = None, page: PageNumber = 1
+@router.get("/people/repeated", name="repeated", summary="List people who were in the table more than once")
+async def list_duplicate_recipients(
+    application: UUID,
+    request: Request,
+    caller: CallerAllowedToReadRecipients,
+    language: RequestLanguage,
+    page: PageNumber = 1,
+) -> PeopleShown:
+    work, case, state = await _load_recipient_list_for_reader(request, application, caller)
+    positions = state.people_list.repeated
+    on_page = await load_recipient_page(work, state, positions, page) if positions else []
+    return build_recipient_page_response(case, state, on_page, page, len(positions), language)
+
+
+@router.get("/people/struck", name="struck", summary="List people who get no benefit, with the reason")
+async def list_excluded_recipients(
+    application: UUID,
+    request: Request,
+    caller: CallerAllowedToReadRecipients,
+    language: RequestLanguage,
+    page: PageNumber = 1,
+) -> PeopleShown:
+    work, case, state = await _load_recipient_list_for_reader(request, application, caller)
+    return build_recipient_page_response(
+        case, state, await load_excluded_recipient_page(work, state, page), page, len(state.exclusions), language
+    )
+
+
+@router.get(
+    "/people/letters",
+    name="print_letters",
+    summary="Print letters to the beneficiaries on a page of the list",
+    **PDF_ROUTE_OPTIONS,
+)
+async def print_recipient_letters(
+    application: UUID, request: Request, caller: OfficialCaller, unit: SettlementIndexQuery = None, page: PageNumber = 1
 ) -> Response:
-    work, case, state = await _load_list_for_reader(request, application, caller)
-    if not (people := state.letter_recipients(await load_page(work, state, state.positions(unit), page))):
+    work, case, state = await _load_recipient_list_for_reader(request, application, caller)
+    if not (
+        people := state.select_letter_recipients(
+            await load_recipient_page(work, state, state.get_recipient_positions(unit), page)
+        )
+    ):
         raise NotFound
     act_templates = await load_document_settings(work, case.edition.act.code)
     return await serve_pdf(
-        request, build_letters(case, act_templates, people, state.granted[1], is_demo_installation(request)), None
+        request,
+        build_recipient_letters(case, act_templates, people, state.granted[1], is_demo_installation(request)),
+        None,
     )
 
 
@@ -124,22 +153,24 @@ async def print_letters(
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
-async def download_list_template(application: UUID, caller: OfficialCaller, lang: Language | None = None) -> Response:
+async def download_recipient_list_template(
+    application: UUID, caller: OfficialCaller, lang: Language | None = None
+) -> Response:
     """Return the XLSX template, which is the same for all lists.
 
     Uploads may use headings in any of the three languages.
     """
-    workbook = await asyncio.to_thread(build_people_template, lang or caller.language)
+    workbook = await asyncio.to_thread(build_recipient_xlsx_template, lang or caller.language)
     name = f"attachment; filename=people-{application}.xlsx"
     return Response(workbook, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": name})
 
 
-async def _load_list_for_reader(
+async def _load_recipient_list_for_reader(
     request: Request, application: UUID, caller: Caller
-) -> tuple[UnitOfWork, Case, ListState]:
+) -> tuple[UnitOfWork, Case, RecipientListState]:
     """Load the case and its list, and log the access. Raise NotYourProvider if the caller may not read it."""
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_list_access(case, caller, work.now)
+    require_recipient_list_access(case, caller, work.now)
     await log_data_access(request, caller, [application])
-    return work, case, await load_list_state(work, await handlers.load_people_list(work, application))
+    return work, case, await load_recipient_list_state(work, await handlers.load_recipient_list(work, application))

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
-from services.intake.access import PREFIX
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.people import api
 from shared.case.case import Case
-from shared.case.payment_status import get_stop_ground_titles
+from shared.case.payment_status import get_benefit_stop_reason_titles
 from shared.texts.languages import Language
 from shared.web import table_uploads
 from shared.web.available_commands.offer import Offer
@@ -14,16 +14,22 @@ EXAMPLE_IIN = "900101300017"
 """A valid IIN that belongs to no real person."""
 
 
-def list_people_commands(case: Case, language: Language) -> Iterator[Offer]:
+def list_recipient_list_commands(case: Case, language: Language) -> Iterator[Offer]:
     if case.procedure.people is None or case.procedure.gives is None:
         return
     path_params = {"application": case.application}
-    template_url = f"{PREFIX}/applications/{case.application}/people/template.xlsx?lang={language}"
+    template_url = f"{INTAKE_API_PREFIX}/applications/{case.application}/people/template.xlsx?lang={language}"
     yield Offer(
         "propose-people",
-        api.propose,
+        api.upload_recipient_list,
         path_params,
-        schema={"table": table_uploads.build_table_field_schema(template_url)},
+        schema={"table": table_uploads.build_spreadsheet_field_schema(template_url)},
     )
-    grounds = {"ground": get_stop_ground_titles(case, language)}
-    yield Offer("strike-person", api.strike, path_params, choices=grounds, example={"number": EXAMPLE_IIN})
+    grounds = {"ground": get_benefit_stop_reason_titles(case, language)}
+    yield Offer(
+        "strike-person",
+        api.exclude_person_from_recipient_list,
+        path_params,
+        choices=grounds,
+        example={"number": EXAMPLE_IIN},
+    )

@@ -7,18 +7,18 @@ from datetime import date
 from operator import itemgetter
 from pathlib import Path
 
-from services.intake.people.rows import Person, PersonRowParser
+from services.intake.people.rows import ImportedPersonRow, PersonRowParser
 from shared.tables import check as tables
-from shared.tables.check import CheckedTable, ProgressCallback, ignore_progress
-from shared.tables.people import people_table
+from shared.tables.check import ProgressCallback, TableValidationResult, ignore_progress
+from shared.tables.people import load_people_table_definition
 
-MAX_UNITS = 100
+MAX_SETTLEMENTS_PER_DISTRICT = 100
 """A column with more distinct values than this is assumed not to hold a district's settlements."""
 
 
 def check_people_table(
     file: Path, today: date, output_path: Path, progress: ProgressCallback = ignore_progress
-) -> CheckedTable:
+) -> TableValidationResult:
     """Validate an XLSX or CSV file of people. If it is valid, write the people to `output_path` for
     `read_checked_people`.
 
@@ -26,17 +26,17 @@ def check_people_table(
     together.
     """
     parser = PersonRowParser(today)
-    checked = tables.check_table(file, people_table(), parser.parse_row, output_path, progress)
+    checked = tables.validate_table_file(file, load_people_table_definition(), parser.parse_row, output_path, progress)
     if checked.problems:
         return checked
-    units = Counter(person.unit for person in read_checked_people(output_path))
-    if not 1 < len(units) <= MAX_UNITS:
+    units = Counter(person.unit for person in read_validated_people(output_path))
+    if not 1 < len(units) <= MAX_SETTLEMENTS_PER_DISTRICT:
         units.clear()
     if not (units or parser.repeated):
         return checked
     marked = (
         entry.model_copy(update={"repeated": entry.number in parser.repeated})
-        for entry in read_checked_people(output_path)
+        for entry in read_validated_people(output_path)
     )
     lines = sorted(((entry.unit if units else "", entry.model_dump_json()) for entry in marked), key=itemgetter(0))
     with gzip.open(output_path, "wt", 1, encoding="utf-8") as output:
@@ -44,11 +44,11 @@ def check_people_table(
     return checked._replace(counts=dict(sorted(units.items())))
 
 
-def find_repeated_positions(checked_path: Path) -> tuple[int, ...]:
+def find_duplicate_people_positions(checked_path: Path) -> tuple[int, ...]:
     """Return the zero-based positions of the people who appeared in the file more than once."""
-    return tuple(position for position, person in enumerate(read_checked_people(checked_path)) if person.repeated)
+    return tuple(position for position, person in enumerate(read_validated_people(checked_path)) if person.repeated)
 
 
-def read_checked_people(checked_path: Path) -> Iterator[Person]:
+def read_validated_people(checked_path: Path) -> Iterator[ImportedPersonRow]:
     """Yield the people that `check_people_table` wrote to this file."""
-    return tables.read_checked_rows(checked_path, Person)
+    return tables.read_validated_rows(checked_path, ImportedPersonRow)

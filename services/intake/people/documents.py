@@ -1,39 +1,45 @@
 """Printed letters to the people on one page of a list, one sheet each, because a list has no email addresses."""
 
-from services.intake.people.domain import ListEntry
+from services.intake.people.domain import RecipientListEntry
 from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
-from shared.case.officials import UNKNOWN_NAME
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.contracts.people import PeopleGranted
 from shared.documents.published import ActDocumentSettings
 from shared.documents.rendering import PdfDocument
-from shared.documents.requisites import find_requisites
+from shared.documents.requisites import find_party_official_details
 from shared.documents.spelling import spell_date
-from shared.documents.values import bilingual, format_case_date
+from shared.documents.values import format_case_date, to_bilingual_text
 from shared.identity.roles import Role
-from shared.procedure.display_names import get_display_names, participant_title
+from shared.procedure.display_names import get_display_names, get_participant_title
 
 
-def build_letters(
-    case: Case, act_templates: ActDocumentSettings, people: list[ListEntry], granted: PeopleGranted, specimen: bool
+def build_recipient_letters(
+    case: Case,
+    act_templates: ActDocumentSettings,
+    people: list[RecipientListEntry],
+    granted: PeopleGranted,
+    specimen: bool,
 ) -> PdfDocument:
     """Build one document with a letter to each of these people.
 
     Its pages go to different people, so it has no verification code that would reveal all of them.
     """
-    at, provider = granted.happened_at, find_requisites(case.edition, "provider", act_templates.requisites)
+    at, provider = granted.happened_at, find_party_official_details(case.edition, "provider", act_templates.requisites)
     values = {
         "number": granted.number,
         "day": format_case_date(case, at),
         "from": provider.address,
-        "service": bilingual(get_display_names(case.edition).service),
+        "service": to_bilingual_text(get_display_names(case.edition).service),
         "for_day": {"kk": spell_date(granted.day, "kk"), "ru": spell_date(granted.day, "ru")},
         "gives": describe_benefit(case.procedure, granted.gives),
         "people": [
-            {"name": person.name.text or UNKNOWN_NAME, "address": person.address and person.address.text}
+            {"name": person.name.text or UNKNOWN_NAME_PLACEHOLDER, "address": person.address and person.address.text}
             for person in people
         ],
-        "signers": [{"name": provider.signatory, "role": bilingual(participant_title(case.edition, Role.HEAD))}],
+        "signers": [
+            {"name": provider.signatory, "role": to_bilingual_text(get_participant_title(case.edition, Role.HEAD))}
+        ],
         "link": None,
     }
-    return PdfDocument("letters", case.edition, case.calendar.local_date(at), values, specimen)
+    return PdfDocument("letters", case.edition, case.calendar.to_local_date(at), values, specimen)

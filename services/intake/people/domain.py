@@ -13,11 +13,11 @@ from services.intake.people.refusals import AnotherList, StruckAlready
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-PEOPLE_PER_PART = 100
+RECIPIENTS_PER_BATCH = 100
 """The number of people stored in one event. With every column filled, they use about half of the event size limit."""
 
 
-class ListEntry(BaseModel):
+class RecipientListEntry(BaseModel):
     """A person on a list, encrypted with their own key.
 
     `mark` is the pseudonymous identifier also used in registrations.
@@ -34,13 +34,13 @@ class ListEntry(BaseModel):
     unit: Personal | None = None
 
 
-class PeopleList(Aggregate):
+class BenefitRecipientList(Aggregate):
     """An application's list of people.
 
     The people are stored in separate `ListPart` streams, so that no stream grows large.
     """
 
-    class Proposed(Aggregate.Created):
+    class RecipientListProposed(Aggregate.Created):
         """A table of people was accepted for import.
 
         `file` is the table's digest and `parts` is the number of parts. `units` counts the people of each settlement in
@@ -57,7 +57,7 @@ class PeopleList(Aggregate):
         by: UUID
         at: datetime
 
-    class Struck(Aggregate.Event):
+    class RecipientExcluded(Aggregate.Event):
         """A person was struck from the list. `ground` is the code of a reason defined by the procedure."""
 
         person: UUID
@@ -70,7 +70,7 @@ class PeopleList(Aggregate):
     def create_id(application: UUID) -> str:
         return f"people:{application}"
 
-    @event(Proposed)
+    @event(RecipientListProposed)
     def __init__(
         self,
         application: UUID,
@@ -92,40 +92,40 @@ class PeopleList(Aggregate):
             raise AnotherList
 
     @property
-    def remaining_count(self) -> int:
+    def remaining_recipient_count(self) -> int:
         return self.people - len(self.struck)
 
-    def strike(self, person: UUID, part: int, ground: str, by: UUID, at: datetime) -> None:
+    def exclude_recipient(self, person: UUID, part: int, ground: str, by: UUID, at: datetime) -> None:
         """Strike a person from the list. Raise StruckAlready if they were struck before."""
         if person in self.struck:
             raise StruckAlready
-        self._struck(person, part, ground, by, at)
+        self._apply_recipient_excluded(person, part, ground, by, at)
 
-    @event(Struck)
-    def _struck(self, person: UUID, part: int, ground: str, by: UUID, at: datetime) -> None:
+    @event(RecipientExcluded)
+    def _apply_recipient_excluded(self, person: UUID, part: int, ground: str, by: UUID, at: datetime) -> None:
         self.struck[person] = part, ground
 
 
-class ListPart(Aggregate):
+class RecipientListBatch(Aggregate):
     """One part of a list: up to `PEOPLE_PER_PART` consecutive people."""
 
-    class Imported(Aggregate.Created):
+    class RecipientBatchImported(Aggregate.Created):
         application: UUID
         part: int
-        people: tuple[ListEntry, ...]
+        people: tuple[RecipientListEntry, ...]
         at: datetime
 
     @staticmethod
     def create_id(application: UUID, part: int) -> str:
         return f"people:{application}:{part}"
 
-    @event(Imported)
-    def __init__(self, application: UUID, part: int, people: tuple[ListEntry, ...], at: datetime) -> None:
+    @event(RecipientBatchImported)
+    def __init__(self, application: UUID, part: int, people: tuple[RecipientListEntry, ...], at: datetime) -> None:
         self.application, self.part, self.people = application, part, people
 
 
-STORED: Mapping[str, type[DomainEvent]] = {
-    "people.proposed": PeopleList.Proposed,
-    "people.struck": PeopleList.Struck,
-    "people.part-taken": ListPart.Imported,
+EVENT_CLASSES_BY_STORED_NAME: Mapping[str, type[DomainEvent]] = {
+    "people.proposed": BenefitRecipientList.RecipientListProposed,
+    "people.struck": BenefitRecipientList.RecipientExcluded,
+    "people.part-taken": RecipientListBatch.RecipientBatchImported,
 }

@@ -2,20 +2,22 @@
 
 from collections.abc import Iterable
 
-from services.intake.people.domain import ListPart, PeopleList
+from services.intake.people.domain import BenefitRecipientList, RecipientListBatch
 from shared.contracts.common import PublicFact
 from shared.contracts.people import ListedPerson, PeopleListed, PeopleProposed, PersonStruck, part_of
 from shared.kernel.commands.aggregate import DomainEvent
 
 
-def translate_list_event(event: DomainEvent, aggregate: PeopleList | ListPart) -> Iterable[tuple[str, PublicFact]]:
+def translate_recipient_list_event(
+    event: DomainEvent, aggregate: BenefitRecipientList | RecipientListBatch
+) -> Iterable[tuple[str, PublicFact]]:
     application = aggregate.application
     match event:
-        case PeopleList.Proposed(people=people, parts=parts, at=at):
+        case BenefitRecipientList.RecipientListProposed(people=people, parts=parts, at=at):
             yield str(application), PeopleProposed(happened_at=at, people=people, parts=parts)
-        case PeopleList.Struck(person=person, ground=ground, at=at):
+        case BenefitRecipientList.RecipientExcluded(person=person, ground=ground, at=at):
             yield str(application), PersonStruck(happened_at=at, person=person, ground=ground)
-        case ListPart.Imported(part=part, people=people, at=at):
+        case RecipientListBatch.RecipientBatchImported(part=part, people=people, at=at):
             listed = tuple(ListedPerson.model_validate(entry, from_attributes=True) for entry in people)
             public_event = PeopleListed(happened_at=at, application=application, part=part, people=listed)
             yield part_of(application, part), public_event

@@ -5,8 +5,13 @@ from dataclasses import dataclass
 from typing import NamedTuple
 from uuid import UUID
 
-from services.intake.people.domain import PEOPLE_PER_PART, ListEntry, ListPart, PeopleList
-from shared.case.payment_status import get_latest_share_changes
+from services.intake.people.domain import (
+    RECIPIENTS_PER_BATCH,
+    BenefitRecipientList,
+    RecipientListBatch,
+    RecipientListEntry,
+)
+from shared.case.payment_status import get_latest_changes_by_list_recipient
 from shared.contracts.people import PeopleGranted, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
@@ -14,7 +19,7 @@ from shared.refusal import NotFound
 PAGE_SIZE = 50
 
 
-class Exclusion(NamedTuple):
+class BenefitExclusionReason(NamedTuple):
     """Why a listed person gets no benefit: a `ground` of the procedure, or `elsewhere`, the number of a list that
     already gave it.
     """
@@ -25,23 +30,23 @@ class Exclusion(NamedTuple):
 
 
 @dataclass(frozen=True)
-class ListState:
+class RecipientListState:
     """A list of people with its grants, exclusions and settlements.
 
     `granted` has an entry for each part granted so far.
     """
 
-    people_list: PeopleList
+    people_list: BenefitRecipientList
     granted: dict[int, PeopleGranted]
-    exclusions: dict[UUID, Exclusion]
+    exclusions: dict[UUID, BenefitExclusionReason]
     units: list[tuple[str, int]]
 
-    def letter_recipients(self, people: list[ListEntry]) -> list[ListEntry]:
+    def select_letter_recipients(self, people: list[RecipientListEntry]) -> list[RecipientListEntry]:
         """Return the people who get the benefit and were not erased. Return none until the whole list is decided."""
         all_decided = len(self.granted) == self.people_list.parts
         return [entry for entry in people if all_decided and entry.person not in self.exclusions and entry.name.text]
 
-    def positions(self, unit: int | None) -> range:
+    def get_recipient_positions(self, unit: int | None) -> range:
         """Return the positions of the people in one settlement, numbered from 1, or in the whole list.
 
         Raise NotFound if there is no such settlement.
@@ -52,54 +57,73 @@ class ListState:
         return range(sum(counts[: unit - 1]), sum(counts[:unit])) if unit else range(self.people_list.people)
 
 
-async def load_list_state(work: UnitOfWork, people_list: PeopleList) -> ListState:
+async def load_recipient_list_state(work: UnitOfWork, people_list: BenefitRecipientList) -> RecipientListState:
     parts = {part_of(people_list.application, part): part for part in range(1, people_list.parts + 1)}
     rows = await work.store.read_streams(f"commission:{subject}" for subject in parts)
     grants = [work.parse_event(PeopleGranted, row) for row in rows if row.type == PeopleGranted.name()]
-    exclusions = {person: Exclusion(*struck) for person, struck in people_list.struck.items()}
+    exclusions = {person: BenefitExclusionReason(*struck) for person, struck in people_list.struck.items()}
     exclusions |= {
-        person: Exclusion(entry.part, elsewhere=other) for entry in grants for person, other in entry.doubled.items()
+        person: BenefitExclusionReason(entry.part, elsewhere=other)
+        for entry in grants
+        for person, other in entry.doubled.items()
     }
     exclusions |= {
-        p: Exclusion(s.part, s.standing.ground) for p, s in get_latest_share_changes(rows).items() if s.standing.ground
+        p: BenefitExclusionReason(s.part, s.standing.ground)
+        for p, s in get_latest_changes_by_list_recipient(rows).items()
+        if s.standing.ground
     }
-    return ListState(
+    return RecipientListState(
         people_list, {entry.part: entry for entry in grants}, exclusions, await _load_settlements(work, people_list)
     )
 
 
-async def _load_settlements(work: UnitOfWork, people_list: PeopleList) -> list[tuple[str, int]]:
+async def _load_settlements(work: UnitOfWork, people_list: BenefitRecipientList) -> list[tuple[str, int]]:
     """Return each settlement's name and number of people.
 
     The name is read from its first people, because it is part of their address and disappears when they are erased.
     """
     settlements, offset = [], 0
     for count in people_list.units:
-        part = await work.find(ListPart, ListPart.create_id(people_list.application, offset // PEOPLE_PER_PART + 1))
-        people = part.people[offset % PEOPLE_PER_PART :][:count] if part else ()
+        part = await work.find(
+            RecipientListBatch,
+            RecipientListBatch.create_id(people_list.application, offset // RECIPIENTS_PER_BATCH + 1),
+        )
+        people = part.people[offset % RECIPIENTS_PER_BATCH :][:count] if part else ()
         settlements.append((next((entry.unit.text for entry in people if entry.unit and entry.unit.text), ""), count))
         offset += count
     return settlements
 
 
-async def load_page(work: UnitOfWork, state: ListState, all_positions: Sequence[int], page: int) -> list[ListEntry]:
+async def load_recipient_page(
+    work: UnitOfWork, state: RecipientListState, all_positions: Sequence[int], page: int
+) -> list[RecipientListEntry]:
     """Return one page of the people at these positions. Raise NotFound if the page is empty."""
     positions = all_positions[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]
     if not positions:
         raise NotFound
     return [
-        (await _load_part(work, state, position // PEOPLE_PER_PART + 1))[position % PEOPLE_PER_PART]
+        (await _load_recipient_batch(work, state, position // RECIPIENTS_PER_BATCH + 1))[
+            position % RECIPIENTS_PER_BATCH
+        ]
         for position in positions
     ]
 
 
-async def load_excluded_page(work: UnitOfWork, state: ListState, page: int) -> list[ListEntry]:
+async def load_excluded_recipient_page(
+    work: UnitOfWork, state: RecipientListState, page: int
+) -> list[RecipientListEntry]:
     chosen = sorted((exclusion.part, person) for person, exclusion in state.exclusions.items())[
         (page - 1) * PAGE_SIZE : page * PAGE_SIZE
     ]
     parts, persons = sorted({part for part, _ in chosen}), {person for _, person in chosen}
-    return [entry for part in parts for entry in await _load_part(work, state, part) if entry.person in persons]
+    return [
+        entry for part in parts for entry in await _load_recipient_batch(work, state, part) if entry.person in persons
+    ]
 
 
-async def _load_part(work: UnitOfWork, state: ListState, part: int) -> tuple[ListEntry, ...]:
-    return (await work.load(ListPart, ListPart.create_id(state.people_list.application, part))).people
+async def _load_recipient_batch(
+    work: UnitOfWork, state: RecipientListState, part: int
+) -> tuple[RecipientListEntry, ...]:
+    return (
+        await work.load(RecipientListBatch, RecipientListBatch.create_id(state.people_list.application, part))
+    ).people

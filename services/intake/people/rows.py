@@ -8,11 +8,11 @@ from pydantic import Field, TypeAdapter
 from services.intake.people import refusals
 from shared.identity.number import Iin, parse_birth_date
 from shared.procedure.basics import RegulationModel
-from shared.tables.people import is_person_row, people_table
-from shared.tables.rows import Row
+from shared.tables.people import is_person_row, load_people_table_definition
+from shared.tables.rows import TableRowReader
 
 
-class Person(RegulationModel):
+class ImportedPersonRow(RegulationModel):
     """A person read from a table row.
 
     `address`, `account` (an IBAN) and `unit` may be empty. `unit` is the rural district, or else the settlement, if it
@@ -27,7 +27,7 @@ class Person(RegulationModel):
     repeated: bool = False
 
 
-_PERSON_ADAPTER = TypeAdapter(Person)
+_PERSON_ADAPTER = TypeAdapter(ImportedPersonRow)
 
 
 class PersonRowParser:
@@ -35,11 +35,11 @@ class PersonRowParser:
 
     def __init__(self, today: date) -> None:
         self.today = today
-        self.columns = [column for column in people_table().columns if column.reads]
+        self.columns = [column for column in load_people_table_definition().columns if column.reads]
         self.first_seen: dict[str, tuple[str, int]] = {}
         self.repeated = set[str]()
 
-    def parse_row(self, row: Row) -> Person | None:
+    def parse_row(self, row: TableRowReader) -> ImportedPersonRow | None:
         """Return the row's person, or None if the row describes no person, repeats an earlier row or has errors."""
         if not is_person_row(row):
             return None
@@ -53,8 +53,8 @@ class PersonRowParser:
             return None
         person = {
             "number": values["iin"],
-            "name": self._join_columns("name", " ", values),
-            "address": self._join_columns("address", ", ", values),
+            "name": self._join_column_values("name", " ", values),
+            "address": self._join_column_values("address", ", ", values),
             "account": values.get("account", ""),
             "unit": values.get("rural-district") or values.get("settlement", ""),
         }
@@ -62,18 +62,21 @@ class PersonRowParser:
             row.build_model(_PERSON_ADAPTER, person, self.columns) if self._is_first_occurrence(person, row) else None
         )
 
-    def _check_birth_date(self, number: Iin, row: Row) -> None:
+    def _check_birth_date(self, number: Iin, row: TableRowReader) -> None:
         day = parse_birth_date(number)
         if day is None or day > self.today:
             row.add_error("iin", refusals.NoDayOfBirth())
 
-    def _is_first_occurrence(self, person: dict[str, str], row: Row) -> bool:
+    def _is_first_occurrence(self, person: dict[str, str], row: TableRowReader) -> bool:
         """Return whether this is the first row with this IIN.
 
         A repeat with a different name or account is an error, because it is unclear who should be paid, or to which
         account.
         """
-        cell_address, payee = row.qualified_address("iin"), hash((person["name"].casefold(), person["account"]))
+        cell_address, payee = (
+            row.get_cell_address_with_sheet("iin"),
+            hash((person["name"].casefold(), person["account"])),
+        )
         earlier, first_payee = self.first_seen.setdefault(person["number"], (cell_address, payee))
         if payee != first_payee:
             row.add_error("iin", refusals.ListedTwice(earlier=earlier))
@@ -81,7 +84,7 @@ class PersonRowParser:
             self.repeated.add(person["number"])
         return earlier == cell_address
 
-    def _join_columns(self, field: str, separator: str, values: dict[str, Any]) -> str:
+    def _join_column_values(self, field: str, separator: str, values: dict[str, Any]) -> str:
         """Join the values of all columns that belong to one field, in column order."""
         parts = (values.get(column.code) for column in self.columns if column.field == field)
         return separator.join(part for part in parts if part)

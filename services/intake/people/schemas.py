@@ -4,10 +4,10 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from services.intake.people.domain import ListEntry
-from services.intake.people.queries import PAGE_SIZE, ListState
+from services.intake.people.domain import RecipientListEntry
+from services.intake.people.queries import PAGE_SIZE, RecipientListState
 from shared.case.case import Case
-from shared.case.payment_status import get_stop_ground_titles
+from shared.case.payment_status import get_benefit_stop_reason_titles
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 
@@ -43,13 +43,13 @@ class PeopleShown(BaseModel):
     lines: list[PersonShown]
 
 
-def build_people_page(
-    case: Case, state: ListState, people: list[ListEntry], page: int, total: int, language: Language
+def build_recipient_page_response(
+    case: Case, state: RecipientListState, people: list[RecipientListEntry], page: int, total: int, language: Language
 ) -> PeopleShown:
     """Build one page of a list. `total` is the number of people on all pages of this selection."""
-    grounds = get_stop_ground_titles(case, language)
+    grounds = get_benefit_stop_reason_titles(case, language)
 
-    def build_line(entry: ListEntry) -> PersonShown:
+    def build_recipient_response(entry: RecipientListEntry) -> PersonShown:
         exclusion = state.exclusions.get(entry.person)
         return PersonShown(
             person=entry.person,
@@ -67,6 +67,6 @@ def build_people_page(
         units=state.units,
         page=page,
         pages=-(-total // PAGE_SIZE),
-        letters=len(state.letter_recipients(people)),
-        lines=[build_line(entry) for entry in people],
+        letters=len(state.select_letter_recipients(people)),
+        lines=[build_recipient_response(entry) for entry in people],
     )

@@ -4,13 +4,13 @@ from functools import cache
 
 from shared.procedure.basics import Names
 from shared.tables import template as tables
-from shared.tables.people import people_table
+from shared.tables.people import load_people_table_definition
 from shared.texts.languages import Language
 
 _SHEET_NAME = Names(kk="Тізім", ru="Список", en="List")
 
 
 @cache
-def build_people_template(language: Language) -> bytes:
+def build_recipient_xlsx_template(language: Language) -> bytes:
     """Return the XLSX template with headings in this language."""
-    return tables.build_template(people_table(), _SHEET_NAME, language, {})
+    return tables.build_xlsx_template(load_people_table_definition(), _SHEET_NAME, language, {})

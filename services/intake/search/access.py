@@ -4,7 +4,7 @@ from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
 
 
-def visible_providers(caller: Caller) -> list[str] | None:
+def get_providers_visible_to_caller(caller: Caller) -> list[str] | None:
     """Return the providers whose applications the caller may list, or None if the caller may list all of them."""
     if caller.has_role(Role.AUDITOR) or caller.has_role(Role.OPERATOR):
         return None

@@ -4,11 +4,11 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request
 
-from services.intake.access import PREFIX
+from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
 from services.intake.search import projections
-from services.intake.search.access import visible_providers
+from services.intake.search.access import get_providers_visible_to_caller
 from services.intake.search.commands import Filter, Listing, Search
 from services.intake.search.normalization import extract_application_number, extract_iin_or_bin
 from services.intake.search.schemas import Counted, Line, build_counts_response, build_page_response
@@ -17,65 +17,75 @@ from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Page
-from shared.web.access import allow
-from shared.web.command_request import begin_read_work, log_data_access
-from shared.web.idempotency import no_key_needed
+from shared.web.access import allow_roles
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-RegisterReader = Annotated[Caller, Depends(allow(*OFFICIAL_ROLES, Role.AUDITOR, Role.OPERATOR))]
+CallerAllowedToListApplications = Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Role.AUDITOR, Role.OPERATOR))]
 
 router = APIRouter(
-    prefix=f"{PREFIX}/applications", tags=["applications"], dependencies=[Depends(ReadYourWrites("applications"))]
+    prefix=f"{INTAKE_API_PREFIX}/applications",
+    tags=["applications"],
+    dependencies=[Depends(ReadYourWrites("applications"))],
 )
 
 
 @router.get("", summary="Applications of the caller's providers, newest first")
 async def list_applications(
-    request: Request, caller: RegisterReader, language: RequestLanguage, asked: Annotated[Listing, Query()]
+    request: Request,
+    caller: CallerAllowedToListApplications,
+    language: RequestLanguage,
+    asked: Annotated[Listing, Query()],
 ) -> Page[Line]:
-    work = await begin_read_work(request, caller)
-    query = asked.to_query(await _visible_offices(work, caller), work.now)
+    work = await begin_unit_of_work_for_reading(request, caller)
+    query = asked.to_application_query(await _visible_offices(work, caller), work.now)
     if asked.number:
-        rows = await projections.search_by_number(
+        rows = await projections.search_by_application_number(
             work.store, extract_application_number(asked.number) or asked.number, query, asked.limit + 1
         )
     else:
-        rows = await projections.list_rows(work.store, query, asked.limit + 1)
+        rows = await projections.list_application_rows(work.store, query, asked.limit + 1)
     return await build_page_response(work, rows, asked.limit, query.order, language)
 
 
 @router.get("/counts", summary="Count matching applications: in total, overdue, and due today")
-async def count_applications(request: Request, caller: RegisterReader, asked: Annotated[Filter, Query()]) -> Counted:
-    work = await begin_read_work(request, caller)
-    query = asked.to_query(await _visible_offices(work, caller), work.now)
-    return build_counts_response(await projections.count_rows(work.store, query, work.now, end_of_day(work.now)))
+async def count_applications(
+    request: Request, caller: CallerAllowedToListApplications, asked: Annotated[Filter, Query()]
+) -> Counted:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    query = asked.to_application_query(await _visible_offices(work, caller), work.now)
+    return build_counts_response(
+        await projections.count_application_rows(work.store, query, work.now, end_of_day(work.now))
+    )
 
 
 @router.post(
     "/searches",
+    name="search",
     summary="Search applications by number, applicant or title",
-    dependencies=[Depends(no_key_needed)],
+    dependencies=[Depends(allow_without_idempotency_key)],
 )
-async def search(
+async def search_applications(
     request: Request,
-    caller: Annotated[Caller, Depends(allow(*OFFICIAL_ROLES, Role.AUDITOR))],
+    caller: Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Role.AUDITOR))],
     language: RequestLanguage,
     asked: Search,
 ) -> Page[Line]:
     """Search applications. The results include applicants' names, so each result is written to the access log."""
-    work = await begin_read_work(request, caller)
-    query = asked.to_query(await _visible_offices(work, caller), work.now)
+    work = await begin_unit_of_work_for_reading(request, caller)
+    query = asked.to_application_query(await _visible_offices(work, caller), work.now)
     if number := extract_application_number(asked.sought):
-        rows = await projections.search_by_number(work.store, number, query, asked.limit + 1)
+        rows = await projections.search_by_application_number(work.store, number, query, asked.limit + 1)
     elif person := extract_iin_or_bin(asked.sought):
-        account = await accounts.find_by_number(work, get_installation_secret(request), person)
+        account = await accounts.find_account_by_iin_or_bin(work, get_installation_secret(request), person)
         application_ids = (
             (*account.applications, *account.represented_applications, *account.list_part_by_application)
             if account and not account.erased
             else ()
         )
-        rows = await projections.search_by_ids(work.store, application_ids, query, asked.limit + 1)
+        rows = await projections.search_by_application_ids(work.store, application_ids, query, asked.limit + 1)
     else:
         rows = await projections.search_by_words(work.store, asked.sought, query, asked.limit + 1)
     page = await build_page_response(work, rows, asked.limit, query.order, language, with_names=True)
@@ -85,5 +95,5 @@ async def search(
 
 async def _visible_offices(work: UnitOfWork, caller: Caller) -> list[str]:
     """Return the offices whose applications the caller may list."""
-    providers = visible_providers(caller)
+    providers = get_providers_visible_to_caller(caller)
     return await projections.list_providers(work.store) if providers is None else providers

@@ -6,10 +6,10 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 
-from services.intake.search.projections import AFTER_ALL_DATES, MOST_URGENT_FIRST, NEWEST_FIRST, RegisterQuery
+from services.intake.search.projections import AFTER_ALL_DATES, MOST_URGENT_FIRST, NEWEST_FIRST, ApplicationListQuery
 from shared.calendar.today import end_of_day
 from shared.pagination import Cursor, PageSize, decode_cursor
-from shared.web.codes import RUNNING, RunningOrEndCode
+from shared.web.codes import CASE_RUNNING_CODE, CaseRunningOrEndCode
 from shared.web.commands import STORABLE_TEXT_PATTERN
 
 FilterText = Annotated[str, Field(max_length=200, pattern=STORABLE_TEXT_PATTERN)]
@@ -18,7 +18,7 @@ FilterText = Annotated[str, Field(max_length=200, pattern=STORABLE_TEXT_PATTERN)
 class Filter(BaseModel):
     """Filters on the applications that the caller may see. An omitted filter matches everything."""
 
-    state: RunningOrEndCode | None = None
+    state: CaseRunningOrEndCode | None = None
     procedure: FilterText | None = Field(None, examples=["karaganda-2019/new-business-ideas"])
     executor: UUID | None = Field(None, description="The assigned executor, or else the last one who acted")
     term: Literal["overdue", "today"] | None = Field(None, description="Filter by the next deadline")
@@ -29,15 +29,15 @@ class Filter(BaseModel):
     cursor: Cursor = None
     limit: PageSize = 50
 
-    def to_query(self, offices: list[str], now: datetime) -> RegisterQuery:
+    def to_application_query(self, offices: list[str], now: datetime) -> ApplicationListQuery:
         """Convert the filters to a register query at this legal time. Raise BadCursor if the cursor is invalid."""
-        state = self.state or (RUNNING if self.sort == "due" else None)
-        order = MOST_URGENT_FIRST if self.term or (self.sort, state) == ("due", RUNNING) else NEWEST_FIRST
+        state = self.state or (CASE_RUNNING_CODE if self.sort == "due" else None)
+        order = MOST_URGENT_FIRST if self.term or (self.sort, state) == ("due", CASE_RUNNING_CODE) else NEWEST_FIRST
         first = now if self.term == "today" else order.start_value
         until = {"overdue": now, "today": end_of_day(now), None: AFTER_ALL_DATES}[self.term]
         after = decode_cursor(self.cursor, tuple[AwareDatetime, str]) if self.cursor else (first, "")
         executor = str(self.executor) if self.executor else None
-        return RegisterQuery(offices, self.procedure, state, executor, order, after, until)
+        return ApplicationListQuery(offices, self.procedure, state, executor, order, after, until)
 
 
 class Listing(Filter):

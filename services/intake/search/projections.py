@@ -10,17 +10,17 @@ from datetime import UTC, datetime
 from typing import NamedTuple
 from uuid import UUID
 
-from services.intake.numbers import normalize_number
+from services.intake.numbers import normalize_application_number
 from services.intake.search.normalization import build_tsquery, extract_search_words
 from services.intake.search.refusals import TooManyFound
-from shared.calendar.calendar import all_calendar_releases
+from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.assignment import get_involved_offices, get_responsible_executor
 from shared.case.overdue import get_earliest_deadline
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.case.total_deadline import get_current_total_deadline
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.web.codes import IN_PROGRESS, RUNNING
+from shared.web.codes import CASE_IN_PROGRESS_CODE, CASE_RUNNING_CODE
 
 CREATE_TABLE_SQL = """create table {table}(
   subject text not null, person uuid not null, number text not null, provider text not null, procedure text not null,
@@ -41,11 +41,11 @@ create index on {table}(provider);
 create index on {table}(number);
 create index on {table}(person);
 create index on {table} using gin (array_to_tsvector(words))"""
-MAX_COUNT = 1_000
+MAX_COUNTED_APPLICATIONS = 1_000
 MAX_SEARCH_MATCHES = 20_000
 BEFORE_ALL_DATES, NO_DEADLINE, AFTER_ALL_DATES = (datetime(year, 1, 1, tzinfo=UTC) for year in (1, 9998, 9999))
 
-LANES_CTE_SQL = """with recursive lanes as (
+PROCEDURE_STATE_GROUPS_CTE_SQL = """with recursive lanes as (
   select first.* from unnest($1::text[]) asked(whose), lateral (
     select {of} as whose, procedure, state from views.applications where {of} = asked.whose
     order by procedure, state limit 1) first
@@ -55,23 +55,23 @@ LANES_CTE_SQL = """with recursive lanes as (
     where {of} = lanes.whose and (procedure, state) > (lanes.procedure, lanes.state)
     order by procedure, state limit 1) next
 ), lane as (select * from lanes where ($2::text is null or procedure = $2) and ($3::text is null or state = $3))"""
-VISIBLE_ROW_SQL = "office = any($4::text[]) and not earlier && $4::text[]"
-FROM_LANE_SQL = f"""from views.applications a
-  where a.{{of}} = lane.whose and a.procedure = lane.procedure and a.state = lane.state and {VISIBLE_ROW_SQL}"""
+ROW_VISIBLE_TO_OFFICES_SQL = "office = any($4::text[]) and not earlier && $4::text[]"
+FROM_PROCEDURE_STATE_GROUP_SQL = f"""from views.applications a
+  where a.{{of}} = lane.whose and a.procedure = lane.procedure and a.state = lane.state and {ROW_VISIBLE_TO_OFFICES_SQL}"""
 ORDER_AND_LIMIT_SQL = "order by {at} {way}, subject {way} limit $5"
 KEYSET_PAGE_SQL = f"({{at}}, subject) {{beyond}} ($6, $7) and {{at}} < $8 {ORDER_AND_LIMIT_SQL}"
 LIST_APPLICATIONS_SQL = (
-    f"{LANES_CTE_SQL} select page.* from lane, lateral (select * {FROM_LANE_SQL} and {KEYSET_PAGE_SQL}) page"
+    f"{PROCEDURE_STATE_GROUPS_CTE_SQL} select page.* from lane, lateral (select * {FROM_PROCEDURE_STATE_GROUP_SQL} and {KEYSET_PAGE_SQL}) page"
     f" {ORDER_AND_LIMIT_SQL}"
 )
 COUNT_APPLICATIONS_SQL = (
-    f"{LANES_CTE_SQL} select\n"
-    f"  (select count(*) from (select from lane, lateral (select {FROM_LANE_SQL} limit $5) one limit $5)"
+    f"{PROCEDURE_STATE_GROUPS_CTE_SQL} select\n"
+    f"  (select count(*) from (select from lane, lateral (select {FROM_PROCEDURE_STATE_GROUP_SQL} limit $5) one limit $5)"
     " counted) as every,\n"
-    f"  (select count(*) from (select from lane, lateral (select {FROM_LANE_SQL} and due < $6 limit $5) one limit $5)"
+    f"  (select count(*) from (select from lane, lateral (select {FROM_PROCEDURE_STATE_GROUP_SQL} and due < $6 limit $5) one limit $5)"
     " counted) as overdue,\n"
     "  (select count(*) from (\n"
-    f"    select from lane, lateral (select {FROM_LANE_SQL} and due >= $6 and due < $7 limit $5) one limit $5)"
+    f"    select from lane, lateral (select {FROM_PROCEDURE_STATE_GROUP_SQL} and due >= $6 and due < $7 limit $5) one limit $5)"
     " counted) as today"
 )
 DISTINCT_PROVIDERS_SQL = """with recursive p as (
@@ -82,7 +82,7 @@ SEARCH_APPLICATIONS_SQL = f"""with found as materialized (
   select subject, office, earlier, procedure, state, executor, received_at, due from views.applications where {{how}}
   limit {MAX_SEARCH_MATCHES + 1}
 ), page as (
-  select subject, office from found where {VISIBLE_ROW_SQL} and ($2::text is null or procedure = $2)
+  select subject, office from found where {ROW_VISIBLE_TO_OFFICES_SQL} and ($2::text is null or procedure = $2)
   and ($3::text is null or state = $3) and ($9::text is null or executor = $9) and {KEYSET_PAGE_SQL}
 ) select matched, a.* from (select count(*) as matched from found) counted left join page on true
   left join views.applications a using (subject, office) order by {{at}} {{way}}, subject {{way}}"""
@@ -105,14 +105,14 @@ NEWEST_FIRST = SortOrder("received_at", "desc", "<", AFTER_ALL_DATES)
 MOST_URGENT_FIRST = SortOrder("due", "asc", ">", BEFORE_ALL_DATES)
 
 
-class Counts(NamedTuple):
+class ApplicationCounts(NamedTuple):
     total: int
     overdue: int
     today: int
 
 
 @dataclass(frozen=True, slots=True)
-class RegisterQuery:
+class ApplicationListQuery:
     """A query on the applications of some offices. A filter that is None matches everything.
 
     `after` is the cursor after which the page starts. `until` is an exclusive upper bound on the sort column.
@@ -127,7 +127,7 @@ class RegisterQuery:
     until: datetime
 
     @property
-    def lane_params(self) -> tuple[list[str], str | None, str | None, list[str]]:
+    def sql_filter_params(self) -> tuple[list[str], str | None, str | None, list[str]]:
         return [self.executor] if self.executor else self.offices, self.procedure, self.state, self.offices
 
     def format_sql(self, statement: str, condition: str = "") -> str:
@@ -138,7 +138,7 @@ class RegisterQuery:
         )
 
 
-def fold(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+def build_application_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     case = context.get_case("intake", subject, rows)
     registered, ended = case.registered, case.progress.ended
     steps_by_deadline = sorted(
@@ -157,8 +157,8 @@ def fold(subject: str, rows: list[EventRow], context: ProjectionContext) -> Read
         "edition": case.digest,
         "received_at": registered.moments["receipt"],
         "total_due": get_current_total_deadline(case)[0],
-        "state": ended.outcome if ended else RUNNING,
-        "status": ended.status if ended else IN_PROGRESS,
+        "state": ended.outcome if ended else CASE_RUNNING_CODE,
+        "status": ended.status if ended else CASE_IN_PROGRESS_CODE,
         "open": [o.step.code for o in case.progress.open_steps],
         "doing": steps_by_deadline[0][1] if steps_by_deadline else None,
         "due": None if ended else steps_by_deadline[0][0] if steps_by_deadline else NO_DEADLINE,
@@ -171,56 +171,64 @@ def fold(subject: str, rows: list[EventRow], context: ProjectionContext) -> Read
     return [{**row, "office": office, "earlier": offices[:index]} for index, office in enumerate(offices)]
 
 
-APPLICATIONS = Projection(
+APPLICATIONS_PROJECTION = Projection(
     "applications",
     CREATE_TABLE_SQL,
     is_case_event,
     load_projection_context,
-    fold,
+    build_application_rows,
     person_column="person",
-    inputs_version=all_calendar_releases,
+    inputs_version=get_all_calendar_data_versions,
 )
 
 
-async def list_rows(store: EventStore, query: RegisterQuery, limit: int) -> list[EventRow]:
+async def list_application_rows(store: EventStore, query: ApplicationListQuery, limit: int) -> list[EventRow]:
     """Return one page of register rows, in the query's sort order."""
     return await store.pool.fetch(
-        query.format_sql(LIST_APPLICATIONS_SQL), *query.lane_params, limit, *query.after, query.until
+        query.format_sql(LIST_APPLICATIONS_SQL), *query.sql_filter_params, limit, *query.after, query.until
     )
 
 
-async def count_rows(store: EventStore, query: RegisterQuery, now: datetime, day_ends: datetime) -> Counts:
+async def count_application_rows(
+    store: EventStore, query: ApplicationListQuery, now: datetime, day_ends: datetime
+) -> ApplicationCounts:
     """Count all matching applications, the overdue ones and those due later today, each up to `MAX_COUNT`."""
     [row] = await store.pool.fetch(
-        query.format_sql(COUNT_APPLICATIONS_SQL), *query.lane_params, MAX_COUNT, now, day_ends
+        query.format_sql(COUNT_APPLICATIONS_SQL), *query.sql_filter_params, MAX_COUNTED_APPLICATIONS, now, day_ends
     )
-    return Counts(row["every"], row["overdue"], row["today"])
+    return ApplicationCounts(row["every"], row["overdue"], row["today"])
 
 
-async def search_by_number(store: EventStore, number: str, query: RegisterQuery, limit: int) -> list[EventRow]:
+async def search_by_application_number(
+    store: EventStore, number: str, query: ApplicationListQuery, limit: int
+) -> list[EventRow]:
     """Return the register rows with this application number."""
-    return await _search(store, "number = $1", normalize_number(number), query, limit)
+    return await _search_applications(store, "number = $1", normalize_application_number(number), query, limit)
 
 
-async def search_by_ids(
-    store: EventStore, applications: Iterable[UUID], query: RegisterQuery, limit: int
+async def search_by_application_ids(
+    store: EventStore, applications: Iterable[UUID], query: ApplicationListQuery, limit: int
 ) -> list[EventRow]:
     """Return the register rows of these applications."""
-    return await _search(store, "subject = any($1::text[])", [str(a) for a in applications], query, limit)
+    return await _search_applications(store, "subject = any($1::text[])", [str(a) for a in applications], query, limit)
 
 
-async def search_by_words(store: EventStore, search_text: str, query: RegisterQuery, limit: int) -> list[EventRow]:
+async def search_by_words(
+    store: EventStore, search_text: str, query: ApplicationListQuery, limit: int
+) -> list[EventRow]:
     """Return the rows whose title or applicant name contains each search word as a word prefix. Raise TooManyFound."""
     tsquery = build_tsquery(search_text)
     return (
-        await _search(store, "array_to_tsvector(words) @@ $1::text::tsquery", tsquery, query, limit) if tsquery else []
+        await _search_applications(store, "array_to_tsvector(words) @@ $1::text::tsquery", tsquery, query, limit)
+        if tsquery
+        else []
     )
 
 
-async def _search(
-    store: EventStore, condition: str, search_value: object, query: RegisterQuery, limit: int
+async def _search_applications(
+    store: EventStore, condition: str, search_value: object, query: ApplicationListQuery, limit: int
 ) -> list[EventRow]:
-    _, procedure, state, offices = query.lane_params
+    _, procedure, state, offices = query.sql_filter_params
     params = search_value, procedure, state, offices, limit, *query.after, query.until, query.executor
     rows = await store.pool.fetch(query.format_sql(SEARCH_APPLICATIONS_SQL, condition), *params)
     if rows[0]["matched"] > MAX_SEARCH_MATCHES:

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.intake.search.projections import NO_DEADLINE, Counts, SortOrder
+from services.intake.search.projections import NO_DEADLINE, ApplicationCounts, SortOrder
 from shared.case.loading import load_editions
 from shared.case.officials import Official, load_officials
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -16,7 +16,7 @@ from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import PublishedEdition
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
-from shared.web.codes import RunningOrEndCode
+from shared.web.codes import CaseRunningOrEndCode
 
 
 class Line(BaseModel):
@@ -31,7 +31,7 @@ class Line(BaseModel):
     provider: str
     received_at: AwareDatetime
     total_due: AwareDatetime | None
-    state: RunningOrEndCode
+    state: CaseRunningOrEndCode
     open: list[str]
     state_name: str = Field(examples=["Under consideration"])
     service: str = Field(description="Short name of the procedure", examples=["Grant for a new business idea"])
@@ -66,18 +66,21 @@ async def build_page_response(
     """
     edition_by_digest = await load_editions(work.store, {row["edition"] for row in rows})
     officials = await load_officials(work, {UUID(row["executor"]) for row in rows if row["executor"]})
-    items = [_build_line(row, edition_by_digest[row["edition"]], officials, language, work.now) for row in rows[:limit]]
+    items = [
+        _build_application_summary(row, edition_by_digest[row["edition"]], officials, language, work.now)
+        for row in rows[:limit]
+    ]
     if with_names:
         items = [i.model_copy(update={"applicant": row["applicant"]}) for i, row in zip(items, rows, strict=False)]
     last = rows[limit - 1] if len(rows) > limit else None
     return Page(items=items, next=encode_cursor(last[order.column], last["subject"]) if last else None)
 
 
-def build_counts_response(counts: Counts) -> Counted:
+def build_counts_response(counts: ApplicationCounts) -> Counted:
     return Counted(all=counts.total, overdue=counts.overdue, today=counts.today)
 
 
-def _build_line(
+def _build_application_summary(
     row: EventRow, published: PublishedEdition, officials: Mapping[UUID, Official], language: Language, now: datetime
 ) -> Line:
     edition, statuses = published.edition, load_display_names("statuses")

@@ -5,20 +5,20 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.intake.access import PREFIX, ByOperator, OperatorOrAuditorCaller
+from services.intake.access import INTAKE_API_PREFIX, OperatorCommandRequest, OperatorOrAuditorCaller
 from services.intake.account import accounts
 from services.intake.account.handlers import PASSWORD_CODE_LIFETIME
 from services.intake.account.login import get_installation_secret
 from services.intake.account.schemas import PasswordCodeShown
 from services.intake.edition.editions import list_current_editions
 from services.intake.staff import commands, handlers
-from services.intake.staff.lookup import build_official_lines, search_by_iin_or_bin, search_officials
-from services.intake.staff.posts import build_scope_titles, list_required_posts
+from services.intake.staff.lookup import build_official_summaries, search_by_iin_or_bin, search_officials
+from services.intake.staff.posts import build_provider_and_office_titles, list_required_staff_positions
 from services.intake.staff.schemas import (
     OfficialLine,
     PersonShown,
     PostShown,
-    build_office_response,
+    build_official_role_response,
     build_person_response,
 )
 from shared.case.loading import load_edition_contents
@@ -27,27 +27,29 @@ from shared.identity.roles import Grant, Role
 from shared.kernel.store.lookups import find_application_numbers
 from shared.pagination import Cursor, Page, PageSize
 from shared.web.command_execution import Accepted
-from shared.web.command_request import begin_read_work, log_data_access
-from shared.web.idempotency import no_key_needed
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
 ACCOUNT_PATH = "/accounts/{account}"
 
-router = APIRouter(prefix=PREFIX, tags=["staff"])
+router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["staff"])
 
 
-@router.get("/posts", summary="List the roles that current procedures need, with holder counts")
-async def list_posts(request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage) -> list[PostShown]:
-    work = await begin_read_work(request, caller)
+@router.get("/posts", name="list_posts", summary="List the roles that current procedures need, with holder counts")
+async def list_staff_positions(
+    request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage
+) -> list[PostShown]:
+    work = await begin_unit_of_work_for_reading(request, caller)
     current = (published.edition for published, _ in await list_current_editions(work.store, work.now))
     editions = [edition for edition in current if not edition.act.has_expired(work.now)]
-    required_posts, scope_titles = list_required_posts(editions), build_scope_titles(editions)
+    required_posts, scope_titles = list_required_staff_positions(editions), build_provider_and_office_titles(editions)
     holder_counts = Counter(
         grant for account in await accounts.list_role_holders(work, *required_posts) for grant in account.grants
     )
     return [
-        PostShown(**dict(build_office_response(post, scope_titles, language)), people=holder_counts[post])
+        PostShown(**dict(build_official_role_response(post, scope_titles, language)), people=holder_counts[post])
         for post in required_posts
     ]
 
@@ -65,58 +67,68 @@ async def list_officials(
     limit: PageSize = 50,
 ) -> Page[OfficialLine]:
     """List all officials, or only those who hold the given role for the given provider."""
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     holders = await accounts.list_role_holders(work, Grant(role=role, provider=provider)) if role else None
     account_ids = None if holders is None else [account.account for account in holders]
     return await search_officials(work, language, None, account_ids, cursor, limit)
 
 
-@router.post("/accounts/searches", summary="Search for an account", dependencies=[Depends(no_key_needed)])
-async def look_up(
+@router.post(
+    "/accounts/searches",
+    name="look_up",
+    summary="Search for an account",
+    dependencies=[Depends(allow_without_idempotency_key)],
+)
+async def search_accounts(
     request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage, command: commands.LookUp
 ) -> Page[OfficialLine]:
     """Find any account, including an applicant's, by IIN or BIN. For other text, return the first officials with a
     matching name.
     """
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     matches = await search_by_iin_or_bin(work, get_installation_secret(request), command.who)
     if matches is None:
         return await search_officials(work, language, command.who, None, None, 50)
     await log_data_access(request, caller, [account.account for account in matches])
-    return Page(items=await build_official_lines(work, matches, language))
+    return Page(items=await build_official_summaries(work, matches, language))
 
 
 @router.get(ACCOUNT_PATH, name="show", summary="An account", dependencies=[Depends(ReadYourWrites())])
 async def get_account(
     request: Request, account: UUID, caller: OperatorOrAuditorCaller, language: RequestLanguage
 ) -> PersonShown:
-    work = await begin_read_work(request, caller)
-    aggregate = await accounts.load_by_id(work, account)
+    work = await begin_unit_of_work_for_reading(request, caller)
+    aggregate = await accounts.load_account_by_id(work, account)
     await log_data_access(request, caller, [account])
     application_numbers = await find_application_numbers(
         work.store,
         map(str, (*aggregate.applications, *aggregate.represented_applications, *aggregate.list_part_by_application)),
     )
     return build_person_response(
-        aggregate, application_numbers, build_scope_titles(await load_edition_contents(work.store)), language
+        aggregate,
+        application_numbers,
+        build_provider_and_office_titles(await load_edition_contents(work.store)),
+        language,
     )
 
 
 @router.put(f"{ACCOUNT_PATH}/grants", name="hold_roles", summary="Replace an account's roles")
-async def set_roles(account: UUID, by: ByOperator, command: commands.HoldRoles) -> Accepted:
+async def set_account_roles(account: UUID, by: OperatorCommandRequest, command: commands.HoldRoles) -> Accepted:
     """Set the full list of the account's roles. Tokens already issued stay valid until they expire."""
     return await by.execute(handlers.replace_roles, account, command)
 
 
 @router.post(f"{ACCOUNT_PATH}/name", name="call", summary="Correct the name on an account")
-async def correct_name(account: UUID, by: ByOperator, command: commands.Call) -> Accepted:
+async def correct_account_holder_name(account: UUID, by: OperatorCommandRequest, command: commands.Call) -> Accepted:
     """Change the name of the account's holder."""
     return await by.execute(handlers.rename_account, account, command)
 
 
-@router.post(f"{ACCOUNT_PATH}/codes", status_code=201, summary="Issue a one-time code for setting a password")
-async def give_code(request: Request, account: UUID, by: ByOperator) -> PasswordCodeShown:
-    accepted = await by.execute(handlers.issue_code, account)
+@router.post(
+    f"{ACCOUNT_PATH}/codes", name="give_code", status_code=201, summary="Issue a one-time code for setting a password"
+)
+async def issue_account_password_code(request: Request, account: UUID, by: OperatorCommandRequest) -> PasswordCodeShown:
+    accepted = await by.execute(handlers.issue_password_code, account)
     return PasswordCodeShown(
         code=derive_one_time_code(get_installation_secret(request), UUID(accepted.id)), days=PASSWORD_CODE_LIFETIME.days
     )

@@ -6,24 +6,26 @@ from typing import Any
 from services.intake.account import api as accounts
 from services.intake.account.domain import Account
 from services.intake.staff import api
-from services.intake.staff.handlers import APPLICANT_SIDE_ROLES
-from services.intake.staff.posts import build_scope_titles, list_required_posts
+from services.intake.staff.handlers import APPLICANT_AND_REPRESENTATIVE_ROLES
+from services.intake.staff.posts import build_provider_and_office_titles, list_required_staff_positions
 from shared.identity.roles import Grant, Role
 from shared.procedure.act import Edition
-from shared.texts.commands import choice_titles
+from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import Offer
 
 INSTALLATION_WIDE_GRANTS = tuple(Grant(role=role) for role in (Role.OPERATOR, Role.AUDITOR, Role.EVALUATOR))
 """Roles that are held for the whole installation."""
-SCORING_BODIES_URL = "/api/scoring/v1/bodies"
+EVALUATED_STATE_BODIES_URL = "/api/scoring/v1/bodies"
 """The scoring service's route that lists the evaluated bodies and the roles that can be granted for each."""
 
 
 def build_open_account_command(editions: Iterable[Edition], language: Language) -> Offer:
     editions = list(editions)
-    grants_schema = _grants_schema([*list_required_posts(editions), *INSTALLATION_WIDE_GRANTS], editions, language)
+    grants_schema = _build_role_selection_schema(
+        [*list_required_staff_positions(editions), *INSTALLATION_WIDE_GRANTS], editions, language
+    )
     preset = {"password": None, "must_be_new": True}
     return Offer("open-account", accounts.open_account, {}, preset, schema={"grants": grants_schema})
 
@@ -32,17 +34,17 @@ def list_account_commands(account: Account, editions: Iterable[Edition], languag
     path_params, editions = {"account": account.account}, list(editions)
     code_command = Offer(
         "give-password-code",
-        api.give_code,
+        api.issue_account_password_code,
         path_params,
         summary_values={"name": account.name.text if account.name else "–"},
     )
     if account.credential is None:
         yield code_command  # listed first: without a password the account cannot be used
-    held = [grant for grant in account.grants if grant.role not in APPLICANT_SIDE_ROLES]
+    held = [grant for grant in account.grants if grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES]
     selectable = list(
         dict.fromkeys(
             [
-                *list_required_posts(editions),
+                *list_required_staff_positions(editions),
                 *INSTALLATION_WIDE_GRANTS,
                 *(g for g in held if g.role is not Role.EVALUATED_BODY),
             ]
@@ -51,34 +53,46 @@ def list_account_commands(account: Account, editions: Iterable[Edition], languag
     example_grants = next(([*held, grant] for grant in selectable if grant not in held), [])
     yield Offer(
         "hold-roles",
-        api.set_roles,
+        api.set_account_roles,
         path_params,
-        schema={"grants": _grants_schema(selectable, editions, language) | {"default": _serialize_grants(held)}},
+        schema={
+            "grants": _build_role_selection_schema(selectable, editions, language)
+            | {"default": _serialize_grants(held)}
+        },
         example={"grants": _serialize_grants(example_grants)},
     )
     reporter = {"role": Role.REPORTER}
-    choices = {"body": f"{SCORING_BODIES_URL}/options"}
-    yield Offer("name-reporter", accounts.grant, path_params, reporter, choices, example={"provider": "010140000001"})
+    choices = {"body": f"{EVALUATED_STATE_BODIES_URL}/options"}
+    yield Offer(
+        "name-reporter",
+        accounts.grant_account_role,
+        path_params,
+        reporter,
+        choices,
+        example={"provider": "010140000001"},
+    )
     if account.credential:
         yield code_command
-    yield Offer("call-otherwise", api.correct_name, path_params)
-    yield Offer("give-contact", accounts.give_contact, path_params)
+    yield Offer("call-otherwise", api.correct_account_holder_name, path_params)
+    yield Offer("give-contact", accounts.set_account_contact_details, path_params)
 
 
-def _grants_schema(grants: Iterable[Grant], editions: Iterable[Edition], language: Language) -> dict[str, Any]:
+def _build_role_selection_schema(
+    grants: Iterable[Grant], editions: Iterable[Edition], language: Language
+) -> dict[str, Any]:
     """Return the form schema for choosing roles, grouped by scope. The roles for evaluated bodies come from scoring."""
-    scope_titles = build_scope_titles(editions)
+    scope_titles = build_provider_and_office_titles(editions)
 
-    def build_option(grant: Grant) -> dict[str, Any]:
+    def build_role_option(grant: Grant) -> dict[str, Any]:
         scope_title = scope_titles.get(grant.provider or "")
         group = (
             getattr(scope_title, language)
             if scope_title
-            else grant.provider or choice_titles(["everywhere"], language)["everywhere"]
+            else grant.provider or get_choice_titles(["everywhere"], language)["everywhere"]
         )
         return {
             "const": _serialize_grants([grant])[0],
-            "title": display_name("roles", grant.role, language),
+            "title": get_display_name_for_code("roles", grant.role, language),
             "group": group,
         }
 
@@ -86,8 +100,8 @@ def _grants_schema(grants: Iterable[Grant], editions: Iterable[Edition], languag
         "type": "array",
         "items": {
             "type": "object",
-            "oneOf": [build_option(g) for g in grants],
-            "options": f"{SCORING_BODIES_URL}/roles",
+            "oneOf": [build_role_option(g) for g in grants],
+            "options": f"{EVALUATED_STATE_BODIES_URL}/roles",
         },
     }
 

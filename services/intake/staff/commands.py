@@ -2,7 +2,7 @@
 
 from pydantic import Field
 
-from services.intake.account.commands import Name
+from services.intake.account.commands import NameText
 from shared.identity.roles import Grant
 from shared.web.commands import Command
 
@@ -18,7 +18,7 @@ class HoldRoles(Command):
 class Call(Command):
     """Change the name of an account's holder."""
 
-    name: Name
+    name: NameText
 
 
 class LookUp(Command):

@@ -3,8 +3,8 @@
 from uuid import UUID
 
 from services.intake.account import accounts
-from services.intake.account.grants import validate_grant_scope
-from services.intake.account.handlers import issue_code_for_account, publish_official_name
+from services.intake.account.grants import validate_role_grant_scope
+from services.intake.account.handlers import issue_password_code_for_account, publish_official_name
 from services.intake.staff.commands import Call, HoldRoles
 from services.intake.staff.refusals import OwnRole
 from shared.contracts.personal import Personal
@@ -12,23 +12,23 @@ from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
-APPLICANT_SIDE_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
+APPLICANT_AND_REPRESENTATIVE_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
 """Roles that come from filing an application. The operator cannot grant or revoke them."""
 
 
 async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, command: HoldRoles) -> str:
     """Replace an account's official roles. Raise OwnRole, ProviderMissing, UnknownProvider or BodyMissing."""
-    aggregate = await accounts.load_by_id(work, account)
-    offices = [grant for grant in aggregate.grants if grant.role not in APPLICANT_SIDE_ROLES]
+    aggregate = await accounts.load_account_by_id(work, account)
+    offices = [grant for grant in aggregate.grants if grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES]
     if account == acting.account and any(g.role is Role.OPERATOR and g not in command.grants for g in offices):
         raise OwnRole
     for index, grant in enumerate(command.grants):
-        if grant not in offices and grant.role not in APPLICANT_SIDE_ROLES:
-            await validate_grant_scope(work.store, grant, f"/grants/{index}")
-            aggregate.grant(grant)
+        if grant not in offices and grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES:
+            await validate_role_grant_scope(work.store, grant, f"/grants/{index}")
+            aggregate.grant_role(grant)
     for grant in offices:
         if grant not in command.grants:
-            aggregate.revoke(grant)
+            aggregate.revoke_role(grant)
     await publish_official_name(work, aggregate)
     work.save(aggregate)
     return str(account)
@@ -36,13 +36,13 @@ async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, c
 
 async def rename_account(work: UnitOfWork, _: ActorContext, account: UUID, command: Call) -> str:
     """Correct or change the name of the account's holder."""
-    aggregate = await accounts.load_by_id(work, account)
+    aggregate = await accounts.load_account_by_id(work, account)
     aggregate.set_name(Personal(person=account, text=command.name), aggregate.language)
     await publish_official_name(work, aggregate)
     work.save(aggregate)
     return str(account)
 
 
-async def issue_code(work: UnitOfWork, _: ActorContext, account: UUID) -> str:
+async def issue_password_code(work: UnitOfWork, _: ActorContext, account: UUID) -> str:
     """Issue a one-time password code and return the id from which it is derived."""
-    return issue_code_for_account(work, await accounts.load_by_id(work, account))
+    return issue_password_code_for_account(work, await accounts.load_account_by_id(work, account))

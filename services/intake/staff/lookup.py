@@ -6,8 +6,8 @@ from uuid import UUID
 from services.intake.account import accounts
 from services.intake.account.domain import Account
 from services.intake.staff import projections
-from services.intake.staff.posts import build_scope_titles
-from services.intake.staff.schemas import OfficialLine, build_office_responses
+from services.intake.staff.posts import build_provider_and_office_titles
+from services.intake.staff.schemas import OfficialLine, build_official_role_responses
 from shared.case.loading import load_edition_contents
 from shared.identity.number import InvalidNumber, parse_iin
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -26,8 +26,8 @@ async def search_officials(
     """Return a page of officials, optionally filtered by part of their name or limited to some accounts."""
     page_ids, next_cursor = await projections.list_official_ids(work.store, name_part, account_ids, cursor, limit)
     return Page(
-        items=await build_official_lines(
-            work, [await accounts.load_by_current_or_former_id(work, a) for a in page_ids], language
+        items=await build_official_summaries(
+            work, [await accounts.load_account_by_current_or_former_id(work, a) for a in page_ids], language
         ),
         next=next_cursor,
     )
@@ -43,19 +43,21 @@ async def search_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str
     if not digits.isdecimal():
         return None
     try:
-        account = await accounts.find_by_number(work, secret, parse_iin(digits))
+        account = await accounts.find_account_by_iin_or_bin(work, secret, parse_iin(digits))
     except InvalidNumber as error:
-        raise error.for_field("/who") from None
+        raise error.attach_to_field("/who") from None
     return [account] if account and not account.erased else []
 
 
-async def build_official_lines(work: UnitOfWork, holders: Sequence[Account], language: Language) -> list[OfficialLine]:
-    scope_titles = build_scope_titles(await load_edition_contents(work.store))
+async def build_official_summaries(
+    work: UnitOfWork, holders: Sequence[Account], language: Language
+) -> list[OfficialLine]:
+    scope_titles = build_provider_and_office_titles(await load_edition_contents(work.store))
     return [
         OfficialLine(
             account=account.account,
             name=account.name.text if account.name else None,
-            offices=build_office_responses(account.grants, scope_titles, language),
+            offices=build_official_role_responses(account.grants, scope_titles, language),
         )
         for account in holders
     ]

@@ -7,7 +7,7 @@ from services.intake.search.normalization import extract_search_words
 from shared.contracts.intake import OfficialNamed
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.kernel.store.vault import KeyRing, Vault
+from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.pagination import decode_cursor, encode_cursor
 
 CREATE_TABLE_SQL = (
@@ -39,17 +39,17 @@ async def list_official_ids(
     return page_ids[:limit], encode_cursor(page_ids[limit - 1]) if len(page_ids) > limit else None
 
 
-def is_relevant(row: EventRow) -> bool:
+def is_official_named_event(row: EventRow) -> bool:
     return row.type == OfficialNamed.name()
 
 
-async def prepare(_: EventStore, vault: Vault, rows: Sequence[EventRow]) -> KeyRing:
+async def load_decryption_keys(_: EventStore, vault: KeyVault, rows: Sequence[EventRow]) -> KeyRing:
     return await vault.load_keys_for_texts(r.data for r in rows)
 
 
-def fold(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
+def build_official_rows(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
     """Project an official's latest name. An erased official gets no row."""
-    last = max(filter(is_relevant, rows), key=lambda row: row.version)
+    last = max(filter(is_official_named_event, rows), key=lambda row: row.version)
     official_name = OfficialNamed.model_validate_json(last.data, context=keys).called
     if official_name.text is None:
         return []
@@ -57,4 +57,11 @@ def fold(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
     return [{"subject": subject, "person": official_name.person, "sorted": name, "words": words}]
 
 
-OFFICIALS = Projection("officials", CREATE_TABLE_SQL, is_relevant, prepare, fold, person_column="person")
+OFFICIALS_PROJECTION = Projection(
+    "officials",
+    CREATE_TABLE_SQL,
+    is_official_named_event,
+    load_decryption_keys,
+    build_official_rows,
+    person_column="person",
+)

@@ -11,7 +11,7 @@ from shared.contracts.schema_names import published_as
 from shared.identity.roles import Grant
 from shared.procedure.basics import Names
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 from shared.web.codes import RoleCode
 
 
@@ -53,21 +53,21 @@ class PostShown(OfficeShown):
     people: int = Field(description="Number of holders; if 0, its steps cannot be done")
 
 
-def build_office_response(grant: Grant, titles: Mapping[str, Names], language: Language) -> OfficeShown:
+def build_official_role_response(grant: Grant, titles: Mapping[str, Names], language: Language) -> OfficeShown:
     place = titles.get(grant.provider or "")
     return OfficeShown(
         role=grant.role,
-        role_name=display_name("roles", grant.role, language),
+        role_name=get_display_name_for_code("roles", grant.role, language),
         provider=grant.provider,
         body=grant.body,
         place=getattr(place, language) if place else None,
     )
 
 
-def build_office_responses(
+def build_official_role_responses(
     grants: Iterable[Grant], titles: Mapping[str, Names], language: Language
 ) -> list[OfficeShown]:
-    return [build_office_response(grant, titles, language) for grant in grants]
+    return [build_official_role_response(grant, titles, language) for grant in grants]
 
 
 def build_person_response(
@@ -77,7 +77,7 @@ def build_person_response(
     cases = [Filed(id=UUID(id), number=number) for id, number in numbers.items()]
     return PersonShown(
         **dict(build_account_response(account)),
-        offices=build_office_responses(account.grants, titles, language),
+        offices=build_official_role_responses(account.grants, titles, language),
         applications=[case for case in cases if case.id in account.applications],
         named_in=[case for case in cases if case.id not in account.applications],
     )

@@ -10,13 +10,13 @@ from typing import Annotated
 from fastapi import Depends
 from pydantic_core import from_json
 
-from services.notification.cabinet.projections import CabinetRow
+from services.notification.cabinet.projections import ApplicationStateRow
 from shared.identity.roles import Grant, Role
 from shared.identity.tokens import Caller, NotYourProvider
-from shared.web.access import allow
+from shared.web.access import allow_roles
 
 CONTRACT_PARTY_ROLES = (Role.FINANCIAL_AGENCY, Role.INSTITUTE_HEAD)
-READER_ROLES = (
+APPLICATION_READER_ROLES = (
     Role.CHANCELLERY,
     Role.HEAD,
     Role.EXECUTOR,
@@ -25,37 +25,37 @@ READER_ROLES = (
     Role.AUDITOR,
     Role.OPERATOR,
 )
-GLOBAL_ROLES = (Role.AUDITOR, Role.OPERATOR)
-SIGN_CONTRACT_KIND = "sign-contract"
+CROSS_PROVIDER_ROLES = (Role.AUDITOR, Role.OPERATOR)
+SIGN_CONTRACT_STEP_KIND = "sign-contract"
 
-ApplicantCaller = Annotated[Caller, Depends(allow(Role.APPLICANT, Role.REPRESENTATIVE))]
-OfficialCaller = Annotated[Caller, Depends(allow(*READER_ROLES))]
+ApplicantCaller = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, Role.REPRESENTATIVE))]
+OfficialCaller = Annotated[Caller, Depends(allow_roles(*APPLICATION_READER_ROLES))]
 
 
-def require_read_access(caller: Caller, row: CabinetRow) -> None:
+def require_read_access(caller: Caller, row: ApplicationStateRow) -> None:
     """Raise NotYourProvider unless the official may read this application.
 
     An auditor or operator role that names no provider applies to all providers.
     """
-    reader_grants = [g for g in caller.grants if g.role in READER_ROLES]
-    if not any(_can_read(g, row) for g in reader_grants):
+    reader_grants = [g for g in caller.grants if g.role in APPLICATION_READER_ROLES]
+    if not any(_can_role_read_application(g, row) for g in reader_grants):
         raise NotYourProvider(role=reader_grants[0].role if reader_grants else Role.EXECUTOR)
 
 
-def _can_read(grant: Grant, row: CabinetRow) -> bool:
-    if grant.role in CONTRACT_PARTY_ROLES and not _has_contract(row):
+def _can_role_read_application(grant: Grant, row: ApplicationStateRow) -> bool:
+    if grant.role in CONTRACT_PARTY_ROLES and not _has_contract_signing_started(row):
         return False
     if grant.provider is None:
-        return grant.role in GLOBAL_ROLES
-    return grant.provider == row.provider or grant.provider in _involved_offices(row)
+        return grant.role in CROSS_PROVIDER_ROLES
+    return grant.provider == row.provider or grant.provider in _get_offices_involved_in_case(row)
 
 
-def _involved_offices(row: CabinetRow) -> set[str]:
+def _get_offices_involved_in_case(row: ApplicationStateRow) -> set[str]:
     """Return the offices other than the provider that the case has reached so far."""
     return set(from_json(row.state)["offices"]) if row.edition.edition.act.offices else set()
 
 
-def _has_contract(row: CabinetRow) -> bool:
+def _has_contract_signing_started(row: ApplicationStateRow) -> bool:
     """Return True if the contract is open for signing or someone has signed it."""
     state = from_json(row.state)
-    return any(step["kind"] == SIGN_CONTRACT_KIND for step in (*state["open"], *state["timeline"]))
+    return any(step["kind"] == SIGN_CONTRACT_STEP_KIND for step in (*state["open"], *state["timeline"]))

@@ -8,8 +8,8 @@ from datetime import datetime
 from uuid import UUID
 
 from services.notification.cabinet import projections
-from services.notification.cabinet.mailbox import Mailbox
-from services.notification.cabinet.projections import CabinetRow
+from services.notification.cabinet.mailbox import WebSocketOutgoingQueue
+from services.notification.cabinet.projections import ApplicationStateRow
 from shared.calendar.clock import Clock
 from shared.kernel.store.event_store import START_POSITION, EventStore, GlobalPosition
 from shared.kernel.subscriptions.notify import wait_for_wakeup
@@ -21,44 +21,46 @@ RETRY_DELAY_SECONDS = 0.5
 
 
 @dataclass(eq=False, slots=True)
-class Subscriber:
+class ApplicationUpdatesSubscriber:
     """One WebSocket's subscription to all applications of an account, or to a single application.
 
     `reader` is set if the applicant or their representative subscribes to a single application.
     """
 
-    mailbox: Mailbox
+    mailbox: WebSocketOutgoingQueue
     account: UUID | None = None
     application: str | None = None
     reader: UUID | None = None
 
-    def select_rows(self, changes: "ChangeIndex") -> list[CabinetRow]:
+    def select_relevant_changes(self, changes: "ChangedApplicationsIndex") -> list[ApplicationStateRow]:
         """Return the changed rows that this subscriber should receive."""
         application_rows = changes.by_application.get(self.application, [])
         visible_rows = [
-            row for row in application_rows if self.reader is None or row.is_visible_to(self.reader, changes.now)
+            row
+            for row in application_rows
+            if self.reader is None or row.is_visible_to_account(self.reader, changes.now)
         ]
         return changes.by_account.get(self.account, []) + visible_rows
 
 
-class ChangeIndex:
+class ChangedApplicationsIndex:
     """Changed rows indexed by account and by application, so that thousands of subscribers can find theirs without a
     scan.
     """
 
-    def __init__(self, rows: Iterable[CabinetRow], now: datetime) -> None:
+    def __init__(self, rows: Iterable[ApplicationStateRow], now: datetime) -> None:
         self.now = now
-        self.by_account: dict[UUID | None, list[CabinetRow]] = {}
-        self.by_application: dict[str | None, list[CabinetRow]] = {}
+        self.by_account: dict[UUID | None, list[ApplicationStateRow]] = {}
+        self.by_application: dict[str | None, list[ApplicationStateRow]] = {}
         for row in rows:
             for account in {row.account, row.representative}:
-                if account and row.is_visible_to(account, now):
+                if account and row.is_visible_to_account(account, now):
                     self.by_account.setdefault(account, []).append(row)
             self.by_application.setdefault(row.application, []).append(row)
 
 
 @dataclass(eq=False, slots=True)
-class Dispatcher:
+class ApplicationUpdatesDispatcher:
     """Polls the cabinet read model and passes changes to subscribers. It runs only while there are subscribers.
 
     It wakes on a commit notification, and also polls at intervals to see changes made by other processes.
@@ -66,7 +68,7 @@ class Dispatcher:
 
     store: EventStore
     clock: Clock
-    _subscribers: set[Subscriber] = field(default_factory=set)
+    _subscribers: set[ApplicationUpdatesSubscriber] = field(default_factory=set)
     _position: GlobalPosition = START_POSITION
     _task: asyncio.Task[None] | None = None
     _lock: asyncio.Lock = field(default_factory=asyncio.Lock)
@@ -77,18 +79,20 @@ class Dispatcher:
         return len(self._subscribers)
 
     @asynccontextmanager
-    async def subscribe(self, subscriber: Subscriber) -> AsyncIterator[None]:
+    async def subscribe(self, subscriber: ApplicationUpdatesSubscriber) -> AsyncIterator[None]:
         """While this context is active, deliver every change after the mailbox's cursor to the subscriber's mailbox."""
         async with self._lock:
             if not self._subscribers:
-                self._position = await projections.fetch_checkpoint(self.store)
+                self._position = await projections.fetch_projection_checkpoint(self.store)
             if self._task is None or self._task.done():
-                self._task = asyncio.create_task(self._run())
+                self._task = asyncio.create_task(self._run_dispatch_loop())
             self._subscribers.add(subscriber)
         try:
             after, now = subscriber.mailbox.cursor.position, await self.clock.now()
-            subscriber.mailbox.add_rows(
-                *await projections.fetch_changes(self.store, after, now, subscriber.account, subscriber.application)
+            subscriber.mailbox.enqueue_newer_rows(
+                *await projections.fetch_changed_applications(
+                    self.store, after, now, subscriber.account, subscriber.application
+                )
             )
             yield
         finally:
@@ -97,34 +101,34 @@ class Dispatcher:
                 self._task.cancel()
                 self._task = None
 
-    async def _run(self) -> None:
+    async def _run_dispatch_loop(self) -> None:
         wakeup = asyncio.Event()
         self.store.reader_wakeups.add(wakeup)
         try:
             while True:
                 wakeup.clear()
-                await self._dispatch_or_back_off()
+                await self._dispatch_changes_or_back_off()
                 await wait_for_wakeup(wakeup, POLL_SECONDS)
         finally:
             self.store.reader_wakeups.discard(wakeup)
 
-    async def _dispatch_or_back_off(self) -> None:
+    async def _dispatch_changes_or_back_off(self) -> None:
         """Dispatch changes, and wait briefly after any error. Undelivered changes are read again next time.
 
         An error must not end the loop, because the WebSockets would stay open and receive nothing.
         """
         try:
-            await self._dispatch()
+            await self._dispatch_changes()
         except TRANSIENT_ERRORS:
             await asyncio.sleep(RETRY_DELAY_SECONDS)
         except Exception as error:
             log_failure("dispatch-failed", error)
             await asyncio.sleep(RETRY_DELAY_SECONDS)
 
-    async def _dispatch(self) -> None:
+    async def _dispatch_changes(self) -> None:
         now = await self.clock.now()
-        rows, position = await projections.fetch_changes(self.store, self._position, now)
-        changes = ChangeIndex(rows, now)
+        rows, position = await projections.fetch_changed_applications(self.store, self._position, now)
+        changes = ChangedApplicationsIndex(rows, now)
         for subscriber in self._subscribers if rows or position != self._position else ():
-            subscriber.mailbox.add_rows(subscriber.select_rows(changes), position)
+            subscriber.mailbox.enqueue_newer_rows(subscriber.select_relevant_changes(changes), position)
         self._position = position

@@ -2,14 +2,14 @@
 
 from uuid import UUID
 
-from services.notification.cabinet.messages import build_messages
-from services.notification.cabinet.renderer import Renderer
+from services.notification.cabinet.messages import build_applicant_messages
+from services.notification.cabinet.renderer import LocalisedValueRenderer
 from shared.case.case import Case
 from shared.contracts.notification import ApplicantNotified
-from shared.documents.codes import IssuedDocument, derive_document_code, hash_document_code
-from shared.documents.issuing import document_location
+from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
+from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
-from shared.documents.values import applicant_values, format_case_date
+from shared.documents.values import build_applicant_template_values, format_case_date
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 
@@ -17,10 +17,10 @@ from shared.refusal import NotFound
 def list_notice_ids(case: Case) -> list[str]:
     """Return the event ids of the case's notices, oldest first."""
     notice_event_ids = {str(f.id) for f in case.events.values() if isinstance(f.body, ApplicantNotified)}
-    return [message["id"] for message in build_messages(case) if message["id"] in notice_event_ids]
+    return [message["id"] for message in build_applicant_messages(case) if message["id"] in notice_event_ids]
 
 
-async def find_notice_location(work: UnitOfWork, secret: bytes, case: Case, event_id: UUID) -> str:
+async def find_notice_document_location(work: UnitOfWork, secret: bytes, case: Case, event_id: UUID) -> str:
     """Return the document location of a notice. Raise NotFound if the event is not a notice.
 
     A notice signed by certificate is located by its notice id, which is known before its event is written. Other
@@ -29,12 +29,14 @@ async def find_notice_location(work: UnitOfWork, secret: bytes, case: Case, even
     body = case.events[event_id].body if event_id in case.events else None
     if not isinstance(body, ApplicantNotified):
         raise NotFound
-    signed_location = document_location("notice", case.application, body.notice)
+    signed_location = build_document_location("notice", case.application, body.notice)
     issued = await work.find(
         IssuedDocument,
-        IssuedDocument.create_id(hash_document_code(secret, derive_document_code(secret, signed_location))),
+        IssuedDocument.create_id(
+            hash_document_lookup_code(secret, derive_document_lookup_code(secret, signed_location))
+        ),
     )
-    return signed_location if issued else document_location("notice", case.application, event_id)
+    return signed_location if issued else build_document_location("notice", case.application, event_id)
 
 
 def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -> PdfDocument:
@@ -46,7 +48,7 @@ def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -
     notice_message = next(
         (
             message
-            for message in build_messages(case)
+            for message in build_applicant_messages(case)
             if message["id"] == event_id and event_id in list_notice_ids(case)
         ),
         None,
@@ -54,11 +56,11 @@ def build_notice_document(case: Case, notice_or_event_id: str, specimen: bool) -
     if notice_message is None:
         raise NotFound
     at = next(event.at for event in case.events.values() if str(event.id) == event_id)
-    kk, ru = (Renderer(language, case.calendar.zone).render(notice_message) for language in ("kk", "ru"))
+    kk, ru = (LocalisedValueRenderer(language, case.calendar.zone).render(notice_message) for language in ("kk", "ru"))
     values = {
         "number": case.registered.number,
         "day": format_case_date(case, at),
-        "applicant": applicant_values(case),
+        "applicant": build_applicant_template_values(case),
         "title": {"kk": kk["title"], "ru": ru["title"]},
         "text": {"kk": kk["text"], "ru": ru["text"]},
         "given": [notice_message["params"][name] for name in ("sum", "months") if name in notice_message["params"]],

@@ -14,26 +14,26 @@ from pydantic import AwareDatetime, BaseModel
 from pydantic_core import to_json
 
 from services.notification.cabinet import projections
-from services.notification.cabinet.access import READER_ROLES, require_read_access
-from services.notification.cabinet.dispatch import Dispatcher, Subscriber
-from services.notification.cabinet.mailbox import Mailbox, decode_cursor_text
-from services.notification.cabinet.projections import SERVICE, CabinetRow
-from services.notification.cabinet.schemas import State, render_state
+from services.notification.cabinet.access import APPLICATION_READER_ROLES, require_read_access
+from services.notification.cabinet.dispatch import ApplicationUpdatesDispatcher, ApplicationUpdatesSubscriber
+from services.notification.cabinet.mailbox import WebSocketOutgoingQueue, decode_cursor_text
+from services.notification.cabinet.projections import SERVICE_NAME, ApplicationStateRow
+from services.notification.cabinet.schemas import State, render_application_state
 from shared.identity.tokens import Caller
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store import access_log
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.refusal import NotFound, Refused
-from shared.telemetry.metrics import OPEN_SOCKETS, SENT_FRAMES
+from shared.telemetry.metrics import OPEN_WEBSOCKETS_GAUGE, SENT_WEBSOCKET_FRAMES_COUNTER
 from shared.telemetry.spans import start_span
 from shared.telemetry.tracing import continue_trace
 from shared.texts.languages import Language
 from shared.web import live_socket
-from shared.web.live_socket import LiveSocket, Renewed, get_close_status
+from shared.web.live_socket import LiveSocket, Renewed, get_websocket_close_status
 
-OPEN_SOCKETS_GAUGE = OPEN_SOCKETS.labels(SERVICE)
-FRAMES_SENT_COUNTER = SENT_FRAMES.labels(SERVICE)
-STORE_ID_SQL = "select md5(system_identifier::text || current_database()) from pg_control_system()"
+OPEN_SOCKETS_GAUGE = OPEN_WEBSOCKETS_GAUGE.labels(SERVICE_NAME)
+FRAMES_SENT_COUNTER = SENT_WEBSOCKET_FRAMES_COUNTER.labels(SERVICE_NAME)
+SELECT_EVENT_STORE_ID_SQL = "select md5(system_identifier::text || current_database()) from pg_control_system()"
 """Returns an id of this event store. A cursor is valid only in the store that issued it."""
 MAX_CLOSE_REASON_BYTES = 123
 """The maximum length of a WebSocket close reason (RFC 6455)."""
@@ -62,21 +62,21 @@ class Ping(BaseModel):
     cursor: str
 
 
-MESSAGES = (Hello, Renewed, Frame, Ping)
+WEBSOCKET_MESSAGE_TYPES = (Hello, Renewed, Frame, Ping)
 """The message types of this WebSocket, for the API description."""
 
 
 @dataclass(frozen=True, slots=True)
-class LiveCabinet:
+class SharedWebSocketResources:
     """The objects that all live cabinet WebSockets of a process share."""
 
-    node: Node
-    dispatcher: Dispatcher
+    node: ServiceNode
+    dispatcher: ApplicationUpdatesDispatcher
 
 
-async def serve(websocket: WebSocket) -> None:
+async def serve_application_updates_socket(websocket: WebSocket) -> None:
     """Serve one live cabinet WebSocket, from the client's first message until it closes."""
-    shared: LiveCabinet = websocket.app.state.live
+    shared: SharedWebSocketResources = websocket.app.state.live
     socket = LiveSocket(websocket, websocket.app.state.sockets)
     if (greeting := await socket.accept_and_authenticate(Hello)) is None:
         return
@@ -84,16 +84,18 @@ async def serve(websocket: WebSocket) -> None:
     try:
         scope = await _authorise_subscription(shared, caller, hello.application)
     except Refused as refused:
-        await socket.close(*get_close_status(refused))
+        await socket.close(*get_websocket_close_status(refused))
         return
-    store_id = str(await shared.node.store.pool.fetchval(STORE_ID_SQL))[:8]
-    subscriber = Subscriber(Mailbox(decode_cursor_text(hello.cursor, store_id)), *scope)
-    sender = StateSender(socket, shared, subscriber.mailbox, store_id, hello.language or caller.language)
+    store_id = str(await shared.node.store.pool.fetchval(SELECT_EVENT_STORE_ID_SQL))[:8]
+    subscriber = ApplicationUpdatesSubscriber(
+        WebSocketOutgoingQueue(decode_cursor_text(hello.cursor, store_id)), *scope
+    )
+    sender = ApplicationStateSender(socket, shared, subscriber.mailbox, store_id, hello.language or caller.language)
     with OPEN_SOCKETS_GAUGE.track_inprogress():
         async with shared.dispatcher.subscribe(subscriber):
             end = await socket.serve(
                 caller,
-                sender.send_all(),
+                sender.send_queued_states(),
                 authorize=lambda renewed: _authorise_subscription(shared, renewed, hello.application),
                 get_resume_token=sender.cursor_for_close_reason,
             )
@@ -102,7 +104,7 @@ async def serve(websocket: WebSocket) -> None:
 
 
 async def _authorise_subscription(
-    shared: LiveCabinet, caller: Caller, application: UUID | None
+    shared: SharedWebSocketResources, caller: Caller, application: UUID | None
 ) -> tuple[UUID | None, str | None, UUID | None]:
     """Check access and return (account, application, reader) for a `Subscriber`. Raise NotFound or NotYourProvider."""
     if application is None:
@@ -110,22 +112,24 @@ async def _authorise_subscription(
     row = await projections.find_application(shared.node.store, application)
     if row is None:
         raise NotFound
-    if not row.is_visible_to(caller.account, await shared.node.clock.now()):
-        if not any(caller.has_role(role) for role in READER_ROLES):
+    if not row.is_visible_to_account(caller.account, await shared.node.clock.now()):
+        if not any(caller.has_role(role) for role in APPLICATION_READER_ROLES):
             raise NotFound
         require_read_access(caller, row)
-        await access_log.record_access(shared.node.store.pool, caller.account, [application], "WEBSOCKET /live")
+        await access_log.record_personal_data_access(
+            shared.node.store.pool, caller.account, [application], "WEBSOCKET /live"
+        )
         return None, row.application, None
     return None, row.application, caller.account
 
 
 @dataclass(frozen=True, slots=True)
-class StateSender:
+class ApplicationStateSender:
     """Sends the states in a mailbox to one WebSocket client, in the client's language."""
 
     socket: LiveSocket
-    shared: LiveCabinet
-    mailbox: Mailbox
+    shared: SharedWebSocketResources
+    mailbox: WebSocketOutgoingQueue
     store_id: str
     language: Language
 
@@ -138,22 +142,24 @@ class StateSender:
         cursor = self.mailbox.cursor.encode(self.store_id)
         return cursor if len(cursor) <= MAX_CLOSE_REASON_BYTES else ".".join(cursor.split(".")[:3])
 
-    async def send_all(self) -> None:
+    async def send_queued_states(self) -> None:
         while True:
             self.mailbox.has_pending.clear()
             while row := self.mailbox.peek():
-                await self._send_state(row)
+                await self._send_application_state(row)
             if not await wait_for_wakeup(self.mailbox.has_pending, self.socket.settings.heartbeat_seconds):
                 ping = {"ping": datetime.now(UTC), "cursor": self.mailbox.cursor.encode(self.store_id)}
-                await self.socket.send(to_json(ping).decode())
+                await self.socket.send_frame(to_json(ping).decode())
 
-    async def _send_state(self, row: CabinetRow) -> None:
+    async def _send_application_state(self, row: ApplicationStateRow) -> None:
         if self.language not in row.rendered_states:
-            row.rendered_states[self.language] = render_state(row, self.language, await self.shared.node.clock.now())
+            row.rendered_states[self.language] = render_application_state(
+                row, self.language, await self.shared.node.clock.now()
+            )
         state = row.rendered_states[self.language]
-        cursor = self.mailbox.cursor_after(row).encode(self.store_id)
+        cursor = self.mailbox.get_cursor_after_sending(row).encode(self.store_id)
         frame = f'{{"application":"{row.application}","version":{row.version},"state":{state},"cursor":"{cursor}"}}'
         with continue_trace(row.traceparent), start_span("frame", {"reglament.version": row.version}):
-            await self.socket.send(frame)
+            await self.socket.send_frame(frame)
         FRAMES_SENT_COUNTER.inc()
         self.mailbox.mark_sent(row)

@@ -10,14 +10,14 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from uuid import UUID
 
-from services.notification.cabinet.projections import CabinetRow
+from services.notification.cabinet.projections import ApplicationStateRow
 from shared.kernel.store.event_store import START_POSITION, GlobalPosition
 
 CURSOR_PATTERN = re.compile(r"([0-9a-f]{8})\.(\d{1,18})\.(\d{1,18})((?:\.[0-9a-f]{32}-\d{1,9})*)")
 
 
 @dataclass(frozen=True, slots=True)
-class LiveCursor:
+class WebSocketResumeCursor:
     """A client's resume point. All changes up to `position` were sent.
 
     `ahead` holds the versions already sent of applications that have events after that position.
@@ -33,41 +33,44 @@ class LiveCursor:
         return f"{store_id}.{self.position.tx}.{self.position.position}{ahead_text}"
 
 
-INITIAL_CURSOR = LiveCursor(START_POSITION, {})
-END_POSITION = GlobalPosition(2**63, 0)
+INITIAL_CURSOR = WebSocketResumeCursor(START_POSITION, {})
+MAX_EVENT_STORE_POSITION = GlobalPosition(2**63, 0)
 
 
-def decode_cursor_text(text: str | None, store_id: str) -> LiveCursor:
+def decode_cursor_text(text: str | None, store_id: str) -> WebSocketResumeCursor:
     """Parse a cursor. If it is invalid or from another event store, return the cursor that means "nothing sent yet"."""
     match = CURSOR_PATTERN.fullmatch(text or "")
     if match is None or match[1] != store_id:
         return INITIAL_CURSOR
     pairs = (pair.split("-") for pair in match[4].split(".") if pair)
     ahead = {str(UUID(application)): int(version) for application, version in pairs}
-    return LiveCursor(GlobalPosition(int(match[2]), int(match[3])), ahead)
+    return WebSocketResumeCursor(GlobalPosition(int(match[2]), int(match[3])), ahead)
 
 
 @dataclass(slots=True)
-class _SentState:
+class _SentApplicationVersion:
     version: int
     position: GlobalPosition
 
 
-class Mailbox:
+class WebSocketOutgoingQueue:
     """The states waiting to be sent to one WebSocket.
 
     The dispatcher adds them, and the socket's sender removes them.
     """
 
-    def __init__(self, start: LiveCursor) -> None:
+    def __init__(self, start: WebSocketResumeCursor) -> None:
         self.has_pending = asyncio.Event()
         self._sent_position = self._projected_position = start.position
-        self._pending: dict[str, CabinetRow] = {}
+        self._pending: dict[str, ApplicationStateRow] = {}
         # The cursor does not hold the positions of these versions. Treat them as the newest until they are offered
         # again.
-        self._sent = {application: _SentState(version, END_POSITION) for application, version in start.ahead.items()}
+        self._sent = {
+            application: _SentApplicationVersion(version, MAX_EVENT_STORE_POSITION)
+            for application, version in start.ahead.items()
+        }
 
-    def add_rows(self, rows: Iterable[CabinetRow], projected_position: GlobalPosition) -> None:
+    def enqueue_newer_rows(self, rows: Iterable[ApplicationStateRow], projected_position: GlobalPosition) -> None:
         """Queue the rows that are newer than what was sent or is already queued.
 
         `projected_position` is the position that the read model had reached when the rows were read.
@@ -79,34 +82,38 @@ class Mailbox:
             elif sent and sent.version == row.version:
                 sent.position = row.position
         self._projected_position = max(self._projected_position, projected_position)
-        self._advance_if_empty()
+        self._advance_position_if_queue_empty()
         if self._pending:
             self.has_pending.set()
 
-    def peek(self) -> CabinetRow | None:
+    def peek(self) -> ApplicationStateRow | None:
         """Return the next row to send without removing it. Call `mark_sent` after sending it."""
         return next(iter(self._pending.values()), None)
 
-    def mark_sent(self, row: CabinetRow) -> None:
-        self._sent[row.application] = _SentState(row.version, row.position)
+    def mark_sent(self, row: ApplicationStateRow) -> None:
+        self._sent[row.application] = _SentApplicationVersion(row.version, row.position)
         if self._pending.get(row.application) is row:
             del self._pending[row.application]
-        self._advance_if_empty()
+        self._advance_position_if_queue_empty()
 
     @property
-    def cursor(self) -> LiveCursor:
+    def cursor(self) -> WebSocketResumeCursor:
         """The cursor that covers everything sent so far."""
         return self._build_cursor(self._sent_position, self._sent)
 
-    def cursor_after(self, row: CabinetRow) -> LiveCursor:
+    def get_cursor_after_sending(self, row: ApplicationStateRow) -> WebSocketResumeCursor:
         """Return the cursor as it will be after this row is sent."""
         last = self._pending.keys() == {row.application}
-        sent = {**self._sent, row.application: _SentState(row.version, row.position)}
+        sent = {**self._sent, row.application: _SentApplicationVersion(row.version, row.position)}
         return self._build_cursor(self._projected_position if last else self._sent_position, sent)
 
-    def _build_cursor(self, sent_position: GlobalPosition, sent: Mapping[str, _SentState]) -> LiveCursor:
-        return LiveCursor(sent_position, {a: s.version for a, s in sent.items() if s.position > sent_position})
+    def _build_cursor(
+        self, sent_position: GlobalPosition, sent: Mapping[str, _SentApplicationVersion]
+    ) -> WebSocketResumeCursor:
+        return WebSocketResumeCursor(
+            sent_position, {a: s.version for a, s in sent.items() if s.position > sent_position}
+        )
 
-    def _advance_if_empty(self) -> None:
+    def _advance_position_if_queue_empty(self) -> None:
         if not self._pending:
             self._sent_position = self._projected_position

@@ -9,12 +9,12 @@ from decimal import Decimal
 from typing import Any
 from uuid import uuid5
 
-from services.notification.cabinet.notice_params import decision_maker_title, notice_params
-from services.notification.cabinet.titles import action_title, document_titles, stop_ground_title
-from shared.case.applicant_turns import ApplicantTurn, iter_applicant_turns
+from services.notification.cabinet.notice_params import build_decision_notice_params, get_decision_maker_title
+from services.notification.cabinet.titles import get_action_title, get_benefit_stop_reason_title, join_document_titles
+from shared.case.applicant_turns import StartedApplicantStep, iter_started_applicant_steps
 from shared.case.case import Case
-from shared.case.events import CaseEvent, legal_time_key
-from shared.case.officials import UNKNOWN_NAME
+from shared.case.events import CaseEvent, get_event_time_sort_key
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.case.payment_status import is_granted_in_kind
 from shared.contracts.case import ApplicationWithdrawn, CaseResumed, CaseSuspended, TermExtended, WithdrawalDeclined
 from shared.contracts.commission import (
@@ -47,50 +47,56 @@ from shared.contracts.intake import (
 from shared.contracts.money import GrantResumed
 from shared.contracts.notification import ActionEscalated, ApplicantNotified, EscalationWithdrawn
 from shared.contracts.result import ResultIssued
-from shared.procedure.display_names import get_display_names, participant_title
-from shared.procedure.messages import built_in_messages
+from shared.procedure.display_names import get_display_names, get_participant_title
+from shared.procedure.messages import load_built_in_messages
 from shared.texts.amounts import format_money
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import LANGUAGES
 from shared.texts.texts import load_display_names
 
-SIGN_CONTRACT_KIND = "sign-contract"
-Params = Mapping[str, Any]
+SIGN_CONTRACT_STEP_KIND = "sign-contract"
+MessageTemplateParams = Mapping[str, Any]
 
 
-def build_messages(case: Case) -> list[dict[str, Any]]:
+def build_applicant_messages(case: Case) -> list[dict[str, Any]]:
     """Return all messages of the case in order of legal time.
 
     Events that a service recorded after its hand-over get none.
     """
-    return [message for _, message in build_messages_with_triggers(case)]
+    return [message for _, message in build_messages_with_trigger_events(case)]
 
 
-def build_messages_with_triggers(case: Case) -> list[tuple[CaseEvent, dict[str, Any]]]:
+def build_messages_with_trigger_events(case: Case) -> list[tuple[CaseEvent, dict[str, Any]]]:
     """Return all messages of the case in order, each paired with the event that triggers it."""
     events = (f for f in case.events.values() if f not in case.progress.late_events)
     entries = [
         (trigger, trigger is not f, _build_message(case, f, trigger.at))
         for f in events
-        if (trigger := _find_trigger(case, f))
+        if (trigger := _find_message_trigger_event(case, f))
     ]
-    entries += [(turn.started_by, True, _build_documents_request(case, turn)) for turn in iter_applicant_turns(case)]
-    entries.sort(key=lambda entry: (legal_time_key(entry[0]), entry[1]))
+    entries += [
+        (turn.started_by, True, _build_document_request_message(case, turn))
+        for turn in iter_started_applicant_steps(case)
+    ]
+    entries.sort(key=lambda entry: (get_event_time_sort_key(entry[0]), entry[1]))
     return [(trigger, message) for trigger, _, message in entries if message]
 
 
-def _build_documents_request(case: Case, turn: ApplicantTurn) -> dict[str, Any]:
+def _build_document_request_message(case: Case, turn: StartedApplicantStep) -> dict[str, Any]:
     """Build the message that asks the applicant to bring documents.
 
     It has no event of its own, so its id comes from the step.
     """
-    at, documents = case.format_local_time(turn.started_by.at), document_titles(case.procedure, turn.step.documents)
+    at, documents = (
+        case.format_local_time(turn.started_by.at),
+        join_document_titles(case.procedure, turn.step.documents),
+    )
     due = {"due": case.format_local_time(turn.due)} if turn.due else {}
     content = build_message_content(case, "papers-asked", {"at": at, "documents": documents, **due})
     return {"id": str(uuid5(case.application, turn.step.code)), "at": at, "event": turn.started_by.name, **content}
 
 
-def _find_trigger(case: Case, event: CaseEvent) -> CaseEvent | None:
+def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | None:
     """Return the event that triggers this event's message, or None if it has not happened yet.
 
     A contract is announced only when it can be signed. Every other event triggers its own message.
@@ -98,16 +104,16 @@ def _find_trigger(case: Case, event: CaseEvent) -> CaseEvent | None:
     if not isinstance(event.body, ContractDrawn):
         return event
     candidates = [event]
-    for after in case.get_current_step(SIGN_CONTRACT_KIND).after:
-        done = case.progress.get_completion(after.step)
+    for after in case.get_current_step(SIGN_CONTRACT_STEP_KIND).after:
+        done = case.progress.get_step_completion(after.step)
         if done is None or after.outcome not in (None, done.outcome):
             return None
         candidates += done.events
-    return max(candidates, key=legal_time_key)
+    return max(candidates, key=get_event_time_sort_key)
 
 
 def _build_message(case: Case, event: CaseEvent, sent_at: datetime) -> dict[str, Any] | None:
-    template, params = _select_template(case, event, event.body) or (None, {})
+    template, params = _select_message_template(case, event, event.body) or (None, {})
     if template is None:
         return None
     at = case.format_local_time(sent_at)
@@ -119,7 +125,7 @@ def _build_message(case: Case, event: CaseEvent, sent_at: datetime) -> dict[str,
     }
 
 
-def build_message_content(case: Case, template: str, params: Params) -> dict[str, Any]:
+def build_message_content(case: Case, template: str, params: MessageTemplateParams) -> dict[str, Any]:
     """Return the input for the renderer: template, parameters and, under `says`, the procedure's own text if it has
     one.
     """
@@ -127,7 +133,7 @@ def build_message_content(case: Case, template: str, params: Params) -> dict[str
     return {"template": template, "params": params, **({"says": custom_text.model_dump()} if custom_text else {})}
 
 
-def _select_template(case: Case, event: CaseEvent, body: CaseFact) -> tuple[str, Params] | None:
+def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tuple[str, MessageTemplateParams] | None:
     match body:
         case AnyRegistered():
             return "registered", {
@@ -136,15 +142,20 @@ def _select_template(case: Case, event: CaseEvent, body: CaseFact) -> tuple[str,
                 **({"due": case.format_local_time(body.total_due)} if body.total_due else {}),
             }
         case RegistrationCorrected():
-            return _registration_correction_message(case, event)
+            return _build_registration_correction_message(case, event)
         case ApplicantNotified():
-            return body.template if body.template in built_in_messages() else "told", notice_params(case, body)
+            return body.template if body.template in load_built_in_messages() else "told", build_decision_notice_params(
+                case, body
+            )
         case RepresentativeNamed(representative=None):
             return "representative-gone", {}
         case RepresentativeNamed(representative=representative) if representative:
-            return "representative-named", {"name": representative.name.text or UNKNOWN_NAME}
+            return "representative-named", {"name": representative.name.text or UNKNOWN_NAME_PLACEHOLDER}
         case PasswordCodeGiven():
-            return "code-given", {"clerk": body.clerk.text or UNKNOWN_NAME, "holder": body.holder.text or UNKNOWN_NAME}
+            return "code-given", {
+                "clerk": body.clerk.text or UNKNOWN_NAME_PLACEHOLDER,
+                "holder": body.holder.text or UNKNOWN_NAME_PLACEHOLDER,
+            }
         case WithdrawalRequested():
             return "withdrawal-asked", {"asked_at": case.format_local_time(body.happened_at)}
         case ApplicationWithdrawn():
@@ -157,15 +168,19 @@ def _select_template(case: Case, event: CaseEvent, body: CaseFact) -> tuple[str,
             }
         case ActionEscalated() | EscalationWithdrawn():
             outcome = {"outcome": load_display_names("outcomes")[body.outcome].model_dump()} if body.outcome else {}
-            return _escalation_template(body), {
-                "action": action_title(case.procedure, body.action),
+            return _select_escalation_template(body), {
+                "action": get_action_title(case.procedure, body.action),
                 "due": case.format_local_time(body.due),
                 **outcome,
             }
-    return _time_limit_message(case, body) or _expertise_message(case, body) or _commission_message(case, event, body)
+    return (
+        _build_time_limit_message(case, body)
+        or _build_expert_review_message(case, body)
+        or _build_commission_event_message(case, event, body)
+    )
 
 
-def _registration_correction_message(case: Case, event: CaseEvent) -> tuple[str, Params] | None:
+def _build_registration_correction_message(case: Case, event: CaseEvent) -> tuple[str, MessageTemplateParams] | None:
     """Return one message for all corrections made at the same time. Only the last of their events gets it."""
     corrections = [
         (f.version, f.body.field)
@@ -177,24 +192,26 @@ def _registration_correction_message(case: Case, event: CaseEvent) -> tuple[str,
     return "registration-corrected", {"field": _join_field_titles(case, (field for _, field in sorted(corrections)))}
 
 
-def _escalation_template(body: ActionEscalated | EscalationWithdrawn) -> str:
+def _select_escalation_template(body: ActionEscalated | EscalationWithdrawn) -> str:
     if isinstance(body, ActionEscalated):
         return "outcome-escalated" if body.outcome else "action-escalated"
     return "escalation-moved" if body.why == "term-moved" else "escalation-withdrawn"
 
 
-def _time_limit_message(case: Case, body: CaseFact) -> tuple[str, Params] | None:
+def _build_time_limit_message(case: Case, body: CaseFact) -> tuple[str, MessageTemplateParams] | None:
     """Return the template and parameters for events that pause, resume or extend time limits, or deliver requested
     documents.
     """
     match body:
         case CorrectionsAsked():
-            params = {"documents": document_titles(case.procedure, body.documents), "reasons": body.reasons.text}
+            params = {"documents": join_document_titles(case.procedure, body.documents), "reasons": body.reasons.text}
             return "corrections-asked", {**params, "until": case.format_local_time(body.until)}
         case PackageCorrected():
-            return "package-corrected", {"documents": document_titles(case.procedure, [d.code for d in body.documents])}
+            return "package-corrected", {
+                "documents": join_document_titles(case.procedure, [d.code for d in body.documents])
+            }
         case PapersBrought(step=done) if done:
-            titles = document_titles(case.procedure, case.procedure.steps[done.step][1].documents)
+            titles = join_document_titles(case.procedure, case.procedure.steps[done.step][1].documents)
             due = {"due": case.format_local_time(done.due)} if done.due else {}
             return "papers-brought" if body.documents else "papers-missed", {"documents": titles, **due}
         case CaseSuspended():
@@ -203,43 +220,45 @@ def _time_limit_message(case: Case, body: CaseFact) -> tuple[str, Params] | None
             return "case-resumed", {"reason": body.reason.text}
         case TermExtended():
             extended = {
-                "action": action_title(case.procedure, body.action),
+                "action": get_action_title(case.procedure, body.action),
                 "was": case.format_local_time(body.was_due),
             }
             return "term-extended", {**extended, "reason": body.reason.text}
     return None
 
 
-def _expertise_message(case: Case, body: CaseFact) -> tuple[str, Params] | None:
+def _build_expert_review_message(case: Case, body: CaseFact) -> tuple[str, MessageTemplateParams] | None:
     match body:
         case MaterialsSent():
-            return "materials-sent", _expertise_params(case)
+            return "materials-sent", _build_expert_review_params(case)
         case ReportFiled(step=done) if done:
             params = {
                 "outcome": load_display_names("outcomes")[done.outcome].model_dump(),
                 "findings": body.findings.text,
             }
-            return "report-filed", {"action": action_title(case.procedure, done.action), **params}
+            return "report-filed", {"action": get_action_title(case.procedure, done.action), **params}
         case ReportCorrected():
             params = {
                 "outcome": load_display_names("outcomes")[body.outcome].model_dump(),
                 "findings": body.findings.text,
             }
-            title = case.get_step_action(body.report).title.by_language
+            title = case.get_step_action(body.report).title.text_by_language
             return "report-corrected", {"action": title, "reason": body.reason.text, **params}
         case ExpertiseConcluded():
-            return "expertise-concluded", _expertise_params(case)
+            return "expertise-concluded", _build_expert_review_params(case)
         case ExpertiseCorrected():
-            return "expertise-corrected", _expertise_params(case)
+            return "expertise-corrected", _build_expert_review_params(case)
     return None
 
 
-def _commission_message(case: Case, event: CaseEvent, body: CaseFact) -> tuple[str, Params] | None:
+def _build_commission_event_message(
+    case: Case, event: CaseEvent, body: CaseFact
+) -> tuple[str, MessageTemplateParams] | None:
     match body:
         case ApplicationScheduled():
-            template = "sitting-postponed" if _was_already_scheduled(case, event) else "sitting-scheduled"
+            template = "sitting-postponed" if _was_sitting_already_scheduled(case, event) else "sitting-scheduled"
             return template, {
-                "body": decision_maker_title(case),
+                "body": get_decision_maker_title(case),
                 "starts_at": case.format_local_time(body.starts_at),
                 "place": body.place,
             }
@@ -248,7 +267,7 @@ def _commission_message(case: Case, event: CaseEvent, body: CaseFact) -> tuple[s
         case ProtocolReopened():
             return "protocol-reopened", {}
         case ContractDrawn():
-            return "contract-drawn", {"digest": body.digest, **_contract_signing_params(case, body)}
+            return "contract-drawn", {"digest": body.digest, **_build_contract_signing_params(case, body)}
         case ContractSigned():
             return "contract-signed", {}
         case ContractDeclined():
@@ -260,50 +279,53 @@ def _commission_message(case: Case, event: CaseEvent, body: CaseFact) -> tuple[s
         case PaymentSentBack():
             return "payment-sent-back", {"sum": format_money(body.sum)}
         case GrantStopped():
-            return _grant_stopped_message(case, body)
+            return _build_benefit_stopped_message(case, body)
         case GrantResumed():
             return "grant-resumed", {}
         case MoneyReturned():
-            return "money-returned", {"sum": format_money(body.sum), **owed_params(body.owed)}
+            return "money-returned", {"sum": format_money(body.sum), **build_amount_owed_params(body.owed)}
         case ResultIssued():
             registered = {"registered": ", ".join(body.numbers.values())} if body.numbers else {}
-            return f"result-{_main_document(body)}", {**notice_params(case, body), **registered}
+            return f"result-{_get_main_result_document_code(body)}", {
+                **build_decision_notice_params(case, body),
+                **registered,
+            }
     return None
 
 
-def _grant_stopped_message(case: Case, body: GrantStopped) -> tuple[str, Params]:
+def _build_benefit_stopped_message(case: Case, body: GrantStopped) -> tuple[str, MessageTemplateParams]:
     ground, determined = (
-        {"ground": stop_ground_title(case.procedure, body.ground)},
+        {"ground": get_benefit_stop_reason_title(case.procedure, body.ground)},
         case.get_latest_event(ApplicationDetermined),
     )
     if determined and determined.gives and determined.gives.last:
         return "right-stopped", {**ground, "since": body.since.isoformat()}
-    return "grant-stopped", {**ground, **owed_params(body.owed)}
+    return "grant-stopped", {**ground, **build_amount_owed_params(body.owed)}
 
 
-def owed_params(amount: str) -> Params:
+def build_amount_owed_params(amount: str) -> MessageTemplateParams:
     """Return the `owed` parameter, or no parameter if the amount is zero."""
     return {"owed": format_money(amount)} if Decimal(amount) else {}
 
 
-def _expertise_params(case: Case) -> Params:
-    institute = participant_title(case.edition, "national-institute").by_language
-    return {"number": case.registered.number, "institute": institute, "body": decision_maker_title(case)}
+def _build_expert_review_params(case: Case) -> MessageTemplateParams:
+    institute = get_participant_title(case.edition, "national-institute").text_by_language
+    return {"number": case.registered.number, "institute": institute, "body": get_decision_maker_title(case)}
 
 
-def _contract_signing_params(case: Case, contract: ContractDrawn) -> Params:
+def _build_contract_signing_params(case: Case, contract: ContractDrawn) -> MessageTemplateParams:
     """Return the parties, the place and the deadline for signing.
 
     The deadline is omitted if the case ended unsigned.
     """
-    parties = [participant_title(case.edition, party).by_language for party in contract.parties]
+    parties = [get_participant_title(case.edition, party).text_by_language for party in contract.parties]
     place = load_display_names("where-signed")[case.registered.channel].model_dump()
     params = {"parties": {language: ", ".join(p[language] for p in parties) for language in LANGUAGES}, "place": place}
-    due = case.get_step_deadline(case.get_current_step(SIGN_CONTRACT_KIND).code)
+    due = case.get_step_deadline(case.get_current_step(SIGN_CONTRACT_STEP_KIND).code)
     return {**params, "due": case.format_local_time(due)} if due else params
 
 
-def _main_document(body: ResultIssued) -> str:
+def _get_main_result_document_code(body: ResultIssued) -> str:
     """Return the code of the main result document. A cover letter only accompanies it."""
     return next((paper for paper in body.papers if paper != "cover-letter"), "cover-letter")
 
@@ -317,7 +339,7 @@ def _join_field_titles(case: Case, fields: Iterable[str]) -> dict[str, str]:
     return {language: ", ".join(getattr(title, language).lower() for title in titles) for language in LANGUAGES}
 
 
-def _was_already_scheduled(case: Case, event: CaseEvent) -> bool:
+def _was_sitting_already_scheduled(case: Case, event: CaseEvent) -> bool:
     """Return True if an earlier sitting or time was announced and has not been cancelled since."""
     earlier = [
         f.body

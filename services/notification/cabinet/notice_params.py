@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from services.notification.cabinet.titles import ground_title
+from services.notification.cabinet.titles import get_refusal_ground_title
 from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
 from shared.contracts.commission import (
@@ -16,37 +16,37 @@ from shared.contracts.intake import (
 )
 
 
-def notice_params(case: Case, notice: CaseFact) -> dict[str, Any]:
+def build_decision_notice_params(case: Case, notice: CaseFact) -> dict[str, Any]:
     """Return the parameters about the current decisions: the refusal ground, the reasons, the benefit and the protocol.
 
     If the determination was corrected while the notice was being sent, the notice still describes the one that it was
     based on.
     """
-    params: dict[str, Any] = {"number": case.registered.number, "body": decision_maker_title(case)}
-    if refused := _latest_effective_event(case, ApplicationRefused):
-        params |= {"ground": ground_title(case.procedure, refused.ground), "reasons": refused.reasons.text}
+    params: dict[str, Any] = {"number": case.registered.number, "body": get_decision_maker_title(case)}
+    if refused := _find_latest_event_in_effect(case, ApplicationRefused):
+        params |= {"ground": get_refusal_ground_title(case.procedure, refused.ground), "reasons": refused.reasons.text}
     grounds = (case.events[ground].body for ground in notice.grounds if ground in case.events)
     if determined := next((body for body in grounds if isinstance(body, ApplicationDetermined)), None):
-        params["body"] = case.procedure.provider.title.by_language
-        ground = {"ground": ground_title(case.procedure, determined.ground)} if determined.ground else {}
+        params["body"] = case.procedure.provider.title.text_by_language
+        ground = {"ground": get_refusal_ground_title(case.procedure, determined.ground)} if determined.ground else {}
         params |= {**ground, **({"reasons": determined.reasons.text} if determined.reasons else {})}
         params |= describe_benefit(case.procedure, determined.gives) if determined.gives else {}
         params |= {"goods": determined.in_kind.text} if determined.in_kind else {}
-    if drawn := _latest_effective_event(case, ProtocolDrawn):
+    if drawn := _find_latest_event_in_effect(case, ProtocolDrawn):
         params["protocol"] = drawn.number
-    if decided := _latest_effective_event(case, ApplicationDecided):
+    if decided := _find_latest_event_in_effect(case, ApplicationDecided):
         # The official who decided on the protocol may have given more reasons.
         params.setdefault("reasons", decided.reasons.text)
         params["protocol_day"] = case.format_local_time(decided.happened_at)
     return params
 
 
-def decision_maker_title(case: Case) -> dict[str, str]:
+def get_decision_maker_title(case: Case) -> dict[str, str]:
     """Return the title of the decision-making body, or of the provider if there is no body."""
-    return (case.procedure.body or case.procedure.provider).title.by_language
+    return (case.procedure.body or case.procedure.provider).title.text_by_language
 
 
-def _latest_effective_event(case: Case, kind: type[Any]) -> Any:
+def _find_latest_event_in_effect(case: Case, kind: type[Any]) -> Any:
     """Return the newest event of this type that is in effect, or None."""
     matching = [
         f for f in case.progress.effective_events if isinstance(f.body, kind) and f not in case.progress.late_events

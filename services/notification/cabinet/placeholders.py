@@ -12,35 +12,40 @@ from typing import Any
 
 from pydantic_core import from_json, to_json
 
-from services.notification.cabinet.renderer import Renderer
-from services.notification.cabinet.titles import benefit_title, document_titles, ground_title, stop_ground_title
+from services.notification.cabinet.renderer import LocalisedValueRenderer
+from services.notification.cabinet.titles import (
+    get_benefit_stop_reason_title,
+    get_benefit_title,
+    get_refusal_ground_title,
+    join_document_titles,
+)
 from shared.calendar.reason import Reason
 from shared.case.benefit_texts import describe_benefit
-from shared.case.timeline import TITLE_LOOKUPS
+from shared.case.timeline import TITLE_LOOKUP_BY_KIND
 from shared.contracts.commission import Giving
 from shared.contracts.common import Because
 from shared.procedure.act import Edition
-from shared.procedure.display_names import form_field_title, get_display_names
+from shared.procedure.display_names import get_display_names, get_form_field_title
 from shared.procedure.editions import parse_edition
 from shared.procedure.format import Contradiction
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 
-Placeholder = dict[str, str]
+TranslationPlaceholder = dict[str, str]
 PLACEHOLDER_START = '{"@":"'
 PLACEHOLDER_END = '"}'
 
 
-def name_placeholder(kind: str, code: str = "") -> Placeholder:
+def build_display_name_placeholder(kind: str, code: str = "") -> TranslationPlaceholder:
     """Return a placeholder for a display name. `NAME_RESOLVERS` lists the kinds."""
     return {"@": f"{kind}:{code}"}
 
 
-def reason_placeholders(reasons: Iterable[Because | Reason]) -> list[Placeholder]:
+def build_deadline_reason_placeholders(reasons: Iterable[Because | Reason]) -> list[TranslationPlaceholder]:
     return [{"@": f"why:{r.code}", **r.params} for r in reasons]
 
 
-def benefit_placeholder(grant: Giving) -> Placeholder:
+def build_benefit_placeholder(grant: Giving) -> TranslationPlaceholder:
     """Return a placeholder for a granted benefit and the calculation of its amount."""
     return {"@": "given:", **{name: str(value) for name, value in grant.model_dump(exclude_none=True).items()}}
 
@@ -51,7 +56,7 @@ def render_placeholder(placeholder: str, edition_text: str, language: Language) 
 
     Return an empty string for placeholders whose value varies between reads (`past` and `messages`).
     """
-    params: Placeholder = from_json(f"{PLACEHOLDER_START}{placeholder}{PLACEHOLDER_END}")
+    params: TranslationPlaceholder = from_json(f"{PLACEHOLDER_START}{placeholder}{PLACEHOLDER_END}")
     kind, _, code = params.pop("@").partition(":")
     if kind in ("past", "messages"):
         return ""
@@ -62,34 +67,34 @@ def render_placeholder(placeholder: str, edition_text: str, language: Language) 
         case "given":
             value = describe_benefit(edition.procedure, Giving.model_validate(params))
         case _:
-            value = NAME_RESOLVERS[kind](edition, code)
-    return to_json(Renderer(language, edition.provider_calendar.zone).render(value)).decode()
+            value = DISPLAY_NAME_RESOLVERS[kind](edition, code)
+    return to_json(LocalisedValueRenderer(language, edition.provider_calendar.zone).render(value)).decode()
 
 
 def _contradiction_to_json(contradiction: Contradiction) -> dict[str, Any]:
     return {
         "code": contradiction.code,
-        "about": contradiction.about.by_language,
+        "about": contradiction.about.text_by_language,
         "in_use": contradiction.in_use,
-        "why": contradiction.why.by_language,
+        "why": contradiction.why.text_by_language,
         "readings": [
-            {"value": r.value, "says": r.says.by_language, "paragraph": r.paragraph, "assumed": r.assumed}
+            {"value": r.value, "says": r.says.text_by_language, "paragraph": r.paragraph, "assumed": r.assumed}
             for r in contradiction.readings
         ],
     }
 
 
-NAME_RESOLVERS: Mapping[str, Callable[[Edition, str], Any]] = {
-    **TITLE_LOOKUPS,
-    "provider": lambda edition, _: edition.procedure.provider.title.by_language,
-    "procedure": lambda edition, _: edition.procedure.title.by_language,
-    "short": lambda edition, _: get_display_names(edition).short.by_language,
-    "documents": lambda edition, codes: document_titles(edition.procedure, codes.split()),
-    "field": lambda edition, code: form_field_title(edition, code).by_language,
-    "ground": lambda edition, code: ground_title(edition.procedure, code),
-    "stop": lambda edition, code: stop_ground_title(edition.procedure, code),
-    "unit": lambda edition, code: edition.act.units[code].by_language,
-    "what": lambda edition, code: benefit_title(edition.procedure, code),
+DISPLAY_NAME_RESOLVERS: Mapping[str, Callable[[Edition, str], Any]] = {
+    **TITLE_LOOKUP_BY_KIND,
+    "provider": lambda edition, _: edition.procedure.provider.title.text_by_language,
+    "procedure": lambda edition, _: edition.procedure.title.text_by_language,
+    "short": lambda edition, _: get_display_names(edition).short.text_by_language,
+    "documents": lambda edition, codes: join_document_titles(edition.procedure, codes.split()),
+    "field": lambda edition, code: get_form_field_title(edition, code).text_by_language,
+    "ground": lambda edition, code: get_refusal_ground_title(edition.procedure, code),
+    "stop": lambda edition, code: get_benefit_stop_reason_title(edition.procedure, code),
+    "unit": lambda edition, code: edition.act.units[code].text_by_language,
+    "what": lambda edition, code: get_benefit_title(edition.procedure, code),
     "status": lambda _, code: load_display_names("statuses")[code].model_dump(),
     "outcome": lambda _, code: load_display_names("outcomes")[code].model_dump(),
     "contradictions": lambda edition, _: [_contradiction_to_json(c) for c in edition.procedure.contradictions],

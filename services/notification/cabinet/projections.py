@@ -8,21 +8,21 @@ from uuid import UUID
 
 from pydantic_core import to_json
 
-from services.notification.cabinet.messages import build_messages
-from services.notification.cabinet.state import build_state
-from shared.calendar.calendar import all_calendar_releases
+from services.notification.cabinet.messages import build_applicant_messages
+from services.notification.cabinet.state import build_application_state
+from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.assignment import get_responsible_executor
 from shared.case.loading import load_editions
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.case.representation import get_representation_end, get_representative
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore, GlobalPosition
-from shared.procedure.display_names import wordings_digest
+from shared.procedure.display_names import compute_display_names_digest
 from shared.procedure.editions import PublishedEdition
 from shared.texts.languages import Language
 
-SERVICE = "notification"
-TABLE_SQL = """
+SERVICE_NAME = "notification"
+CREATE_TABLE_SQL = """
 create table {table}(
   subject text primary key,
   person uuid not null,
@@ -56,7 +56,7 @@ SELECT_BY_ACCOUNT_SQL = (
     " and ($2::timestamptz is null or (registered_at, subject) < ($2, $3))"
     " order by registered_at desc, subject desc limit $4"
 )
-SELECT_CHANGED_SQL = (
+SELECT_CHANGED_APPLICATIONS_SQL = (
     f"select {COLUMNS_SQL}, c.tx as seen_tx, c.position as seen_position from cursors c"
     " left join views.cabinet v on (v.tx, v.position) > ($1::bigint, $2::bigint)"
     " and ($3::uuid is null or v.account = $3 or (v.representative = $3 and v.represented_until > $5))"
@@ -67,7 +67,7 @@ SELECT_CHECKPOINT_SQL = "select tx, position from cursors where name = 'cabinet'
 
 
 @dataclass(frozen=True, slots=True)
-class CabinetRow:
+class ApplicationStateRow:
     """One application in the cabinet read model.
 
     `position` and `traceparent` belong to its newest event in this service's event store. `state` and `messages` are
@@ -89,7 +89,7 @@ class CabinetRow:
     executor: UUID | None = None
     rendered_states: dict[Language, str] = field(default_factory=dict)
 
-    def is_visible_to(self, account: UUID, now: datetime) -> bool:
+    def is_visible_to_account(self, account: UUID, now: datetime) -> bool:
         """Return True if the account is the applicant's, or belongs to a representative whose authority is still
         valid.
         """
@@ -99,7 +99,7 @@ class CabinetRow:
 
 def project_application(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     """Build the row of one application. Raise Waiting if its registration or edition has not arrived yet."""
-    case = context.get_case(SERVICE, subject, rows)
+    case = context.get_case(SERVICE_NAME, subject, rows)
     newest, representative = max(rows, key=lambda r: r.global_position), get_representative(case)
     return [
         {
@@ -117,64 +117,64 @@ def project_application(subject: str, rows: list[EventRow], context: ProjectionC
             "position": newest.position,
             "traceparent": json.loads(newest.meta).get("traceparent"),
             "edition": case.digest,
-            "state": to_json(build_state(case)).decode(),
-            "messages": to_json(build_messages(case)).decode(),
+            "state": to_json(build_application_state(case)).decode(),
+            "messages": to_json(build_applicant_messages(case)).decode(),
         }
     ]
 
 
-def projection_inputs_version() -> str:
+def get_projection_inputs_version() -> str:
     """Identify the calendar releases and display names stored in the rows. A change triggers a rebuild."""
-    return f"{all_calendar_releases()}\n{wordings_digest()}"
+    return f"{get_all_calendar_data_versions()}\n{compute_display_names_digest()}"
 
 
-CABINET = Projection(
+APPLICANT_CABINET_PROJECTION = Projection(
     "cabinet",
-    TABLE_SQL,
+    CREATE_TABLE_SQL,
     is_case_event,
     load_projection_context,
     project_application,
     person_column="person",
     fold_version=11,
-    inputs_version=projection_inputs_version,
+    inputs_version=get_projection_inputs_version,
 )
 
 
-async def find_application(store: EventStore, application: UUID) -> CabinetRow | None:
+async def find_application(store: EventStore, application: UUID) -> ApplicationStateRow | None:
     row = await store.pool.fetchrow(SELECT_APPLICATION_SQL, str(application))
-    return (await _to_cabinet_rows(store, [row]))[0] if row else None
+    return (await _to_application_state_rows(store, [row]))[0] if row else None
 
 
-async def list_for_account(
+async def list_applications_for_account(
     store: EventStore, account: UUID, after: tuple[datetime, str] | None, limit: int, now: datetime
-) -> list[CabinetRow]:
+) -> list[ApplicationStateRow]:
     """Return the account's own applications and those for which it is currently a representative, newest first."""
     rows = await store.pool.fetch(SELECT_BY_ACCOUNT_SQL, account, *(after or (None, None)), limit, now)
-    return await _to_cabinet_rows(store, rows)
+    return await _to_application_state_rows(store, rows)
 
 
-async def fetch_changes(
+async def fetch_changed_applications(
     store: EventStore, after: GlobalPosition, now: datetime, account: UUID | None = None, application: str | None = None
-) -> tuple[list[CabinetRow], GlobalPosition]:
+) -> tuple[list[ApplicationStateRow], GlobalPosition]:
     """Return the rows changed after this position, and the read model's checkpoint. One statement reads both."""
-    rows = await store.pool.fetch(SELECT_CHANGED_SQL, *after, account, application, now)
+    rows = await store.pool.fetch(SELECT_CHANGED_APPLICATIONS_SQL, *after, account, application, now)
     if not rows:
         return [], after
-    return await _to_cabinet_rows(store, [r for r in rows if r["subject"]]), GlobalPosition(
+    return await _to_application_state_rows(store, [r for r in rows if r["subject"]]), GlobalPosition(
         rows[0]["seen_tx"], rows[0]["seen_position"]
     )
 
 
-async def fetch_checkpoint(store: EventStore) -> GlobalPosition:
+async def fetch_projection_checkpoint(store: EventStore) -> GlobalPosition:
     """Return the event store position up to which the cabinet read model is built."""
     row = await store.pool.fetchrow(SELECT_CHECKPOINT_SQL)
     return row.global_position if row else GlobalPosition(0, 0)
 
 
-async def _to_cabinet_rows(store: EventStore, rows: Sequence[EventRow]) -> list[CabinetRow]:
+async def _to_application_state_rows(store: EventStore, rows: Sequence[EventRow]) -> list[ApplicationStateRow]:
     published = await load_editions(store, {r["edition"] for r in rows})
     return [
-        CabinetRow(
+        ApplicationStateRow(
             row.subject or "",
             row["account"],
             row["provider"],

@@ -9,11 +9,11 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from shared.calendar.reason import Reason, format_day
-from shared.procedure.messages import built_in_messages
+from shared.procedure.messages import load_built_in_messages
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 
-MISSING_VALUE = "–"
+MISSING_PARAMETER_TEXT = "–"
 """Shown in a title in place of a parameter that the events do not provide."""
 SENTENCE_BREAK_PATTERN = re.compile("(?<=[.!?}]) (?=[A-ZА-ЯЁӘІҢҒҮҰҚӨҺ])")
 """Matches the space between two sentences of a message."""
@@ -23,7 +23,7 @@ ParsedSentence = tuple[tuple[str, str, str], ...]
 """A sentence as pieces of (literal text, name of the following parameter or "", format of that parameter)."""
 
 
-class Renderer:
+class LocalisedValueRenderer:
     """Renders values in one language. Timestamps are shown in `zone`, the act's time zone."""
 
     def __init__(self, language: Language, zone: ZoneInfo) -> None:
@@ -53,8 +53,8 @@ class Renderer:
     ) -> dict[str, Any]:
         values = {name: self.render(value) for name, value in params.items()}
         texts = says or {
-            "title": built_in_messages()[template].title.by_language,
-            "text": built_in_messages()[template].text.by_language,
+            "title": load_built_in_messages()[template].title.text_by_language,
+            "text": load_built_in_messages()[template].text.text_by_language,
         }
         title, text = (_parse_sentences(texts[part][self.language]) for part in ("title", "text"))
         return {
@@ -69,15 +69,15 @@ class Renderer:
     def _fill_sentence(self, sentence: ParsedSentence, values: Mapping[str, Any]) -> str:
 
         return "".join(
-            f"{text}{self._format_param(values.get(name, MISSING_VALUE), format_spec)}" if name else text
+            f"{text}{self._format_param(values.get(name, MISSING_PARAMETER_TEXT), format_spec)}" if name else text
             for text, name, format_spec in sentence
         )
 
     def _format_param(self, value: Any, format_spec: str) -> str:
         """Format one parameter of a message. None is shown as "erased"."""
         if value is None:
-            return display_name("statuses", "erased", self.language)
-        if value == MISSING_VALUE or format_spec not in ("day", "instant"):
+            return get_display_name_for_code("statuses", "erased", self.language)
+        if value == MISSING_PARAMETER_TEXT or format_spec not in ("day", "instant"):
             return str(value)
         local = datetime.fromisoformat(value)
         date_text = format_day(local.date(), self.language)

@@ -7,14 +7,14 @@ from pydantic import AwareDatetime, BaseModel, Field
 from pydantic_core import from_json, to_json
 
 from services.notification.cabinet.placeholders import PLACEHOLDER_END, PLACEHOLDER_START, render_placeholder
-from services.notification.cabinet.projections import CabinetRow
-from services.notification.cabinet.renderer import Renderer
+from services.notification.cabinet.projections import ApplicationStateRow
+from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.cabinet.timeline import Standing
 from shared.case.officials import Official
 from shared.case.outcome_deadlines import ByOutcome
 from shared.case.timeline import Paper, Stop
 from shared.texts.languages import Language
-from shared.web.codes import CaseStatusCode, EndCode, RoleCode, StepKindCode, StepOutcomeCode
+from shared.web.codes import CaseEndCode, CaseStatusCode, RoleCode, StepKindCode, StepOutcomeCode
 
 
 class Named(BaseModel):
@@ -271,7 +271,7 @@ class Result(BaseModel):
     numbers.
     """
 
-    outcome: EndCode = Field(examples=["contract"])
+    outcome: CaseEndCode = Field(examples=["contract"])
     at: AwareDatetime
     event: str
     papers: dict[str, str | None] = Field(default_factory=dict, examples=[{"extract": "KRG-1/2019"}])
@@ -364,7 +364,7 @@ class Summary(BaseModel):
     overdue: bool
 
 
-def render_state(row: CabinetRow, language: Language, now: datetime) -> str:
+def render_application_state(row: ApplicationStateRow, language: Language, now: datetime) -> str:
     """Return an application's state as JSON in this language. `overdue` is evaluated against the legal time `now`."""
     edition = row.edition.text
     first, *others = row.state.split(PLACEHOLDER_START)
@@ -379,7 +379,7 @@ def render_state(row: CabinetRow, language: Language, now: datetime) -> str:
     return f'{"".join(pieces)[:-1]},"version":{row.version}}}'
 
 
-def _render_uncached_placeholder(placeholder: str, row: CabinetRow, language: Language, now: datetime) -> str:
+def _render_uncached_placeholder(placeholder: str, row: ApplicationStateRow, language: Language, now: datetime) -> str:
     """Render a placeholder that cannot be cached: the messages, which contain user text, or whether a deadline has
     passed.
     """
@@ -387,5 +387,5 @@ def _render_uncached_placeholder(placeholder: str, row: CabinetRow, language: La
     if kind == "past":
         return "true" if datetime.fromisoformat(instant) < now else "false"
     return to_json(
-        Renderer(language, row.edition.edition.provider_calendar.zone).render(from_json(row.messages))
+        LocalisedValueRenderer(language, row.edition.edition.provider_calendar.zone).render(from_json(row.messages))
     ).decode()

@@ -10,10 +10,10 @@ from functools import partial
 from typing import Any
 
 from services.notification.cabinet.placeholders import (
-    Placeholder,
-    benefit_placeholder,
-    name_placeholder,
-    reason_placeholders,
+    TranslationPlaceholder,
+    build_benefit_placeholder,
+    build_deadline_reason_placeholders,
+    build_display_name_placeholder,
 )
 from services.notification.cabinet.timeline import (
     CompletedAction,
@@ -23,7 +23,7 @@ from services.notification.cabinet.timeline import (
 )
 from services.notification.deadline.domain import is_step_escalated
 from shared.calendar.reason import Reason
-from shared.calendar.short_explanation import shorten_explanation
+from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.assignment import get_involved_offices
 from shared.case.case import Case, decode_deadline_reasons, encode_deadline_reasons
 from shared.case.corrections import find_unanswered_correction_request
@@ -53,85 +53,91 @@ from shared.contracts.result import ResultIssued
 from shared.texts.texts import load_display_names
 
 JsonObject = dict[str, Any]
-CONTRACTS_PATH = "/api/commission/v1/contracts/"
-RESULTS_PATH = "/api/commission/v1/results/"
+CONTRACTS_URL_PATH = "/api/commission/v1/contracts/"
+RESULT_DOCUMENTS_URL_PATH = "/api/commission/v1/results/"
 
 
-def build_state(case: Case) -> JsonObject:
+def build_application_state(case: Case) -> JsonObject:
     events, progress = list(case.events.values()), case.progress
     return {
-        **_registration_fields(case),
-        "status": build_status(case),
+        **_build_registration_fields(case),
+        "status": build_application_status(case),
         "withdrawal": build_pending_withdrawal(case),
-        "corrections_asked": build_pending_corrections(case),
+        "corrections_asked": build_pending_correction_request(case),
         "pauses": [
             {"start": case.format_local_time(p.start), "end": case.format_local_time(p.end)} for p in progress.pauses
         ],
-        **_total_deadline_fields(case),
-        "sitting": build_sitting(case),
-        "way": build_action_timeline(case, name_placeholder),
-        "documents": list_package_documents(case, name_placeholder),
-        "reports": build_reports(case),
+        **_build_overall_deadline_fields(case),
+        "sitting": build_scheduled_sitting_json(case),
+        "way": build_action_timeline(case, build_display_name_placeholder),
+        "documents": list_package_documents(case, build_display_name_placeholder),
+        "reports": build_case_reports_json(case),
         "given": build_granted_benefit(case),
-        "people": build_list_summary(case),
-        "open": [build_open_step(case, o) for o in progress.open_steps],
-        "actions": [build_completed_action(case, a) for a in list_completed_actions(case.procedure, events, progress)],
+        "people": build_recipient_list_summary(case),
+        "open": [build_open_step_json(case, o) for o in progress.open_steps],
+        "actions": [
+            build_completed_action_json(case, a) for a in list_completed_actions(case.procedure, events, progress)
+        ],
         "timeline": [build_timeline_entry(case, e) for e in build_timeline(case.procedure, events, progress)],
         "offices": sorted(get_involved_offices(case)),
         "reopened": list(progress.reopened),
         "escalations": build_escalation_history(case),
-        "messages": name_placeholder("messages"),
-        "result": build_result(case),
-        "contradictions": name_placeholder("contradictions"),
+        "messages": build_display_name_placeholder("messages"),
+        "result": build_case_result_json(case),
+        "contradictions": build_display_name_placeholder("contradictions"),
     }
 
 
-def _registration_fields(case: Case) -> JsonObject:
+def _build_registration_fields(case: Case) -> JsonObject:
     """Return the state's fields that say who applied for what, with all corrections applied."""
     registered, corrected = case.registered, case.corrected_fields
-    project = {name: corrected.get(f"project.{name}", text) for name, text in _form_answers(case).items()}
+    project = {name: corrected.get(f"project.{name}", text) for name, text in _get_form_answers(case).items()}
     return {
         "id": case.subject,
         "number": registered.number,
-        "provider": {"code": registered.provider, "title": name_placeholder("provider")},
+        "provider": {"code": registered.provider, "title": build_display_name_placeholder("provider")},
         "procedure": {
             "code": registered.procedure,
-            "title": name_placeholder("procedure"),
-            "short": name_placeholder("short"),
+            "title": build_display_name_placeholder("procedure"),
+            "short": build_display_name_placeholder("short"),
         },
         "edition": registered.edition,
         "zone": case.edition.act.zone,
         "channel": registered.channel,
-        **_applicant_fields(case),
-        "representative": _build_representative(case),
+        **_build_applicant_fields(case),
+        "representative": _build_representative_json(case),
         "project": project,
         "answers": [
-            {"field": n, "title": name_placeholder("field", n), "value": v} for n, v in project.items() if n != "title"
+            {"field": n, "title": build_display_name_placeholder("field", n), "value": v}
+            for n, v in project.items()
+            if n != "title"
         ],
     }
 
 
-def _applicant_fields(case: Case) -> JsonObject:
+def _build_applicant_fields(case: Case) -> JsonObject:
     """Return the state's fields for the applicant, their settlement and their household."""
     registered, applicant = case.registered, case.registered.applicant
     return {
         "applicant": {"kind": applicant.kind, "name": case.corrected_fields.get("applicant.name", applicant.name.text)},
-        "unit": registered.unit and name_placeholder("unit", registered.unit),
+        "unit": registered.unit and build_display_name_placeholder("unit", registered.unit),
         "household": [relative.name.text for relative in registered.household],
     }
 
 
-def _total_deadline_fields(case: Case) -> JsonObject:
+def _build_overall_deadline_fields(case: Case) -> JsonObject:
     total, (due, because) = case.procedure.total, get_current_total_deadline(case)
-    short_reasons = _short_reason_placeholders(decode_deadline_reasons(because), total.paragraph if total else None)
+    short_reasons = _build_short_explanation_placeholders(
+        decode_deadline_reasons(because), total.paragraph if total else None
+    )
     return {
-        "total_due": _optional_local_time(case, due),
-        "total_because": reason_placeholders(because),
+        "total_due": _format_local_time_or_none(case, due),
+        "total_because": build_deadline_reason_placeholders(because),
         "total_why": short_reasons,
     }
 
 
-def _build_representative(case: Case) -> JsonObject | None:
+def _build_representative_json(case: Case) -> JsonObject | None:
     representative = get_representative(case)
     return (
         {
@@ -143,12 +149,14 @@ def _build_representative(case: Case) -> JsonObject | None:
     )
 
 
-def build_status(case: Case) -> JsonObject:
+def build_application_status(case: Case) -> JsonObject:
     ended = case.progress.ended
     code, status_key = (ended.outcome, ended.status) if ended else ("in-progress", "in-progress")
     return {
         "code": code,
-        "title": name_placeholder("status", status_key) if status_key in load_display_names("statuses") else code,
+        "title": build_display_name_placeholder("status", status_key)
+        if status_key in load_display_names("statuses")
+        else code,
     }
 
 
@@ -161,17 +169,20 @@ def build_pending_withdrawal(case: Case) -> JsonObject | None:
     return {"status": "asked", "asked_at": case.format_local_time(requests[0].at)} if requests else None
 
 
-def build_pending_corrections(case: Case) -> JsonObject | None:
+def build_pending_correction_request(case: Case) -> JsonObject | None:
     """Return the request for corrections that the applicant has not answered yet, if any."""
     waiting = None if case.progress.ended else find_unanswered_correction_request(case)
     if waiting is None:
         return None
     event, body = waiting
-    request = {"documents": name_placeholder("documents", " ".join(body.documents)), "reasons": body.reasons.text}
+    request = {
+        "documents": build_display_name_placeholder("documents", " ".join(body.documents)),
+        "reasons": body.reasons.text,
+    }
     return {**request, "asked_at": case.format_local_time(event.at), "until": case.format_local_time(body.until)}
 
 
-def build_sitting(case: Case) -> JsonObject | None:
+def build_scheduled_sitting_json(case: Case) -> JsonObject | None:
     """Return the sitting that has this application on its agenda, if any."""
     plans = [f for f in case.progress.effective_events if isinstance(f.body, ApplicationScheduled)]
     newest = max(plans, key=lambda f: f.version).body if plans else None
@@ -180,14 +191,14 @@ def build_sitting(case: Case) -> JsonObject | None:
     return {"id": str(newest.sitting), "starts_at": case.format_local_time(newest.starts_at), "place": newest.place}
 
 
-def build_reports(case: Case) -> list[JsonObject]:
+def build_case_reports_json(case: Case) -> list[JsonObject]:
     """Return the current version of each report that officials filed on the case."""
-    return [_build_report(case, step, report) for step, report in collect_reports(case).items()]
+    return [_build_case_report_json(case, step, report) for step, report in collect_reports(case).items()]
 
 
-def _build_report(case: Case, code: str, report: ReportHistory) -> JsonObject:
-    outcome = {"outcome": report.outcome, "outcome_title": name_placeholder("outcome", report.outcome)}
-    step, body = _step_fields(code, case.get_step_action(code).code, case), report.latest
+def _build_case_report_json(case: Case, code: str, report: ReportHistory) -> JsonObject:
+    outcome = {"outcome": report.outcome, "outcome_title": build_display_name_placeholder("outcome", report.outcome)}
+    step, body = _build_step_json_fields(code, case.get_step_action(code).code, case), report.latest
     income = body.income and {**body.income.model_dump(exclude={"per_head"}), "per_head": body.income.per_head.text}
     return {
         **step,
@@ -205,15 +216,16 @@ def build_granted_benefit(case: Case) -> JsonObject | None:
         return None
     status = calculate_payment_status(case, determined.gives)
     return {
-        "gives": benefit_placeholder(determined.gives),
+        "gives": build_benefit_placeholder(determined.gives),
         "goods": determined.in_kind and determined.in_kind.text,
-        "payments": [_build_payment(case, f) for f in _payment_events(case)],
-        "stopped": status.ground and {"title": name_placeholder("stop", status.ground), "since": str(status.since)},
+        "payments": [_build_payment_json(case, f) for f in _list_payment_events(case)],
+        "stopped": status.ground
+        and {"title": build_display_name_placeholder("stop", status.ground), "since": str(status.since)},
         **calculate_debt(determined.gives, status, get_paid_months(case)),
     }
 
 
-def build_list_summary(case: Case) -> JsonObject | None:
+def build_recipient_list_summary(case: Case) -> JsonObject | None:
     """Return how many people on the application's beneficiary list were proposed, removed and paid."""
     proposed, paid = case.get_latest_event(PeopleProposed), case.get_latest_event(ListPaid)
     if proposed is None:
@@ -221,16 +233,20 @@ def build_list_summary(case: Case) -> JsonObject | None:
     struck_manually = sum(isinstance(f.body, PersonStruck) for f in case.events.values())
     struck = proposed.people - paid.people if paid else struck_manually
     counts = {"proposed": proposed.people, "struck": struck, "paid": paid and paid.people, "sum": paid and paid.sum}
-    day = case.calendar.local_date(case.registered.moments["day"])
-    return {"what": name_placeholder("what", case.registered.what or ""), "day": day.isoformat(), **counts}
+    day = case.calendar.to_local_date(case.registered.moments["day"])
+    return {
+        "what": build_display_name_placeholder("what", case.registered.what or ""),
+        "day": day.isoformat(),
+        **counts,
+    }
 
 
-def _payment_events(case: Case) -> list[CaseEvent]:
+def _list_payment_events(case: Case) -> list[CaseEvent]:
     event_types = (PaymentMade, PaymentSentBack)
     return sorted((f for f in case.events.values() if isinstance(f.body, event_types)), key=lambda f: f.version)
 
 
-def _build_payment(case: Case, event: CaseEvent) -> JsonObject:
+def _build_payment_json(case: Case, event: CaseEvent) -> JsonObject:
     body = event.body
     assert isinstance(body, PaymentMade | PaymentSentBack)
     is_returned, months = (True, [body.month]) if isinstance(body, PaymentSentBack) else (False, list(body.months))
@@ -242,27 +258,29 @@ def _build_payment(case: Case, event: CaseEvent) -> JsonObject:
     }
 
 
-def build_open_step(case: Case, opened: OpenStep) -> JsonObject:
+def build_open_step_json(case: Case, opened: OpenStep) -> JsonObject:
     due = case.calculate_deadline(opened)
     in_time = bool(due and was_completed_on_time(case, opened, due.at))
     return {
-        **_step_fields(opened.step.code, opened.action.code, case),
+        **_build_step_json_fields(opened.step.code, opened.action.code, case),
         "role": opened.step.role,
-        "role_name": name_placeholder("who", case.get_step_performer(opened.step)),
+        "role_name": build_display_name_placeholder("who", case.get_step_performer(opened.step)),
         "paragraph": opened.action.paragraph,
         "missing": list(opened.missing_parts),
-        "since": _optional_local_time(case, opened.since) if due else None,
-        "due": _optional_local_time(case, due.at) if due else None,
-        "because": reason_placeholders(encode_deadline_reasons(due)) if due else [],
-        "why": _short_reason_placeholders(due.because, opened.action.paragraph) if due else [],
+        "since": _format_local_time_or_none(case, opened.since) if due else None,
+        "due": _format_local_time_or_none(case, due.at) if due else None,
+        "because": build_deadline_reason_placeholders(encode_deadline_reasons(due)) if due else [],
+        "why": _build_short_explanation_placeholders(due.because, opened.action.paragraph) if due else [],
         "by_outcome": serialize_outcome_deadlines(
-            case, opened, partial(name_placeholder, "outcome"), reason_placeholders
+            case, opened, partial(build_display_name_placeholder, "outcome"), build_deadline_reason_placeholders
         ),
         "provisional": bool(due and due.provisional),
         "once_in_time": in_time,
         "escalated": is_step_escalated(case, opened),
         "assumed": opened.step.assumed,
-        "overdue": name_placeholder("past", case.format_local_time(due.at)) if due and not in_time else False,
+        "overdue": build_display_name_placeholder("past", case.format_local_time(due.at))
+        if due and not in_time
+        else False,
     }
 
 
@@ -271,56 +289,56 @@ def build_timeline_entry(case: Case, step_event: TimelineEntry) -> JsonObject:
     return {
         "fact": str(step_event.event.id),
         "event": step_event.event.name,
-        **_step_fields(done.step, done.action, case),
+        **_build_step_json_fields(done.step, done.action, case),
         "role": done.role,
-        "role_name": name_placeholder(
+        "role_name": build_display_name_placeholder(
             "who", case.get_step_performer(step_event.step) if step_event.step.office else done.role
         ),
         "paragraph": done.paragraph or None,
         "part": done.part,
         "outcome": done.outcome,
         "at": case.format_local_time(done.happened_at),
-        "since": _optional_local_time(case, done.since) if step_event.has_deadline else None,
-        "due": _optional_local_time(case, done.due) if step_event.has_deadline else None,
-        "because": reason_placeholders(done.because) if step_event.has_deadline else [],
+        "since": _format_local_time_or_none(case, done.since) if step_event.has_deadline else None,
+        "due": _format_local_time_or_none(case, done.due) if step_event.has_deadline else None,
+        "because": build_deadline_reason_placeholders(done.because) if step_event.has_deadline else [],
         "late": step_event.late,
         "standing": step_event.standing.value,
         "assumed": step_event.step.assumed,
     }
 
 
-def build_completed_action(case: Case, done: CompletedAction) -> JsonObject:
+def build_completed_action_json(case: Case, done: CompletedAction) -> JsonObject:
     return {
         "code": done.action.code,
-        "title": name_placeholder("action", done.action.code),
+        "title": build_display_name_placeholder("action", done.action.code),
         "actor": done.action.actor,
         "started_at": case.format_local_time(done.started_at),
         "due_at": case.format_local_time(done.due_at),
         "completed_at": case.format_local_time(done.completed_at),
-        "late": done.late,
+        "late": done.is_late,
         "paragraph": done.action.paragraph,
-        "because": reason_placeholders(done.because),
+        "because": build_deadline_reason_placeholders(done.because),
         "event": done.event,
     }
 
 
 def build_escalation_history(case: Case) -> list[JsonObject]:
     escalation_events = [f for f in case.events.values() if isinstance(f.body, ActionEscalated | EscalationWithdrawn)]
-    return [_build_escalation(case, f) for f in sorted(escalation_events, key=lambda f: f.version)]
+    return [_build_escalation_json(case, f) for f in sorted(escalation_events, key=lambda f: f.version)]
 
 
-def _build_escalation(case: Case, event: CaseEvent) -> JsonObject:
+def _build_escalation_json(case: Case, event: CaseEvent) -> JsonObject:
     body = event.body
     assert isinstance(body, ActionEscalated | EscalationWithdrawn)
     return {
         "event": event.name,
-        **_step_fields(body.escalated_step, body.action, case),
+        **_build_step_json_fields(body.escalated_step, body.action, case),
         "due": case.format_local_time(body.due),
         "at": case.format_local_time(event.at),
     }
 
 
-def build_result(case: Case) -> JsonObject | None:
+def build_case_result_json(case: Case) -> JsonObject | None:
     """Return how the case ended, with the reasons for a refusal and the link to the result documents."""
     ended = case.progress.ended
     if ended is None:
@@ -334,15 +352,18 @@ def build_result(case: Case) -> JsonObject | None:
         numbers = ended.ending_event.body.numbers
         fields |= {
             "papers": {paper: numbers.get(paper) for paper in ended.ending_event.body.papers},
-            "href": RESULTS_PATH + case.subject,
+            "href": RESULT_DOCUMENTS_URL_PATH + case.subject,
         }
     if isinstance(ended.ending_event.body, ContractSigned):
-        fields |= {"papers": {"contract": None}, "href": CONTRACTS_PATH + case.subject}
+        fields |= {"papers": {"contract": None}, "href": CONTRACTS_URL_PATH + case.subject}
     for body in (f.body for f in case.events.values() if f in case.progress.effective_events):
         if isinstance(body, ApplicationRefused):
-            fields |= {"ground": name_placeholder("ground", body.ground), "reasons": body.reasons.text}
+            fields |= {"ground": build_display_name_placeholder("ground", body.ground), "reasons": body.reasons.text}
         if isinstance(body, ApplicationDetermined) and body.ground:
-            fields |= {"ground": name_placeholder("ground", body.ground), "reasons": body.reasons and body.reasons.text}
+            fields |= {
+                "ground": build_display_name_placeholder("ground", body.ground),
+                "reasons": body.reasons and body.reasons.text,
+            }
         if isinstance(body, ApplicationDecided) and ended.outcome == "refused":
             fields["reasons"] = body.reasons.text
         if isinstance(body, ProtocolDrawn):
@@ -350,21 +371,23 @@ def build_result(case: Case) -> JsonObject | None:
     return fields
 
 
-def _form_answers(case: Case) -> dict[str, str]:
+def _get_form_answers(case: Case) -> dict[str, str]:
     """Return the answers to the application form, by field name."""
     project = case.registered.project
     return {**project.model_dump(exclude={"other"}, exclude_none=True), **project.other}
 
 
-def _step_fields(step: str, action: str, case: Case) -> JsonObject:
+def _build_step_json_fields(step: str, action: str, case: Case) -> JsonObject:
     kind = case.procedure.steps[step][1].kind
-    return {"step": step, "kind": kind, "action": action, "title": name_placeholder("action", action)}
+    return {"step": step, "kind": kind, "action": action, "title": build_display_name_placeholder("action", action)}
 
 
-def _short_reason_placeholders(full_reasons: Sequence[Reason], paragraph: str | None) -> list[Placeholder]:
+def _build_short_explanation_placeholders(
+    full_reasons: Sequence[Reason], paragraph: str | None
+) -> list[TranslationPlaceholder]:
     """Return placeholders for the short version of a deadline's explanation."""
-    return reason_placeholders(shorten_explanation(full_reasons, paragraph))
+    return build_deadline_reason_placeholders(shorten_deadline_explanation(full_reasons, paragraph))
 
 
-def _optional_local_time(case: Case, at: datetime | None) -> str | None:
+def _format_local_time_or_none(case: Case, at: datetime | None) -> str | None:
     return case.format_local_time(at) if at else None

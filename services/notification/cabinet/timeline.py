@@ -9,14 +9,14 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from shared.case.events import CaseEvent, legal_time_key
-from shared.case.progress import Progress
-from shared.case.timeline import is_unreachable
+from shared.case.events import CaseEvent, get_event_time_sort_key
+from shared.case.progress import CaseProgress
+from shared.case.timeline import is_step_unreachable
 from shared.contracts.common import Because, StepDone
 from shared.procedure.format import Action, Procedure, Step
 
-TimeLimitRun = tuple[str, str | None, datetime | None]
-CompletionsByRun = dict[TimeLimitRun, list[tuple[CaseEvent, StepDone]]]
+StepTimeLimitKey = tuple[str, str | None, datetime | None]
+StepCompletionsByTimeLimit = dict[StepTimeLimitKey, list[tuple[CaseEvent, StepDone]]]
 """The completions (not undoings) of steps, keyed by step, part and the moment that the time limit ran from."""
 
 
@@ -63,50 +63,54 @@ class CompletedAction:
     event: str
 
     @property
-    def late(self) -> bool:
+    def is_late(self) -> bool:
         return self.completed_at > self.due_at
 
 
-def build_timeline(procedure: Procedure, events: Iterable[CaseEvent], progress: Progress) -> list[TimelineEntry]:
+def build_timeline(procedure: Procedure, events: Iterable[CaseEvent], progress: CaseProgress) -> list[TimelineEntry]:
     """Return an entry for every event about a step, in order of legal time."""
-    step_events = _step_events(procedure, events)
-    completions_by_run = _group_by_run(step_events)
-    return [_build_entry(procedure, event, done, completions_by_run, progress) for event, done in step_events]
+    step_events = _collect_step_events(procedure, events)
+    completions_by_run = _group_completions_by_time_limit(step_events)
+    return [_build_timeline_entry(procedure, event, done, completions_by_run, progress) for event, done in step_events]
 
 
 def list_completed_actions(
-    procedure: Procedure, events: Iterable[CaseEvent], progress: Progress
+    procedure: Procedure, events: Iterable[CaseEvent], progress: CaseProgress
 ) -> list[CompletedAction]:
     """Return the completed actions that had a time limit, in order of completion.
 
     An action is complete when each of its steps is complete or can no longer be reached. If a step was repeated under
     the same time limit, its first completion counts, so a repeat does not make it late.
     """
-    completions_by_run = _group_by_run(_step_events(procedure, events))
-    complete = [a for a in procedure.actions if _is_complete(procedure, a, progress)]
+    completions_by_run = _group_completions_by_time_limit(_collect_step_events(procedure, events))
+    complete = [a for a in procedure.actions if _is_action_complete(procedure, a, progress)]
     completed = [done for a in complete if (done := _build_completed_action(a, completions_by_run, progress))]
     return sorted(completed, key=lambda done: done.completed_at)
 
 
-def _step_events(procedure: Procedure, events: Iterable[CaseEvent]) -> list[tuple[CaseEvent, StepDone]]:
+def _collect_step_events(procedure: Procedure, events: Iterable[CaseEvent]) -> list[tuple[CaseEvent, StepDone]]:
     step_events = [(f, f.step) for f in events if f.step and f.step.step in procedure.steps]
-    return sorted(step_events, key=lambda pair: legal_time_key(pair[0]))
+    return sorted(step_events, key=lambda pair: get_event_time_sort_key(pair[0]))
 
 
-def _group_by_run(step_events: list[tuple[CaseEvent, StepDone]]) -> CompletionsByRun:
-    completions_by_run: CompletionsByRun = {}
+def _group_completions_by_time_limit(step_events: list[tuple[CaseEvent, StepDone]]) -> StepCompletionsByTimeLimit:
+    completions_by_run: StepCompletionsByTimeLimit = {}
     for event, done in step_events:
         if not done.undone:
-            completions_by_run.setdefault(_run_key(done), []).append((event, done))
+            completions_by_run.setdefault(_get_step_time_limit_key(done), []).append((event, done))
     return completions_by_run
 
 
-def _run_key(done: StepDone) -> TimeLimitRun:
+def _get_step_time_limit_key(done: StepDone) -> StepTimeLimitKey:
     return done.step, done.part, done.since
 
 
-def _build_entry(
-    procedure: Procedure, event: CaseEvent, done: StepDone, completions_by_run: CompletionsByRun, progress: Progress
+def _build_timeline_entry(
+    procedure: Procedure,
+    event: CaseEvent,
+    done: StepDone,
+    completions_by_run: StepCompletionsByTimeLimit,
+    progress: CaseProgress,
 ) -> TimelineEntry:
     action, step = procedure.steps[done.step]
     timed = done.due is not None
@@ -116,18 +120,18 @@ def _build_entry(
         action,
         step,
         timed,
-        timed and _is_late(done, completions_by_run),
-        _event_standing(event, done, progress),
+        timed and _was_step_completed_late(done, completions_by_run),
+        _get_timeline_event_status(event, done, progress),
     )
 
 
-def _is_late(done: StepDone, completions_by_run: CompletionsByRun) -> bool:
+def _was_step_completed_late(done: StepDone, completions_by_run: StepCompletionsByTimeLimit) -> bool:
     """Return True if the step was done after its deadline and never on time under the same time limit."""
-    completions = completions_by_run.get(_run_key(done), ())
+    completions = completions_by_run.get(_get_step_time_limit_key(done), ())
     return done.due is not None and all(other.happened_at > done.due for _, other in completions)
 
 
-def _event_standing(event: CaseEvent, done: StepDone, progress: Progress) -> Standing:
+def _get_timeline_event_status(event: CaseEvent, done: StepDone, progress: CaseProgress) -> Standing:
     if event in progress.late_events:
         return Standing.LATER
     if event.id in progress.missing_dependencies:
@@ -137,28 +141,32 @@ def _event_standing(event: CaseEvent, done: StepDone, progress: Progress) -> Sta
     return Standing.STANDS if event in progress.effective_events else Standing.FELL
 
 
-def _is_complete(procedure: Procedure, action: Action, progress: Progress) -> bool:
-    done = [progress.get_completion(s.code) is not None for s in action.steps]
+def _is_action_complete(procedure: Procedure, action: Action, progress: CaseProgress) -> bool:
+    done = [progress.get_step_completion(s.code) is not None for s in action.steps]
     return any(done) and all(
-        d or is_unreachable(procedure, s, progress) for s, d in zip(action.steps, done, strict=True)
+        d or is_step_unreachable(procedure, s, progress) for s, d in zip(action.steps, done, strict=True)
     )
 
 
 def _build_completed_action(
-    action: Action, completions_by_run: CompletionsByRun, progress: Progress
+    action: Action, completions_by_run: StepCompletionsByTimeLimit, progress: CaseProgress
 ) -> CompletedAction | None:
-    completions = [c for s in action.steps if (c := progress.get_completion(s.code))]
+    completions = [c for s in action.steps if (c := progress.get_step_completion(s.code))]
     current_events = [f for c in completions for f in c.events if f.step and f.step.step == c.step.code]
-    firsts = [_first_completion_in_run(f, completions_by_run, progress) for f in current_events]
-    last = max(firsts, key=legal_time_key, default=None)
+    firsts = [_find_first_step_completion(f, completions_by_run, progress) for f in current_events]
+    last = max(firsts, key=get_event_time_sort_key, default=None)
     if last is None or last.step is None or last.step.since is None or last.step.due is None:
         return None
     return CompletedAction(action, last.step.since, last.step.due, last.at, last.step.because, last.name)
 
 
-def _first_completion_in_run(event: CaseEvent, completions_by_run: CompletionsByRun, progress: Progress) -> CaseEvent:
+def _find_first_step_completion(
+    event: CaseEvent, completions_by_run: StepCompletionsByTimeLimit, progress: CaseProgress
+) -> CaseEvent:
     """Return the first completion of this event's step under the same time limit."""
     if event.step is None or event.step.since is None:
         return event
-    completions = [f for f, _ in completions_by_run.get(_run_key(event.step), ()) if f not in progress.late_events]
-    return min(completions, key=legal_time_key, default=event)
+    completions = [
+        f for f, _ in completions_by_run.get(_get_step_time_limit_key(event.step), ()) if f not in progress.late_events
+    ]
+    return min(completions, key=get_event_time_sort_key, default=event)

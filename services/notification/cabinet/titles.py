@@ -6,32 +6,32 @@ from shared.procedure.format import Procedure
 from shared.texts.languages import LANGUAGES
 
 
-def ground_title(procedure: Procedure, code: str) -> dict[str, str] | str:
+def get_refusal_ground_title(procedure: Procedure, code: str) -> dict[str, str] | str:
     """Return the title of a refusal ground. An unknown code is returned unchanged."""
-    titles = {g.code: g.title.by_language for g in procedure.refusal_grounds}
+    titles = {g.code: g.title.text_by_language for g in procedure.refusal_grounds}
     return titles.get(code, code)
 
 
-def stop_ground_title(procedure: Procedure, code: str) -> dict[str, str]:
+def get_benefit_stop_reason_title(procedure: Procedure, code: str) -> dict[str, str]:
     return next(
-        stop.title.by_language for stop in (procedure.gives.stops if procedure.gives else ()) if stop.code == code
+        stop.title.text_by_language for stop in (procedure.gives.stops if procedure.gives else ()) if stop.code == code
     )
 
 
-def document_titles(procedure: Procedure, codes: Iterable[str]) -> dict[str, str]:
+def join_document_titles(procedure: Procedure, codes: Iterable[str]) -> dict[str, str]:
     """Return the titles of these documents, separated by semicolons, in each language."""
-    titles = {d.code: d.title.by_language for d in procedure.documents}
+    titles = {d.code: d.title.text_by_language for d in procedure.documents}
     selected = [titles.get(code, dict.fromkeys(LANGUAGES, code)) for code in codes]
     return {language: "; ".join(title[language] for title in selected) for language in LANGUAGES}
 
 
-def action_title(procedure: Procedure, code: str) -> dict[str, str]:
-    return next(a.title.by_language for a in procedure.actions if a.code == code)
+def get_action_title(procedure: Procedure, code: str) -> dict[str, str]:
+    return next(a.title.text_by_language for a in procedure.actions if a.code == code)
 
 
-def benefit_title(procedure: Procedure, code: str) -> dict[str, str]:
+def get_benefit_title(procedure: Procedure, code: str) -> dict[str, str]:
     return next(
-        benefit.title.by_language
+        benefit.title.text_by_language
         for benefit in (procedure.gives.what if procedure.gives else ())
         if benefit.code == code
     )

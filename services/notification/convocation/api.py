@@ -6,14 +6,14 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.notification.convocation.projections import list_for_member
+from services.notification.convocation.projections import list_letters_for_member
 from services.notification.convocation.schemas import LetterShown, build_letter_response
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
-from shared.web.access import allow
-from shared.web.command_execution import get_node
-from shared.web.command_request import begin_read_work
+from shared.web.access import allow_roles
+from shared.web.command_execution import get_service_node
+from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
@@ -21,19 +21,22 @@ router = APIRouter(prefix="/api/notification/v1", tags=["letters"])
 
 
 @router.get(
-    "/letters", summary="My letters about sittings, newest first", dependencies=[Depends(ReadYourWrites("letters"))]
+    "/letters",
+    name="list_letters",
+    summary="My letters about sittings, newest first",
+    dependencies=[Depends(ReadYourWrites("letters"))],
 )
-async def list_letters(
+async def list_my_letters_about_sittings(
     request: Request,
-    caller: Annotated[Caller, Depends(allow(Role.MEMBER, Role.CHAIR, Role.SECRETARY))],
+    caller: Annotated[Caller, Depends(allow_roles(Role.MEMBER, Role.CHAIR, Role.SECRETARY))],
     language: RequestLanguage,
     limit: PageSize = 50,
     cursor: Cursor = None,
 ) -> Page[LetterShown]:
     after = decode_cursor(cursor, tuple[datetime, UUID]) if cursor else None
-    node = get_node(request)
-    rows = await list_for_member(node.store, caller.account, await node.clock.now(), after, limit + 1)
-    work, page = await begin_read_work(request, caller), rows[:limit]
+    node = get_service_node(request)
+    rows = await list_letters_for_member(node.store, caller.account, await node.clock.now(), after, limit + 1)
+    work, page = await begin_unit_of_work_for_reading(request, caller), rows[:limit]
     items = [letter for row in page if (letter := await build_letter_response(work, row, language))]
     last = page[-1] if len(rows) > limit else None
     return Page(items=items, next=encode_cursor(last["goes_at"], last["id"]) if last else None)

@@ -3,21 +3,21 @@
 from zoneinfo import ZoneInfo
 
 from services.notification.cabinet.messages import build_message_content
-from services.notification.cabinet.renderer import Renderer
+from services.notification.cabinet.renderer import LocalisedValueRenderer
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.texts.languages import Language
 
 
-async def render_letter(work: UnitOfWork, letter: EventRow, language: Language) -> dict[str, str]:
+async def render_letter_about_sitting(work: UnitOfWork, letter: EventRow, language: Language) -> dict[str, str]:
     """Return the letter's `title` and `text`, and the name of the `body` that sits.
 
     Raise UnknownApplication or Waiting.
     """
     case = await load_case(work, letter["application"])
-    renderer = Renderer(language, ZoneInfo(case.edition.act.zone))
-    body = case.procedure.sitting_body.title.by_language
+    renderer = LocalisedValueRenderer(language, ZoneInfo(case.edition.act.zone))
+    body = case.procedure.deciding_body.title.text_by_language
     params = {"body": body, "starts_at": case.format_local_time(letter["starts_at"]), "place": letter["place"]}
     message = renderer.render(
         build_message_content(case, letter["template"], {"at": case.format_local_time(letter["goes_at"]), **params})

@@ -14,10 +14,10 @@ from shared.contracts.commission import SittingCancelled, SittingScheduled
 
 LETTER_ID_NAMESPACE = UUID("d0d7c2a5-5f6e-5a0e-8b51-8f4d1c9f3b7a")
 INVITATION_TEMPLATE = "convocation"
-MOVED_TEMPLATE = "convocation-moved"
-REMINDER_TEMPLATE = "convocation-reminder"
-CANCELLED_TEMPLATE = "convocation-cancelled"
-RELEASED_TEMPLATE = "convocation-released"
+SITTING_RESCHEDULED_TEMPLATE = "convocation-moved"
+SITTING_REMINDER_TEMPLATE = "convocation-reminder"
+SITTING_CANCELLED_TEMPLATE = "convocation-cancelled"
+INVITATION_WITHDRAWN_TEMPLATE = "convocation-released"
 
 
 class SittingEvent(NamedTuple):
@@ -29,7 +29,7 @@ class SittingEvent(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Letter:
+class LetterToCommissionMember:
     """One letter to one member of a sitting.
 
     `goes_at` is the legal time at which it is sent. `application` is the application whose procedure supplies the text.
@@ -46,12 +46,14 @@ class Letter:
     sequence: int
 
 
-def is_cancellation(template: str) -> bool:
+def is_cancellation_template(template: str) -> bool:
     """Return True if a letter with this template withdraws an invitation."""
-    return template in (CANCELLED_TEMPLATE, RELEASED_TEMPLATE)
+    return template in (SITTING_CANCELLED_TEMPLATE, INVITATION_WITHDRAWN_TEMPLATE)
 
 
-def derive_letters(events: Sequence[SittingEvent], reminder_lead: timedelta) -> list[Letter]:
+def derive_letters_about_sitting(
+    events: Sequence[SittingEvent], reminder_lead: timedelta
+) -> list[LetterToCommissionMember]:
     """Return all letters about a sitting, using its events up to the first missing version.
 
     Reminders are sent `reminder_lead` before the sitting starts.
@@ -61,70 +63,79 @@ def derive_letters(events: Sequence[SittingEvent], reminder_lead: timedelta) -> 
     wording_application = next((application for body in scheduled for application in body.agenda), None)
     if wording_application is None:
         return []
-    all_letters: list[Letter] = []
-    current_letters: dict[UUID, Letter] = {}
+    all_letters: list[LetterToCommissionMember] = []
+    current_letters: dict[UUID, LetterToCommissionMember] = {}
     for event in contiguous:
-        for letter in list(_letters_for_event(event, current_letters, wording_application)):
+        for letter in list(_iter_letters_caused_by_event(event, current_letters, wording_application)):
             if previous := current_letters.pop(letter.member, None):
-                all_letters += _build_reminder(previous, reminder_lead, until=letter.goes_at)
-            if not is_cancellation(letter.template):
+                all_letters += _build_reminder_letter(previous, reminder_lead, until=letter.goes_at)
+            if not is_cancellation_template(letter.template):
                 current_letters[letter.member] = letter
             all_letters.append(letter)
     all_letters += [
-        reminder for previous in current_letters.values() for reminder in _build_reminder(previous, reminder_lead)
+        reminder
+        for previous in current_letters.values()
+        for reminder in _build_reminder_letter(previous, reminder_lead)
     ]
     return [
         letter
         for letter in all_letters
-        if letter.template != REMINDER_TEMPLATE or _has_agenda(scheduled, letter.goes_at)
+        if letter.template != SITTING_REMINDER_TEMPLATE or _sitting_has_agenda(scheduled, letter.goes_at)
     ]
 
 
-def _has_agenda(scheduled: Sequence[SittingScheduled], at: datetime) -> bool:
+def _sitting_has_agenda(scheduled: Sequence[SittingScheduled], at: datetime) -> bool:
     """Return True if the sitting still has an agenda at this time. Members are not reminded of an empty sitting."""
     return bool([body for body in scheduled if body.happened_at <= at][-1].agenda)
 
 
-def _letters_for_event(
-    event: SittingEvent, current_letters: dict[UUID, Letter], wording_application: UUID
-) -> Iterator[Letter]:
+def _iter_letters_caused_by_event(
+    event: SittingEvent, current_letters: dict[UUID, LetterToCommissionMember], wording_application: UUID
+) -> Iterator[LetterToCommissionMember]:
     """Yield the letters that this event causes. A member whose time and place are unchanged gets none."""
     match event.body:
         case SittingScheduled() as body:
             for member in body.members:
                 previous = current_letters.get(member)
                 if previous is None or (previous.starts_at, previous.place) != (body.starts_at, body.place):
-                    template = MOVED_TEMPLATE if previous else INVITATION_TEMPLATE
+                    template = SITTING_RESCHEDULED_TEMPLATE if previous else INVITATION_TEMPLATE
                     fields = body.happened_at, body.starts_at, body.place, wording_application, event.version
-                    yield Letter(_letter_id(event.id, member, template), member, template, *fields)
+                    yield LetterToCommissionMember(
+                        _derive_letter_id(event.id, member, template), member, template, *fields
+                    )
             yield from (
-                _build_cancellation(RELEASED_TEMPLATE, event, previous)
+                _build_cancellation_letter(INVITATION_WITHDRAWN_TEMPLATE, event, previous)
                 for m, previous in current_letters.items()
                 if m not in body.members
             )
         case SittingCancelled():
             yield from (
-                _build_cancellation(CANCELLED_TEMPLATE, event, previous) for previous in current_letters.values()
+                _build_cancellation_letter(SITTING_CANCELLED_TEMPLATE, event, previous)
+                for previous in current_letters.values()
             )
 
 
-def _build_cancellation(template: str, event: SittingEvent, previous: Letter) -> Letter:
+def _build_cancellation_letter(
+    template: str, event: SittingEvent, previous: LetterToCommissionMember
+) -> LetterToCommissionMember:
     """Build the letter that withdraws the member's previous invitation."""
-    letter_id = _letter_id(event.id, previous.member, template)
+    letter_id = _derive_letter_id(event.id, previous.member, template)
     return replace(previous, id=letter_id, template=template, goes_at=event.body.happened_at, sequence=event.version)
 
 
-def _build_reminder(previous: Letter, reminder_lead: timedelta, until: datetime | None = None) -> Iterator[Letter]:
+def _build_reminder_letter(
+    previous: LetterToCommissionMember, reminder_lead: timedelta, until: datetime | None = None
+) -> Iterator[LetterToCommissionMember]:
     """Yield a reminder if the member was invited before the reminder time and the invitation was still valid then."""
     at = previous.starts_at - reminder_lead
     if previous.goes_at < at and (until is None or at < until):
         yield replace(
             previous,
-            id=_letter_id(previous.id, previous.member, REMINDER_TEMPLATE),
-            template=REMINDER_TEMPLATE,
+            id=_derive_letter_id(previous.id, previous.member, SITTING_REMINDER_TEMPLATE),
+            template=SITTING_REMINDER_TEMPLATE,
             goes_at=at,
         )
 
 
-def _letter_id(cause_id: UUID, member: UUID, template: str) -> UUID:
+def _derive_letter_id(cause_id: UUID, member: UUID, template: str) -> UUID:
     return uuid5(LETTER_ID_NAMESPACE, f"{cause_id}/{member}/{template}")

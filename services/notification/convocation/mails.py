@@ -6,24 +6,24 @@ from email.message import EmailMessage
 from functools import partial
 from uuid import UUID
 
-from services.notification.convocation.letter_text import render_letter
-from services.notification.convocation.letters import is_cancellation
-from services.notification.convocation.projections import FIRST_PAGE_KEY, fetch_unsent
+from services.notification.convocation.letter_text import render_letter_about_sitting
+from services.notification.convocation.letters import is_cancellation_template
+from services.notification.convocation.projections import FIRST_PAGE_KEY, fetch_unsent_letters
 from services.notification.mail import contact
 from services.notification.mail.pending import PendingMail
 from services.notification.mail.smtp import compose_email
 from services.notification.settings import MailSettings
-from shared.address import get_public_address
+from shared.address import get_public_base_url
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
-from shared.texts.ical import Meeting, render_ical
+from shared.texts.ical import CalendarMeeting, render_ical
 
 
-async def iter_pending_mail(node: Node, _now: datetime) -> AsyncIterator[PendingMail]:
+async def iter_pending_mail(node: ServiceNode, _now: datetime) -> AsyncIterator[PendingMail]:
     """Yield the letters that are due to be e-mailed, by legal time."""
     now, last = await node.clock.now(), FIRST_PAGE_KEY
-    while rows := await fetch_unsent(node.store, now, last):
+    while rows := await fetch_unsent_letters(node.store, now, last):
         for row in rows:
             yield PendingMail(
                 row["id"], row.subject or "", partial(compose_letter_email, letter=row), member=row["member"]
@@ -36,26 +36,26 @@ async def compose_letter_email(work: UnitOfWork, settings: MailSettings, letter:
     member_contact = await contact.load_account_contact(work, letter["member"])
     if member_contact is None or not member_contact.email.text:
         return None
-    texts = await render_letter(work, letter, member_contact.language)
+    texts = await render_letter_about_sitting(work, letter, member_contact.language)
     text = "\n\n".join(
-        [texts["text"], *([f"{base_url}/sittings/{letter.subject}"] if (base_url := get_public_address()) else [])]
+        [texts["text"], *([f"{base_url}/sittings/{letter.subject}"] if (base_url := get_public_base_url()) else [])]
     )
     mail = compose_email(
         settings, letter["id"], member_contact.email.text, texts["title"], f"{text}\n", member_contact.language
     )
-    meeting = Meeting(
+    meeting = CalendarMeeting(
         UUID(letter.subject),
         letter["sequence"],
         letter["starts_at"],
         letter["place"],
         texts["body"],
-        cancelled=is_cancellation(letter["template"]),
+        cancelled=is_cancellation_template(letter["template"]),
     )
     mail.add_attachment(
         render_ical(meeting, datetime.now(UTC)).encode(),
         maintype="text",
         subtype="calendar",
         filename="sitting.ics",
-        params={"charset": "utf-8", "method": meeting.method},
+        params={"charset": "utf-8", "method": meeting.ical_method},
     )
     return mail

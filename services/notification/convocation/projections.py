@@ -4,14 +4,14 @@ from dataclasses import asdict
 from datetime import UTC, datetime
 from uuid import UUID
 
-from services.notification.convocation.letters import SittingEvent, derive_letters
-from services.notification.convocation.rules import load_convocation_rules
+from services.notification.convocation.letters import SittingEvent, derive_letters_about_sitting
+from services.notification.convocation.rules import load_sitting_reminder_settings
 from shared.contracts.commission import SittingCancelled, SittingScheduled
 from shared.contracts.notification import ConvocationDelivered, ConvocationNotDelivered
-from shared.kernel.projections.projection import Projection, ReadModelRows, prepare_nothing
+from shared.kernel.projections.projection import Projection, ReadModelRows, load_no_projection_context
 from shared.kernel.store.event_store import EventRow, EventStore
 
-TABLE_SQL = """
+CREATE_TABLE_SQL = """
 create table {table}(
   subject text not null, id uuid not null, member uuid not null, template text not null, goes_at timestamptz not null,
   starts_at timestamptz not null, place text not null, application uuid not null, sequence int not null,
@@ -20,57 +20,66 @@ create table {table}(
 create index on {table}(member, goes_at desc, id desc);
 create index on {table}(goes_at, id) where waiting;
 """
-SELECT_BY_MEMBER_SQL = (
+SELECT_LETTERS_BY_MEMBER_SQL = (
     "select * from views.letters where member = $1 and goes_at <= $2"
     " and ($3::timestamptz is null or (goes_at, id) < ($3, $4)) order by goes_at desc, id desc limit $5"
 )
-SELECT_UNSENT_SQL = (
+SELECT_UNSENT_LETTERS_SQL = (
     "select * from views.letters where waiting and goes_at <= $1 and starts_at > $1 and (goes_at, id) > ($2, $3)"
     " order by goes_at, id limit 200"
 )
 FIRST_PAGE_KEY = datetime(1, 1, 1, tzinfo=UTC), UUID(int=0)
-SCHEDULING_EVENTS: dict[str, type[SittingScheduled | SittingCancelled]] = {
+SITTING_SCHEDULE_EVENT_TYPES: dict[str, type[SittingScheduled | SittingCancelled]] = {
     event.name(): event for event in (SittingScheduled, SittingCancelled)
 }
-DELIVERY_EVENTS: dict[str, type[ConvocationDelivered | ConvocationNotDelivered]] = {
+EMAIL_DELIVERY_EVENT_TYPES: dict[str, type[ConvocationDelivered | ConvocationNotDelivered]] = {
     event.name(): event for event in (ConvocationDelivered, ConvocationNotDelivered)
 }
 
 
 def is_relevant_event(row: EventRow) -> bool:
-    return row.type in SCHEDULING_EVENTS or row.type in DELIVERY_EVENTS
+    return row.type in SITTING_SCHEDULE_EVENT_TYPES or row.type in EMAIL_DELIVERY_EVENT_TYPES
 
 
-def project_letters(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
+def build_letter_read_model_rows(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
     events = [
-        SittingEvent(r.id, r.version, SCHEDULING_EVENTS[r.type].model_validate_json(r.data))
+        SittingEvent(r.id, r.version, SITTING_SCHEDULE_EVENT_TYPES[r.type].model_validate_json(r.data))
         for r in rows
-        if r.type in SCHEDULING_EVENTS
+        if r.type in SITTING_SCHEDULE_EVENT_TYPES
     ]
     finished_ids = {
-        DELIVERY_EVENTS[r.type].model_validate_json(r.data).letter for r in rows if r.type in DELIVERY_EVENTS
+        EMAIL_DELIVERY_EVENT_TYPES[r.type].model_validate_json(r.data).letter
+        for r in rows
+        if r.type in EMAIL_DELIVERY_EVENT_TYPES
     }
     return [
         {"subject": subject, **asdict(letter), "waiting": letter.id not in finished_ids}
-        for letter in derive_letters(events, load_convocation_rules().reminder_lead)
+        for letter in derive_letters_about_sitting(events, load_sitting_reminder_settings().reminder_lead_time)
     ]
 
 
-LETTERS = Projection("letters", TABLE_SQL, is_relevant_event, prepare_nothing, project_letters, fold_version=2)
+MEMBER_LETTERS_PROJECTION = Projection(
+    "letters",
+    CREATE_TABLE_SQL,
+    is_relevant_event,
+    load_no_projection_context,
+    build_letter_read_model_rows,
+    fold_version=2,
+)
 
 
-async def list_for_member(
+async def list_letters_for_member(
     store: EventStore, member: UUID, now: datetime, after: tuple[datetime, UUID] | None, limit: int
 ) -> list[EventRow]:
     """Return a member's letters sent up to the legal time `now`, newest first.
 
     `after` is the key of the last one seen.
     """
-    return await store.pool.fetch(SELECT_BY_MEMBER_SQL, member, now, *(after or (None, None)), limit)
+    return await store.pool.fetch(SELECT_LETTERS_BY_MEMBER_SQL, member, now, *(after or (None, None)), limit)
 
 
-async def fetch_unsent(
+async def fetch_unsent_letters(
     store: EventStore, now: datetime, after: tuple[datetime, UUID] = FIRST_PAGE_KEY
 ) -> list[EventRow]:
     """Return a page of letters to e-mail at this legal time. Letters about a sitting that has started are not sent."""
-    return await store.pool.fetch(SELECT_UNSENT_SQL, now, *after)
+    return await store.pool.fetch(SELECT_UNSENT_LETTERS_SQL, now, *after)

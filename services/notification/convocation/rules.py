@@ -9,7 +9,7 @@ import yaml
 from pydantic import BaseModel, ConfigDict, Field
 
 
-class ConvocationRules(BaseModel):
+class SittingReminderSettings(BaseModel):
     """Reminder settings. `remind_hours_before` is the legal time between the reminder and the start of the sitting."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -18,10 +18,12 @@ class ConvocationRules(BaseModel):
     remind_hours_before: int = Field(gt=0)
 
     @property
-    def reminder_lead(self) -> timedelta:
+    def reminder_lead_time(self) -> timedelta:
         return timedelta(hours=self.remind_hours_before)
 
 
 @cache
-def load_convocation_rules() -> ConvocationRules:
-    return ConvocationRules.model_validate(yaml.safe_load((Path(__file__).parents[1] / "convocation.yaml").read_text()))
+def load_sitting_reminder_settings() -> SittingReminderSettings:
+    return SittingReminderSettings.model_validate(
+        yaml.safe_load((Path(__file__).parents[1] / "convocation.yaml").read_text())
+    )

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.notification.convocation.letter_text import render_letter
+from services.notification.convocation.letter_text import render_letter_about_sitting
 from shared.case.refusals import UnknownApplication
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -30,7 +30,7 @@ async def build_letter_response(work: UnitOfWork, row: EventRow, language: Langu
     yet.
     """
     try:
-        texts = await render_letter(work, row, language)
+        texts = await render_letter_about_sitting(work, row, language)
     except (UnknownApplication, DependencyMissing):
         return None
     return LetterShown(

@@ -12,7 +12,7 @@ from shared.case.progress import OpenStep
 from shared.contracts.notification import ActionEscalated, EscalationWithdrawn
 
 
-def active_escalations(case: Case) -> list[ActionEscalated]:
+def list_active_escalations(case: Case) -> list[ActionEscalated]:
     """Return the case's escalations that have not been withdrawn."""
     bodies = [f.body for f in case.events.values()]
     withdrawn = Counter((b.escalated_step, b.due) for b in bodies if isinstance(b, EscalationWithdrawn))
@@ -26,9 +26,9 @@ def active_escalations(case: Case) -> list[ActionEscalated]:
     return active
 
 
-def is_escalated(case: Case, action: str, due: datetime) -> bool:
+def is_action_escalated(case: Case, action: str, due: datetime) -> bool:
     """Return True if this action has an active escalation for this deadline."""
-    return any(e.action == action and e.due == due for e in active_escalations(case))
+    return any(e.action == action and e.due == due for e in list_active_escalations(case))
 
 
 def find_new_escalations(case: Case, now: datetime, rules: EscalationRules) -> Iterator[ActionEscalated]:
@@ -36,44 +36,44 @@ def find_new_escalations(case: Case, now: datetime, rules: EscalationRules) -> I
     seen: set[tuple[str, datetime]] = set()
     for opened in case.progress.open_steps:
         step, action = opened.step.code, opened.action.code
-        for due, outcome in unescalated_deadlines(case, opened):
-            if due + rules.grace < now and (action, due) not in seen:
+        for due, outcome in list_unescalated_deadlines(case, opened):
+            if due + rules.grace_period < now and (action, due) not in seen:
                 seen.add((action, due))
                 yield ActionEscalated(
                     happened_at=now, action=action, escalated_step=step, due=due, to=rules.to, outcome=outcome
                 )
 
 
-def unescalated_deadlines(case: Case, opened: OpenStep) -> list[tuple[datetime, str | None]]:
+def list_unescalated_deadlines(case: Case, opened: OpenStep) -> list[tuple[datetime, str | None]]:
     """Return the deadlines of an open step that were neither escalated nor already met, earliest first.
 
     Each comes with its outcome if it applies only to that outcome.
     """
     remaining = [
         (due, outcome)
-        for due, outcome in _step_deadlines(case, opened)
-        if not was_completed_on_time(case, opened, due) and not is_escalated(case, opened.action.code, due)
+        for due, outcome in _iter_step_deadlines(case, opened)
+        if not was_completed_on_time(case, opened, due) and not is_action_escalated(case, opened.action.code, due)
     ]
     return sorted(remaining, key=lambda limit: limit[0])
 
 
 def is_step_escalated(case: Case, opened: OpenStep) -> bool:
     """Return True if any deadline of this open step has an active escalation."""
-    return any(is_escalated(case, opened.action.code, due) for due, _ in _step_deadlines(case, opened))
+    return any(is_action_escalated(case, opened.action.code, due) for due, _ in _iter_step_deadlines(case, opened))
 
 
-def _step_deadlines(case: Case, opened: OpenStep) -> Iterator[tuple[datetime, str | None]]:
+def _iter_step_deadlines(case: Case, opened: OpenStep) -> Iterator[tuple[datetime, str | None]]:
     if usual := case.calculate_deadline(opened):
         yield usual.at, None
     yield from ((limit.at, outcome) for outcome, limit in case.calculate_outcome_deadlines(opened).items())
 
 
-def find_wrong_escalations(case: Case, now: datetime) -> Iterator[EscalationWithdrawn]:
+def find_escalations_to_withdraw(case: Case, now: datetime) -> Iterator[EscalationWithdrawn]:
     """Yield a withdrawal for each escalation whose action finished on time, or whose deadline turned out to be
     later.
     """
-    for escalation in active_escalations(case):
-        if why := _withdrawal_reason(case, escalation):
+    for escalation in list_active_escalations(case):
+        if why := _get_reason_to_withdraw_escalation(case, escalation):
             yield EscalationWithdrawn(
                 happened_at=max(now, escalation.happened_at),
                 action=escalation.action,
@@ -84,14 +84,16 @@ def find_wrong_escalations(case: Case, now: datetime) -> Iterator[EscalationWith
             )
 
 
-def _withdrawal_reason(case: Case, escalation: ActionEscalated) -> Literal["done-in-time", "term-moved"] | None:
-    done, ended = case.progress.get_completion(escalation.escalated_step), case.progress.ended
+def _get_reason_to_withdraw_escalation(
+    case: Case, escalation: ActionEscalated
+) -> Literal["done-in-time", "term-moved"] | None:
+    done, ended = case.progress.get_step_completion(escalation.escalated_step), case.progress.ended
     if finished_at := done.at if done else ended.at if ended else None:
         last = done.events[-1].step if done and escalation.outcome in (None, done.outcome) else None
         return (
             "done-in-time"
             if finished_at <= escalation.due
-            else _reason_if_deadline_moved(escalation.due, last.since, last.due)
+            else _get_reason_if_deadline_moved(escalation.due, last.since, last.due)
             if last
             else None
         )
@@ -107,13 +109,13 @@ def _withdrawal_reason(case: Case, escalation: ActionEscalated) -> Literal["done
     return (
         "done-in-time"
         if in_time
-        else _reason_if_deadline_moved(escalation.due, opened.since, limit.at)
+        else _get_reason_if_deadline_moved(escalation.due, opened.since, limit.at)
         if limit
         else None
     )
 
 
-def _reason_if_deadline_moved(
+def _get_reason_if_deadline_moved(
     escalated_due: datetime, since: datetime | None, due: datetime | None
 ) -> Literal["term-moved"] | None:
     """Return "term-moved" if the time limit that was running at the escalated deadline now ends later.

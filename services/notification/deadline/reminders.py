@@ -13,7 +13,7 @@ def find_due_reminders(case: Case, now: datetime) -> Iterator[ActionDueSoon]:
     """Yield the reminders that are due now, at most one per action."""
     reminded_actions: set[str] = set()
     for opened in case.progress.open_steps:
-        limit, at = case.calculate_deadline(opened), reminder_time(case, opened)
+        limit, at = case.calculate_deadline(opened), get_step_reminder_time(case, opened)
         if limit and at and at <= now <= limit.at and opened.action.code not in reminded_actions:
             reminded_actions.add(opened.action.code)
             yield ActionDueSoon(
@@ -25,15 +25,15 @@ def find_due_reminders(case: Case, now: datetime) -> Iterator[ActionDueSoon]:
             )
 
 
-def reminder_time(case: Case, opened: OpenStep) -> datetime | None:
+def get_step_reminder_time(case: Case, opened: OpenStep) -> datetime | None:
     """Return when to send the reminder for an open step, or None if its time limit is short or it was already sent."""
     limit = case.calculate_deadline(opened)
-    if limit is None or opened.action.term is None or was_reminded(case, opened.action.code, limit.at):
+    if limit is None or opened.action.term is None or was_deadline_reminder_sent(case, opened.action.code, limit.at):
         return None
-    return load_reminder_rules().reminder_time(opened.action.term, limit.at)
+    return load_reminder_rules().calculate_reminder_time(opened.action.term, limit.at)
 
 
-def was_reminded(case: Case, action: str, due: datetime) -> bool:
+def was_deadline_reminder_sent(case: Case, action: str, due: datetime) -> bool:
     """Return True if a reminder was already sent for this action and deadline."""
     bodies = [f.body for f in case.events.values()]
     return any(isinstance(b, ActionDueSoon) and (b.action, b.due) == (action, due) for b in bodies)

@@ -22,7 +22,7 @@ class EscalationRules(BaseModel):
     to: Role
 
     @property
-    def grace(self) -> timedelta:
+    def grace_period(self) -> timedelta:
         return timedelta(minutes=self.grace_minutes)
 
 
@@ -37,7 +37,7 @@ class ReminderRules(BaseModel):
     from_working_days: int
     days_before: int
 
-    def reminder_time(self, term: Term, due: datetime) -> datetime | None:
+    def calculate_reminder_time(self, term: Term, due: datetime) -> datetime | None:
         """Return when to send the reminder, or None if the time limit is too short for one."""
         is_long = term.working_days is not None and term.working_days >= self.from_working_days
         return due - timedelta(days=self.days_before) if is_long else None

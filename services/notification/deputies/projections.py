@@ -4,24 +4,25 @@ from datetime import datetime, time
 from typing import Any
 from uuid import UUID
 
-from shared.calendar.today import DEFAULT_ZONE, date_in_default_zone
+from shared.calendar.today import DEFAULT_TIME_ZONE, date_in_default_zone
 from shared.contracts.intake import AbsencesRecorded
-from shared.kernel.projections.projection import Projection, prepare_nothing
+from shared.kernel.projections.projection import Projection, load_no_projection_context
 from shared.kernel.store.event_store import EventRow, EventStore
 
-TABLE_SQL = """create table {table}(
+CREATE_TABLE_SQL = """create table {table}(
   subject text not null, provider text not null, deputy uuid not null, since date not null, until date not null,
   handed timestamptz not null, -- when the work comes to the deputy: as the absence begins, or when that was recorded later
   primary key (subject, provider, since)
 );
 create index on {table}(deputy, until)"""
-SELECT_ABSENT_SQL = "select subject from views.deputies where deputy = $1 and since <= $2 and until > $2"
+SELECT_ABSENT_COLLEAGUES_SQL = "select subject from views.deputies where deputy = $1 and since <= $2 and until > $2"
 
 
 async def fetch_absent_colleagues(store: EventStore, deputy: UUID, now: datetime) -> list[UUID]:
     """Return the executors for whom this account acts as deputy on the current legal day."""
     return [
-        UUID(row["subject"]) for row in await store.pool.fetch(SELECT_ABSENT_SQL, deputy, date_in_default_zone(now))
+        UUID(row["subject"])
+        for row in await store.pool.fetch(SELECT_ABSENT_COLLEAGUES_SQL, deputy, date_in_default_zone(now))
     ]
 
 
@@ -30,7 +31,11 @@ async def fetch_newly_absent_colleagues(
 ) -> list[UUID]:
     """Return the absent executors whose work passed to this deputy between `since` and `until` (system time)."""
     rows = await store.pool.fetch(
-        f"{SELECT_ABSENT_SQL} and handed > $3 and handed <= $4", deputy, date_in_default_zone(now), since, until
+        f"{SELECT_ABSENT_COLLEAGUES_SQL} and handed > $3 and handed <= $4",
+        deputy,
+        date_in_default_zone(now),
+        since,
+        until,
     )
     return [UUID(row["subject"]) for row in rows]
 
@@ -39,7 +44,7 @@ def is_relevant_event(row: EventRow) -> bool:
     return row.type == AbsencesRecorded.name()
 
 
-def project_absences(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
+def build_absence_read_model_rows(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
     """Build the rows from the newest event of each provider, which lists all absences there.
 
     Other events about the account, such as its address, are ignored.
@@ -51,7 +56,9 @@ def project_absences(subject: str, rows: list[EventRow], _context: None) -> list
         {
             "subject": subject,
             "provider": provider,
-            "handed": max(first_recorded[provider, a.deputy, a.since], datetime.combine(a.since, time(), DEFAULT_ZONE)),
+            "handed": max(
+                first_recorded[provider, a.deputy, a.since], datetime.combine(a.since, time(), DEFAULT_TIME_ZONE)
+            ),
             **a.model_dump(),
         }
         for provider, newest in {s.provider: s for _, s in records}.items()
@@ -59,4 +66,11 @@ def project_absences(subject: str, rows: list[EventRow], _context: None) -> list
     ]
 
 
-DEPUTIES = Projection("deputies", TABLE_SQL, is_relevant_event, prepare_nothing, project_absences, fold_version=2)
+DEPUTIES_PROJECTION = Projection(
+    "deputies",
+    CREATE_TABLE_SQL,
+    is_relevant_event,
+    load_no_projection_context,
+    build_absence_read_model_rows,
+    fold_version=2,
+)

@@ -12,7 +12,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
 
-class Contact(NamedTuple):
+class EmailContact(NamedTuple):
     """An e-mail address and a language. `email` is None if the person's data was erased."""
 
     email: str | None
@@ -30,7 +30,9 @@ async def load_account_contact(work: UnitOfWork, account: UUID, *, by_holder: bo
     return work.parse_event(ContactGiven, max(rows, key=lambda row: row.version)) if rows else None
 
 
-async def load_applicant_contact(work: UnitOfWork, case: Case, corrections_cutoff: datetime | None = None) -> Contact:
+async def load_applicant_contact(
+    work: UnitOfWork, case: Case, corrections_cutoff: datetime | None = None
+) -> EmailContact:
     """Return the applicant's newest contact details: from the application, a correction, or their own account.
 
     Corrections made at the counter after `corrections_cutoff` are ignored.
@@ -51,4 +53,4 @@ async def load_applicant_contact(work: UnitOfWork, case: Case, corrections_cutof
         email = from_account.email.text, from_account.happened_at
     if from_account and from_account.happened_at > language[1]:
         language = from_account.language, from_account.happened_at
-    return Contact(email[0], language[0])
+    return EmailContact(email[0], language[0])

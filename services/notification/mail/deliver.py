@@ -7,15 +7,15 @@ from datetime import UTC, datetime, timedelta
 from email.message import EmailMessage
 from uuid import UUID
 
-from services.notification.cabinet.projections import SERVICE
-from services.notification.mail.domain import DELIVERY_OUTCOMES, Delivery
-from services.notification.mail.pending import MailSource, PendingMail
-from services.notification.mail.rules import load_mail_rules
-from services.notification.mail.smtp import MailServerUnavailable, SendFailed, SmtpConnection
+from services.notification.cabinet.projections import SERVICE_NAME
+from services.notification.mail.domain import DELIVERY_OUTCOMES, EmailDelivery
+from services.notification.mail.pending import PendingMail, PendingMailSource
+from services.notification.mail.rules import load_mail_retry_settings
+from services.notification.mail.smtp import EmailSendFailed, MailServerUnavailable, SmtpConnection
 from services.notification.settings import MailSettings
 from shared.case.refusals import UnknownApplication
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import Conflict
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, DependencyMissing
 from shared.telemetry.log import log_failure
@@ -24,15 +24,15 @@ from shared.telemetry.spans import start_span
 
 POLL_SECONDS = 1.0
 MAX_BACKOFF_SECONDS = 60.0
-RECHECK_DELAY = timedelta(minutes=1)
+PENDING_MAIL_RECHECK_DELAY = timedelta(minutes=1)
 """How long to skip a message that is still listed as pending although it is finished or not yet due."""
 MAX_CONCURRENT_SENDS = 8
-NO_ADDRESS = "no-address"
-OUTCOME_COUNTERS = {outcome: MAIL_ATTEMPTS.labels(SERVICE, outcome) for outcome in DELIVERY_OUTCOMES}
+NO_ADDRESS_FAILURE_REASON = "no-address"
+MAIL_COUNTERS_BY_OUTCOME = {outcome: MAIL_ATTEMPTS.labels(SERVICE_NAME, outcome) for outcome in DELIVERY_OUTCOMES}
 
 
 async def run_mail_loop(
-    node: Node, settings: MailSettings, sources: Sequence[MailSource], period: float = POLL_SECONDS
+    node: ServiceNode, settings: MailSettings, sources: Sequence[PendingMailSource], period: float = POLL_SECONDS
 ) -> None:
     """Send pending e-mails forever, backing off while the mail server is unavailable."""
     pause, not_before = period, dict[UUID, datetime]()
@@ -47,9 +47,9 @@ async def run_mail_loop(
 
 
 async def send_pending_mail(
-    node: Node,
+    node: ServiceNode,
     settings: MailSettings,
-    sources: Sequence[MailSource],
+    sources: Sequence[PendingMailSource],
     now: datetime,
     not_before: dict[UUID, datetime] | None = None,
 ) -> int:
@@ -58,52 +58,54 @@ async def send_pending_mail(
     A failed message does not block others. `not_before` remembers until when each message can be skipped. Raise
     MailServerUnavailable if the server cannot be reached; no attempt is recorded then.
     """
-    attempts, mail_round = 0, MailRound(node, settings, now, {} if not_before is None else not_before)
+    attempts, mail_round = 0, MailSendingPass(node, settings, now, {} if not_before is None else not_before)
     for source in sources:
         group: list[PendingMail] = []
         async for pending in source(node, now):
-            if not mail_round.is_postponed(pending):
+            if not mail_round.is_email_postponed(pending):
                 group.append(pending)
             if len(group) == MAX_CONCURRENT_SENDS:
-                attempts += await mail_round.attempt_batch(group)
+                attempts += await mail_round.try_sending_batch(group)
                 group = []
-        attempts += await mail_round.attempt_batch(group)
+        attempts += await mail_round.try_sending_batch(group)
     return attempts
 
 
 @dataclass(frozen=True, slots=True)
-class MailRound:
+class MailSendingPass:
     """One pass over all pending e-mails."""
 
-    node: Node
+    node: ServiceNode
     settings: MailSettings
     now: datetime
     not_before: dict[UUID, datetime]
 
-    def is_postponed(self, pending: PendingMail) -> bool:
+    def is_email_postponed(self, pending: PendingMail) -> bool:
         return self.not_before.get(pending.message_id, self.now) > self.now
 
-    async def attempt_batch(self, batch: list[PendingMail]) -> int:
+    async def try_sending_batch(self, batch: list[PendingMail]) -> int:
         """Attempt these e-mails concurrently and return how many were attempted. Raise MailServerUnavailable."""
-        outcomes = await asyncio.gather(*(self._attempt_if_due(pending) for pending in batch), return_exceptions=True)
+        outcomes = await asyncio.gather(
+            *(self._try_sending_email_if_due(pending) for pending in batch), return_exceptions=True
+        )
         for outcome in outcomes:
             if isinstance(outcome, BaseException):
                 raise outcome
         return sum(outcome is True for outcome in outcomes)
 
-    async def _attempt_if_due(self, pending: PendingMail) -> bool:
+    async def _try_sending_email_if_due(self, pending: PendingMail) -> bool:
         """Attempt one e-mail if it is due. Return True if an attempt was made."""
-        work = await self.node.begin_work()
+        work = await self.node.begin_unit_of_work()
         try:
-            delivery = await work.find(Delivery, Delivery.create_id(pending.message_id))
-            if delivery and not delivery.is_due(self.now, load_mail_rules()):
+            delivery = await work.find(EmailDelivery, EmailDelivery.create_id(pending.message_id))
+            if delivery and not delivery.is_next_attempt_due(self.now, load_mail_retry_settings()):
                 self.not_before[pending.message_id] = max(
-                    delivery.next_attempt_at(load_mail_rules()), self.now + RECHECK_DELAY
+                    delivery.next_attempt_at(load_mail_retry_settings()), self.now + PENDING_MAIL_RECHECK_DELAY
                 )
                 return False
             self.not_before.pop(pending.message_id, None)
             with start_span("mail"):
-                return await self._attempt(work, pending, delivery)
+                return await self._try_sending_email(work, pending, delivery)
         except MailServerUnavailable:
             raise
         except (*TRANSIENT_ERRORS, Conflict, DependencyMissing, UnknownApplication):
@@ -112,52 +114,59 @@ class MailRound:
             log_failure("mailing-failed", error, subject=pending.subject)
             return False
 
-    async def _attempt(self, work: UnitOfWork, pending: PendingMail, delivery: Delivery | None) -> bool:
+    async def _try_sending_email(self, work: UnitOfWork, pending: PendingMail, delivery: EmailDelivery | None) -> bool:
         """Connect to the server, record the attempt, send the e-mail and record the outcome.
 
         Raise MailServerUnavailable.
         """
-        await work.prepare_to_record(pending.subject)
+        await work.prepare_to_record_events(pending.subject)
         mail = await pending.compose(work, self.settings)
         server = await SmtpConnection.connect(self.settings) if mail else None
         try:
-            should_send = delivery.attempt(self.now, load_mail_rules()) if delivery else True
-            delivery = delivery or Delivery(pending.message_id, UUID(pending.subject), pending.member, self.now)
+            should_send = delivery.start_delivery_attempt(self.now, load_mail_retry_settings()) if delivery else True
+            delivery = delivery or EmailDelivery(pending.message_id, UUID(pending.subject), pending.member, self.now)
             work.save(delivery)
             await work.commit()
             if should_send:
-                await self._send(pending, mail, server)
+                await self._send_email_and_record_outcome(pending, mail, server)
             else:
-                OUTCOME_COUNTERS[delivery.outcome].inc()
+                MAIL_COUNTERS_BY_OUTCOME[delivery.outcome].inc()
             return should_send
         finally:
             if server:
                 await server.close()
 
-    async def _send(self, pending: PendingMail, mail: EmailMessage | None, server: SmtpConnection | None) -> None:
+    async def _send_email_and_record_outcome(
+        self, pending: PendingMail, mail: EmailMessage | None, server: SmtpConnection | None
+    ) -> None:
         """Send the e-mail and record the outcome.
 
         A missing address is permanent for an applicant, who must have been erased. A member may still provide one.
         """
         try:
             if mail is None or server is None:
-                raise SendFailed(NO_ADDRESS, permanent=pending.member is None)
-            await server.send(mail)
-        except SendFailed as failure:
+                raise EmailSendFailed(NO_ADDRESS_FAILURE_REASON, permanent=pending.member is None)
+            await server.send_email(mail)
+        except EmailSendFailed as failure:
             reason, permanent = failure.reason, failure.permanent
-            await self._record_outcome(
-                pending, lambda d: d.fail(reason, datetime.now(UTC), load_mail_rules(), permanent=permanent)
+            await self._record_delivery_outcome(
+                pending,
+                lambda d: d.record_failed_attempt(
+                    reason, datetime.now(UTC), load_mail_retry_settings(), permanent=permanent
+                ),
             )
         else:
-            await self._record_outcome(pending, lambda d: d.deliver(datetime.now(UTC)))
+            await self._record_delivery_outcome(pending, lambda d: d.mark_delivered(datetime.now(UTC)))
 
-    async def _record_outcome(self, pending: PendingMail, apply_outcome: Callable[[Delivery], None]) -> None:
-        async def record(work: UnitOfWork) -> str:
-            await work.prepare_to_record(pending.subject)
-            delivery = await work.load(Delivery, Delivery.create_id(pending.message_id))
+    async def _record_delivery_outcome(
+        self, pending: PendingMail, apply_outcome: Callable[[EmailDelivery], None]
+    ) -> None:
+        async def save_delivery_outcome(work: UnitOfWork) -> str:
+            await work.prepare_to_record_events(pending.subject)
+            delivery = await work.load(EmailDelivery, EmailDelivery.create_id(pending.message_id))
             apply_outcome(delivery)
             work.save(delivery)
             return delivery.outcome
 
-        performed = await self.node.execute(record, SYSTEM_ACTOR)
-        OUTCOME_COUNTERS[performed.result].inc()
+        performed = await self.node.execute(save_delivery_outcome, SYSTEM_ACTOR)
+        MAIL_COUNTERS_BY_OUTCOME[performed.result].inc()

@@ -14,14 +14,14 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.notification.mail.rules import MailRules
+from services.notification.mail.rules import MailRetrySettings
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-NO_OUTCOME = "no-outcome"
+UNKNOWN_OUTCOME_FAILURE_REASON = "no-outcome"
 DELIVERY_OUTCOMES = ("delivered", "failed", "given-up")
 
 
-class Delivery(Aggregate):
+class EmailDelivery(Aggregate):
     """The delivery of one e-mail.
 
     `subject` is the application for a message to an applicant, the sitting for a letter to a member, and the official's
@@ -73,58 +73,58 @@ class Delivery(Aggregate):
 
     # -- rules
 
-    def next_attempt_at(self, rules: MailRules) -> datetime:
-        return self.tried_at + rules.retry_delay(self.attempts)
+    def next_attempt_at(self, rules: MailRetrySettings) -> datetime:
+        return self.tried_at + rules.get_retry_delay(self.attempts)
 
-    def is_due(self, at: datetime, rules: MailRules) -> bool:
+    def is_next_attempt_due(self, at: datetime, rules: MailRetrySettings) -> bool:
         return not self.over and at >= self.next_attempt_at(rules)
 
-    def attempt(self, at: datetime, rules: MailRules) -> bool:
+    def start_delivery_attempt(self, at: datetime, rules: MailRetrySettings) -> bool:
         """Start another attempt if one is due, and return True if it started. Give up if no attempts are left."""
-        if not self.is_due(at, rules):
+        if not self.is_next_attempt_due(at, rules):
             return False
-        if rules.is_exhausted(self.attempts):
-            self._given_up(NO_OUTCOME, at)
+        if rules.are_attempts_exhausted(self.attempts):
+            self._apply_delivery_abandoned(UNKNOWN_OUTCOME_FAILURE_REASON, at)
             return False
-        self._attempted_again(at)
+        self._apply_repeated_attempt(at)
         return True
 
-    def deliver(self, at: datetime) -> None:
+    def mark_delivered(self, at: datetime) -> None:
         if not self.over:
-            self._delivered(at)
+            self._apply_email_delivered(at)
 
-    def fail(self, reason: str, at: datetime, rules: MailRules, *, permanent: bool) -> None:
+    def record_failed_attempt(self, reason: str, at: datetime, rules: MailRetrySettings, *, permanent: bool) -> None:
         """Record a failed attempt. Give up if the failure is permanent or this was the last attempt."""
         if self.over:
             return
-        if permanent or rules.is_exhausted(self.attempts):
-            self._given_up(reason, at)
+        if permanent or rules.are_attempts_exhausted(self.attempts):
+            self._apply_delivery_abandoned(reason, at)
         else:
-            self._failed(reason, at)
+            self._apply_attempt_failed(reason, at)
 
     # -- state
 
     @event(AttemptedAgain)
-    def _attempted_again(self, at: datetime) -> None:
+    def _apply_repeated_attempt(self, at: datetime) -> None:
         self.attempts, self.tried_at = self.attempts + 1, at
 
     @event(Failed)
-    def _failed(self, reason: str, at: datetime) -> None:
+    def _apply_attempt_failed(self, reason: str, at: datetime) -> None:
         self.reason = reason
 
     @event(Delivered)
-    def _delivered(self, at: datetime) -> None:
+    def _apply_email_delivered(self, at: datetime) -> None:
         self.over, self.reason = True, None
 
     @event(GivenUp)
-    def _given_up(self, reason: str, at: datetime) -> None:
+    def _apply_delivery_abandoned(self, reason: str, at: datetime) -> None:
         self.over, self.reason = True, reason
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "delivery.attempted": Delivery.Attempted,
-    "delivery.attempted-again": Delivery.AttemptedAgain,
-    "delivery.failed": Delivery.Failed,
-    "delivery.delivered": Delivery.Delivered,
-    "delivery.given-up": Delivery.GivenUp,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "delivery.attempted": EmailDelivery.Attempted,
+    "delivery.attempted-again": EmailDelivery.AttemptedAgain,
+    "delivery.failed": EmailDelivery.Failed,
+    "delivery.delivered": EmailDelivery.Delivered,
+    "delivery.given-up": EmailDelivery.GivenUp,
 }

@@ -7,47 +7,47 @@ from functools import partial
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from services.notification.cabinet.messages import build_messages
-from services.notification.cabinet.renderer import Renderer
+from services.notification.cabinet.messages import build_applicant_messages
+from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.pending import PendingMail
-from services.notification.mail.projections import FIRST_PAGE_KEY, fetch_unsent
-from services.notification.mail.rules import load_mail_rules
+from services.notification.mail.projections import FIRST_PAGE_KEY, fetch_unsent_messages
+from services.notification.mail.rules import load_mail_retry_settings
 from services.notification.mail.smtp import compose_email
 from services.notification.settings import MailSettings
-from shared.address import get_public_address
+from shared.address import get_public_base_url
 from shared.case.case import Case
-from shared.case.events import legal_time_key
+from shared.case.events import get_event_time_sort_key
 from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.intake import ApplicationRefused, PasswordCodeGiven
 from shared.contracts.result import ResultIssued
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 
-ADDRESS_CHANGE_WINDOW = timedelta(days=30)
+UNTRUSTED_ADDRESS_CHANGE_PERIOD = timedelta(days=30)
 """The warning about a password code ignores address corrections made in this period before the code, or after it.
 
 Otherwise the clerk who gives the code could redirect the warning to themselves.
 """
 
 
-async def iter_pending_mail(node: Node, now: datetime) -> AsyncIterator[PendingMail]:
+async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[PendingMail]:
     """Yield the messages that still need to be e-mailed and are not too old, by system time."""
     last = FIRST_PAGE_KEY
-    while rows := await fetch_unsent(node.store, now - load_mail_rules().max_age, last):
+    while rows := await fetch_unsent_messages(node.store, now - load_mail_retry_settings().max_message_age, last):
         for row in rows:
             application, message = row["subject"], row["message"]
             yield PendingMail(
-                message, application, partial(compose_message_email, application=application, message=message)
+                message, application, partial(compose_email_to_applicant, application=application, message=message)
             )
         last = rows[-1]["recorded_at"], rows[-1]["message"]
 
 
-async def compose_message_email(
+async def compose_email_to_applicant(
     work: UnitOfWork, settings: MailSettings, application: str, message: UUID
 ) -> EmailMessage | None:
     """Compose the e-mail for a cabinet message in the applicant's language.
@@ -58,41 +58,48 @@ async def compose_message_email(
     event = case.events.get(message)
     is_code_warning = event is not None and isinstance(event.body, PasswordCodeGiven)
     address, language = await load_applicant_contact(
-        work, case, event.at - ADDRESS_CHANGE_WINDOW if event and is_code_warning else None
+        work, case, event.at - UNTRUSTED_ADDRESS_CHANGE_PERIOD if event and is_code_warning else None
     )
-    content = next((m for m in build_messages(case) if m["id"] == str(message)), None)
+    content = next((m for m in build_applicant_messages(case) if m["id"] == str(message)), None)
     if not address or content is None:
         return None
-    rendered = Renderer(language, ZoneInfo(case.edition.act.zone)).render(content)
-    text = "\n\n".join([rendered["text"], *_document_links(case, language), build_footer(case, language)]) + "\n"
+    rendered = LocalisedValueRenderer(language, ZoneInfo(case.edition.act.zone)).render(content)
+    text = (
+        "\n\n".join(
+            [rendered["text"], *_build_document_links_paragraph(case, language), build_email_footer(case, language)]
+        )
+        + "\n"
+    )
     return compose_email(settings, message, address, rendered["title"], text, language)
 
 
-def build_footer(case: Case, language: Language) -> str:
+def build_email_footer(case: Case, language: Language) -> str:
     """Return the e-mail's footer: the provider, the service, the application number and a link to the case."""
     display_names = get_display_names(case.edition)
     titles = (case.procedure.provider.title, display_names.service, display_names.short)
-    return "\n".join([*(getattr(name, language) for name in titles), case.registered.number, *_case_link(case)])
+    return "\n".join(
+        [*(getattr(name, language) for name in titles), case.registered.number, *_build_case_link_lines(case)]
+    )
 
 
-def _document_links(case: Case, language: Language) -> list[str]:
+def _build_document_links_paragraph(case: Case, language: Language) -> list[str]:
     """Return a paragraph with links to the applicant's documents. The links work without logging in."""
     codes: dict[str, str | None] = {}
-    for event in sorted(case.events.values(), key=legal_time_key):
+    for event in sorted(case.events.values(), key=get_event_time_sort_key):
         if isinstance(event.body, ApplicationDetermined) and not (
             case.progress.ended and event in case.progress.effective_events
         ):
             continue  # This determination may still be replaced, or already was.
         if isinstance(event.body, ApplicationDetermined | ApplicationRefused | ContractSigned | ResultIssued):
             codes |= {kind: code.text for kind, code in event.body.codes.items()}
-    base_url = get_public_address()
+    base_url = get_public_base_url()
     links = [
-        f"{display_name('papers', kind, language)}: {base_url}/papers/{code}"
+        f"{get_display_name_for_code('papers', kind, language)}: {base_url}/papers/{code}"
         for kind, code in codes.items()
         if base_url and code
     ]
     return ["\n".join(links)] if links else []
 
 
-def _case_link(case: Case) -> list[str]:
-    return [f"{base_url}/cases/{case.subject}"] if (base_url := get_public_address()) else []
+def _build_case_link_lines(case: Case) -> list[str]:
+    return [f"{base_url}/cases/{case.subject}"] if (base_url := get_public_base_url()) else []

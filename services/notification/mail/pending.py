@@ -8,7 +8,7 @@ from uuid import UUID
 
 from services.notification.settings import MailSettings
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,5 +25,5 @@ class PendingMail:
     member: UUID | None = None
 
 
-MailSource = Callable[[Node, datetime], AsyncIterator[PendingMail]]
+PendingMailSource = Callable[[ServiceNode, datetime], AsyncIterator[PendingMail]]
 """A function that yields the e-mails to be sent at a given system time."""

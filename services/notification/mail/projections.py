@@ -3,34 +3,34 @@
 from datetime import UTC, datetime
 from uuid import UUID
 
-from services.notification.cabinet.messages import build_messages_with_triggers
-from services.notification.cabinet.projections import SERVICE
+from services.notification.cabinet.messages import build_messages_with_trigger_events
+from services.notification.cabinet.projections import SERVICE_NAME
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.contracts.notification import NoticeDelivered, NoticeNotDelivered
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
 
-TABLE_SQL = """
+CREATE_TABLE_SQL = """
 create table {table}(
   subject text not null, message uuid not null, recorded_at timestamptz not null, primary key (subject, message)
 );
 create index on {table}(recorded_at);
 """
-SELECT_UNSENT_SQL = (
+SELECT_UNSENT_MAIL_SQL = (
     "select recorded_at, subject, message from views.mail"
     " where recorded_at > $1 and (recorded_at, message) > ($2, $3) order by recorded_at, message limit 200"
 )
 FIRST_PAGE_KEY = datetime(1, 1, 1, tzinfo=UTC), UUID(int=0)
 
 
-def project_pending_mail(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
-    case = context.get_case(SERVICE, subject, rows)
+def build_pending_mail_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+    case = context.get_case(SERVICE_NAME, subject, rows)
     bodies = [f.body for f in case.events.values()]
     finished_ids = {str(b.message) for b in bodies if isinstance(b, NoticeDelivered | NoticeNotDelivered)}
     recorded = {r.id: r.at for r in rows}
     unsent = {
         message["id"]: trigger
-        for trigger, message in build_messages_with_triggers(case)
+        for trigger, message in build_messages_with_trigger_events(case)
         if message["id"] not in finished_ids
     }
     return [
@@ -39,9 +39,11 @@ def project_pending_mail(subject: str, rows: list[EventRow], context: Projection
     ]
 
 
-MAIL = Projection("mail", TABLE_SQL, is_case_event, load_projection_context, project_pending_mail, fold_version=4)
+PENDING_MAIL_PROJECTION = Projection(
+    "mail", CREATE_TABLE_SQL, is_case_event, load_projection_context, build_pending_mail_rows, fold_version=4
+)
 
 
-async def fetch_unsent(store: EventStore, since: datetime, after: tuple[datetime, UUID]) -> list[EventRow]:
+async def fetch_unsent_messages(store: EventStore, since: datetime, after: tuple[datetime, UUID]) -> list[EventRow]:
     """Return one page of unsent messages that were recorded after `since`."""
-    return await store.pool.fetch(SELECT_UNSENT_SQL, since, *after)
+    return await store.pool.fetch(SELECT_UNSENT_MAIL_SQL, since, *after)

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
-from services.notification.mail.domain import Delivery
+from services.notification.mail.domain import EmailDelivery
 from shared.contracts.common import PublicFact
 from shared.contracts.notification import (
     ConvocationDelivered,
@@ -17,7 +17,9 @@ from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish(event: DomainEvent, delivery: Delivery, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def map_delivery_to_integration_events(
+    event: DomainEvent, delivery: EmailDelivery, work: UnitOfWork
+) -> Iterable[tuple[str, PublicFact]]:
     """Map a delivered or abandoned e-mail to the integration event for its recipient: applicant, member or official."""
     fields: dict[str, Any] = {"happened_at": work.now, "attempts": delivery.attempts}
     delivered: type[PublicFact] = NoticeDelivered
@@ -31,7 +33,7 @@ def publish(event: DomainEvent, delivery: Delivery, work: UnitOfWork) -> Iterabl
     else:
         fields |= {"message": delivery.message}
     match event:
-        case Delivery.Delivered():
+        case EmailDelivery.Delivered():
             yield str(delivery.subject), delivered.model_validate(fields)
-        case Delivery.GivenUp(reason=reason):
+        case EmailDelivery.GivenUp(reason=reason):
             yield str(delivery.subject), not_delivered.model_validate({**fields, "reason": reason})

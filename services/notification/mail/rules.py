@@ -9,7 +9,7 @@ import yaml
 from pydantic import BaseModel, ConfigDict, Field
 
 
-class MailRules(BaseModel):
+class MailRetrySettings(BaseModel):
     """E-mail retry settings. `again_after_minutes` lists the delays between attempts; then delivery is given up."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -19,21 +19,21 @@ class MailRules(BaseModel):
     newest_days: int
 
     @property
-    def max_age(self) -> timedelta:
+    def max_message_age(self) -> timedelta:
         return timedelta(days=self.newest_days)
 
-    def retry_delay(self, attempts: int) -> timedelta:
+    def get_retry_delay(self, attempts: int) -> timedelta:
         """Return the delay after this many attempts.
 
         After the last attempt, it is the time until its outcome counts as lost.
         """
         return timedelta(minutes=self.again_after_minutes[min(attempts, len(self.again_after_minutes)) - 1])
 
-    def is_exhausted(self, attempts: int) -> bool:
+    def are_attempts_exhausted(self, attempts: int) -> bool:
         """Return True if no further attempt is allowed after this many."""
         return attempts > len(self.again_after_minutes)
 
 
 @cache
-def load_mail_rules() -> MailRules:
-    return MailRules.model_validate(yaml.safe_load((Path(__file__).parents[1] / "mail.yaml").read_text()))
+def load_mail_retry_settings() -> MailRetrySettings:
+    return MailRetrySettings.model_validate(yaml.safe_load((Path(__file__).parents[1] / "mail.yaml").read_text()))

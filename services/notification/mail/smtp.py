@@ -14,14 +14,14 @@ from email.utils import formatdate
 from uuid import UUID
 
 from services.notification.settings import MailSettings
-from shared.tls import allow_home_made_ca
+from shared.tls import allow_self_made_certificate_authority
 
-REPLY_TIMEOUT_SECONDS = 30.0
-DATA_TIMEOUT_SECONDS = 600.0
+SMTP_REPLY_TIMEOUT_SECONDS = 30.0
+SMTP_DATA_TIMEOUT_SECONDS = 600.0
 """The timeout for the reply to the message itself, which servers scan first (RFC 5321, 4.5.3.2.6)."""
 
-PERMANENT_REPLY_CODES = range(500, 600)
-CONFIGURATION_ERROR_PATTERN = re.compile(rb"\b5\.7\.\d|^(?!5\.\d+\.\d+ ).*relay", re.IGNORECASE | re.DOTALL)
+SMTP_PERMANENT_FAILURE_CODES = range(500, 600)
+SMTP_CONFIGURATION_ERROR_PATTERN = re.compile(rb"\b5\.7\.\d|^(?!5\.\d+\.\d+ ).*relay", re.IGNORECASE | re.DOTALL)
 """Matches replies that deny permission (RFC 3463, 3.8) or relaying. An operator can fix these, so they are retried.
 
 Any other enhanced status code wins over the word "relay": Postfix reports an unknown user "in relay recipient table".
@@ -40,9 +40,9 @@ class _SubjectHeader(UniqueUnstructuredHeader, BaseHeader):  # type: ignore[misc
         return f"{self.name}: {folded}{policy.linesep}"
 
 
-_HEADERS = HeaderRegistry()
-_HEADERS.map_to_type("subject", _SubjectHeader)
-EMAIL_POLICY = EmailPolicy(header_factory=_HEADERS)
+_EMAIL_HEADER_REGISTRY = HeaderRegistry()
+_EMAIL_HEADER_REGISTRY.map_to_type("subject", _SubjectHeader)
+EMAIL_POLICY = EmailPolicy(header_factory=_EMAIL_HEADER_REGISTRY)
 
 
 class MailServerUnavailable(Exception):
@@ -50,7 +50,7 @@ class MailServerUnavailable(Exception):
 
 
 @dataclass(frozen=True)
-class SendFailed(Exception):
+class EmailSendFailed(Exception):
     """The server did not accept an e-mail. `reason` is a code without personal data. If `permanent`, do not retry."""
 
     reason: str
@@ -95,43 +95,43 @@ class SmtpConnection:
         except (smtplib.SMTPException, OSError) as error:
             raise MailServerUnavailable(type(error).__name__) from None
 
-    async def send(self, mail: EmailMessage) -> None:
+    async def send_email(self, mail: EmailMessage) -> None:
         """Send the e-mail. Raise SendFailed if the server does not accept it."""
         try:
             await asyncio.to_thread(self._connection.send_message, mail, to_addrs=[str(mail["To"])])
         except smtplib.SMTPRecipientsRefused as refused:
             [(code, reply)] = refused.recipients.values()
-            raise SendFailed(f"recipient-refused-{code}", _is_permanent_failure(code, reply)) from None
+            raise EmailSendFailed(f"recipient-refused-{code}", _is_permanent_failure(code, reply)) from None
         except smtplib.SMTPDataError as refused:
             permanent = _is_permanent_failure(refused.smtp_code, refused.smtp_error)
-            raise SendFailed(f"refused-{refused.smtp_code}", permanent) from None
+            raise EmailSendFailed(f"refused-{refused.smtp_code}", permanent) from None
         except (
             smtplib.SMTPResponseException
         ) as refused:  # Not about this e-mail: for example, the sender address or a rate limit.
-            raise SendFailed(f"refused-{refused.smtp_code}", permanent=False) from None
+            raise EmailSendFailed(f"refused-{refused.smtp_code}", permanent=False) from None
         except smtplib.SMTPNotSupportedError:  # The server does not accept non-ASCII characters before the @.
-            raise SendFailed("address-not-supported", permanent=not str(mail["To"]).isascii()) from None
+            raise EmailSendFailed("address-not-supported", permanent=not str(mail["To"]).isascii()) from None
         except (smtplib.SMTPException, OSError) as error:
-            raise SendFailed(type(error).__name__, permanent=False) from None
+            raise EmailSendFailed(type(error).__name__, permanent=False) from None
 
     async def close(self) -> None:
         """Close the connection and ignore errors. An e-mail that the server accepted stays accepted."""
-        await asyncio.to_thread(_quit, self._connection)
+        await asyncio.to_thread(_quit_smtp_session, self._connection)
 
 
 def _is_permanent_failure(code: int, reply: bytes | str) -> bool:
     """Return True if the reply means that the server will never accept this e-mail or its recipient."""
-    return code in PERMANENT_REPLY_CODES and not CONFIGURATION_ERROR_PATTERN.search(
+    return code in SMTP_PERMANENT_FAILURE_CODES and not SMTP_CONFIGURATION_ERROR_PATTERN.search(
         reply if isinstance(reply, bytes) else reply.encode()
     )
 
 
 def _open_connection(settings: MailSettings) -> smtplib.SMTP:
-    tls_context = allow_home_made_ca(ssl.create_default_context())
+    tls_context = allow_self_made_certificate_authority(ssl.create_default_context())
     connection = (
-        smtplib.SMTP_SSL(settings.host, settings.port, timeout=REPLY_TIMEOUT_SECONDS, context=tls_context)
+        smtplib.SMTP_SSL(settings.host, settings.port, timeout=SMTP_REPLY_TIMEOUT_SECONDS, context=tls_context)
         if settings.tls
-        else smtplib.SMTP(settings.host, settings.port, timeout=REPLY_TIMEOUT_SECONDS)
+        else smtplib.SMTP(settings.host, settings.port, timeout=SMTP_REPLY_TIMEOUT_SECONDS)
     )
     try:
         if settings.starttls:
@@ -142,12 +142,12 @@ def _open_connection(settings: MailSettings) -> smtplib.SMTP:
     except BaseException:
         connection.close()
         raise
-    _set_timeout(connection, DATA_TIMEOUT_SECONDS)
+    _set_timeout(connection, SMTP_DATA_TIMEOUT_SECONDS)
     return connection
 
 
-def _quit(connection: smtplib.SMTP) -> None:
-    _set_timeout(connection, REPLY_TIMEOUT_SECONDS)
+def _quit_smtp_session(connection: smtplib.SMTP) -> None:
+    _set_timeout(connection, SMTP_REPLY_TIMEOUT_SECONDS)
     with suppress(smtplib.SMTPException, OSError):
         connection.quit()
     connection.close()

@@ -10,49 +10,55 @@ from services.notification.deputies.projections import fetch_absent_colleagues, 
 from services.notification.mail import contact
 from services.notification.mail.pending import PendingMail
 from services.notification.mail.smtp import compose_email
-from services.notification.new_work.projections import NewWorkRecipient, fetch_recipients
-from services.notification.new_work.rules import load_new_work_rules
-from services.notification.queues.access import build_deputy_scope, build_queue_scope
+from services.notification.new_work.projections import NewTasksEmailRecipient, fetch_officials_with_new_tasks
+from services.notification.new_work.rules import load_new_tasks_email_settings
+from services.notification.queues.access import build_deputy_task_filter, build_work_queue_filter
 from services.notification.queues.projections import FIRST_PAGE_KEY, fetch_new_tasks
 from services.notification.queues.schemas import Work, build_task_responses
-from services.notification.queues.sweep import are_sources_caught_up
+from services.notification.queues.sweep import have_other_services_events_arrived
 from services.notification.settings import MailSettings
-from shared.address import get_public_address
+from shared.address import get_public_base_url
 from shared.calendar.reason import format_day
 from shared.calendar.today import date_in_default_zone
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.subscription import DependencyMissing
 from shared.texts.languages import Language
 
 LETTER_ID_NAMESPACE = UUID("6c9f2d1e-9a56-5b1f-8f0e-3d7c5a1b2e44")
-PROPAGATION_DELAY = timedelta(minutes=1)
+EVENT_PROPAGATION_DELAY = timedelta(minutes=1)
 """The time after which events recorded by other services are expected to be in the work queues."""
 
 
-async def iter_pending_mail(node: Node, now: datetime) -> AsyncIterator[PendingMail]:
+async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[PendingMail]:
     """Yield one e-mail for each official who has new tasks since their last e-mail, at most once a day.
 
     Yield nothing while events from other services are delayed.
     """
-    if not load_new_work_rules().is_mailing_time(now):
+    if not load_new_tasks_email_settings().is_mailing_time(now):
         return
-    last, legal_now, is_caught_up = "", await node.clock.now(), await are_sources_caught_up(node, PROPAGATION_DELAY)
+    last, legal_now, is_caught_up = (
+        "",
+        await node.clock.now(),
+        await have_other_services_events_arrived(node, EVENT_PROPAGATION_DELAY),
+    )
     while is_caught_up and (
-        recipients := await fetch_recipients(node.store, last, now, PROPAGATION_DELAY, date_in_default_zone(legal_now))
+        recipients := await fetch_officials_with_new_tasks(
+            node.store, last, now, EVENT_PROPAGATION_DELAY, date_in_default_zone(legal_now)
+        )
     ):
         for recipient in recipients:
             letter = uuid5(LETTER_ID_NAMESPACE, f"{recipient.account}/{recipient.last_mailed_at}")
             compose_mail = partial(
-                compose_new_work_email, recipient=recipient, letter_id=letter, until=now - PROPAGATION_DELAY
+                compose_new_tasks_email, recipient=recipient, letter_id=letter, until=now - EVENT_PROPAGATION_DELAY
             )
             yield PendingMail(letter, str(recipient.account), compose_mail, recipient.account)
         last = str(recipients[-1].account)
 
 
-async def compose_new_work_email(
-    work: UnitOfWork, settings: MailSettings, recipient: NewWorkRecipient, letter_id: UUID, until: datetime
+async def compose_new_tasks_email(
+    work: UnitOfWork, settings: MailSettings, recipient: NewTasksEmailRecipient, letter_id: UUID, until: datetime
 ) -> EmailMessage | None:
     """Compose the e-mail, or return None if the official has no address.
 
@@ -63,27 +69,27 @@ async def compose_new_work_email(
         return None
     if not (rows := await _fetch_new_tasks(work, recipient, until)):
         raise DependencyMissing(str(recipient.account))
-    tasks = await build_task_responses(work, rows[: load_new_work_rules().named], account_contact.language)
-    title = load_new_work_rules().title.render(account_contact.language, {"count": len(rows)})
+    tasks = await build_task_responses(work, rows[: load_new_tasks_email_settings().named], account_contact.language)
+    title = load_new_tasks_email_settings().title.render(account_contact.language, {"count": len(rows)})
     return compose_email(
         settings,
         letter_id,
         account_contact.email.text,
         title,
-        _build_body(tasks, len(rows), account_contact.language),
+        _build_email_body(tasks, len(rows), account_contact.language),
         account_contact.language,
     )
 
 
-async def _fetch_new_tasks(work: UnitOfWork, recipient: NewWorkRecipient, until: datetime) -> list[EventRow]:
+async def _fetch_new_tasks(work: UnitOfWork, recipient: NewTasksEmailRecipient, until: datetime) -> list[EventRow]:
     """Return the official's new tasks, most urgent first.
 
     For a deputy, all tasks of a newly absent colleague are new.
     """
-    scope = build_queue_scope(
+    scope = build_work_queue_filter(
         recipient.account, recipient.grants, await fetch_absent_colleagues(work.store, recipient.account, work.now)
     )
-    inherited_scope = build_deputy_scope(
+    inherited_scope = build_deputy_task_filter(
         recipient.grants,
         await fetch_newly_absent_colleagues(work.store, recipient.account, work.now, recipient.since, until),
     )
@@ -94,24 +100,26 @@ async def _fetch_new_tasks(work: UnitOfWork, recipient: NewWorkRecipient, until:
     return [by_sort_key[key] for key in sorted(by_sort_key)]
 
 
-def _build_body(tasks: list[Work], count: int, language: Language) -> str:
-    base_url = get_public_address()
+def _build_email_body(tasks: list[Work], count: int, language: Language) -> str:
+    base_url = get_public_base_url()
     parts = [
         _format_task(task, language) + (f"\n{base_url}/cases/{task.application}" if base_url else "") for task in tasks
     ]
     parts += (
-        [load_new_work_rules().others.render(language, {"count": count - len(tasks)})] if count > len(tasks) else []
+        [load_new_tasks_email_settings().others.render(language, {"count": count - len(tasks)})]
+        if count > len(tasks)
+        else []
     )
-    parts += [load_new_work_rules().all_work.render(language, {"at": f"{base_url}/"})] if base_url else []
+    parts += [load_new_tasks_email_settings().all_work.render(language, {"at": f"{base_url}/"})] if base_url else []
     return "\n\n".join(parts) + "\n"
 
 
 def _format_task(task: Work, language: Language) -> str:
-    parts = [load_new_work_rules().line.render(language, {"title": task.title, "number": task.number})]
+    parts = [load_new_tasks_email_settings().line.render(language, {"title": task.title, "number": task.number})]
     if task.due:
         parts.append(
-            load_new_work_rules().due.render(
+            load_new_tasks_email_settings().due.render(
                 language, {"due": f"{format_day(task.due.date(), language)}, {task.due:%H:%M}"}
             )
         )
-    return " ".join([*parts, *([load_new_work_rules().overdue.render(language, {})] if task.overdue else [])])
+    return " ".join([*parts, *([load_new_tasks_email_settings().overdue.render(language, {})] if task.overdue else [])])

@@ -9,21 +9,21 @@ from typing import NamedTuple
 from uuid import UUID
 
 from services.notification.deadline.rules import load_escalation_rules
-from services.notification.new_work.rules import load_new_work_rules
-from services.notification.queues.access import QUEUE_ROLES
-from services.notification.queues.projections import UNASSIGNED
+from services.notification.new_work.rules import load_new_tasks_email_settings
+from services.notification.queues.access import ROLES_WITH_WORK_QUEUE
+from services.notification.queues.projections import UNASSIGNED_ACCOUNT_ID
 from shared.contracts.intake import ContactGiven, OfficialNamed
 from shared.contracts.notification import NewWorkDelivered, NewWorkNotDelivered
 from shared.identity.roles import Grant, Role
-from shared.kernel.projections.projection import Projection, ReadModelRows, prepare_nothing
+from shared.kernel.projections.projection import Projection, ReadModelRows, load_no_projection_context
 from shared.kernel.store.event_store import EventRow, EventStore
 
-TABLE_SQL = """create table {table}(
+CREATE_TABLE_SQL = """create table {table}(
   subject text primary key, roles text[] not null, offices text[] not null,
   mailed timestamptz, -- when it was last known what came of a letter
   written timestamptz -- as of when the last one that came told what waits
 )"""
-SELECT_WITH_NEW_WORK_SQL = """with told as (
+SELECT_OFFICIALS_WITH_NEW_TASKS_SQL = """with told as (
     select *, greatest(written - $4::interval, $3::timestamptz - $5::interval) as since from views.correspondents)
   select subject, roles, offices, mailed, since from told
   where subject > $1 and coalesce(mailed, '-infinity') < $2 and exists(
@@ -39,10 +39,10 @@ SELECT_WITH_NEW_WORK_SQL = """with told as (
       union all select from views.queue q where held.role = $8 and q.provider = held.office
         and q.alarmed > told.since and q.alarmed <= $3::timestamptz - $4::interval) new)
   order by subject limit 200"""
-DELIVERY_EVENTS = {event.name(): event for event in (NewWorkDelivered, NewWorkNotDelivered)}
+EMAIL_DELIVERY_EVENT_TYPES = {event.name(): event for event in (NewWorkDelivered, NewWorkNotDelivered)}
 
 
-class NewWorkRecipient(NamedTuple):
+class NewTasksEmailRecipient(NamedTuple):
     """An official with tasks that are new after `since`. `last_mailed_at` is when they were last e-mailed."""
 
     account: UUID
@@ -52,20 +52,20 @@ class NewWorkRecipient(NamedTuple):
 
 
 def is_relevant_event(row: EventRow) -> bool:
-    return row.type in (OfficialNamed.name(), ContactGiven.name(), *DELIVERY_EVENTS)
+    return row.type in (OfficialNamed.name(), ContactGiven.name(), *EMAIL_DELIVERY_EVENT_TYPES)
 
 
-def project_recipient(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
+def build_email_recipient_row(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
     """Build an official's row. There is none if the official has no work queue or has given no address."""
     rows_by_type = {
         kind: sorted((r for r in rows if r.type == kind), key=lambda r: r.version) for kind in {r.type for r in rows}
     }
     naming_rows = rows_by_type.get(OfficialNamed.name(), [])
     offices = (OfficialNamed.model_validate_json(naming_rows[-1].data).offices if naming_rows else None) or ()
-    worker_offices = [office for office in offices if office.role in QUEUE_ROLES]
+    worker_offices = [office for office in offices if office.role in ROLES_WITH_WORK_QUEUE]
     if not worker_offices or ContactGiven.name() not in rows_by_type:
         return []
-    delivery_rows = [row for kind in DELIVERY_EVENTS for row in rows_by_type.get(kind, ())]
+    delivery_rows = [row for kind in EMAIL_DELIVERY_EVENT_TYPES for row in rows_by_type.get(kind, ())]
     written = [
         NewWorkDelivered.model_validate_json(r.data).written for r in rows_by_type.get(NewWorkDelivered.name(), ())
     ]
@@ -80,22 +80,35 @@ def project_recipient(subject: str, rows: list[EventRow], _context: None) -> Rea
     ]
 
 
-CORRESPONDENTS = Projection("correspondents", TABLE_SQL, is_relevant_event, prepare_nothing, project_recipient)
+EMAIL_RECIPIENTS_PROJECTION = Projection(
+    "correspondents", CREATE_TABLE_SQL, is_relevant_event, load_no_projection_context, build_email_recipient_row
+)
 
 
-async def fetch_recipients(
+async def fetch_officials_with_new_tasks(
     store: EventStore, after: str, now: datetime, propagation_delay: timedelta, today: date
-) -> Sequence[NewWorkRecipient]:
+) -> Sequence[NewTasksEmailRecipient]:
     """Return one page of officials who have new tasks since their last e-mail and have not been e-mailed today.
 
     Tasks newer than `propagation_delay` are ignored. `today` is the legal day, which decides who acts as a deputy.
     """
-    times = load_new_work_rules().mailing_day_start(now), now, propagation_delay, load_new_work_rules().max_age
+    times = (
+        load_new_tasks_email_settings().mailing_day_start(now),
+        now,
+        propagation_delay,
+        load_new_tasks_email_settings().max_age,
+    )
     rows = await store.pool.fetch(
-        SELECT_WITH_NEW_WORK_SQL, after, *times, UNASSIGNED, today, load_escalation_rules().to, Role.EXECUTOR
+        SELECT_OFFICIALS_WITH_NEW_TASKS_SQL,
+        after,
+        *times,
+        UNASSIGNED_ACCOUNT_ID,
+        today,
+        load_escalation_rules().to,
+        Role.EXECUTOR,
     )
     return [
-        NewWorkRecipient(
+        NewTasksEmailRecipient(
             UUID(row["subject"]),
             tuple(Grant(role=Role(r), provider=o) for r, o in zip(row["roles"], row["offices"], strict=True)),
             row["since"],

@@ -8,11 +8,11 @@ from typing import Literal
 import yaml
 from pydantic import BaseModel, ConfigDict, Field
 
-from shared.calendar.today import DEFAULT_ZONE
-from shared.texts.texts import Text
+from shared.calendar.today import DEFAULT_TIME_ZONE
+from shared.texts.texts import TrilingualText
 
 
-class NewWorkRules(BaseModel):
+class NewTasksEmailSettings(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     assumed: Literal[True]
@@ -20,12 +20,12 @@ class NewWorkRules(BaseModel):
     day_hours: int = Field(gt=0, le=24)
     named: int = Field(gt=0)
     newest_days: int = Field(gt=0)
-    title: Text
-    line: Text
-    due: Text
-    overdue: Text
-    others: Text
-    all_work: Text
+    title: TrilingualText
+    line: TrilingualText
+    due: TrilingualText
+    overdue: TrilingualText
+    others: TrilingualText
+    all_work: TrilingualText
 
     @property
     def max_age(self) -> timedelta:
@@ -33,8 +33,8 @@ class NewWorkRules(BaseModel):
 
     def mailing_day_start(self, now: datetime) -> datetime:
         """Return the start of the current mailing day. An official gets at most one e-mail per mailing day."""
-        local = now.astimezone(DEFAULT_ZONE)
-        begins = datetime.combine(local.date(), time(self.day_begins), DEFAULT_ZONE)
+        local = now.astimezone(DEFAULT_TIME_ZONE)
+        begins = datetime.combine(local.date(), time(self.day_begins), DEFAULT_TIME_ZONE)
         return begins if begins <= local else begins - timedelta(days=1)
 
     def is_mailing_time(self, now: datetime) -> bool:
@@ -42,5 +42,7 @@ class NewWorkRules(BaseModel):
 
 
 @cache
-def load_new_work_rules() -> NewWorkRules:
-    return NewWorkRules.model_validate(yaml.safe_load((Path(__file__).parents[1] / "new_work.yaml").read_text()))
+def load_new_tasks_email_settings() -> NewTasksEmailSettings:
+    return NewTasksEmailSettings.model_validate(
+        yaml.safe_load((Path(__file__).parents[1] / "new_work.yaml").read_text())
+    )

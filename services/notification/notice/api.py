@@ -10,33 +10,37 @@ from services.notification.notice.commands import NoticeGiven
 from shared.case.loading import load_case
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.web.access import allow
+from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.offer import Offer
 from shared.web.available_commands.schemas import CommandShown
-from shared.web.command_execution import Accepted, get_node
-from shared.web.command_request import CommandRequest, command_from
+from shared.web.command_execution import Accepted, get_service_node
+from shared.web.command_request import CommandRequest, command_request_for_roles
 from shared.web.read_your_writes import ReadYourWrites
 
-PREFIX = "/api/notification/v1/applications/{application}"
-NOTIFYING_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
+APPLICATION_URL_PREFIX = "/api/notification/v1/applications/{application}"
+ROLES_THAT_NOTIFY_APPLICANTS = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
 """The roles that notify applicants in some procedure. The case's step decides which of them may do it."""
 
-router = APIRouter(prefix=PREFIX, tags=["notices"])
-available_commands_router = APIRouter(prefix=PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())])
+router = APIRouter(prefix=APPLICATION_URL_PREFIX, tags=["notices"])
+available_commands_router = APIRouter(
+    prefix=APPLICATION_URL_PREFIX, tags=["commands"], dependencies=[Depends(ReadYourWrites())]
+)
 
 
-@router.post("/notices", status_code=201, summary="Notify the applicant of the outcome")
-async def give_notice(
-    application: UUID, command: NoticeGiven, by: Annotated[CommandRequest, command_from(*NOTIFYING_ROLES)]
+@router.post("/notices", name="give_notice", status_code=201, summary="Notify the applicant of the outcome")
+async def send_notice_to_applicant(
+    application: UUID,
+    command: NoticeGiven,
+    by: Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_NOTIFY_APPLICANTS)],
 ) -> Accepted:
-    return await by.execute(handlers.notify_applicant, application, command, by.document_press)
+    return await by.execute(handlers.notify_applicant, application, command, by.document_issuer)
 
 
 @available_commands_router.get("/commands", name="of_application", summary="The notice commands available to me now")
 async def list_application_commands(
-    request: Request, application: UUID, _: Annotated[Caller, Depends(allow(*Role))]
+    request: Request, application: UUID, _: Annotated[Caller, Depends(allow_roles(*Role))]
 ) -> list[CommandShown]:
-    case = await load_case(await get_node(request).begin_work(), application)
-    command_offer = Offer("notify", give_notice, {"application": application}, step_kind="notify")
+    case = await load_case(await get_service_node(request).begin_unit_of_work(), application)
+    command_offer = Offer("notify", send_notice_to_applicant, {"application": application}, step_kind="notify")
     return await filter_available_commands(request, [command_offer], case)

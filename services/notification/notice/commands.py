@@ -2,8 +2,8 @@
 
 from pydantic import ConfigDict, Field
 
-from services.notification.notice.domain import Channel
-from shared.web.commands import Command, Instant, Signature
+from services.notification.notice.domain import NoticeChannel
+from shared.web.commands import Command, LegalDatetime, Signature
 
 
 class NoticeGiven(Command):
@@ -11,6 +11,6 @@ class NoticeGiven(Command):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"channel": "paper"}]})
 
-    channel: Channel = Field(description="`paper`: handed over or posted; `cabinet`: shown there only")
-    at: Instant | None = Field(default=None, description="Legal time of the notice; default is now")
+    channel: NoticeChannel = Field(description="`paper`: handed over or posted; `cabinet`: shown there only")
+    at: LegalDatetime | None = Field(default=None, description="Legal time of the notice; default is now")
     signature: Signature | None = None

@@ -8,18 +8,18 @@ from eventsourcing.domain import event
 
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
-Channel = Literal["cabinet", "paper"]
+NoticeChannel = Literal["cabinet", "paper"]
 NOTICE_ID_NAMESPACE = UUID("6f1f6f53-4d0a-5a58-9d55-3f0c41a6b0c5")
 
 
-def notice_id(application: UUID, step: str, rests_on: tuple[UUID, ...]) -> UUID:
+def derive_notice_id(application: UUID, step: str, rests_on: tuple[UUID, ...]) -> UUID:
     """Derive a notice's id from its step and the events that it reports, so that the same notice is never sent
     twice.
     """
     return uuid5(NOTICE_ID_NAMESPACE, "/".join([str(application), step, *sorted(map(str, rests_on))]))
 
 
-class Notice(Aggregate):
+class ApplicantNotice(Aggregate):
     """One notice to the applicant, sent in one step of one application."""
 
     class Sent(Aggregate.Created):
@@ -28,7 +28,7 @@ class Notice(Aggregate):
         step: str
         outcome: str
         template: str
-        channel: Channel
+        channel: NoticeChannel
         at: datetime
 
     @staticmethod
@@ -37,10 +37,17 @@ class Notice(Aggregate):
 
     @event(Sent)
     def __init__(
-        self, notice: UUID, application: UUID, step: str, outcome: str, template: str, channel: Channel, at: datetime
+        self,
+        notice: UUID,
+        application: UUID,
+        step: str,
+        outcome: str,
+        template: str,
+        channel: NoticeChannel,
+        at: datetime,
     ) -> None:
         self.notice, self.application, self.step = notice, application, step
         self.outcome, self.template, self.channel, self.at = outcome, template, channel, at
 
 
-STORED: dict[str, type[DomainEvent]] = {"notice.sent": Notice.Sent}
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {"notice.sent": ApplicantNotice.Sent}

@@ -6,20 +6,20 @@ from uuid import UUID
 
 from services.notification.cabinet.documents import build_notice_document, list_notice_ids
 from services.notification.notice.commands import NoticeGiven
-from services.notification.notice.domain import Channel, Notice, notice_id
+from services.notification.notice.domain import ApplicantNotice, NoticeChannel, derive_notice_id
 from shared.case import refusals
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
 from shared.case.progress import OpenStep
 from shared.contracts.notification import ApplicantNotified
-from shared.documents.issuing import DocumentIssuer, document_location
+from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.format import Step
 from shared.procedure.kinds import STEP_KINDS
 from shared.web.commands import ActorContext
 
-NOTIFY_KIND = "notify"
+NOTIFY_STEP_KIND = "notify"
 
 
 async def notify_applicant(
@@ -32,16 +32,16 @@ async def notify_applicant(
     case, caller = await load_case(work, application), acting.caller
     step = find_manual_notice_step(case)
     caller.require_provider_role(step.role, provider=case.get_step_office(step))
-    if existing_id := find_sent_notice(case, step):
+    if existing_id := find_sent_notice_id(case, step):
         return str(existing_id)
     at = command.at.astimezone(UTC) if command.at else work.now
     opened = case.require_open_step(step.code, caller, at, work.now)
-    await acting.act_for_step(work, case, step, at)
-    new_id = await record_notice(work, case, opened, command.channel, at)
-    document_id = new_id if press.pen.uses_certificate(command.signature) else list_notice_ids(case)[-1]
+    await acting.set_actor_for_step(work, case, step, at)
+    new_id = await record_notice_to_applicant(work, case, opened, command.channel, at)
+    document_id = new_id if press.pen.requires_certificate_signature(command.signature) else list_notice_ids(case)[-1]
     document = build_notice_document(case, document_id, press.specimens)
-    await press.store_and_sign(
-        work, case, document, document_location("notice", application, document_id), command.signature
+    await press.store_and_sign_document(
+        work, case, document, build_document_location("notice", application, document_id), command.signature
     )
     return new_id
 
@@ -51,29 +51,33 @@ async def send_automatic_notices(work: UnitOfWork, case: Case) -> None:
     report.
     """
     for opened in case.progress.open_steps:
-        if opened.step.kind == NOTIFY_KIND and opened.step.automatic:
+        if opened.step.kind == NOTIFY_STEP_KIND and opened.step.automatic:
             at = max([work.now, *(f.at for f in opened.dependencies), *([opened.since] if opened.since else [])])
-            await record_notice(work, case, opened, "cabinet", at)
+            await record_notice_to_applicant(work, case, opened, "cabinet", at)
 
 
-async def record_notice(work: UnitOfWork, case: Case, opened: OpenStep, channel: Channel, at: datetime) -> str:
+async def record_notice_to_applicant(
+    work: UnitOfWork, case: Case, opened: OpenStep, channel: NoticeChannel, at: datetime
+) -> str:
     """Record the notice of an open step unless it exists, and return its id.
 
     The template is named after the reported step's kind and outcome.
     """
-    notice = notice_id(case.application, opened.step.code, tuple(f.id for f in opened.dependencies))
-    if notice not in sent_notice_ids(case):
-        kind, outcome = reported_kind_and_outcome(case, opened.step)
-        work.save(Notice(notice, case.application, opened.step.code, outcome, f"{kind}-{outcome}", channel, at))
+    notice = derive_notice_id(case.application, opened.step.code, tuple(f.id for f in opened.dependencies))
+    if notice not in list_sent_notice_ids(case):
+        kind, outcome = get_reported_step_kind_and_outcome(case, opened.step)
+        work.save(
+            ApplicantNotice(notice, case.application, opened.step.code, outcome, f"{kind}-{outcome}", channel, at)
+        )
     return str(notice)
 
 
-def reported_kind_and_outcome(case: Case, step: Step) -> tuple[str, str]:
+def get_reported_step_kind_and_outcome(case: Case, step: Step) -> tuple[str, str]:
     """Return the kind and outcome of the preceding step that this notice reports."""
     done = [
         c
         for a in step.after
-        if (c := case.progress.get_completion(a.step)) and c.outcome in STEP_KINDS[NOTIFY_KIND].outcomes
+        if (c := case.progress.get_step_completion(a.step)) and c.outcome in STEP_KINDS[NOTIFY_STEP_KIND].outcomes
     ]
     return done[0].step.kind, done[0].outcome
 
@@ -83,23 +87,23 @@ def find_manual_notice_step(case: Case) -> Step:
 
     Raise NoSuchStep if none.
     """
-    steps = [s for s in case.get_steps_of_kind(NOTIFY_KIND) if not s.automatic]
+    steps = [s for s in case.get_steps_of_kind(NOTIFY_STEP_KIND) if not s.automatic]
     if not steps:
         raise refusals.NoSuchStep
-    incomplete = [s for s in steps if not case.progress.get_completion(s.code)]
+    incomplete = [s for s in steps if not case.progress.get_step_completion(s.code)]
     return next((s for s in steps if case.progress.get_open_step(s.code)), incomplete[0] if incomplete else steps[-1])
 
 
-def find_sent_notice(case: Case, step: Step) -> UUID | None:
+def find_sent_notice_id(case: Case, step: Step) -> UUID | None:
     """Return the id of the notice that completed this step, if any."""
-    done = case.progress.get_completion(step.code)
-    return next(iter(_notice_ids(done.events)), None) if done else None
+    done = case.progress.get_step_completion(step.code)
+    return next(iter(_derive_notice_ids_from_events(done.events)), None) if done else None
 
 
-def sent_notice_ids(case: Case) -> set[UUID]:
+def list_sent_notice_ids(case: Case) -> set[UUID]:
     """Return the ids of all notices of the case. Each is committed with its event, so the case's events are enough."""
-    return set(_notice_ids(case.events.values()))
+    return set(_derive_notice_ids_from_events(case.events.values()))
 
 
-def _notice_ids(events: Iterable[CaseEvent]) -> Iterator[UUID]:
+def _derive_notice_ids_from_events(events: Iterable[CaseEvent]) -> Iterator[UUID]:
     return (f.body.notice for f in events if isinstance(f.body, ApplicantNotified))

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from services.notification.notice.domain import Notice
+from services.notification.notice.domain import ApplicantNotice
 from shared.case.case import Case
 from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
@@ -11,17 +11,19 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish(event: DomainEvent, _: Aggregate, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def map_notice_to_integration_events(
+    event: DomainEvent, _: Aggregate, work: UnitOfWork
+) -> Iterable[tuple[str, PublicFact]]:
     match event:
-        case Notice.Sent():
+        case ApplicantNotice.Sent():
             case = get_loaded_case(work, event.application)
-            yield str(event.application), build_applicant_notified(event, case)
+            yield str(event.application), build_applicant_notified_event(event, case)
 
 
-def build_applicant_notified(sent: Notice.Sent, case: Case) -> ApplicantNotified:
+def build_applicant_notified_event(sent: ApplicantNotice.Sent, case: Case) -> ApplicantNotified:
     return ApplicantNotified(
         happened_at=sent.at,
-        step=case.build_step_done(sent.step, outcome=sent.outcome, at=sent.at),
+        step=case.build_step_completion_data(sent.step, outcome=sent.outcome, at=sent.at),
         notice=sent.notice,
         template=sent.template,
         channel=sent.channel,

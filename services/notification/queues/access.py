@@ -6,10 +6,10 @@ from collections.abc import Iterable, Sequence
 from uuid import UUID
 
 from services.notification.deadline.rules import load_escalation_rules
-from services.notification.queues.projections import UNASSIGNED, QueueLane, QueueScope
+from services.notification.queues.projections import UNASSIGNED_ACCOUNT_ID, OfficeRoleTaskSelector, WorkQueueFilter
 from shared.identity.roles import Grant, Role
 
-QUEUE_ROLES = (
+ROLES_WITH_WORK_QUEUE = (
     Role.CHANCELLERY,
     Role.HEAD,
     Role.EXECUTOR,
@@ -22,30 +22,30 @@ QUEUE_ROLES = (
 )
 
 
-def build_queue_scope(
+def build_work_queue_filter(
     account: UUID,
     grants: Iterable[Grant],
     colleagues: Iterable[UUID],
-    roles: Sequence[Role] = QUEUE_ROLES,
+    roles: Sequence[Role] = ROLES_WITH_WORK_QUEUE,
     *,
     include_sittings: bool = True,
-) -> QueueScope:
+) -> WorkQueueFilter:
     """Return the scope of an official's work queue in these roles.
 
     `colleagues` are the executors for whom they act as deputy now. The role that receives escalations also sees other
     people's escalated tasks.
     """
     office_roles = [(g.provider, g.role) for g in grants if g.provider and g.role in roles]
-    holders = (UNASSIGNED, account, *colleagues)
-    lanes = [QueueLane(office, role, holder) for office, role in office_roles for holder in holders]
-    return QueueScope(
+    holders = (UNASSIGNED_ACCOUNT_ID, account, *colleagues)
+    lanes = [OfficeRoleTaskSelector(office, role, holder) for office, role in office_roles for holder in holders]
+    return WorkQueueFilter(
         lanes, [office for office, role in office_roles if role == load_escalation_rules().to], include_sittings
     )
 
 
-def build_deputy_scope(grants: Iterable[Grant], colleagues: Iterable[UUID]) -> QueueScope:
+def build_deputy_task_filter(grants: Iterable[Grant], colleagues: Iterable[UUID]) -> WorkQueueFilter:
     """Return a queue scope that holds only the tasks assigned to these absent colleagues."""
     offices = [g.provider for g in grants if g.provider and g.role == Role.EXECUTOR]
-    return QueueScope(
-        [QueueLane(office, Role.EXECUTOR, colleague) for office in offices for colleague in colleagues], []
+    return WorkQueueFilter(
+        [OfficeRoleTaskSelector(office, Role.EXECUTOR, colleague) for office in offices for colleague in colleagues], []
     )

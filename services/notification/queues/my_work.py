@@ -6,24 +6,24 @@ from typing import Literal
 from pydantic import AwareDatetime
 
 from services.notification.deputies.projections import fetch_absent_colleagues
-from services.notification.queues.access import build_deputy_scope, build_queue_scope
+from services.notification.queues.access import build_deputy_task_filter, build_work_queue_filter
 from services.notification.queues.projections import FIRST_PAGE_KEY, NO_DEADLINE, count_tasks, fetch_open_tasks
-from services.notification.queues.schemas import Counted, MyWork, build_task_responses, cursor_after_row
+from services.notification.queues.schemas import Counted, MyWork, build_next_page_cursor, build_task_responses
 from shared.calendar.today import end_of_day
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import decode_cursor
 from shared.texts.languages import Language
 
-WorkFilter = Literal["all", "overdue", "today", "colleagues"]
+TaskListFilter = Literal["all", "overdue", "today", "colleagues"]
 END_OF_TIME = datetime.max.replace(tzinfo=NO_DEADLINE.tzinfo)
 
 
-async def load_my_work(
+async def load_open_tasks_page(
     work: UnitOfWork,
     caller: Caller,
     language: Language,
-    part: WorkFilter = "all",
+    part: TaskListFilter = "all",
     cursor: str | None = None,
     limit: int = 50,
 ) -> MyWork:
@@ -33,8 +33,8 @@ async def load_my_work(
     """
     now, day_ends = work.now, end_of_day(work.now)
     colleagues = await fetch_absent_colleagues(work.store, caller.account, now)
-    scope = build_queue_scope(caller.account, caller.grants, colleagues, include_sittings=False)
-    deputy_scope = build_deputy_scope(caller.grants, colleagues)
+    scope = build_work_queue_filter(caller.account, caller.grants, colleagues, include_sittings=False)
+    deputy_scope = build_deputy_task_filter(caller.grants, colleagues)
     requested_scope = deputy_scope if part == "colleagues" else scope
     after = decode_cursor(cursor, tuple[AwareDatetime, str, str, str]) if cursor else None
     first = (now, "", "", "") if part == "today" else FIRST_PAGE_KEY
@@ -48,6 +48,6 @@ async def load_my_work(
         rows = await fetch_open_tasks(connection, requested_scope, after or first, until, limit + 1)
     return MyWork(
         items=await build_task_responses(work, rows[:limit], language),
-        next=cursor_after_row(rows[limit - 1]) if len(rows) > limit else None,
+        next=build_next_page_cursor(rows[limit - 1]) if len(rows) > limit else None,
         counts=Counted(all=counts.total, overdue=counts.overdue, today=counts.today, colleagues=colleagues_count),
     )

@@ -5,7 +5,7 @@ import asyncio
 from services.notification.deadline.reminders import find_due_reminders
 from services.notification.queues.projections import fetch_due_reminders
 from shared.case.loading import load_case
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import Conflict
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.telemetry.log import log_failure
@@ -14,30 +14,30 @@ from shared.telemetry.spans import start_span
 POLL_SECONDS = 5.0
 
 
-async def run_reminder_loop(node: Node) -> None:
+async def run_reminder_loop(node: ServiceNode) -> None:
     """Send due reminders forever."""
     while True:
         await send_due_reminders(node)
         await asyncio.sleep(POLL_SECONDS)
 
 
-async def send_due_reminders(node: Node) -> int:
+async def send_due_reminders(node: ServiceNode) -> int:
     """Record all reminders that are due by legal time, and return how many were recorded."""
     now, last, written = await node.clock.now(), "", 0
     while applications := await fetch_due_reminders(node.store, now, last):
         for application in applications:
             with start_span("remind"):
-                written += await _remind_case(node, application)
+                written += await _record_due_reminders_for_case(node, application)
         last = applications[-1]
     return written
 
 
-async def _remind_case(node: Node, application: str) -> int:
+async def _record_due_reminders_for_case(node: ServiceNode, application: str) -> int:
     """Record the due reminders of one case and return their number. Log and skip a case that fails.
 
     The decision is based on the case's events, so repeating it records nothing new.
     """
-    work = await node.begin_work()
+    work = await node.begin_unit_of_work()
     try:
         case = await load_case(work, application)
         for event in list(find_due_reminders(case, work.now)):

@@ -9,9 +9,9 @@ from zoneinfo import ZoneInfo
 from pydantic import AwareDatetime, BaseModel, Field
 from pydantic_core import from_json
 
-from services.notification.cabinet.renderer import Renderer
+from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.cabinet.schemas import Service
-from services.notification.queues.projections import UNASSIGNED
+from services.notification.queues.projections import UNASSIGNED_ACCOUNT_ID
 from shared.case.officials import Official, load_officials
 from shared.case.outcome_deadlines import ByOutcome
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -71,8 +71,8 @@ class MyWork(Page[Work]):
 
 
 async def build_task_responses(work: UnitOfWork, rows: Sequence[EventRow], language: Language) -> list[Work]:
-    renderer = Renderer(language, ZoneInfo("UTC"))
-    holders = await load_officials(work, {row["holder"] for row in rows} - {UNASSIGNED})
+    renderer = LocalisedValueRenderer(language, ZoneInfo("UTC"))
+    holders = await load_officials(work, {row["holder"] for row in rows} - {UNASSIGNED_ACCOUNT_ID})
     return [
         Work.model_validate(
             {
@@ -87,7 +87,7 @@ async def build_task_responses(work: UnitOfWork, rows: Sequence[EventRow], langu
     ]
 
 
-def cursor_after_row(row: EventRow) -> str:
+def build_next_page_cursor(row: EventRow) -> str:
     """Return the cursor of the page that starts after this row."""
     return encode_cursor(row["first"], row["subject"], row["step"], row["part"])
 

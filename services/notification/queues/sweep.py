@@ -6,12 +6,17 @@ from datetime import UTC, datetime, timedelta
 
 from services.notification.deadline.domain import find_new_escalations
 from services.notification.deadline.rules import load_escalation_rules
-from services.notification.queues.projections import FIRST_PAGE_KEY, QUEUE, count_overdue, fetch_unescalated_overdue
+from services.notification.queues.projections import (
+    FIRST_PAGE_KEY,
+    WORK_QUEUE_PROJECTION,
+    count_overdue_steps,
+    fetch_missed_deadlines_to_escalate,
+)
 from shared.case.loading import load_case
 from shared.contracts.topics import READERS
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.node import Node
-from shared.kernel.store.event_store import OWN_PUBLIC_EVENTS_FILTER, START_POSITION, Conflict, GlobalPosition
+from shared.kernel.node import ServiceNode
+from shared.kernel.store.event_store import OWN_INTEGRATION_EVENTS_FILTER, START_POSITION, Conflict, GlobalPosition
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, find_checkpoint
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import OVERDUE_STEPS
@@ -21,47 +26,49 @@ POLL_SECONDS = 1.0
 COUNT_CURRENT_WATERMARKS_SQL = "select count(*) from watermarks where source = any($1::text[]) and at > $2"
 
 
-async def run_escalation_loop(node: Node) -> None:
+async def run_escalation_loop(node: ServiceNode) -> None:
     """Escalate overdue actions forever.
 
     After escalating, wait until the queue read model includes the new events, so that no case is examined twice.
     """
     written_position: GlobalPosition | None = None
     while True:
-        if written_position is None or await _queue_has_reached(node, written_position):
+        if written_position is None or await _has_queue_projection_reached_position(node, written_position):
             written_position = (
-                await node.store.get_head_position(OWN_PUBLIC_EVENTS_FILTER) if await escalate_overdue(node) else None
+                await node.store.get_head_position(OWN_INTEGRATION_EVENTS_FILTER)
+                if await escalate_overdue_actions(node)
+                else None
             )
         await asyncio.sleep(POLL_SECONDS)
 
 
-async def _queue_has_reached(node: Node, written_position: GlobalPosition) -> bool:
-    return (await find_checkpoint(node.store, QUEUE.name) or START_POSITION) >= written_position
+async def _has_queue_projection_reached_position(node: ServiceNode, written_position: GlobalPosition) -> bool:
+    return (await find_checkpoint(node.store, WORK_QUEUE_PROJECTION.name) or START_POSITION) >= written_position
 
 
-async def escalate_overdue(node: Node) -> int:
+async def escalate_overdue_actions(node: ServiceNode) -> int:
     """Escalate all overdue actions and return the number of events written.
 
     Do nothing while another service's events are delayed, because they may show that an action was on time.
     """
-    if not await are_sources_caught_up(node, load_escalation_rules().grace):
+    if not await have_other_services_events_arrived(node, load_escalation_rules().grace_period):
         return 0
-    before, written, last = await node.clock.now() - load_escalation_rules().grace, 0, FIRST_PAGE_KEY[:2]
-    while page := await fetch_unescalated_overdue(node.store, before, last):
+    before, written, last = await node.clock.now() - load_escalation_rules().grace_period, 0, FIRST_PAGE_KEY[:2]
+    while page := await fetch_missed_deadlines_to_escalate(node.store, before, last):
         with start_span("escalate"):
             written += await escalate_cases(node, sorted({application for _, application in page}))
         last = page[-1]
     return written
 
 
-async def are_sources_caught_up(node: Node, grace: timedelta) -> bool:
+async def have_other_services_events_arrived(node: ServiceNode, grace: timedelta) -> bool:
     """Return True if all events that other services recorded until `grace` ago (system time) have arrived."""
     sources = [source for source, readers in READERS.items() if node.service.name in readers]
     current_count = await node.store.pool.fetchval(COUNT_CURRENT_WATERMARKS_SQL, sources, datetime.now(UTC) - grace)
     return bool(current_count == len(sources))
 
 
-async def escalate_cases(node: Node, applications: Sequence[str]) -> int:
+async def escalate_cases(node: ServiceNode, applications: Sequence[str]) -> int:
     """Escalate these cases in one commit and return the number of events written. Repeating it writes nothing new.
 
     If the commit fails, retry each case separately. A case with a version conflict is left for the next round, and
@@ -79,8 +86,8 @@ async def escalate_cases(node: Node, applications: Sequence[str]) -> int:
         return 0
 
 
-async def _escalate_in_one_commit(node: Node, applications: Sequence[str]) -> int:
-    work = await node.begin_work()
+async def _escalate_in_one_commit(node: ServiceNode, applications: Sequence[str]) -> int:
+    work = await node.begin_unit_of_work()
     await work.prefetch(applications)
     for application in applications:
         await _escalate_case(work, application)
@@ -102,8 +109,8 @@ async def _escalate_case(work: UnitOfWork, application: str) -> None:
         work.record(application, event)
 
 
-async def measure_overdue(node: Node) -> None:
+async def update_overdue_steps_metric(node: ServiceNode) -> None:
     """Update the metric of overdue open steps, split into escalated and not yet escalated."""
-    escalated, unescalated = await count_overdue(node.store, await node.clock.now())
+    escalated, unescalated = await count_overdue_steps(node.store, await node.clock.now())
     OVERDUE_STEPS.labels(node.service.name, "true").set(escalated)
     OVERDUE_STEPS.labels(node.service.name, "false").set(unescalated)

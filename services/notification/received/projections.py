@@ -2,7 +2,7 @@
 
 from uuid import UUID
 
-from shared.case.payment_status import get_latest_share_changes
+from shared.case.payment_status import get_latest_changes_by_list_recipient
 from shared.case.projections import ProjectionContext, load_projection_context
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.money import ShareChanged
@@ -11,7 +11,7 @@ from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.subscriptions.subscription import DependencyMissing
 
-TABLE_SQL = """
+CREATE_TABLE_SQL = """
 create table {table}(
   subject text not null, person uuid not null, application uuid not null, day date not null,
   gives json, -- by a list; of an application its case tells
@@ -20,7 +20,7 @@ create table {table}(
 );
 create index on {table}(person, day desc);
 """
-SELECT_BY_PERSON_SQL = (
+SELECT_BENEFITS_BY_PERSON_SQL = (
     "select application, day, gives, share from views.received where person = $1 order by day desc limit 100"
 )
 
@@ -29,20 +29,20 @@ def is_relevant_event(row: EventRow) -> bool:
     return row.type in (PeopleGranted.name(), ShareChanged.name(), ApplicationDetermined.name())
 
 
-def project_benefits(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+def build_benefit_read_model_rows(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     if not any(row.type == ApplicationDetermined.name() for row in rows):
-        return _project_list_part(subject, rows, context)
+        return _build_rows_for_recipient_batch(subject, rows, context)
     case = context.get_case("notification", subject, rows)
     determination = case.get_latest_event(ApplicationDetermined)
     if case.procedure.people or not (
         determination and determination.gives and determination.gives.payments and context.keys.has_key(case.person)
     ):
         return []
-    day = case.calendar.local_date(determination.happened_at)
+    day = case.calendar.to_local_date(determination.happened_at)
     return [{"subject": subject, "person": case.person, "application": subject, "day": day}]
 
 
-def _project_list_part(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+def _build_rows_for_recipient_batch(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     """Build the rows for one part of a beneficiary list, leaving out erased people.
 
     Raise Waiting until the list itself has arrived, because only it shows whose keys to look up.
@@ -51,7 +51,7 @@ def _project_list_part(subject: str, rows: list[EventRow], context: ProjectionCo
         raise DependencyMissing(subject)
     granted_parts = [PeopleGranted.model_validate_json(row.data) for row in rows if row.type == PeopleGranted.name()]
     share_by_person = {
-        person: share.model_dump(mode="json") for person, share in get_latest_share_changes(rows).items()
+        person: share.model_dump(mode="json") for person, share in get_latest_changes_by_list_recipient(rows).items()
     }
     return [
         {
@@ -68,16 +68,16 @@ def _project_list_part(subject: str, rows: list[EventRow], context: ProjectionCo
     ]
 
 
-RECEIVED = Projection(
+RECEIVED_BENEFITS_PROJECTION = Projection(
     "received",
-    TABLE_SQL,
+    CREATE_TABLE_SQL,
     is_relevant_event,
     load_projection_context,
-    project_benefits,
+    build_benefit_read_model_rows,
     person_column="person",
     fold_version=2,
 )
 
 
-async def fetch_benefits(store: EventStore, person: UUID) -> list[EventRow]:
-    return await store.pool.fetch(SELECT_BY_PERSON_SQL, person)
+async def fetch_benefits_of_person(store: EventStore, person: UUID) -> list[EventRow]:
+    return await store.pool.fetch(SELECT_BENEFITS_BY_PERSON_SQL, person)

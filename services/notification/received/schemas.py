@@ -12,8 +12,8 @@ from shared.case.payment_status import (
     ZERO_TENGE,
     calculate_debt,
     calculate_payment_status,
+    get_benefit_stop_reason_titles,
     get_paid_months,
-    get_stop_ground_titles,
 )
 from shared.contracts.commission import ApplicationDetermined, Giving, PaymentMade, PaymentSentBack
 from shared.contracts.money import ShareChanged, Standing
@@ -56,7 +56,7 @@ class Received(BaseModel):
     owed: str
 
 
-def build_list_benefit(case: Case, row: EventRow, language: Language) -> Received:
+def build_benefit_from_recipient_list(case: Case, row: EventRow, language: Language) -> Received:
     gives, paid = Giving.model_validate_json(row["gives"]), case.get_latest_event(ListPaid)
     status, paid_at = Standing(due=() if paid else (gives.first,), owed=ZERO_TENGE), paid.happened_at if paid else None
     is_returned = False
@@ -64,7 +64,7 @@ def build_list_benefit(case: Case, row: EventRow, language: Language) -> Receive
         share = ShareChanged.model_validate_json(row["share"])
         status, paid_at, is_returned = share.standing, share.paid_at, share.sent_back
     extra_fields = {"application": None, "day": row["day"], "sent_back": is_returned and bool(status.due)}
-    return _build_received(
+    return _build_received_benefit_response(
         case,
         gives,
         status,
@@ -75,7 +75,7 @@ def build_list_benefit(case: Case, row: EventRow, language: Language) -> Receive
     )
 
 
-def build_application_benefit(case: Case, gives: Giving, language: Language) -> Received:
+def build_benefit_from_own_application(case: Case, gives: Giving, language: Language) -> Received:
     status, paid, returned_payment = (
         calculate_payment_status(case, gives),
         case.get_latest_event(PaymentMade),
@@ -84,12 +84,12 @@ def build_application_benefit(case: Case, gives: Giving, language: Language) -> 
     is_due_again = returned_payment is not None and returned_payment.month in status.due
     paid_at = paid.happened_at if paid and not is_due_again else None
     extra_fields = {"application": case.application, "day": None, "sent_back": is_due_again}
-    return _build_received(
+    return _build_received_benefit_response(
         case, gives, status, paid_at, language, **extra_fields, **calculate_debt(gives, status, get_paid_months(case))
     )
 
 
-def _build_received(
+def _build_received_benefit_response(
     case: Case, gives: Giving, status: Standing, paid_at: datetime | None, language: Language, **extra_fields: Any
 ) -> Received:
     texts, determined = describe_benefit(case.procedure, gives), case.get_latest_event(ApplicationDetermined)
@@ -106,7 +106,7 @@ def _build_received(
         goods=determined.in_kind.text if determined and determined.in_kind else None,
         paid_at=paid_at and paid_at.astimezone(case.calendar.zone),
         next=min(status.due, default=None),
-        stopped=status.ground and get_stop_ground_titles(case, language)[status.ground],
+        stopped=status.ground and get_benefit_stop_reason_titles(case, language)[status.ground],
         since=status.since,
         **extra_fields,
     )

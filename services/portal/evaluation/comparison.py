@@ -7,15 +7,15 @@ from typing import Any, NamedTuple
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError
-from services.portal.evaluation.evaluations import SCORING_API, fetch_sheet_titles, paginate
-from services.portal.visit import Visit
+from services.portal.evaluation.evaluations import SCORING_API_PATH, fetch_evaluation_sheet_titles, paginate
+from services.portal.visit import PortalVisit
 
-MAX_YEARS = 5
+MAX_YEARS_COMPARED = 5
 """How many of the latest years are compared."""
 ROWS_PER_PAGE = 16
 
 
-class ComparisonRow(NamedTuple):
+class ScoreComparisonRow(NamedTuple):
     """One row of the comparison, with (points, maximum) by year.
 
     `body` is the state body that the row links to. `place` is its rank in the latest year.
@@ -27,22 +27,22 @@ class ComparisonRow(NamedTuple):
     place: int | None = None
 
 
-async def comparison_page(visit: Visit) -> Response:
-    query, parts = visit.request.query_params, await fetch_sheet_titles(visit)
+async def evaluation_comparison_page(visit: PortalVisit) -> Response:
+    query, parts = visit.request.query_params, await fetch_evaluation_sheet_titles(visit)
     part = query["part"] if query.get("part") in parts else next(iter(parts))
     body = query.get("body")
     bodies, results = await asyncio.gather(
-        visit.api.get(f"{SCORING_API}/bodies"),
-        visit.api.get(f"{SCORING_API}/{'comparison' if body else 'ranking'}", part=part, body=body),
+        visit.api.get(f"{SCORING_API_PATH}/bodies"),
+        visit.api.get(f"{SCORING_API_PATH}/{'comparison' if body else 'ranking'}", part=part, body=body),
     )
     names = {item["id"]: item["name"][visit.language] for item in bodies}
     if body and body not in names:
         raise ApiError(404, {})
     if body:
-        lines = build_criterion_rows(results, visit.language, parts[part]["criteria"], visit.word("in-all"))
+        lines = build_criterion_rows(results, visit.language, parts[part]["criteria"], visit.translate("in-all"))
     else:
-        lines = build_body_rows(results, visit.language)
-    years = sorted({year for line in lines for year in line.points}, reverse=True)[:MAX_YEARS]
+        lines = build_state_body_score_rows(results, visit.language)
+    years = sorted({year for line in lines for year in line.points}, reverse=True)[:MAX_YEARS_COMPARED]
     lines, next_offset = paginate(visit, lines, ROWS_PER_PAGE)
     return visit.render_page(
         "evaluation/comparison.html",
@@ -56,19 +56,19 @@ async def comparison_page(visit: Visit) -> Response:
     )
 
 
-def build_body_rows(ranked: list[dict[str, Any]], language: str) -> list[ComparisonRow]:
+def build_state_body_score_rows(ranked: list[dict[str, Any]], language: str) -> list[ScoreComparisonRow]:
     """Build one row per body, in the API's ranking order: the highest score in the latest year comes first."""
-    lines: dict[str, ComparisonRow] = {}
+    lines: dict[str, ScoreComparisonRow] = {}
     for item in ranked:
         place = item["place"] if item["period"] == ranked[0]["period"] else None
-        line = lines.setdefault(item["body"], ComparisonRow(item["name"][language], {}, item["body"], place))
+        line = lines.setdefault(item["body"], ScoreComparisonRow(item["name"][language], {}, item["body"], place))
         line.points[item["period"]] = item["total"], item["max"]
     return list(lines.values())
 
 
 def build_criterion_rows(
     periods: Iterable[dict[str, Any]], language: str, short: Mapping[str, str], total: str
-) -> list[ComparisonRow]:
+) -> list[ScoreComparisonRow]:
     """Build the total row and one row per criterion. If editions number criteria differently, each gets its own row."""
     lines: dict[str, dict[int, tuple[int, int]]] = {}
     for period in periods:
@@ -77,4 +77,4 @@ def build_criterion_rows(
             official = row["criterion"][language]
             title = f"{row['number']}. {short.get(official, official)}"
             lines.setdefault(title, {})[period["period"]] = row["points"], row["max"]
-    return [ComparisonRow(*line) for line in lines.items()]
+    return [ScoreComparisonRow(*line) for line in lines.items()]

@@ -6,50 +6,52 @@ from typing import Any, TypeVar
 
 from starlette.responses import Response
 
-from services.portal.api_client import ApiError, none_if_hidden
-from services.portal.visit import Visit
+from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
+from services.portal.visit import PortalVisit
 from shared.texts.texts import load_display_names
 
-SCORING_API = "/api/scoring/v1"
-SHEET_FORMATS = ("pdf", "xlsx")
-T = TypeVar("T")
-BODIES_PER_PAGE = 12
+SCORING_API_PATH = "/api/scoring/v1"
+EVALUATION_SHEET_FILE_FORMATS = ("pdf", "xlsx")
+ItemT = TypeVar("ItemT")
+STATE_BODIES_PER_PAGE = 12
 
-MAX_INCOMPLETE_SHOWN = 4
+MAX_INCOMPLETE_ORGANISATIONS_SHOWN = 4
 """How many organisations with missing data are named on the evaluation's page."""
 
 
-async def fetch_sheet_titles(visit: Visit) -> dict[str, Any]:
+async def fetch_evaluation_sheet_titles(visit: PortalVisit) -> dict[str, Any]:
     """Fetch the official and short titles of the sheet's parts and rows."""
-    return {part["const"]: part for part in await visit.api.get(f"{SCORING_API}/parts")}
+    return {part["const"]: part for part in await visit.api.get(f"{SCORING_API_PATH}/parts")}
 
 
-def paginate(visit: Visit, items: list[T], size: int) -> tuple[list[T], str | None]:
+def paginate(visit: PortalVisit, items: list[ItemT], size: int) -> tuple[list[ItemT], str | None]:
     """Return the requested page of items and the offset of the next page, if there is one."""
     offsets = {str(offset): offset for offset in range(0, len(items), size)}
     first = offsets.get(visit.request.query_params.get("from", ""), 0)
     return items[first : first + size], str(first + size) if first + size < len(items) else None
 
 
-async def fetch_required_facts(visit: Visit, path: str) -> dict[str, Any]:
+async def fetch_required_facts(visit: PortalVisit, path: str) -> dict[str, Any]:
     """Fetch the facts that every organisation in this evaluation must report, each with its source."""
     return {required_fact["fact"]: required_fact for required_fact in await visit.api.get(f"{path}/facts")}
 
 
-async def evaluations_page(visit: Visit) -> Response:
+async def evaluations_page(visit: PortalVisit) -> Response:
     """List one year's evaluations by state body, each with what it is waiting for. The default is the latest year."""
-    bodies = await visit.api.get(f"{SCORING_API}/bodies", fresh=bool(visit.flash_message))
+    bodies = await visit.api.get(f"{SCORING_API_PATH}/bodies", fresh=bool(visit.flash_message))
     all_evaluations, commands, parts = await asyncio.gather(
-        visit.api.get_all_pages(f"{SCORING_API}/evaluations"),
-        visit.api.get(f"{SCORING_API}/evaluations/commands"),
-        fetch_sheet_titles(visit),
+        visit.api.get_all_pages(f"{SCORING_API_PATH}/evaluations"),
+        visit.api.get(f"{SCORING_API_PATH}/evaluations/commands"),
+        fetch_evaluation_sheet_titles(visit),
     )
     query, years = visit.request.query_params, list(dict.fromkeys(str(item["period"]) for item in all_evaluations))
     year = query["year"] if query.get("year") in years else next(iter(years), None)
     all_evaluations = [item for item in all_evaluations if str(item["period"]) == year]
     counts = Counter(item["awaits"] for item in all_evaluations)
     awaits = query["awaits"] if query.get("awaits", "") in counts else ""
-    rows, next_offset = paginate(visit, group_by_body(bodies, all_evaluations, awaits, visit.language), BODIES_PER_PAGE)
+    rows, next_offset = paginate(
+        visit, group_evaluations_by_state_body(bodies, all_evaluations, awaits, visit.language), STATE_BODIES_PER_PAGE
+    )
     tabs = [
         (code, name.render(visit.language, {}), counts[code]) for code, name in load_display_names("awaited").items()
     ]
@@ -58,7 +60,7 @@ async def evaluations_page(visit: Visit) -> Response:
         year=year,
         years=years,
         awaits=awaits,
-        tabs=[("", visit.word("all"), len(all_evaluations)), *tabs],
+        tabs=[("", visit.translate("all"), len(all_evaluations)), *tabs],
         commands=[c for c in commands if not c["item"]],
         renamings={c["item"]: c for c in commands if c["item"]},
         titles=parts,
@@ -67,7 +69,7 @@ async def evaluations_page(visit: Visit) -> Response:
     )
 
 
-def group_by_body(
+def group_evaluations_by_state_body(
     bodies: list[dict[str, Any]], year_evaluations: list[dict[str, Any]], awaits: str, language: str
 ) -> list[tuple[dict[str, Any], dict[str, Any]]]:
     """Return the bodies sorted by name, each with its evaluations by part.
@@ -82,17 +84,20 @@ def group_by_body(
     return [(body, by_body_id.get(body["id"], {})) for body in ordered if body["id"] in by_body_id or not awaits]
 
 
-async def evaluation_page(visit: Visit) -> Response:
+async def evaluation_page(visit: PortalVisit) -> Response:
     """Show one evaluation. Parts that a reporter may not read are left out."""
-    path = f"{SCORING_API}/evaluations/{visit.request.path_params['evaluation']}"
+    path = f"{SCORING_API_PATH}/evaluations/{visit.request.path_params['evaluation']}"
     incomplete = await visit.api.get(
-        f"{path}/organisations", standing="missing", limit=MAX_INCOMPLETE_SHOWN, fresh=bool(visit.flash_message)
+        f"{path}/organisations",
+        standing="missing",
+        limit=MAX_INCOMPLETE_ORGANISATIONS_SHOWN,
+        fresh=bool(visit.flash_message),
     )
     details, commands, figures, parts, required = await asyncio.gather(
         visit.api.get(path),
         visit.api.get(f"{path}/commands"),
-        none_if_hidden(visit.api.get(f"{path}/sheet")),
-        fetch_sheet_titles(visit),
+        none_if_forbidden_or_not_found(visit.api.get(f"{path}/sheet")),
+        fetch_evaluation_sheet_titles(visit),
         fetch_required_facts(visit, path),
     )
     return visit.render_page(
@@ -107,13 +112,13 @@ async def evaluation_page(visit: Visit) -> Response:
     )
 
 
-async def download_sheet(visit: Visit) -> Response:
+async def download_evaluation_sheet(visit: PortalVisit) -> Response:
     """Return the sheet as PDF or XLSX: the current one, an approved version, or all parts of the body's year."""
     params, number = visit.request.path_params, visit.request.query_params.get("number", "")
-    if params["kind"] not in SHEET_FORMATS:
+    if params["kind"] not in EVALUATION_SHEET_FILE_FORMATS:
         raise ApiError(404, {})
     query = f"?lang={visit.language}" + (f"&number={number}" if number.isdecimal() else "")
     file_name = "whole-sheet" if "whole" in visit.request.query_params else "sheet"
     return await visit.proxy_file(
-        f"{SCORING_API}/evaluations/{params['evaluation']}/{file_name}.{params['kind']}{query}"
+        f"{SCORING_API_PATH}/evaluations/{params['evaluation']}/{file_name}.{params['kind']}{query}"
     )

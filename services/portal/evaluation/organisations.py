@@ -6,28 +6,31 @@ from urllib.parse import quote
 
 from starlette.responses import Response
 
-from services.portal.evaluation.evaluations import SCORING_API, fetch_required_facts, fetch_sheet_titles
-from services.portal.visit import Visit
+from services.portal.evaluation.evaluations import SCORING_API_PATH, fetch_evaluation_sheet_titles, fetch_required_facts
+from services.portal.visit import PortalVisit
 
-PAGE_SIZE_BY_STANDING = {None: 30, "against": 30, "missing": 8}
+PAGE_SIZE_BY_ORGANISATION_FILTER = {None: 30, "against": 30, "missing": 8}
 """Rows per page for each filter. Organisations with missing data get fewer, because every missing fact is listed."""
 
 
-async def organisations_page(visit: Visit) -> Response:
+async def organisations_page(visit: PortalVisit) -> Response:
     """List all organisations, those with missing facts, or those that lose points, optionally for one row of the
     sheet.
     """
     query = visit.request.query_params
-    standing = query.get("standing") if query.get("standing") in PAGE_SIZE_BY_STANDING else None
-    path = f"{SCORING_API}/evaluations/{visit.request.path_params['evaluation']}"
+    standing = query.get("standing") if query.get("standing") in PAGE_SIZE_BY_ORGANISATION_FILTER else None
+    path = f"{SCORING_API_PATH}/evaluations/{visit.request.path_params['evaluation']}"
     filters: dict[str, Any] = {"standing": standing, "row": query.get("row"), "named": query.get("named", "")}
     details, page, required, parts = await asyncio.gather(
         visit.api.get(path),
         visit.api.get(
-            f"{path}/organisations", **filters, limit=PAGE_SIZE_BY_STANDING[standing], cursor=query.get("from")
+            f"{path}/organisations",
+            **filters,
+            limit=PAGE_SIZE_BY_ORGANISATION_FILTER[standing],
+            cursor=query.get("from"),
         ),
         fetch_required_facts(visit, path),
-        fetch_sheet_titles(visit),
+        fetch_evaluation_sheet_titles(visit),
     )
     return visit.render_page(
         "evaluation/organisations.html",
@@ -39,9 +42,9 @@ async def organisations_page(visit: Visit) -> Response:
     )
 
 
-async def organisation_page(visit: Visit) -> Response:
+async def organisation_page(visit: PortalVisit) -> Response:
     params = visit.request.path_params
-    path = f"{SCORING_API}/evaluations/{params['evaluation']}"
+    path = f"{SCORING_API_PATH}/evaluations/{params['evaluation']}"
     organisation_path = f"{path}/organisations/{quote(params['bin'])}"
     details, organisation_data, commands, required = await asyncio.gather(
         visit.api.get(path),

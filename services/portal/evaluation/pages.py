@@ -1,16 +1,16 @@
 """The routes of the evaluation pages, used by evaluators, evaluated bodies and reporters."""
 
-from services.portal.evaluation.comparison import comparison_page
-from services.portal.evaluation.evaluations import download_sheet, evaluation_page, evaluations_page
+from services.portal.evaluation.comparison import evaluation_comparison_page
+from services.portal.evaluation.evaluations import download_evaluation_sheet, evaluation_page, evaluations_page
 from services.portal.evaluation.organisations import organisation_page, organisations_page
 from services.portal.visit import PageRoute
 
 EVALUATION_PATH = "/evaluations/{evaluation:uuid}"
 ROUTES: tuple[PageRoute, ...] = (
     ("/evaluations", evaluations_page, ()),
-    ("/evaluations/comparison", comparison_page, ()),
+    ("/evaluations/comparison", evaluation_comparison_page, ()),
     (EVALUATION_PATH, evaluation_page, ()),
-    (f"{EVALUATION_PATH}/sheet.{{kind}}", download_sheet, ()),
+    (f"{EVALUATION_PATH}/sheet.{{kind}}", download_evaluation_sheet, ()),
     (f"{EVALUATION_PATH}/organisations", organisations_page, ()),
     (f"{EVALUATION_PATH}/organisations/{{bin}}", organisation_page, ()),
 )

@@ -4,14 +4,14 @@ import asyncio
 
 from starlette.responses import Response
 
-from services.portal.visit import PageRoute, Visit
+from services.portal.visit import PageRoute, PortalVisit
 
 PAYMENTS_PATH = "/api/commission/v1/payments"
 ENTITLEMENTS_PATH = "/api/commission/v1/entitlements"
 ROWS_PER_PAGE = 25
 
 
-async def payments_page(visit: Visit) -> Response:
+async def payments_page(visit: PortalVisit) -> Response:
     query, path = visit.request.query_params, f"{PAYMENTS_PATH}/{visit.request.path_params['provider']}"
     part, after = query.get("part", ""), query.get("after")
     details, rows, commands = await asyncio.gather(
@@ -24,12 +24,12 @@ async def payments_page(visit: Visit) -> Response:
     )
 
 
-async def download_pay_list(visit: Visit) -> Response:
+async def download_payment_list(visit: PortalVisit) -> Response:
     params = visit.request.path_params
     return await visit.proxy_file(f"{PAYMENTS_PATH}/{params['provider']}/pay-lists/{params['number']}")
 
 
-async def entitlement_page(visit: Visit) -> Response:
+async def benefit_entitlement_page(visit: PortalVisit) -> Response:
     path = f"{ENTITLEMENTS_PATH}/{visit.request.path_params['entitlement']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
     return visit.render_page("money/entitlement.html", found=details, commands=commands)
@@ -37,6 +37,6 @@ async def entitlement_page(visit: Visit) -> Response:
 
 ROUTES: tuple[PageRoute, ...] = (
     ("/payments/{provider}", payments_page, ()),
-    ("/payments/{provider}/pay-lists/{number:int}.xlsx", download_pay_list, ()),
-    ("/entitlements/{entitlement:uuid}", entitlement_page, ()),
+    ("/payments/{provider}/pay-lists/{number:int}.xlsx", download_payment_list, ()),
+    ("/entitlements/{entitlement:uuid}", benefit_entitlement_page, ()),
 )

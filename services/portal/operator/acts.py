@@ -6,46 +6,46 @@ from typing import Any
 from starlette.datastructures import UploadFile
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API, ApiError
-from services.portal.visit import Visit
+from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.visit import PortalVisit
 
-ACTS_PATH = f"{INTAKE_API}/acts"
+ACTS_PATH = f"{INTAKE_API_PATH}/acts"
 
 
-async def acts_page(visit: Visit) -> Response:
+async def legal_acts_page(visit: PortalVisit) -> Response:
     """List the acts, and handle the form that publishes an archive. The `check` button only validates it."""
     if visit.request.method != "POST":
-        return await _render_acts(visit)
+        return await _render_legal_acts_page(visit)
     async with visit.request.form() as form:
         upload, key, only_check = form.get("file"), str(form.get("key", "")), "check" in form
         file = {"file": (upload.filename, await upload.read())} if isinstance(upload, UploadFile) else None
     try:
         if only_check:
-            checked = await visit.api.send("POST", f"{ACTS_PATH}/checks", files=file)
-            return await _render_acts(visit, checked=checked.json())
+            checked = await visit.api.send_request("POST", f"{ACTS_PATH}/checks", files=file)
+            return await _render_legal_acts_page(visit, checked=checked.json())
         result = await visit.api.send_command("POST", ACTS_PATH, key, files=file)
     except ApiError as problem:
         if problem.status == 401:
             raise
-        return await _render_acts(visit, problem.status, problem=visit.describe_error(problem))
-    return visit.redirect_with_message(visit.word("publish-act"), f"/acts/{result['act']}")
+        return await _render_legal_acts_page(visit, problem.status, problem=visit.describe_error(problem))
+    return visit.redirect_with_message(visit.translate("publish-act"), f"/acts/{result['act']}")
 
 
-async def _render_acts(visit: Visit, status: int = 200, **values: Any) -> Response:
+async def _render_legal_acts_page(visit: PortalVisit, status: int = 200, **values: Any) -> Response:
     return visit.render_page("operator/acts.html", status, acts=await visit.api.get(ACTS_PATH), **values)
 
 
-async def act_page(visit: Visit) -> Response:
+async def legal_act_page(visit: PortalVisit) -> Response:
     code = visit.request.path_params["act"]
     act_data = next((candidate for candidate in await visit.api.get(ACTS_PATH) if candidate["code"] == code), None)
     if act_data is None:
         raise ApiError(404, {})
-    paths = [f"{INTAKE_API}/procedures/{procedure['code']}/commands" for procedure in act_data["procedures"]]
+    paths = [f"{INTAKE_API_PATH}/procedures/{procedure['code']}/commands" for procedure in act_data["procedures"]]
     commands = await asyncio.gather(*map(visit.api.get, paths))
     return visit.render_page(
         "operator/act.html", act=act_data, procedures=list(zip(act_data["procedures"], commands, strict=True))
     )
 
 
-async def download_act_archive(visit: Visit) -> Response:
+async def download_act_archive(visit: PortalVisit) -> Response:
     return await visit.proxy_file(f"{ACTS_PATH}/{visit.request.path_params['act']}/archive")

@@ -8,19 +8,19 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.api_client import ALL_SERVICES, INTAKE_API, none_if_hidden
-from services.portal.visit import Visit
+from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, none_if_forbidden_or_not_found
+from services.portal.visit import PortalVisit
 
-BATCH_SIZE = 100
+ACCESS_LOG_BATCH_SIZE = 100
 """The number of subjects per API request, and of rows per page."""
 
 
-async def audit_page(visit: Visit) -> Response:
+async def audit_page(visit: PortalVisit) -> Response:
     """Show the auditor's start page, with a search for a case or a person."""
     return visit.render_page("operator/audit.html")
 
 
-async def case_history_page(visit: Visit) -> Response:
+async def case_history_page(visit: PortalVisit) -> Response:
     """Show every event of a case with its actor, legal paragraph, deadline, and whether it is still in effect."""
     application = visit.request.path_params["application"]
     api = "/api/notification/v1"
@@ -31,25 +31,26 @@ async def case_history_page(visit: Visit) -> Response:
     history_rows = [{**event, "step": entries.get(event["id"])} for event in events]
     sitting_ids = dict.fromkeys(event["data"]["sitting"] for event in events if event["type"] == "ApplicationDecided")
     sittings = [
-        await none_if_hidden(visit.api.get(f"/api/commission/v1/sittings/{sitting}")) for sitting in sitting_ids
+        await none_if_forbidden_or_not_found(visit.api.get(f"/api/commission/v1/sittings/{sitting}"))
+        for sitting in sitting_ids
     ]
     return visit.render_page(
         "operator/history.html", state=state, done=history_rows, sittings=[*filter(None, sittings)]
     )
 
 
-async def case_access_log_page(visit: Visit) -> Response:
+async def case_access_log_page(visit: PortalVisit) -> Response:
     """Show who opened this application or the applicant's account."""
     application = visit.request.path_params["application"]
-    details = await visit.api.get(f"{INTAKE_API}/applications/{application}")
+    details = await visit.api.get(f"{INTAKE_API_PATH}/applications/{application}")
     subjects = {str(application): "", details["applicant"]["account"]: ""}
     return await _render_access_log(visit, f"/cases/{application}", details["number"], subjects)
 
 
-async def person_access_log_page(visit: Visit) -> Response:
+async def person_access_log_page(visit: PortalVisit) -> Response:
     """Show who opened this person's account, their applications, or other cases and lists that name them."""
     account = visit.request.path_params["account"]
-    details = await visit.api.get(f"{INTAKE_API}/accounts/{account}")
+    details = await visit.api.get(f"{INTAKE_API_PATH}/accounts/{account}")
     subjects = {
         str(account): "",
         **{filed["id"]: filed["number"] for filed in (*details["applications"], *details["named_in"])},
@@ -57,7 +58,7 @@ async def person_access_log_page(visit: Visit) -> Response:
     return await _render_access_log(visit, f"/people/{account}", details["name"], subjects)
 
 
-async def _render_access_log(visit: Visit, back: str, title: str | None, subjects: Mapping[str, str]) -> Response:
+async def _render_access_log(visit: PortalVisit, back: str, title: str | None, subjects: Mapping[str, str]) -> Response:
     """Render the list of accounts that opened these subjects, or with `?by=` one account's accesses by minute, newest
     first.
 
@@ -65,9 +66,11 @@ async def _render_access_log(visit: Visit, back: str, title: str | None, subject
     """
     subject_ids, query = list(subjects), visit.request.query_params
     api_calls = (
-        visit.api.get_all_pages(f"/api/{service}/v1/openings", subject=subject_ids[offset : offset + BATCH_SIZE])
+        visit.api.get_all_pages(
+            f"/api/{service}/v1/openings", subject=subject_ids[offset : offset + ACCESS_LOG_BATCH_SIZE]
+        )
         for service in ALL_SERVICES
-        for offset in range(0, len(subject_ids), BATCH_SIZE)
+        for offset in range(0, len(subject_ids), ACCESS_LOG_BATCH_SIZE)
     )
     accesses = sorted(
         (o for batch in await asyncio.gather(*api_calls) for o in batch), key=lambda o: o["at"], reverse=True
@@ -81,12 +84,12 @@ async def _render_access_log(visit: Visit, back: str, title: str | None, subject
         Counter((_truncate_to_minute(o["at"]), o["what"], subjects[o["subject"]]) for o in account_accesses).items()
     )
     first = int(query["from"][:9]) if query.get("from", "").isdecimal() else 0
-    next_offset = str(first + BATCH_SIZE) if lines[first + BATCH_SIZE :] else None
+    next_offset = str(first + ACCESS_LOG_BATCH_SIZE) if lines[first + ACCESS_LOG_BATCH_SIZE :] else None
     return visit.render_page(
         "operator/opened_by.html",
         about=title,
         who=account_accesses[0],
-        lines=lines[first:][:BATCH_SIZE],
+        lines=lines[first:][:ACCESS_LOG_BATCH_SIZE],
         next=next_offset,
     )
 

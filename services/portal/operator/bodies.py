@@ -5,29 +5,36 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.visit import Visit
+from services.portal.visit import PortalVisit
 
-BODIES_PATH = "/api/commission/v1/bodies"
-SEATS = ("chair", "deputy", "secretary", "member")
+DECIDING_BODIES_API_PATH = "/api/commission/v1/bodies"
+COMMISSION_SEATS = ("chair", "deputy", "secretary", "member")
 
 
-async def bodies_page(visit: Visit) -> Response:
-    all_bodies, commands = await asyncio.gather(visit.api.get(BODIES_PATH), visit.api.get(f"{BODIES_PATH}/commands"))
-    incomplete_ids = [body["id"] for body in find_incomplete_bodies(all_bodies)]
+async def commissions_and_councils_page(visit: PortalVisit) -> Response:
+    all_bodies, commands = await asyncio.gather(
+        visit.api.get(DECIDING_BODIES_API_PATH), visit.api.get(f"{DECIDING_BODIES_API_PATH}/commands")
+    )
+    incomplete_ids = [body["id"] for body in find_understaffed_commissions(all_bodies)]
     return visit.render_page("operator/bodies.html", bodies=all_bodies, commands=commands, lacking=incomplete_ids)
 
 
-def find_incomplete_bodies(all_bodies: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def find_understaffed_commissions(all_bodies: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Return the bodies that cannot hold a sitting, because they lack a chair, a secretary or members."""
     return [b for b in all_bodies if not (b["today"]["chair"] and b["today"]["secretary"] and b["today"]["members"])]
 
 
-async def body_page(visit: Visit) -> Response:
+async def commission_or_council_page(visit: PortalVisit) -> Response:
     """Show a body's seats with their current and former holders and the available commands."""
-    path = f"{BODIES_PATH}/{visit.request.path_params['body']}"
+    path = f"{DECIDING_BODIES_API_PATH}/{visit.request.path_params['body']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
     current_seats = [seat for seat in details["seats"] if not seat["until"]]
     former_seats = [seat for seat in details["seats"] if seat["until"] not in (None, seat["since"])]
     return visit.render_page(
-        "operator/body.html", body=details, held=current_seats, before=former_seats, commands=commands, seats=SEATS
+        "operator/body.html",
+        body=details,
+        held=current_seats,
+        before=former_seats,
+        commands=commands,
+        seats=COMMISSION_SEATS,
     )

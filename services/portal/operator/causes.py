@@ -8,20 +8,20 @@ from typing import Any
 
 EventJson = dict[str, Any]
 """An event as the services' operations API returns it."""
-ChildrenByParent = dict[str | None, list[EventJson]]
+EventsByParentEventId = dict[str | None, list[EventJson]]
 """Events by the id of their parent. Events without a known cause are under None."""
 
 
-def group_by_cause(events: Mapping[str, EventJson]) -> ChildrenByParent:
+def group_events_by_cause(events: Mapping[str, EventJson]) -> EventsByParentEventId:
     """Group events, given by id, under their parents. Each group is in the order of recording."""
     order = {id: at for at, id in enumerate(sorted(events, key=lambda i: (events[i]["recorded_at"], i)))}
-    children: ChildrenByParent = {}
+    children: EventsByParentEventId = {}
     for id in order:
-        children.setdefault(_find_parent(events[id], order), []).append(events[id])
+        children.setdefault(_find_parent_event_id(events[id], order), []).append(events[id])
     return children
 
 
-def _find_parent(event: EventJson, order: Mapping[str, int]) -> str | None:
+def _find_parent_event_id(event: EventJson, order: Mapping[str, int]) -> str | None:
     """Return the id of the newest earlier event that caused this one or that it depends on.
 
     A reaction reads the whole current case, so its recorded cause may be older than the event that it responds to.

@@ -5,10 +5,10 @@ from typing import TypeVar
 
 from services.portal.api_client import ApiError
 
-T = TypeVar("T")
+ResultT = TypeVar("ResultT")
 
 
-async def none_if_down(api_call: Awaitable[T]) -> T | None:
+async def none_if_service_down(api_call: Awaitable[ResultT]) -> ResultT | None:
     """Await an API call. Return None if the service did not respond or failed with a 5xx status."""
     try:
         return await api_call

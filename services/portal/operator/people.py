@@ -7,19 +7,21 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API, ApiError
+from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.forms import encode_form_value
-from services.portal.visit import Visit
+from services.portal.visit import PortalVisit
 
-ACCOUNTS_PATH = f"{INTAKE_API}/accounts"
+ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
 
 
-async def people_page(visit: Visit) -> Response:
+async def people_page(visit: PortalVisit) -> Response:
     """List officials by name, or search by name or number. The search text is posted, so it never appears in a URL."""
     search_text = (await visit.read_form()).get("who", "").strip()
     try:
         if search_text:
-            accounts = (await visit.api.send("POST", f"{ACCOUNTS_PATH}/searches", json={"who": search_text})).json()
+            accounts = (
+                await visit.api.send_request("POST", f"{ACCOUNTS_PATH}/searches", json={"who": search_text})
+            ).json()
         else:
             accounts = await visit.api.get(ACCOUNTS_PATH, cursor=visit.request.query_params.get("from"))
     except ApiError as problem:
@@ -32,36 +34,36 @@ async def people_page(visit: Visit) -> Response:
 
 
 async def _render_people(
-    visit: Visit, accounts: dict[str, Any], search_text: str, problem: ApiError | None = None
+    visit: PortalVisit, accounts: dict[str, Any], search_text: str, problem: ApiError | None = None
 ) -> Response:
     posts, commands = await asyncio.gather(
-        visit.api.get(f"{INTAKE_API}/posts"), visit.api.get(f"{ACCOUNTS_PATH}/commands")
+        visit.api.get(f"{INTAKE_API_PATH}/posts"), visit.api.get(f"{ACCOUNTS_PATH}/commands")
     )
     status, details = (problem.status, visit.describe_error(problem)) if problem else (200, None)
     values = {
         "found": accounts,
         "who": search_text,
-        "vacant": find_vacant_posts(posts),
+        "vacant": find_unfilled_roles(posts),
         "commands": commands,
         "problem": details,
     }
     return visit.render_page("operator/people.html", status, **values)
 
 
-def find_vacant_posts(posts: list[dict[str, Any]]) -> list[tuple[str, dict[str, str]]]:
+def find_unfilled_roles(posts: list[dict[str, Any]]) -> list[tuple[str, dict[str, str]]]:
     """Return the vacant roles of each workplace, each with the form value that grants the role."""
     empty = [post for post in posts if not post["people"]]
     return [
-        (place, {p["role_name"]: _grant_form_value(p) for p in place_posts})
+        (place, {p["role_name"]: _encode_role_grant_for_form(p) for p in place_posts})
         for place, place_posts in groupby(empty, itemgetter("place"))
     ]
 
 
-def _grant_form_value(post: dict[str, Any]) -> str:
+def _encode_role_grant_for_form(post: dict[str, Any]) -> str:
     return str(encode_form_value({"role": post["role"], "provider": post["provider"]}))
 
 
-async def person_page(visit: Visit) -> Response:
+async def person_page(visit: PortalVisit) -> Response:
     path = f"{ACCOUNTS_PATH}/{visit.request.path_params['account']}"
     account_data, commands, bodies = await asyncio.gather(
         visit.api.get(path),

@@ -9,40 +9,45 @@ from typing import Any
 import httpx
 from starlette.responses import Response
 
-from services.portal.api_client import ALL_SERVICES, INTAKE_API
+from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH
 from services.portal.formatting import PageFormatter
-from services.portal.operator.bodies import BODIES_PATH, find_incomplete_bodies
-from services.portal.operator.outages import none_if_down
-from services.portal.operator.people import find_vacant_posts
-from services.portal.visit import Visit
+from services.portal.operator.bodies import DECIDING_BODIES_API_PATH, find_understaffed_commissions
+from services.portal.operator.outages import none_if_service_down
+from services.portal.operator.people import find_unfilled_roles
+from services.portal.visit import PortalVisit
 
 ServiceStatus = dict[str, Any]
 
 
-async def system_page(visit: Visit) -> Response:
+async def system_status_page(visit: PortalVisit) -> Response:
     if visit.request.method == "POST":
         await _retry_dead_letter(visit, await visit.read_form())
         return visit.redirect("/system")
-    paths = (f"{INTAKE_API}/acts", f"{INTAKE_API}/posts", BODIES_PATH, f"{BODIES_PATH}/commands")
+    paths = (
+        f"{INTAKE_API_PATH}/acts",
+        f"{INTAKE_API_PATH}/posts",
+        DECIDING_BODIES_API_PATH,
+        f"{DECIDING_BODIES_API_PATH}/commands",
+    )
     services, lists = await asyncio.gather(
         asyncio.gather(*(_fetch_service_status(visit, name) for name in ALL_SERVICES)),
-        asyncio.gather(*(none_if_down(visit.api.get(path)) for path in paths)),
+        asyncio.gather(*(none_if_service_down(visit.api.get(path)) for path in paths)),
     )
     acts, posts, bodies, to_form = (items or [] for items in lists)
     stuck = sorted((item for s in services for item in s["standing"]), key=lambda item: item["since"] or "")
     formatter = PageFormatter(visit.language, visit.api.now, {})
-    current = [p for act in acts for p in act["procedures"] if p["in_force"] or formatter.is_upcoming(p)]
+    current = [p for act in acts for p in act["procedures"] if p["in_force"] or formatter.is_not_yet_in_force(p)]
     missing_setup = {
         "figures": [(act, figure) for act in acts for figure in act["figures"] if figure["lacking_from"]],
-        "vacant": find_vacant_posts(posts),
+        "vacant": find_unfilled_roles(posts),
         "to_form": to_form,
-        "incomplete": find_incomplete_bodies(bodies),
+        "incomplete": find_understaffed_commissions(bodies),
     }
     values = {"services": services, "standing": stuck, "acts": current, "lacking": missing_setup}
     return visit.render_page("operator/system.html", 200, known=bool(acts), **values)
 
 
-async def _retry_dead_letter(visit: Visit, form: Mapping[str, str]) -> None:
+async def _retry_dead_letter(visit: PortalVisit, form: Mapping[str, str]) -> None:
     """Retry a subject's dead-lettered events, or a Kafka record that could not be stored."""
     api = f"/api/{form.get('service')}/v1"
     if "record" in form:
@@ -52,11 +57,13 @@ async def _retry_dead_letter(visit: Visit, form: Mapping[str, str]) -> None:
     await visit.api.send_command("POST", path, form.get("key", ""))
 
 
-async def _fetch_service_status(visit: Visit, name: str) -> ServiceStatus:
+async def _fetch_service_status(visit: PortalVisit, name: str) -> ServiceStatus:
     """Fetch a service's readiness and its stuck work: dead letters, deferred events and late checks."""
     api = f"/api/{name}/v1"
     api_calls = (visit.api.get(f"{api}/{path}") for path in ("parked?waiting=true", "records/parked", "checks/late"))
-    ready, responses = await asyncio.gather(_fetch_readiness(visit, api), none_if_down(asyncio.gather(*api_calls)))
+    ready, responses = await asyncio.gather(
+        _fetch_readiness(visit, api), none_if_service_down(asyncio.gather(*api_calls))
+    )
     if responses is None:
         return {"name": name, **ready, "ready": False, "standing": []}
     parked, records, late = responses
@@ -68,7 +75,7 @@ async def _fetch_service_status(visit: Visit, name: str) -> ServiceStatus:
     return {"name": name, **ready, "standing": [{**item, "service": name} for item in stuck]}
 
 
-async def _fetch_readiness(visit: Visit, api: str) -> ServiceStatus:
+async def _fetch_readiness(visit: PortalVisit, api: str) -> ServiceStatus:
     """Fetch a service's readiness.
 
     An unready service returns 503 with the failing checks; no valid answer means not ready.

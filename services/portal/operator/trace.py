@@ -7,31 +7,31 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.api_client import ALL_SERVICES, INTAKE_API, ApiError
-from services.portal.operator.causes import ChildrenByParent, EventJson, extract_trace_id, group_by_cause
-from services.portal.operator.outages import none_if_down
-from services.portal.visit import Visit
+from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, ApiError
+from services.portal.operator.causes import EventJson, EventsByParentEventId, extract_trace_id, group_events_by_cause
+from services.portal.operator.outages import none_if_service_down
+from services.portal.visit import PortalVisit
 
 TRACE_ID_PATTERN = re.compile(
     r"(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 )
 """Matches a trace id, a full traceparent, or a correlation id."""
-DELIVERY_GRACE = timedelta(seconds=5)
+EVENT_DELIVERY_GRACE_PERIOD = timedelta(seconds=5)
 """An event younger than this may not have reached every service yet."""
 
 
-async def trace_search_page(visit: Visit) -> Response:
+async def trace_search_page(visit: PortalVisit) -> Response:
     """Find a subject by case number, or by an id taken from a log line, an error or a span."""
     search_text = visit.request.query_params.get("of", "").strip()
     subjects, id_match = [], TRACE_ID_PATTERN.fullmatch(search_text.lower())
     if id_match:
         api_calls = (visit.api.get(f"/api/{service}/v1/facts", of=search_text.lower()) for service in ALL_SERVICES)
-        answers = await asyncio.gather(*map(none_if_down, api_calls))
+        answers = await asyncio.gather(*map(none_if_service_down, api_calls))
         subjects = list(dict.fromkeys(event["subject"] for events in answers for event in events or ()))
         if not subjects and None in answers:
             raise ApiError(503, {})
     elif search_text:
-        cases = await visit.api.get(f"{INTAKE_API}/applications", number=search_text)
+        cases = await visit.api.get(f"{INTAKE_API_PATH}/applications", number=search_text)
         subjects = [case["id"] for case in cases["items"]]
     if len(subjects) == 1:
         return visit.redirect(f"/traces/{subjects[0]}", **({"trace": id_match[1]} if id_match and id_match[1] else {}))
@@ -45,17 +45,19 @@ async def trace_search_page(visit: Visit) -> Response:
     )
 
 
-async def trace_page(visit: Visit) -> Response:
+async def trace_page(visit: PortalVisit) -> Response:
     subject = visit.request.path_params["subject"]
 
-    async def fetch_from(service: str) -> tuple[list[EventJson], list[dict[str, Any]]]:
+    async def fetch_trace_from_service(service: str) -> tuple[list[EventJson], list[dict[str, Any]]]:
         api = f"/api/{service}/v1"
         stored, parked = await asyncio.gather(
             visit.api.get(f"{api}/facts/{subject}"), visit.api.get(f"{api}/parked", waiting="true")
         )
         return stored, [{**item, "service": service} for item in parked if item["subject"] == subject]
 
-    answers = await asyncio.gather(*(none_if_down(fetch_from(service)) for service in ALL_SERVICES))
+    answers = await asyncio.gather(
+        *(none_if_service_down(fetch_trace_from_service(service)) for service in ALL_SERVICES)
+    )
     by_service = {service: answer for service, answer in zip(ALL_SERVICES, answers, strict=True) if answer}
     unreachable = [service for service in ALL_SERVICES if service not in by_service]
     events = {event["id"]: event for stored, _ in by_service.values() for event in stored}
@@ -67,9 +69,9 @@ async def trace_page(visit: Visit) -> Response:
         event["missing"] = [
             r for r in event["readers"] if r in by_service and event["id"] not in {f["id"] for f in by_service[r][0]}
         ]
-        event["late"] = datetime.now(UTC) - datetime.fromisoformat(event["recorded_at"]) > DELIVERY_GRACE
+        event["late"] = datetime.now(UTC) - datetime.fromisoformat(event["recorded_at"]) > EVENT_DELIVERY_GRACE_PERIOD
     number = next((f["data"]["number"] for f in events.values() if f["type"] == "ApplicationRegistered"), None)
-    children = group_by_cause(events)
+    children = group_events_by_cause(events)
     lines = [build_causal_chain(event, children) for event in children[None]]
     problem_count = sum(bool(event["held"] or (event["missing"] and event["late"])) for event in events.values())
     selected_trace = visit.request.query_params.get("trace")
@@ -84,7 +86,9 @@ async def trace_page(visit: Visit) -> Response:
     )
 
 
-def build_causal_chain(event: EventJson, children: ChildrenByParent, cause: EventJson | None = None) -> list[EventJson]:
+def build_causal_chain(
+    event: EventJson, children: EventsByParentEventId, cause: EventJson | None = None
+) -> list[EventJson]:
     """Return the event followed by the longest chain of events that it caused.
 
     Shorter chains are attached under `beside`, so that a long case is not indented off the page.

@@ -16,21 +16,21 @@ Bin = Annotated[
     AfterValidator(parse_bin),
     Field(json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN}, examples=["990140000384"]),
 ]
-PRINTABLE_PATTERN = re.compile("[ -~\u00a0-\u017f\u0400-\u052f\u2010-\u2027\u2116]*")
+PRINTABLE_TEXT_PATTERN = re.compile("[ -~\u00a0-\u017f\u0400-\u052f\u2010-\u2027\u2116]*")
 """Characters that the documents' font can print: Latin and Cyrillic letters, digits and punctuation."""
 
 
-def validate_printable(name: str) -> str:
+def validate_printable_text(name: str) -> str:
     """Raise CantBePrinted if the font lacks a character.
 
     A body's name is signed and printed on its evaluation sheet.
     """
-    if not PRINTABLE_PATTERN.fullmatch(name):
+    if not PRINTABLE_TEXT_PATTERN.fullmatch(name):
         raise CantBePrinted
     return name
 
 
-PrintableText = Annotated[ShortText, AfterValidator(validate_printable)]
+PrintableText = Annotated[ShortText, AfterValidator(validate_printable_text)]
 
 
 class GivenNames(Command):

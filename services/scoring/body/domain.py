@@ -53,14 +53,14 @@ class StateBody(Aggregate):
     def rename(self, name: Names, kind: BodyKind, at: datetime) -> None:
         """Change the body's name and kind. Record no event if they are unchanged."""
         if (name, kind) != (self.name, self.kind):
-            self._renamed(name, kind, at)
+            self._apply_renamed(name, kind, at)
 
     @event(Renamed)
-    def _renamed(self, name: Names, kind: BodyKind, at: datetime) -> None:
+    def _apply_renamed(self, name: Names, kind: BodyKind, at: datetime) -> None:
         self.name, self.kind = name, kind
 
 
-STORED: dict[str, type[DomainEvent]] = {
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "state-body.registered": StateBody.Registered,
     "state-body.renamed": StateBody.Renamed,
 }

@@ -4,7 +4,7 @@ from uuid import UUID
 
 from pydantic import BaseModel
 
-from services.scoring.aggregates import accept_every_event, load_no_context, replay_aggregate
+from services.scoring.aggregates import accept_every_event, load_empty_projection_context, replay_aggregate
 from services.scoring.body.domain import BodyKind, StateBody
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.projections.projection import Projection, ReadModelRows
@@ -14,7 +14,7 @@ from shared.procedure.basics import Names
 CREATE_TABLE_SQL = """create table {table}(
   subject text primary key, id uuid not null, bin text not null, name jsonb not null, kind text not null
 )"""
-LIST_BODIES_SQL = (
+LIST_STATE_BODIES_SQL = (
     "select id, bin, name, kind from views.state_bodies where $1::uuid[] is null or id = any($1) order by bin"
 )
 
@@ -28,18 +28,23 @@ class BodyShown(BaseModel):
     kind: BodyKind
 
 
-async def list_bodies(pool: DbPool, body_ids: list[UUID] | None) -> list[BodyShown]:
+async def list_state_bodies(pool: DbPool, body_ids: list[UUID] | None) -> list[BodyShown]:
     """Return the bodies with these ids, or all bodies for None, ordered by BIN."""
-    rows = await pool.fetch(LIST_BODIES_SQL, body_ids)
+    rows = await pool.fetch(LIST_STATE_BODIES_SQL, body_ids)
     return [BodyShown(**{**r, "name": Names.model_validate_json(r["name"])}) for r in rows]
 
 
-def project_body(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:
+def build_state_body_read_model_row(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:
     body = replay_aggregate(StateBody, rows)
     name = body.name.model_dump(mode="json")
     return [{"subject": subject, "id": body.body, "bin": body.bin, "name": name, "kind": body.kind}]
 
 
-STATE_BODIES = Projection(
-    "state_bodies", CREATE_TABLE_SQL, accept_every_event, load_no_context, project_body, stream_kind="state-body"
+STATE_BODIES_PROJECTION = Projection(
+    "state_bodies",
+    CREATE_TABLE_SQL,
+    accept_every_event,
+    load_empty_projection_context,
+    build_state_body_read_model_row,
+    stream_kind="state-body",
 )

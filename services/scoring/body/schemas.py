@@ -7,7 +7,7 @@ from pydantic import BaseModel, Field
 from services.scoring.body.projections import BodyShown
 from shared.identity.roles import Grant, Role
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 
 
 class BodyOption(BaseModel):
@@ -23,7 +23,7 @@ class RoleOption(BaseModel):
     group: str = Field(description="Name of the role", examples=["бағаланатын мемлекеттік орган"])
 
 
-def build_body_option(body: BodyShown, language: Language) -> BodyOption:
+def build_state_body_option(body: BodyShown, language: Language) -> BodyOption:
     return BodyOption(const=str(body.id), title=getattr(body.name, language))
 
 
@@ -32,5 +32,5 @@ def build_role_option(body: BodyShown, language: Language) -> RoleOption:
     return RoleOption(
         const=grant.model_dump(mode="json", exclude_none=True),
         title=getattr(body.name, language),
-        group=display_name("roles", grant.role, language),
+        group=get_display_name_for_code("roles", grant.role, language),
     )

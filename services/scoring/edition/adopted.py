@@ -5,30 +5,30 @@ from collections.abc import Iterable
 
 from services.scoring.edition.domain import AdoptedEdition
 from services.scoring.refusals import UnknownRow
-from services.scoring.sheet.edition import ScaleEdition, parse_edition
+from services.scoring.sheet.edition import ScoringRulesEdition, parse_edition
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventStore
 
 
-async def adopt_edition(work: UnitOfWork, edition: ScaleEdition) -> None:
+async def store_edition_if_new(work: UnitOfWork, edition: ScoringRulesEdition) -> None:
     """Save the edition in the event store, unless it is already there."""
     if await work.find(AdoptedEdition, AdoptedEdition.create_id(edition.digest)) is None:
         work.save(AdoptedEdition(edition.digest, edition.text, work.now))
 
 
-async def load_edition(work: UnitOfWork, digest: str) -> ScaleEdition:
+async def load_edition(work: UnitOfWork, digest: str) -> ScoringRulesEdition:
     return (await work.load(AdoptedEdition, AdoptedEdition.create_id(digest))).edition
 
 
-async def load_editions(store: EventStore, digests: Iterable[str]) -> dict[str, ScaleEdition]:
+async def load_editions(store: EventStore, digests: Iterable[str]) -> dict[str, ScoringRulesEdition]:
     """Load the adopted editions with these digests, keyed by digest."""
     rows = await store.read_streams(map(AdoptedEdition.create_id, set(digests)))
     editions = [parse_edition(json.loads(row.data)["text"]) for row in rows]
     return {edition.digest: edition for edition in editions}
 
 
-def require_scored_row(edition: ScaleEdition, part: str, row: str | None) -> None:
+def require_scored_sheet_row(edition: ScoringRulesEdition, part: str, row: str | None) -> None:
     """Raise UnknownRow if `row` is given and is not a scored row of this part of the sheet."""
-    numbers = [part_row.number for part_row in edition.rows(part)]
+    numbers = [part_row.number for part_row in edition.get_scored_rows(part)]
     if row is not None and row not in numbers:
         raise UnknownRow(rows=numbers)

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from eventsourcing.domain import event
 
-from services.scoring.sheet.edition import ScaleEdition, parse_edition
+from services.scoring.sheet.edition import ScoringRulesEdition, parse_edition
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
@@ -27,8 +27,8 @@ class AdoptedEdition(Aggregate):
         self.text = text
 
     @property
-    def edition(self) -> ScaleEdition:
+    def edition(self) -> ScoringRulesEdition:
         return parse_edition(self.text)
 
 
-STORED: dict[str, type[DomainEvent]] = {"scale.adopted": AdoptedEdition.Adopted}
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {"scale.adopted": AdoptedEdition.Adopted}

@@ -5,10 +5,10 @@ from uuid import UUID
 
 from pydantic import Field, StringConstraints
 
-from shared.web.commands import Command, Digest, Text
+from shared.web.commands import Command, NonEmptyInputText, Sha256HexDigest
 
 Reason = Annotated[
-    Text,
+    NonEmptyInputText,
     StringConstraints(max_length=1000),
     Field(description="The reason. Do not name people: after approval it is public and permanent"),
 ]
@@ -36,15 +36,15 @@ class Object(Command):
     """Request to file an objection to the sheet, optionally about one row or one organisation."""
 
     ground: str = Field(max_length=64, examples=["fact-wrong"])
-    words: Text = Field(description="What is wrong. Do not name people")
+    words: NonEmptyInputText = Field(description="What is wrong. Do not name people")
     row: str | None = Field(None, max_length=8, examples=["3.1"])
     organisation: str | None = Field(None, pattern="^[0-9]{12}$", description="BIN")
 
 
 class AnswerObjection(Command):
     upheld: bool
-    words: Text = Field(description="Reasons for the answer. Do not name people")
+    words: NonEmptyInputText = Field(description="Reasons for the answer. Do not name people")
 
 
 class Approve(Command):
-    digest: Digest
+    digest: Sha256HexDigest

@@ -36,7 +36,7 @@ from services.scoring.evaluation.refusals import (
     SentAlready,
     StillOpen,
 )
-from services.scoring.organisation.reported_facts import Side
+from services.scoring.organisation.reported_facts import ReportingParty
 from services.scoring.sheet.facts import OrganisationKind
 from shared.contracts.canonical import digest_of
 from shared.contracts.schema_names import published_as
@@ -92,7 +92,7 @@ class Evaluation(Aggregate):
 
     class ImportCompleted(Aggregate.Event):
         taken: FileTaken
-        by: Side
+        by: ReportingParty
         at: datetime
 
     class ImportAbandoned(Aggregate.Event):
@@ -100,10 +100,10 @@ class Evaluation(Aggregate):
         reason: str
         at: datetime
 
-    class Closed(Aggregate.Event):
+    class ReportingEnded(Aggregate.Event):
         at: datetime
 
-    class Computed(Aggregate.Event):
+    class ScoresComputed(Aggregate.Event):
         name: Names
         figures: Figures
         at: datetime
@@ -113,11 +113,11 @@ class Evaluation(Aggregate):
         zone: str
         at: datetime
 
-    class Agreed(Aggregate.Event):
+    class StateBodyAgreed(Aggregate.Event):
         by: UUID
         at: datetime
 
-    class Objected(Aggregate.Event):
+    class ObjectionFiled(Aggregate.Event):
         objection: Objection
 
     class ObjectionAnswered(Aggregate.Event):
@@ -170,7 +170,7 @@ class Evaluation(Aggregate):
         self.period, self.part, self.kind, self.edition = period, part, kind, edition
         self.stage, self.since = Stage.OPEN, at
         self.importing: str | None = None
-        self.imported_files: dict[tuple[Side, str], FileTaken] = {}
+        self.imported_files: dict[tuple[ReportingParty, str], FileTaken] = {}
         self.name: Names | None = None
         self.figures: Figures | None = None
         self.due: datetime | None = None
@@ -182,7 +182,7 @@ class Evaluation(Aggregate):
 
     # -- rules: collecting facts
 
-    def require_open(self) -> None:
+    def require_open_for_reporting(self) -> None:
         if self.stage is not Stage.OPEN:
             raise ReportingClosed(stage=self.stage)
 
@@ -191,69 +191,69 @@ class Evaluation(Aggregate):
 
         The same file may resume; any other file is refused meanwhile.
         """
-        self.require_open()
+        self.require_open_for_reporting()
         self.require_no_other_import(file)
         if self.importing is None:
-            self._import_started(file, rows, at)
+            self._apply_import_started(file, rows, at)
 
     def require_no_other_import(self, file: str) -> None:
         if self.importing not in (None, file):
             raise OtherImportUnderWay(file=self.importing)
 
-    def complete_import(self, taken: FileTaken, by: Side, at: datetime) -> FileTaken:
+    def complete_import(self, taken: FileTaken, by: ReportingParty, at: datetime) -> FileTaken:
         """Record that a file was fully imported, and return the summary of its first import.
 
         If the same side sends the file again, nothing changes, so later corrections are not overwritten.
         """
         if (by, taken.file) not in self.imported_files:
-            self._import_completed(taken, by, at)
+            self._apply_import_completed(taken, by, at)
         return self.imported_files[by, taken.file]
 
     def abandon_import(self, reason: str, at: datetime) -> None:
         """Give up an unfinished import whose file cannot be sent again. The facts imported so far remain."""
         if self.importing:
-            self._import_abandoned(self.importing, reason, at)
+            self._apply_import_abandoned(self.importing, reason, at)
 
-    def close(self, at: datetime) -> None:
+    def close_reporting(self, at: datetime) -> None:
         """Stop accepting facts. Do nothing if already closed; raise OtherImportUnderWay during an import."""
         if self.stage is Stage.OPEN:
             if self.importing:
                 raise OtherImportUnderWay(file=self.importing)
-            self._closed(at)
+            self._apply_reporting_ended(at)
 
     # -- rules: computing, sending and objecting
 
-    def compute(self, name: Names, figures: Figures, at: datetime) -> None:
+    def record_computed_scores(self, name: Names, figures: Figures, at: datetime) -> None:
         """Record the computed figures. Recording the same figures again changes nothing."""
         if self.stage is Stage.OPEN:
             raise StillOpen
         if (self.name, self.figures) != (name, figures):
             if self.stage not in (Stage.CLOSED, Stage.COMPUTED):
                 raise SentAlready
-            self._computed(name, figures, at)
+            self._apply_scores_computed(name, figures, at)
 
-    def send(self, due: datetime, zone: str, at: datetime) -> None:
+    def send_for_objections(self, due: datetime, zone: str, at: datetime) -> None:
         """Send the sheet to the body, which may object until `due`. The deadline is shown in the act's time `zone`."""
         if self.stage in (Stage.OPEN, Stage.CLOSED):
             raise NotComputed
         if self.stage is Stage.COMPUTED:
             self._require_objections_corrected()
-            self._sent(due, zone, at)
+            self._apply_sent_for_objections(due, zone, at)
 
-    def agree(self, by: UUID, at: datetime) -> None:
+    def record_state_body_agreement(self, by: UUID, at: datetime) -> None:
         """Record that the body has no objections, so that approval need not wait for the deadline."""
-        self.require_sent()
+        self.require_sheet_sent()
         if not self.agreed:
-            self._agreed(by, at)
+            self._apply_state_body_agreed(by, at)
 
     def add_objection(self, objection: Objection) -> None:
         """Record an objection. Repeating the same objection to the same sheet changes nothing."""
-        self.require_sent()
+        self.require_sheet_sent()
         if any(objection.is_duplicate_of(existing) for existing in self.objections):
             return
         if self.is_objection_period_over(objection.at):
             raise ObjectionsOver(due=self.due)
-        self._objected(objection)
+        self._apply_objection_filed(objection)
 
     def answer_objection(self, number: int, answer: Answer) -> None:
         """Record the answer to an objection. It is allowed at any stage before approval, also after a reopening."""
@@ -262,28 +262,28 @@ class Evaluation(Aggregate):
         if objection is None:
             raise NoSuchObjection
         if objection.answer is None:
-            self._answered(number, answer)
+            self._apply_objection_answered(number, answer)
         elif (objection.answer.upheld, objection.answer.words) != (answer.upheld, answer.words):
             raise AnsweredAlready
 
     # -- rules: approving and reopening
 
-    def reopen(self, by: UUID, reason: str, at: datetime) -> None:
+    def reopen_for_reporting(self, by: UUID, reason: str, at: datetime) -> None:
         """Reopen the evaluation for reporting.
 
         The computed figures are discarded; objections and approved versions remain.
         """
         if self.stage is not Stage.OPEN:
-            self._reopened(by, reason, at)
+            self._apply_evaluation_reopened(by, reason, at)
 
-    def approve(self, by: UUID, digest: str, at: datetime) -> None:
+    def approve_sheet(self, by: UUID, digest: str, at: datetime) -> None:
         """Approve the sheet with exactly this digest.
 
         Every objection must be answered, upheld ones must be corrected, and the objection period must be over.
         """
         if self.stage is Stage.APPROVED and self.approvals[-1].digest == digest:
             return
-        self.require_sent()
+        self.require_sheet_sent()
         text = self.signed_sheet.text
         if digest != digest_of(text):
             raise FiguresChanged(expected=digest_of(text))
@@ -291,7 +291,7 @@ class Evaluation(Aggregate):
         self._require_objections_corrected()
         if not self.is_objection_period_over(at):
             raise ObjectionsMayCome(due=self.due)
-        self._approved(by, text, digest, at)
+        self._apply_sheet_approved(by, text, digest, at)
 
     # -- reading
 
@@ -340,7 +340,7 @@ class Evaluation(Aggregate):
 
     # -- preconditions
 
-    def require_sent(self) -> None:
+    def require_sheet_sent(self) -> None:
         self._require_not_approved()
         if self.stage is not Stage.SENT:
             raise NotSent
@@ -360,70 +360,70 @@ class Evaluation(Aggregate):
     # -- state
 
     @event(ImportStarted)
-    def _import_started(self, file: str, rows: int, at: datetime) -> None:
+    def _apply_import_started(self, file: str, rows: int, at: datetime) -> None:
         self.importing = file
 
     @event(ImportCompleted)
-    def _import_completed(self, taken: FileTaken, by: Side, at: datetime) -> None:
+    def _apply_import_completed(self, taken: FileTaken, by: ReportingParty, at: datetime) -> None:
         self.imported_files[by, taken.file] = taken
         if self.importing == taken.file:
             self.importing = None
 
     @event(ImportAbandoned)
-    def _import_abandoned(self, file: str, reason: str, at: datetime) -> None:
+    def _apply_import_abandoned(self, file: str, reason: str, at: datetime) -> None:
         self.importing = None
 
-    @event(Closed)
-    def _closed(self, at: datetime) -> None:
+    @event(ReportingEnded)
+    def _apply_reporting_ended(self, at: datetime) -> None:
         self.stage, self.since = Stage.CLOSED, at
 
-    @event(Computed)
-    def _computed(self, name: Names, figures: Figures, at: datetime) -> None:
+    @event(ScoresComputed)
+    def _apply_scores_computed(self, name: Names, figures: Figures, at: datetime) -> None:
         self.stage, self.since, self.name, self.figures = Stage.COMPUTED, at, name, figures
 
     @event(SentForObjections)
-    def _sent(self, due: datetime, zone: str, at: datetime) -> None:
+    def _apply_sent_for_objections(self, due: datetime, zone: str, at: datetime) -> None:
         self.stage, self.since, self.due = Stage.SENT, at, due.astimezone(ZoneInfo(zone))
 
-    @event(Agreed)
-    def _agreed(self, by: UUID, at: datetime) -> None:
+    @event(StateBodyAgreed)
+    def _apply_state_body_agreed(self, by: UUID, at: datetime) -> None:
         self.agreed = True
 
-    @event(Objected)
-    def _objected(self, objection: Objection) -> None:
+    @event(ObjectionFiled)
+    def _apply_objection_filed(self, objection: Objection) -> None:
         assert self.figures
         self.objections.append(objection)
         self.figures_by_objection[objection.number] = self.figures
 
     @event(ObjectionAnswered)
-    def _answered(self, number: int, answer: Answer) -> None:
+    def _apply_objection_answered(self, number: int, answer: Answer) -> None:
         self.objections = [
             o.model_copy(update={"answer": answer}) if o.number == number else o for o in self.objections
         ]
 
     @event(Approved)
-    def _approved(self, by: UUID, text: str, digest: str, at: datetime) -> None:
+    def _apply_sheet_approved(self, by: UUID, text: str, digest: str, at: datetime) -> None:
         self.approvals.append(Approval(self.version_number, text, digest, by, at))
         self.stage, self.since = Stage.APPROVED, at
 
     @event(Reopened)
-    def _reopened(self, by: UUID, reason: str, at: datetime) -> None:
+    def _apply_evaluation_reopened(self, by: UUID, reason: str, at: datetime) -> None:
         if self.stage is Stage.APPROVED:
             self.correction_reason = reason
         self.stage, self.since = Stage.OPEN, at
         self.name, self.figures, self.due, self.agreed = None, None, None, False
 
 
-STORED: dict[str, type[DomainEvent]] = {
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "evaluation.opened": Evaluation.Opened,
     "evaluation.import-begun": Evaluation.ImportStarted,
     "evaluation.import-completed": Evaluation.ImportCompleted,
     "evaluation.import-abandoned": Evaluation.ImportAbandoned,
-    "evaluation.closed": Evaluation.Closed,
-    "evaluation.computed": Evaluation.Computed,
+    "evaluation.closed": Evaluation.ReportingEnded,
+    "evaluation.computed": Evaluation.ScoresComputed,
     "evaluation.sent-for-objections": Evaluation.SentForObjections,
-    "evaluation.agreed": Evaluation.Agreed,
-    "evaluation.objected": Evaluation.Objected,
+    "evaluation.agreed": Evaluation.StateBodyAgreed,
+    "evaluation.objected": Evaluation.ObjectionFiled,
     "evaluation.objection-answered": Evaluation.ObjectionAnswered,
     "evaluation.approved": Evaluation.Approved,
     "evaluation.taken-up-again": Evaluation.Reopened,

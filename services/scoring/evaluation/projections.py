@@ -6,7 +6,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field, TypeAdapter
 
-from services.scoring.aggregates import accept_every_event, load_no_context, replay_aggregate
+from services.scoring.aggregates import accept_every_event, load_empty_projection_context, replay_aggregate
 from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import Scored
 from services.scoring.organisation.projections import check_for_missing_facts
@@ -25,18 +25,18 @@ CREATE_TABLE_SQL = """create table {table}(
 create index on {table}(period desc, id);
 create index on {table}(body, part, period);
 create index on {table}(period, part, total) where total is not null"""
-SELECT_WITH_BODY_NAME_SQL = "select e.*, b.name from views.evaluations e join views.state_bodies b on b.id = e.body"
+SELECT_EVALUATION_WITH_BODY_NAME_SQL = (
+    "select e.*, b.name from views.evaluations e join views.state_bodies b on b.id = e.body"
+)
 LIST_EVALUATIONS_SQL = (
-    f"{SELECT_WITH_BODY_NAME_SQL} where ($1::uuid[] is null or e.body = any($1)) and ($2::int is null or e.period = $2)"
+    f"{SELECT_EVALUATION_WITH_BODY_NAME_SQL} where ($1::uuid[] is null or e.body = any($1)) and ($2::int is null or e.period = $2)"
     " and ($3::text is null or e.part = $3) and ($4::text is null or e.stage = $4)"
     " and ($5::int is null or (-e.period, e.id) > (-$5, $6::uuid)) order by e.period desc, e.id limit $7"
 )
 RANKING_SQL = f"""select *, rank() over (partition by period order by total desc) as place \
-from ({SELECT_WITH_BODY_NAME_SQL}) named
+from ({SELECT_EVALUATION_WITH_BODY_NAME_SQL}) named
   where ($1::int is null or period = $1) and part = $2 and total is not null order by period desc, total desc, bin"""
-APPROVED_PERIODS_SQL = (
-    f"{SELECT_WITH_BODY_NAME_SQL} where e.body = $1 and e.part = $2 and e.total is not null order by e.period"
-)
+APPROVED_PERIODS_SQL = f"{SELECT_EVALUATION_WITH_BODY_NAME_SQL} where e.body = $1 and e.part = $2 and e.total is not null order by e.period"
 SCORED_ROWS_ADAPTER = TypeAdapter(list[Scored])
 NextStep = Literal[
     "facts", "missing-facts", "closing", "computation", "sending", "body", "answer", "correction", "approval", "nothing"
@@ -48,7 +48,7 @@ NEXT_STEP_BY_STAGE: dict[Stage, NextStep] = {
     Stage.SENT: "body",
     Stage.APPROVED: "nothing",
 }
-STEPS_NEEDING_ALL_FACTS = ("closing", "computation")
+STEPS_NEEDING_COMPLETE_DATA = ("closing", "computation")
 """Steps that are shown as next only when no fact is missing."""
 
 
@@ -115,23 +115,24 @@ async def list_evaluations(
     after = decode_cursor(cursor, tuple[int, UUID]) if cursor else (None, None)
     rows = await pool.fetch(LIST_EVALUATIONS_SQL, bodies, period, part, stage, *after, limit + 1)
     items = [
-        Line(**{**_parse_body_name(r), **{n: r[n] for n in Line.model_fields if n != "name"}}) for r in rows[:limit]
+        Line(**{**_parse_state_body_name(r), **{n: r[n] for n in Line.model_fields if n != "name"}})
+        for r in rows[:limit]
     ]
     has_missing_facts = await check_for_missing_facts(
-        pool, [line.id for line in items if line.awaits in STEPS_NEEDING_ALL_FACTS]
+        pool, [line.id for line in items if line.awaits in STEPS_NEEDING_COMPLETE_DATA]
     )
     for line in items:
-        line.awaits = _refine_next_step(line, has_missing_facts.get(line.id), now)
+        line.awaits = _adjust_next_step_for_data_and_deadline(line, has_missing_facts.get(line.id), now)
     last = items[-1] if len(rows) > limit else None
     return Page(items=items, next=encode_cursor(last.period, str(last.id)) if last else None)
 
 
-async def list_opened_keys(pool: DbPool) -> set[tuple[int, UUID, str]]:
+async def list_existing_evaluation_keys(pool: DbPool) -> set[tuple[int, UUID, str]]:
     """Return the (period, body, part) of every evaluation."""
     return {tuple(r) for r in await pool.fetch("select period, body, part from views.evaluations")}
 
 
-async def rank_bodies(pool: DbPool, period: int | None, part: str) -> list[Ranked]:
+async def rank_state_bodies(pool: DbPool, period: int | None, part: str) -> list[Ranked]:
     records = await pool.fetch(RANKING_SQL, period, part)
     return [
         Ranked(
@@ -142,7 +143,7 @@ async def rank_bodies(pool: DbPool, period: int | None, part: str) -> list[Ranke
             total=r["total"],
             max=r["max"],
             period=r["period"],
-            **_parse_body_name(r),
+            **_parse_state_body_name(r),
         )
         for r in records
     ]
@@ -163,11 +164,11 @@ async def list_approved_periods(pool: DbPool, body: UUID, part: str) -> list[Per
     ]
 
 
-def _parse_body_name(record: Any) -> dict[str, Any]:
+def _parse_state_body_name(record: Any) -> dict[str, Any]:
     return {"name": Names.model_validate_json(record["name"])}
 
 
-def _derive_next_step(evaluation: Evaluation) -> NextStep:
+def _derive_next_evaluation_step(evaluation: Evaluation) -> NextStep:
     if evaluation.unanswered_objections:
         return "answer"
     if evaluation.uncorrected_objections:
@@ -175,17 +176,19 @@ def _derive_next_step(evaluation: Evaluation) -> NextStep:
     return "approval" if evaluation.stage is Stage.SENT and evaluation.agreed else NEXT_STEP_BY_STAGE[evaluation.stage]
 
 
-def _refine_next_step(line: Line, has_missing_facts: bool | None, now: datetime) -> NextStep | None:
+def _adjust_next_step_for_data_and_deadline(
+    line: Line, has_missing_facts: bool | None, now: datetime
+) -> NextStep | None:
     """Adjust the stored next step for missing facts and the clock.
 
     `has_missing_facts` is None without organisations.
     """
-    if line.awaits in STEPS_NEEDING_ALL_FACTS and has_missing_facts is not False:
+    if line.awaits in STEPS_NEEDING_COMPLETE_DATA and has_missing_facts is not False:
         return "missing-facts" if has_missing_facts else "facts"
     return "approval" if line.awaits == "body" and line.due and line.due < now else line.awaits
 
 
-def project_evaluation(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:
+def build_evaluation_read_model_row(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:
     evaluation = replay_aggregate(Evaluation, rows)
     approval = evaluation.approvals[-1] if evaluation.approvals else None
     figures = approval.signed_sheet.figures if approval else None
@@ -198,7 +201,7 @@ def project_evaluation(subject: str, rows: list[EventRow], _: None) -> ReadModel
             "period": evaluation.period,
             "part": evaluation.part,
             "stage": evaluation.stage,
-            "awaits": _derive_next_step(evaluation),
+            "awaits": _derive_next_evaluation_step(evaluation),
             "since": evaluation.since,
             "due": evaluation.due,
             "number": evaluation.version_number,
@@ -211,6 +214,11 @@ def project_evaluation(subject: str, rows: list[EventRow], _: None) -> ReadModel
     ]
 
 
-EVALUATIONS = Projection(
-    "evaluations", CREATE_TABLE_SQL, accept_every_event, load_no_context, project_evaluation, stream_kind="evaluation"
+EVALUATIONS_PROJECTION = Projection(
+    "evaluations",
+    CREATE_TABLE_SQL,
+    accept_every_event,
+    load_empty_projection_context,
+    build_evaluation_read_model_row,
+    stream_kind="evaluation",
 )

@@ -8,45 +8,45 @@ from fastapi import APIRouter, Query, Request, Response
 
 from services.scoring.access import (
     API_PREFIX,
-    REQUIRE_OVERSEER,
-    REQUIRE_READER,
-    Overseer,
-    require_body_access,
+    REQUIRE_FULL_EVALUATION_ACCESS,
+    REQUIRE_SCORING_READ_ROLE,
+    CallerWithFullEvaluationAccess,
+    require_state_body_access,
     require_visible_evaluation,
 )
 from services.scoring.aggregates import load_evaluation
 from services.scoring.edition.adopted import load_edition
 from services.scoring.evaluation import projections
 from services.scoring.evaluation.domain import Evaluation
-from services.scoring.evaluation.handlers import get_part_titles as known_parts
-from services.scoring.evaluation.handlers import require_known_part
+from services.scoring.evaluation.handlers import get_sheet_part_titles as known_parts
+from services.scoring.evaluation.handlers import require_known_sheet_part
 from services.scoring.evaluation.sheet_schemas import (
     PartOption,
     SheetShown,
-    build_part_option,
-    build_sheet_form,
+    build_blank_printable_sheet_part,
+    build_printable_sheet,
+    build_sheet_part_option,
     build_sheet_response,
-    build_unopened_part_form,
 )
 from services.scoring.papers.charts import PeriodTotal, render_periods_chart, render_points_chart
-from services.scoring.papers.form import SheetForm
-from services.scoring.papers.page import render_page
+from services.scoring.papers.form import PrintableSheet
+from services.scoring.papers.page import render_sheet_html_page
 from services.scoring.papers.pdf import render_pdf
 from services.scoring.papers.workbook import render_workbook
-from shared.documents.seal import add_seal
+from shared.documents.seal import add_pdf_seal
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
-from shared.web.command_execution import get_node
-from shared.web.command_request import begin_read_work
+from shared.web.command_execution import get_service_node
+from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
 SVG_MEDIA_TYPE = "image/svg+xml"
-SHEET_PATH = "/evaluations/{evaluation}/sheet"
-WHOLE_SHEET_PATH = "/evaluations/{evaluation}/whole-sheet"
+EVALUATION_SHEET_URL_PATH = "/evaluations/{evaluation}/sheet"
+ALL_SHEET_PARTS_URL_PATH = "/evaluations/{evaluation}/whole-sheet"
 
 VersionQuery = Annotated[int | None, Query(ge=1, le=10_000, description="Approved version; default: the current sheet")]
 LanguageQuery = Annotated[Language | None, Query(description="Language of the document; default: the caller's")]
@@ -55,127 +55,154 @@ router = APIRouter(prefix=API_PREFIX, tags=["sheets"])
 
 
 @router.get(
-    SHEET_PATH, name="sheet", summary="Get the sheet: each row's outcome, points, reason and deciding organisations"
+    EVALUATION_SHEET_URL_PATH,
+    name="sheet",
+    summary="Get the sheet: each row's outcome, points, reason and deciding organisations",
 )
-async def get_sheet(
-    evaluation: UUID, request: Request, caller: Overseer, language: RequestLanguage, number: VersionQuery = None
+async def get_evaluation_sheet(
+    evaluation: UUID,
+    request: Request,
+    caller: CallerWithFullEvaluationAccess,
+    language: RequestLanguage,
+    number: VersionQuery = None,
 ) -> SheetShown:
     work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
     return await build_sheet_response(work, aggregate, number, language)
 
 
 @router.get(
-    f"{SHEET_PATH}.xlsx",
+    f"{EVALUATION_SHEET_URL_PATH}.xlsx",
     name="as_workbook",
     summary="Download the sheet in the official form as XLSX",
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
-async def download_part_workbook(
-    evaluation: UUID, request: Request, caller: Overseer, number: VersionQuery = None, lang: LanguageQuery = None
+async def download_sheet_part_xlsx(
+    evaluation: UUID,
+    request: Request,
+    caller: CallerWithFullEvaluationAccess,
+    number: VersionQuery = None,
+    lang: LanguageQuery = None,
 ) -> Response:
-    form = await _load_form(request, caller, evaluation, number, lang)
+    form = await _load_printable_sheet(request, caller, evaluation, number, lang)
     return _build_download_response(
         await asyncio.to_thread(render_workbook, form), XLSX_MEDIA_TYPE, f"sheet-{evaluation}.xlsx"
     )
 
 
 @router.get(
-    f"{SHEET_PATH}.pdf",
+    f"{EVALUATION_SHEET_URL_PATH}.pdf",
     name="as_pdf",
     summary="Download the sheet in the official form as PDF",
     response_class=Response,
     responses=describe_file_response("application/pdf"),
 )
-async def download_part_pdf(
-    evaluation: UUID, request: Request, caller: Overseer, number: VersionQuery = None, lang: LanguageQuery = None
+async def download_sheet_part_pdf(
+    evaluation: UUID,
+    request: Request,
+    caller: CallerWithFullEvaluationAccess,
+    number: VersionQuery = None,
+    lang: LanguageQuery = None,
 ) -> Response:
-    form = await _load_form(request, caller, evaluation, number, lang)
+    form = await _load_printable_sheet(request, caller, evaluation, number, lang)
     return _build_download_response(
-        add_seal(await asyncio.to_thread(render_pdf, form), request.app.state.secret),
+        add_pdf_seal(await asyncio.to_thread(render_pdf, form), request.app.state.secret),
         "application/pdf",
         f"sheet-{evaluation}.pdf",
     )
 
 
 @router.get(
-    f"{SHEET_PATH}.html",
+    f"{EVALUATION_SHEET_URL_PATH}.html",
     name="as_page",
     summary="Get the sheet as an HTML page, with charts and equivalent tables",
     response_class=Response,
     responses=describe_file_response("text/html"),
 )
-async def get_sheet_page(
-    evaluation: UUID, request: Request, caller: Overseer, number: VersionQuery = None, lang: LanguageQuery = None
+async def get_evaluation_sheet_html(
+    evaluation: UUID,
+    request: Request,
+    caller: CallerWithFullEvaluationAccess,
+    number: VersionQuery = None,
+    lang: LanguageQuery = None,
 ) -> Response:
-    form = await _load_form(request, caller, evaluation, number, lang)
+    form = await _load_printable_sheet(request, caller, evaluation, number, lang)
     _, aggregate = await _load_visible_evaluation(request, caller, evaluation)
     return Response(
-        render_page(form, await _load_period_totals(request, aggregate.body, aggregate.part)),
+        render_sheet_html_page(form, await _load_period_totals(request, aggregate.body, aggregate.part)),
         media_type="text/html; charset=utf-8",
     )
 
 
 @router.get(
-    f"{WHOLE_SHEET_PATH}.xlsx",
+    f"{ALL_SHEET_PARTS_URL_PATH}.xlsx",
     name="whole_as_workbook",
     summary="Download all parts of the official form as XLSX",
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
 async def download_full_workbook(
-    evaluation: UUID, request: Request, caller: Overseer, lang: LanguageQuery = None
+    evaluation: UUID, request: Request, caller: CallerWithFullEvaluationAccess, lang: LanguageQuery = None
 ) -> Response:
-    forms = await _load_all_part_forms(request, caller, evaluation, lang)
+    forms = await _load_all_printable_sheet_parts(request, caller, evaluation, lang)
     return _build_download_response(
         await asyncio.to_thread(render_workbook, *forms), XLSX_MEDIA_TYPE, f"whole-sheet-{evaluation}.xlsx"
     )
 
 
 @router.get(
-    f"{WHOLE_SHEET_PATH}.pdf",
+    f"{ALL_SHEET_PARTS_URL_PATH}.pdf",
     name="whole_as_pdf",
     summary="Download all parts of the official form as PDF",
     response_class=Response,
     responses=describe_file_response("application/pdf"),
 )
 async def download_full_pdf(
-    evaluation: UUID, request: Request, caller: Overseer, lang: LanguageQuery = None
+    evaluation: UUID, request: Request, caller: CallerWithFullEvaluationAccess, lang: LanguageQuery = None
 ) -> Response:
-    forms = await _load_all_part_forms(request, caller, evaluation, lang)
+    forms = await _load_all_printable_sheet_parts(request, caller, evaluation, lang)
     return _build_download_response(
-        add_seal(await asyncio.to_thread(render_pdf, *forms), request.app.state.secret),
+        add_pdf_seal(await asyncio.to_thread(render_pdf, *forms), request.app.state.secret),
         "application/pdf",
         f"whole-sheet-{evaluation}.pdf",
     )
 
 
 @router.get(
-    f"{SHEET_PATH}/points.svg",
+    f"{EVALUATION_SHEET_URL_PATH}/points.svg",
     name="points",
     summary="Get a chart of the points by criterion",
     response_class=Response,
     responses=describe_file_response(SVG_MEDIA_TYPE),
 )
 async def get_points_chart(
-    evaluation: UUID, request: Request, caller: Overseer, number: VersionQuery = None, lang: LanguageQuery = None
+    evaluation: UUID,
+    request: Request,
+    caller: CallerWithFullEvaluationAccess,
+    number: VersionQuery = None,
+    lang: LanguageQuery = None,
 ) -> Response:
-    form = await _load_form(request, caller, evaluation, number, lang)
+    form = await _load_printable_sheet(request, caller, evaluation, number, lang)
     return Response(await asyncio.to_thread(render_points_chart, form), media_type=SVG_MEDIA_TYPE)
 
 
 @router.get(
-    "/parts", name="parts", summary="List the parts of the sheet as form options", dependencies=[REQUIRE_READER]
+    "/parts",
+    name="parts",
+    summary="List the parts of the sheet as form options",
+    dependencies=[REQUIRE_SCORING_READ_ROLE],
 )
 async def list_sheet_parts(language: RequestLanguage) -> list[PartOption]:
-    return [build_part_option(code, language) for code in known_parts()]
+    return [build_sheet_part_option(code, language) for code in known_parts()]
 
 
 @router.get("/comparison", name="comparison", summary="List a body's approved results in one part, by period")
-async def get_comparison(body: UUID, part: str, request: Request, caller: Overseer) -> list[projections.Period]:
-    require_body_access(caller, body)
-    require_known_part(part)
-    return await projections.list_approved_periods(get_node(request).store.pool, body, part)
+async def get_score_comparison_by_year(
+    body: UUID, part: str, request: Request, caller: CallerWithFullEvaluationAccess
+) -> list[projections.Period]:
+    require_state_body_access(caller, body)
+    require_known_sheet_part(part)
+    return await projections.list_approved_periods(get_service_node(request).store.pool, body, part)
 
 
 @router.get(
@@ -185,11 +212,11 @@ async def get_comparison(body: UUID, part: str, request: Request, caller: Overse
     response_class=Response,
     responses=describe_file_response(SVG_MEDIA_TYPE),
 )
-async def get_comparison_chart(
-    body: UUID, part: str, request: Request, caller: Overseer, lang: LanguageQuery = None
+async def get_score_comparison_chart(
+    body: UUID, part: str, request: Request, caller: CallerWithFullEvaluationAccess, lang: LanguageQuery = None
 ) -> Response:
-    require_body_access(caller, body)
-    require_known_part(part)
+    require_state_body_access(caller, body)
+    require_known_sheet_part(part)
     results = await _load_period_totals(request, body, part)
     if not results:
         raise NotFound
@@ -202,32 +229,32 @@ async def get_comparison_chart(
     "/ranking",
     name="ranking",
     summary="Rank the bodies by approved total in one part, for one period or each",
-    dependencies=[REQUIRE_OVERSEER],
+    dependencies=[REQUIRE_FULL_EVALUATION_ACCESS],
 )
-async def get_ranking(part: str, request: Request, period: YearQuery = None) -> list[projections.Ranked]:
+async def get_state_body_ranking(part: str, request: Request, period: YearQuery = None) -> list[projections.Ranked]:
     """Rank all bodies. Approved results are public, so evaluated bodies see each other's totals."""
-    require_known_part(part)
-    return await projections.rank_bodies(get_node(request).store.pool, period, part)
+    require_known_sheet_part(part)
+    return await projections.rank_state_bodies(get_service_node(request).store.pool, period, part)
 
 
 async def _load_visible_evaluation(request: Request, caller: Caller, evaluation: UUID) -> tuple[UnitOfWork, Evaluation]:
     """Load an evaluation that the caller may see in full. Raises UnknownEvaluation otherwise."""
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await load_evaluation(work, evaluation)
     require_visible_evaluation(caller, aggregate.body)
     return work, aggregate
 
 
-async def _load_form(
+async def _load_printable_sheet(
     request: Request, caller: Caller, evaluation: UUID, number: int | None, lang: Language | None
-) -> SheetForm:
+) -> PrintableSheet:
     work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
-    return await build_sheet_form(work, aggregate, number, lang or caller.language)
+    return await build_printable_sheet(work, aggregate, number, lang or caller.language)
 
 
-async def _load_all_part_forms(
+async def _load_all_printable_sheet_parts(
     request: Request, caller: Caller, evaluation: UUID, lang: Language | None
-) -> list[SheetForm]:
+) -> list[PrintableSheet]:
     """Return the form of every part of the sheet (annex 2) for this evaluation's body and period.
 
     Parts that were never opened are included, without points. Raises UnknownEvaluation.
@@ -240,16 +267,16 @@ async def _load_all_part_forms(
     }
     return [
         await (
-            build_sheet_form(work, part_evaluation, None, language)
+            build_printable_sheet(work, part_evaluation, None, language)
             if part_evaluation
-            else build_unopened_part_form(work, aggregate, part, language)
+            else build_blank_printable_sheet_part(work, aggregate, part, language)
         )
         for part, part_evaluation in evaluations_by_part.items()
     ]
 
 
 async def _load_period_totals(request: Request, body: UUID, part: str) -> list[PeriodTotal]:
-    results = await projections.list_approved_periods(get_node(request).store.pool, body, part)
+    results = await projections.list_approved_periods(get_service_node(request).store.pool, body, part)
     return [PeriodTotal(p.period, p.total, p.max) for p in results]
 
 

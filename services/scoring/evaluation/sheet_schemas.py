@@ -6,15 +6,19 @@ from zoneinfo import ZoneInfo
 
 from pydantic import BaseModel, Field
 
-from services.scoring.aggregates import load_body
+from services.scoring.aggregates import load_state_body
 from services.scoring.edition.adopted import load_edition
-from services.scoring.evaluation.counting import MAX_LISTED_ORGANISATIONS, count_sheet, read_snapshot
+from services.scoring.evaluation.counting import (
+    MAX_LISTED_ORGANISATIONS,
+    compute_sheet_from_read_model,
+    open_read_snapshot,
+)
 from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.figures import Approval, SignedSheet
-from services.scoring.evaluation.handlers import get_installed_editions, get_part_titles
+from services.scoring.evaluation.handlers import get_installed_editions, get_sheet_part_titles
 from services.scoring.evaluation.refusals import NoSuchVersion
-from services.scoring.organisation.projections import count_unprojected
-from services.scoring.papers.form import SheetForm, SheetMetadata, build_form
+from services.scoring.organisation.projections import count_unprojected_organisations
+from services.scoring.papers.form import PrintableSheet, SheetMetadata, build_sheet_view_model
 from services.scoring.sheet.result import Sheet, SheetRow
 from services.scoring.sheet.schemas import MissingShown, RowShown
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -69,16 +73,16 @@ class SheetShown(BaseModel):
     digest: str | None
 
 
-def build_part_option(part: str, language: Language) -> PartOption:
+def build_sheet_part_option(part: str, language: Language) -> PartOption:
     title, short = (
-        getattr(get_part_titles()[part], language),
+        getattr(get_sheet_part_titles()[part], language),
         {c: n.render(language, {}) for c, n in load_display_names("sheet-in-short").items()},
     )
     criteria = {
         getattr(row.title, language): short[code]
         for edition in get_installed_editions()
         if part in edition.evaluation.scale.parts
-        for row in edition.rows(part)
+        for row in edition.get_scored_rows(part)
         if (code := f"{edition.evaluation.act.code}/{row.line.scored_by}") in short
     }
     return PartOption(const=part, title=title, short=short.get(part, title), criteria=criteria)
@@ -96,9 +100,9 @@ async def build_sheet_response(
         sheet, organisations, behind_count = version.sheet, version.signed.figures.organisations, 0
     else:
         edition = await load_edition(work, evaluation.edition)
-        async with read_snapshot(work.store.pool) as connection:
-            behind_count = await count_unprojected(connection, evaluation.evaluation)
-            counted_sheet = await count_sheet(connection, edition, evaluation)
+        async with open_read_snapshot(work.store.pool) as connection:
+            behind_count = await count_unprojected_organisations(connection, evaluation.evaluation)
+            counted_sheet = await compute_sheet_from_read_model(connection, edition, evaluation)
         sheet, organisations = counted_sheet.sheet, counted_sheet.organisations
     return SheetShown(
         evaluation=evaluation.evaluation,
@@ -117,31 +121,35 @@ async def build_sheet_response(
     )
 
 
-async def build_sheet_form(
+async def build_printable_sheet(
     work: UnitOfWork, evaluation: Evaluation, number: int | None, language: Language
-) -> SheetForm:
+) -> PrintableSheet:
     """Return the sheet in the official form, for rendering. Versions are chosen as in `build_sheet_response`."""
     edition, version = await load_edition(work, evaluation.edition), _select_version(evaluation, number)
-    part, zone = edition.part(evaluation.part), ZoneInfo(edition.evaluation.act.zone)
+    part, zone = edition.get_sheet_part(evaluation.part), ZoneInfo(edition.evaluation.act.zone)
     if version:
-        return build_form(version.sheet, part, _build_metadata(evaluation, version, zone), language)
-    async with read_snapshot(work.store.pool) as connection:
-        behind_count = await count_unprojected(connection, evaluation.evaluation)
-        counted_sheet = await count_sheet(connection, edition, evaluation, MAX_ORGANISATIONS_IN_DRAFT)
-    body = await load_body(work, evaluation.body)
+        return build_sheet_view_model(version.sheet, part, _build_sheet_metadata(evaluation, version, zone), language)
+    async with open_read_snapshot(work.store.pool) as connection:
+        behind_count = await count_unprojected_organisations(connection, evaluation.evaluation)
+        counted_sheet = await compute_sheet_from_read_model(connection, edition, evaluation, MAX_ORGANISATIONS_IN_DRAFT)
+    body = await load_state_body(work, evaluation.body)
     metadata = SheetMetadata(body=body.name, drawn=evaluation.since.astimezone(zone).date(), behind=behind_count)
-    return build_form(counted_sheet.sheet, part, metadata, language)
+    return build_sheet_view_model(counted_sheet.sheet, part, metadata, language)
 
 
-async def build_unopened_part_form(work: UnitOfWork, sibling: Evaluation, part: str, language: Language) -> SheetForm:
+async def build_blank_printable_sheet_part(
+    work: UnitOfWork, sibling: Evaluation, part: str, language: Language
+) -> PrintableSheet:
     """Return an empty form for a part that was never opened. `sibling` is an evaluation of the same body and period."""
-    edition, body = await load_edition(work, sibling.edition), await load_body(work, sibling.body)
+    edition, body = await load_edition(work, sibling.edition), await load_state_body(work, sibling.body)
     computed_on = sibling.since.astimezone(ZoneInfo(edition.evaluation.act.zone)).date()
-    empty = Sheet(edition.digest, part, sibling.period, (), edition.part(part).max, ())
-    return build_form(empty, edition.part(part), SheetMetadata(body=body.name, drawn=computed_on), language)
+    empty = Sheet(edition.digest, part, sibling.period, (), edition.get_sheet_part(part).max, ())
+    return build_sheet_view_model(
+        empty, edition.get_sheet_part(part), SheetMetadata(body=body.name, drawn=computed_on), language
+    )
 
 
-def _build_metadata(evaluation: Evaluation, version: SheetVersion, zone: ZoneInfo) -> SheetMetadata:
+def _build_sheet_metadata(evaluation: Evaluation, version: SheetVersion, zone: ZoneInfo) -> SheetMetadata:
     """Return the metadata of a stored version. The body's name is the one in the signed text."""
     name, approval = version.signed.name, version.approval
     if approval is None:

@@ -3,12 +3,12 @@
 from datetime import datetime
 
 from services.scoring.evaluation.domain import Evaluation, Stage
-from shared.case.timeline import ActionState, Stop
+from shared.case.timeline import Stop, TimelineActionState
 from shared.identity.roles import Role
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 
-ACTOR_BY_STAGE = {
+RESPONSIBLE_ROLE_BY_STAGE = {
     Stage.OPEN: Role.EVALUATED_BODY,
     Stage.CLOSED: Role.EVALUATOR,
     Stage.COMPUTED: Role.EVALUATOR,
@@ -27,8 +27,8 @@ def build_stage_progress(evaluation: Evaluation, now: datetime, language: Langua
     return [
         Stop(
             action=stage,
-            title=display_name("evaluating", stage, language),
-            who=display_name("roles", ACTOR_BY_STAGE[stage], language),
+            title=get_display_name_for_code("evaluating", stage, language),
+            who=get_display_name_for_code("roles", RESPONSIBLE_ROLE_BY_STAGE[stage], language),
             paragraph=None,
             state=_get_stage_state(index, reached),
             at=evaluation.since.astimezone(zone) if stage is evaluation.stage is Stage.APPROVED else None,
@@ -39,5 +39,5 @@ def build_stage_progress(evaluation: Evaluation, now: datetime, language: Langua
     ]
 
 
-def _get_stage_state(index: int, reached: int) -> ActionState:
+def _get_stage_state(index: int, reached: int) -> TimelineActionState:
     return "now" if index == reached else "done" if index < reached else "ahead"

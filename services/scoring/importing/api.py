@@ -6,29 +6,34 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, File, Request, Response, UploadFile
 
-from services.scoring.access import API_PREFIX, ByReportingRole, Reader, get_visible_organisations
+from services.scoring.access import (
+    API_PREFIX,
+    CallerWithReadAccess,
+    FactReporterCommandRequest,
+    get_visible_organisations,
+)
 from services.scoring.aggregates import load_evaluation
 from services.scoring.evaluation.domain import FileTaken
 from services.scoring.importing.progress import Import, list_recent_imports
-from services.scoring.importing.template import build_template
-from services.scoring.importing.upload import Imported, Upload
+from services.scoring.importing.template import build_import_template
+from services.scoring.importing.upload import FactFileUpload, Imported
 from services.scoring.organisation.refusals import WrongFile
 from services.scoring.reporting import handlers
 from shared.tables.check import WrongTable
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
-from shared.web.command_execution import get_node
-from shared.web.command_request import begin_read_work
+from shared.web.command_execution import get_service_node
+from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import build_cell_errors_response
 
 MAX_UPLOAD_MEGABYTES = 60
-BODY_LIMITS_BY_PATH = {f"{API_PREFIX}/evaluations/[^/]+/imports": MAX_UPLOAD_MEGABYTES}
+REQUEST_BODY_LIMITS_BY_PATH = {f"{API_PREFIX}/evaluations/[^/]+/imports": MAX_UPLOAD_MEGABYTES}
 IMPORT_LIMITER = ConcurrencyLimit(2, retry_after_seconds=10)
 """Limit on concurrent imports per process. Each import uses a CPU core for minutes and disk space for its file."""
-DRY_RUN_FILE = FileTaken(file="", rows=0, organisations=0, facts=0, new=0)
+DRY_RUN_IMPORT_SUMMARY = FileTaken(file="", rows=0, organisations=0, facts=0, new=0)
 """Placeholder file summary for the dry run of an import."""
 
 router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}/imports", tags=["imports"])
@@ -40,16 +45,16 @@ router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}/imports", tags
     dependencies=[Depends(IMPORT_LIMITER)],
 )
 async def import_file(
-    evaluation: UUID, request: Request, by: ByReportingRole, file: Annotated[UploadFile, File()]
+    evaluation: UUID, request: Request, by: FactReporterCommandRequest, file: Annotated[UploadFile, File()]
 ) -> Imported:
     """Import a file of facts. Sending an imported file again changes nothing and returns the first result with `again`.
 
     Sending the file of an interrupted import resumes it.
     """
     if by.optional_key is None:
-        await by.execute(handlers.complete_import, evaluation, DRY_RUN_FILE)
+        await by.execute(handlers.complete_import, evaluation, DRY_RUN_IMPORT_SUMMARY)
     request.state.body = b""  # The upload holds the same bytes. Do not keep a large file in memory twice.
-    upload = Upload(get_node(request), by.event_actor, by.actor_context, evaluation, by.idempotency_key)
+    upload = FactFileUpload(get_service_node(request), by.event_actor, by.actor_context, evaluation, by.idempotency_key)
     try:
         return await upload.import_file(file)
     except WrongTable as invalid:
@@ -64,19 +69,23 @@ async def import_file(
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
-async def download_import_template(evaluation: UUID, caller: Reader, lang: Language | None = None) -> Response:
+async def download_import_template(
+    evaluation: UUID, caller: CallerWithReadAccess, lang: Language | None = None
+) -> Response:
     """Download the XLSX template.
 
     It is the same for all evaluations; imports accept headings in all three languages.
     """
-    content = await asyncio.to_thread(build_template, lang or caller.language)
+    content = await asyncio.to_thread(build_import_template, lang or caller.language)
     name = f"attachment; filename=facts-{evaluation}.xlsx"
     return Response(content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": name})
 
 
 @router.get("", name="imports", summary="List recent imports and their progress; reporters see only their own")
-async def list_imports(evaluation: UUID, request: Request, caller: Reader, language: RequestLanguage) -> list[Import]:
-    work = await begin_read_work(request, caller)
+async def list_imports(
+    evaluation: UUID, request: Request, caller: CallerWithReadAccess, language: RequestLanguage
+) -> list[Import]:
+    work = await begin_unit_of_work_for_reading(request, caller)
     sees_all_imports = get_visible_organisations(caller, (await load_evaluation(work, evaluation)).body) is None
     return await list_recent_imports(
         work.store.pool, evaluation, None if sees_all_imports else caller.account, language

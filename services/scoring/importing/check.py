@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 from pathlib import Path
 
-from services.scoring.importing.row_checks import AllowedOrganisations, EarlierRows
+from services.scoring.importing.row_checks import AllowedOrganisations, DuplicateRowChecker
 from services.scoring.sheet.facts import Organisation
 from services.scoring.table.rows import get_table_spec, parse_organisation_row
 from shared.tables import check as tables
-from shared.tables.check import CheckedTable, ProgressCallback, ignore_progress
-from shared.tables.rows import Row
+from shared.tables.check import ProgressCallback, TableValidationResult, ignore_progress
+from shared.tables.rows import TableRowReader
 
 
 def validate_fact_file(
@@ -17,13 +17,13 @@ def validate_fact_file(
     into: Path,
     progress: ProgressCallback = ignore_progress,
     allowed: AllowedOrganisations | None = None,
-) -> CheckedTable:
+) -> TableValidationResult:
     """Validate an XLSX or CSV file of facts for one year.
 
     Valid rows are written to `into` for `read_validated_rows`.
     """
     rows = _RowValidator(period, allowed)
-    checked = tables.check_table(file, get_table_spec(), rows.parse_row, into, progress)
+    checked = tables.validate_table_file(file, get_table_spec(), rows.parse_row, into, progress)
     return checked._replace(counts={"organisations": len(rows.earlier), "facts": rows.fact_count})
 
 
@@ -32,7 +32,7 @@ def read_validated_rows(rows_file: Path) -> Iterator[Organisation]:
 
     An organisation may appear several times.
     """
-    return tables.read_checked_rows(rows_file, Organisation)
+    return tables.read_validated_rows(rows_file, Organisation)
 
 
 class _RowValidator:
@@ -40,9 +40,9 @@ class _RowValidator:
 
     def __init__(self, period: int, allowed: AllowedOrganisations | None) -> None:
         self.period, self.allowed = period, allowed
-        self.earlier, self.fact_count = EarlierRows(), 0
+        self.earlier, self.fact_count = DuplicateRowChecker(), 0
 
-    def parse_row(self, row: Row) -> Organisation | None:
+    def parse_row(self, row: TableRowReader) -> Organisation | None:
         organisation = parse_organisation_row(row, self.period)
         if organisation:
             self.earlier.check_row(organisation, row)

@@ -16,17 +16,19 @@ from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.refusal import Refused
 from shared.tables.check import WrongTable
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 
 HEARTBEAT_SECONDS = 5.0
-STALE_AFTER_INTERVAL = "30 seconds"
+IMPORT_HEARTBEAT_TIMEOUT_INTERVAL = "30 seconds"
 """An import without a heartbeat for this PostgreSQL interval counts as interrupted."""
 
 MAX_IMPORTS_KEPT = 20
-IS_RUNNING_SQL = f"stage in ('checking', 'taking') and at > now() - interval '{STALE_AFTER_INTERVAL}'"
+IS_IMPORT_RUNNING_SQL = (
+    f"stage in ('checking', 'taking') and at > now() - interval '{IMPORT_HEARTBEAT_TIMEOUT_INTERVAL}'"
+)
 START_IMPORT_SQL = (
     "insert into imports(id, evaluation, account, file, stage) select $1, $2, $3, $4, 'checking'"
-    f" where not exists (select from imports where evaluation = $2 and file = $4 and {IS_RUNNING_SQL}) returning id"
+    f" where not exists (select from imports where evaluation = $2 and file = $4 and {IS_IMPORT_RUNNING_SQL}) returning id"
 )
 DELETE_OLD_IMPORTS_SQL = (
     "delete from imports where evaluation = $1"
@@ -36,7 +38,7 @@ UPDATE_PROGRESS_SQL = "update imports set stage = $2, done = $3, rows = $4, at =
 END_IMPORT_SQL = "update imports set stage = $2, at = now() where id = $1"
 HEARTBEAT_SQL = "update imports set at = now() where id = $1"
 LIST_IMPORTS_SQL = (
-    f"select id, file, case when stage in ('checking', 'taking') and not ({IS_RUNNING_SQL})"
+    f"select id, file, case when stage in ('checking', 'taking') and not ({IS_IMPORT_RUNNING_SQL})"
     " then 'broken-off' else stage end stage,"
     " done, rows, at from imports where evaluation = $1 and ($2::uuid is null or account = $2)"
     f" order by at desc, id limit {MAX_IMPORTS_KEPT}"
@@ -74,22 +76,22 @@ class ProgressTracker:
     def __init__(self, pool: DbPool) -> None:
         self.pool, self.id, self.stage = pool, uuid4(), Stage.CHECKING
 
-    async def report_validated(self, done: int, rows: int) -> None:
-        await self._write(UPDATE_PROGRESS_SQL, Stage.CHECKING, done, rows)
+    async def report_validation_progress(self, done: int, rows: int) -> None:
+        await self._write_progress(UPDATE_PROGRESS_SQL, Stage.CHECKING, done, rows)
 
-    async def report_imported(self, done: int, rows: int) -> None:
+    async def report_import_progress(self, done: int, rows: int) -> None:
         self.stage = Stage.TAKING
-        await self._write(UPDATE_PROGRESS_SQL, Stage.TAKING, done, rows)
+        await self._write_progress(UPDATE_PROGRESS_SQL, Stage.TAKING, done, rows)
 
-    async def report_end(self, stage: Stage) -> None:
-        await self._write(END_IMPORT_SQL, stage)
+    async def report_import_ended(self, stage: Stage) -> None:
+        await self._write_progress(END_IMPORT_SQL, stage)
 
     async def send_heartbeats(self) -> None:
         while True:
             await asyncio.sleep(HEARTBEAT_SECONDS)
-            await self._write(HEARTBEAT_SQL)
+            await self._write_progress(HEARTBEAT_SQL)
 
-    async def _write(self, sql: str, *values: object) -> None:
+    async def _write_progress(self, sql: str, *values: object) -> None:
         with suppress(*TRANSIENT_ERRORS):
             await self.pool.execute(sql, self.id, *values)
 
@@ -111,10 +113,10 @@ async def track_import(pool: DbPool, evaluation: UUID, account: UUID, file: str)
         raise
     finally:
         await cancel_and_wait(heartbeat)
-        await tracker.report_end(stage)
+        await tracker.report_import_ended(stage)
 
 
 async def list_recent_imports(pool: DbPool, evaluation: UUID, account: UUID | None, language: Language) -> list[Import]:
     """Return an evaluation's most recent imports by this account, or by all accounts for None."""
     records = await pool.fetch(LIST_IMPORTS_SQL, evaluation, account)
-    return [Import(**r, title=display_name("imports", r["stage"], language)) for r in records]
+    return [Import(**r, title=get_display_name_for_code("imports", r["stage"], language)) for r in records]

@@ -9,7 +9,7 @@ from services.scoring.organisation.refusals import OtherKindOfOrganisation
 from services.scoring.refusals import NotYourOrganisation
 from services.scoring.sheet.facts import Organisation
 from services.scoring.table import refusals
-from shared.tables.rows import Row
+from shared.tables.rows import TableRowReader
 
 
 class AllowedOrganisations(NamedTuple):
@@ -18,7 +18,7 @@ class AllowedOrganisations(NamedTuple):
     kind: str
     bins: tuple[str, ...] | None = None
 
-    def check_row(self, organisation: Organisation, row: Row) -> None:
+    def check_row(self, organisation: Organisation, row: TableRowReader) -> None:
         """Add an error to the row if its organisation is not allowed."""
         if self.bins is not None and organisation.bin not in self.bins:
             row.add_error("bin", NotYourOrganisation(organisation=organisation.bin))
@@ -37,7 +37,7 @@ class _SeenOrganisation(NamedTuple):
     fact_bits: int
 
 
-class EarlierRows:
+class DuplicateRowChecker:
     """The organisations seen in the rows of a file so far."""
 
     def __init__(self) -> None:
@@ -47,14 +47,14 @@ class EarlierRows:
     def __len__(self) -> int:
         return len(self._seen)
 
-    def check_row(self, organisation: Organisation, row: Row) -> None:
+    def check_row(self, organisation: Organisation, row: TableRowReader) -> None:
         """Add an error to the row if it contradicts or repeats an earlier row of the organisation, then remember the
         row.
         """
         description_hash = hash((organisation.name, organisation.kind, organisation.region))
         fact_bits = sum({1 << self._get_bit_index(fact.key) for fact in organisation.facts})
         seen = self._seen.setdefault(
-            organisation.bin, _SeenOrganisation(row.qualified_address("bin"), description_hash, 0)
+            organisation.bin, _SeenOrganisation(row.get_cell_address_with_sheet("bin"), description_hash, 0)
         )
         if seen.description_hash != description_hash:
             row.add_error("bin", refusals.DescribedOtherwise(earlier=seen.first_cell))

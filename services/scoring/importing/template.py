@@ -9,15 +9,15 @@ from shared.procedure.basics import Names
 from shared.tables import template as tables
 from shared.texts.languages import Language
 
-_CHOICES = {"kind": ORGANISATION_KINDS, "yes_or_no": ("yes", "no")}
+_DROPDOWN_CHOICES_BY_CELL_READER = {"kind": ORGANISATION_KINDS, "yes_or_no": ("yes", "no")}
 _SHEET_TITLE = Names(kk="Мәліметтер", ru="Сведения", en="Facts")
 
 
 @cache
-def build_template(language: Language) -> bytes:
+def build_import_template(language: Language) -> bytes:
     """Return the XLSX import template with headings in this language."""
     choices = {
         reads: [load_table_format().get_preferred_words(code)[language] for code in codes]
-        for reads, codes in _CHOICES.items()
+        for reads, codes in _DROPDOWN_CHOICES_BY_CELL_READER.items()
     }
-    return tables.build_template(get_table_spec(), _SHEET_TITLE, language, choices)
+    return tables.build_xlsx_template(get_table_spec(), _SHEET_TITLE, language, choices)

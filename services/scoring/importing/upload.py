@@ -21,13 +21,13 @@ from services.scoring.importing.check import read_validated_rows, validate_fact_
 from services.scoring.importing.progress import ProgressTracker, track_import
 from services.scoring.importing.row_checks import AllowedOrganisations
 from services.scoring.reporting import handlers
-from services.scoring.reporting.handlers import get_reporting_side, resolve_reporting_actor
+from services.scoring.reporting.handlers import get_reporting_party, resolve_reporting_actor
 from services.scoring.sheet.facts import Organisation
-from shared.kernel.commands.idempotency import IdempotencyKey, find_previous_result
+from shared.kernel.commands.idempotency import IdempotencyKey, find_previous_command_result
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
-from shared.kernel.node import Node
-from shared.tables.check import CheckedTable, WrongTable, iter_batches
-from shared.tables.check_process import check_in_subprocess
+from shared.kernel.node import ServiceNode
+from shared.tables.check import TableValidationResult, WrongTable, iter_batches
+from shared.tables.check_process import validate_table_in_subprocess
 from shared.web.commands import ActorContext
 from shared.web.table_uploads import save_upload
 
@@ -42,10 +42,10 @@ class Imported(FileTaken):
 
 
 @dataclass(frozen=True)
-class Upload:
+class FactFileUpload:
     """One upload of a file of facts, with its caller and idempotency key."""
 
-    node: Node
+    node: ServiceNode
     actor: EventActor
     acting: ActorContext
     evaluation: UUID
@@ -56,17 +56,17 @@ class Upload:
 
         Raises WrongTable, ImportUnderWay, KeyReused, Stale, CheckFailed, or any error of reporting facts.
         """
-        if stored_result := await find_previous_result(self.node.store, self.key):
+        if stored_result := await find_previous_command_result(self.node.store, self.key):
             return Imported.model_validate_json(stored_result.result)
-        evaluation = await load_evaluation(await self.node.begin_work(self.actor), self.evaluation)
-        reporting_side = get_reporting_side(resolve_reporting_actor(self.acting, evaluation))
+        evaluation = await load_evaluation(await self.node.begin_unit_of_work(self.actor), self.evaluation)
+        reporting_side = get_reporting_party(resolve_reporting_actor(self.acting, evaluation))
         with TemporaryDirectory(prefix="reglament-import-") as folder:
             file = Path(folder) / "table.xlsx"  # openpyxl needs the .xlsx extension.
             file_digest = await asyncio.to_thread(save_upload, uploaded.file, file)
             await uploaded.close()
             if earlier := evaluation.imported_files.get((reporting_side, file_digest)):
                 return Imported(**earlier.model_dump(), again=True)
-            evaluation.require_open()
+            evaluation.require_open_for_reporting()
             self.acting.require_current_version(evaluation)
             async with track_import(self.node.store.pool, self.evaluation, self.acting.account, file_digest) as tracker:
                 return await self._validate_and_import(evaluation, file, file_digest, tracker)
@@ -78,21 +78,23 @@ class Upload:
         validation = partial(
             validate_fact_file, file, evaluation.period, rows, allowed=self._get_allowed_organisations(evaluation)
         )
-        checked = await check_in_subprocess(validation, tracker.report_validated)
+        checked = await validate_table_in_subprocess(validation, tracker.report_validation_progress)
         if checked.problems:
             raise WrongTable(checked)
         await asyncio.to_thread(file.unlink)
         new = await self._import_batches(file_digest, checked, rows, tracker)
-        return await self._complete(file_digest, checked, new)
+        return await self._complete_import(file_digest, checked, new)
 
     def _get_allowed_organisations(self, evaluation: Evaluation) -> AllowedOrganisations:
         return AllowedOrganisations(evaluation.kind, get_reportable_organisations(self.acting.caller, evaluation.body))
 
-    async def _import_batches(self, file: str, checked: CheckedTable, rows: Path, tracker: ProgressTracker) -> set[str]:
+    async def _import_batches(
+        self, file: str, checked: TableValidationResult, rows: Path, tracker: ProgressTracker
+    ) -> set[str]:
         """Import the validated rows in batches, and return the BINs of the organisations with new data."""
         new: set[str] = set()
         done = 0
-        await tracker.report_imported(done, checked.rows)
+        await tracker.report_import_progress(done, checked.rows)
         for part in iter_batches(read_validated_rows(rows), ROWS_PER_BATCH):
 
             async def command(work: UnitOfWork, part: list[Organisation] = part) -> str:
@@ -100,10 +102,10 @@ class Upload:
 
             new.update((await self.node.execute(command, self.actor)).result.split())
             done += len(part)
-            await tracker.report_imported(done, checked.rows)
+            await tracker.report_import_progress(done, checked.rows)
         return new
 
-    async def _complete(self, file: str, checked: CheckedTable, new: set[str]) -> Imported:
+    async def _complete_import(self, file: str, checked: TableValidationResult, new: set[str]) -> Imported:
         taken = FileTaken(file=file, rows=checked.rows, **checked.counts, new=len(new))
         outcome = await self.node.execute(
             lambda work: handlers.complete_import(work, self.acting, self.evaluation, taken), self.actor, self.key

@@ -9,7 +9,12 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.scoring.organisation.refusals import OtherKindOfOrganisation, SaidTwice
-from services.scoring.organisation.reported_facts import Side, StoredFact, get_report_slot, is_same_report
+from services.scoring.organisation.reported_facts import (
+    ReportingParty,
+    StoredFact,
+    get_fact_report_storage_key,
+    is_same_report,
+)
 from services.scoring.sheet import facts as sheet
 from services.scoring.sheet.facts import Fact, OrganisationKind
 from shared.identity.number import Bin
@@ -19,7 +24,7 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 class ManagedOrganisation(Aggregate):
     """An organisation that the evaluated body manages, with the facts of one period."""
 
-    class Enrolled(Aggregate.Created):
+    class AddedToEvaluation(Aggregate.Created):
         evaluation: UUID
         part: str
         period: int
@@ -37,10 +42,10 @@ class ManagedOrganisation(Aggregate):
 
     class FactsReported(Aggregate.Event):
         facts: tuple[StoredFact, ...]
-        by: Side
+        by: ReportingParty
         at: datetime
 
-    class FactSettled(Aggregate.Event):
+    class FactValueDecided(Aggregate.Event):
         """The authority chose the one version of a fact that counts, and gave a reason.
 
         It overrides all earlier and later reports of that fact, until the authority settles it again.
@@ -66,7 +71,7 @@ class ManagedOrganisation(Aggregate):
     def create_id(evaluation: UUID, bin: str) -> str:
         return f"organisation:{evaluation}:{bin}"
 
-    @event(Enrolled)
+    @event(AddedToEvaluation)
     def __init__(
         self,
         evaluation: UUID,
@@ -92,34 +97,34 @@ class ManagedOrganisation(Aggregate):
         if kind != self.kind:
             raise OtherKindOfOrganisation(organisation=self.bin, kind=self.kind)
         if (name, region) != (self.name, self.region):
-            self._details_changed(name, region, at)
+            self._apply_details_changed(name, region, at)
 
-    def report(self, facts: Iterable[Fact], by: Side, at: datetime) -> None:
+    def record_reported_facts(self, facts: Iterable[Fact], by: ReportingParty, at: datetime) -> None:
         """Record the facts that differ from what was reported before. Raises SaidTwice if two of them conflict."""
         incoming: dict[tuple[str, ...], Fact] = {}
         for fact in facts:
-            if is_same_report(incoming.setdefault(get_report_slot(fact, by), fact), fact):
+            if is_same_report(incoming.setdefault(get_fact_report_storage_key(fact, by), fact), fact):
                 continue
             raise SaidTwice(organisation=self.bin, fact=fact.fact)
         new = [
             f for slot, f in incoming.items() if slot not in self.reports or not is_same_report(self.reports[slot], f)
         ]
         if new:
-            self._reported(tuple(new), by, at)
+            self._apply_facts_reported(tuple(new), by, at)
 
-    def settle(self, fact: Fact, reason: str, at: datetime) -> None:
+    def set_final_fact_value(self, fact: Fact, reason: str, at: datetime) -> None:
         """Set the one version of a fact that counts. Repeating the same settlement changes nothing."""
         current = self.settlements.get(fact.key)
         if current is None or not is_same_report(current, fact):
-            self._settled(fact, reason, at)
+            self._apply_fact_value_decided(fact, reason, at)
 
-    def exclude(self, reason: str, at: datetime) -> None:
+    def exclude_from_evaluation(self, reason: str, at: datetime) -> None:
         if self.exclusion_reason is None:
-            self._excluded(reason, at)
+            self._apply_organisation_excluded(reason, at)
 
-    def reinclude(self, reason: str, at: datetime) -> None:
+    def reinclude_in_evaluation(self, reason: str, at: datetime) -> None:
         if self.exclusion_reason is not None:
-            self._reincluded(reason, at)
+            self._apply_organisation_reincluded(reason, at)
 
     # -- reading
 
@@ -140,31 +145,31 @@ class ManagedOrganisation(Aggregate):
     # -- state
 
     @event(DetailsChanged)
-    def _details_changed(self, name: str, region: str, at: datetime) -> None:
+    def _apply_details_changed(self, name: str, region: str, at: datetime) -> None:
         self.name, self.region = name, region
 
     @event(FactsReported)
-    def _reported(self, facts: tuple[StoredFact, ...], by: Side, at: datetime) -> None:
-        self.reports |= {get_report_slot(fact, by): fact for fact in facts}
+    def _apply_facts_reported(self, facts: tuple[StoredFact, ...], by: ReportingParty, at: datetime) -> None:
+        self.reports |= {get_fact_report_storage_key(fact, by): fact for fact in facts}
 
-    @event(FactSettled)
-    def _settled(self, fact: StoredFact, reason: str, at: datetime) -> None:
+    @event(FactValueDecided)
+    def _apply_fact_value_decided(self, fact: StoredFact, reason: str, at: datetime) -> None:
         self.settlements[fact.key] = fact
 
     @event(Excluded)
-    def _excluded(self, reason: str, at: datetime) -> None:
+    def _apply_organisation_excluded(self, reason: str, at: datetime) -> None:
         self.exclusion_reason = reason
 
     @event(Reincluded)
-    def _reincluded(self, reason: str, at: datetime) -> None:
+    def _apply_organisation_reincluded(self, reason: str, at: datetime) -> None:
         self.exclusion_reason = None
 
 
-STORED: dict[str, type[DomainEvent]] = {
-    "organisation.enrolled": ManagedOrganisation.Enrolled,
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "organisation.enrolled": ManagedOrganisation.AddedToEvaluation,
     "organisation.described": ManagedOrganisation.DetailsChanged,
     "organisation.facts-reported": ManagedOrganisation.FactsReported,
-    "organisation.fact-settled": ManagedOrganisation.FactSettled,
+    "organisation.fact-settled": ManagedOrganisation.FactValueDecided,
     "organisation.left-out": ManagedOrganisation.Excluded,
     "organisation.counted-again": ManagedOrganisation.Reincluded,
 }

@@ -17,25 +17,25 @@ from services.scoring.edition.adopted import load_editions
 from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.organisation.required_facts import summarise_missing_facts
 from services.scoring.organisation.standings import (
-    SIGN_BY_STANDING,
-    SIGNS_PER_ROW,
-    StandingFilter,
-    StandingGroup,
-    build_standings_pattern,
-    encode_standings,
+    CHAR_BY_CRITERION_RESULT,
+    ENCODED_CHARS_PER_SHEET_ROW,
+    CriterionResultFilter,
+    OrganisationGroupByResult,
+    build_encoded_results_regex,
+    encode_criterion_results,
 )
 from services.scoring.refusals import CantBeCounted, ViewBehind
-from services.scoring.sheet.edition import PartRow, ScaleEdition
+from services.scoring.sheet.edition import ScoredRowDefinition, ScoringRulesEdition
 from services.scoring.sheet.fact_resolution import resolve_facts
 from services.scoring.sheet.facts import Organisation
-from services.scoring.sheet.questions import judge_effective_facts
+from services.scoring.sheet.questions import assess_resolved_facts
 from services.scoring.sheet.rules_version import compute_rules_version
-from services.scoring.sheet.tally import FactGap
+from services.scoring.sheet.tally import UnusableFact
 from shared.contracts.canonical import canonical, digest_of
 from shared.kernel.postgres.pool import DbConnection, DbPool, Queryable
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.store.vault import KeyVault
 from shared.pagination import Page, decode_cursor, encode_cursor
 
 CREATE_TABLE_SQL = """create table {table}(
@@ -51,45 +51,45 @@ LIST_ORGANISATIONS_SQL = """select bin, name, region, facts, standings, lacks, l
     and ($4::text is null or (left_out is null and standings ~ $4)) and (not $6::bool or set_aside > 0)
     and bin || ' ' || name ~ all($7::text[])
   order by bin limit $5"""
-FROM_INCLUDED_SQL = "from views.organisations where evaluation = $1 and left_out is null"
-GROUP_STANDINGS_SQL = f"""with texts as materialized (select standings, \
-count(*) as organisations {FROM_INCLUDED_SQL} group by standings),
+FROM_INCLUDED_ORGANISATIONS_SQL = "from views.organisations where evaluation = $1 and left_out is null"
+GROUP_ORGANISATIONS_BY_RESULT_SQL = f"""with texts as materialized (select standings, \
+count(*) as organisations {FROM_INCLUDED_ORGANISATIONS_SQL} group by standings),
   groups as (
-    select place, substr(standings, {SIGNS_PER_ROW} * place + 1, {SIGNS_PER_ROW}) as signs, \
+    select place, substr(standings, {ENCODED_CHARS_PER_SHEET_ROW} * place + 1, {ENCODED_CHARS_PER_SHEET_ROW}) as signs, \
 sum(organisations)::bigint as organisations
     from texts, generate_series(0, $2 - 1) place group by 1, 2
   )
   select place, signs, organisations, case
     when organisations * organisations <= $3::bigint * (select sum(organisations) from texts)
     then array(select standings from texts \
-where substr(standings, {SIGNS_PER_ROW} * place + 1, {SIGNS_PER_ROW}) = signs) end as texts
+where substr(standings, {ENCODED_CHARS_PER_SHEET_ROW} * place + 1, {ENCODED_CHARS_PER_SHEET_ROW}) = signs) end as texts
   from groups order by place, signs"""
-FIRST_OF_LARGE_GROUPS_SQL = f"""select bin, lacks from (select bin, lacks, standings {FROM_INCLUDED_SQL} \
+FIRST_ORGANISATIONS_IN_LARGE_GROUPS_SQL = f"""select bin, lacks from (select bin, lacks, standings {FROM_INCLUDED_ORGANISATIONS_SQL} \
 order by bin offset 0) by_bin
-  where substr(standings, $2, {SIGNS_PER_ROW}) = any($3::text[]) limit $4"""
-FIRST_OF_SMALL_GROUPS_SQL = f"""with found as materialized (select bin, lacks {FROM_INCLUDED_SQL} and standings = any($2::text[]))
+  where substr(standings, $2, {ENCODED_CHARS_PER_SHEET_ROW}) = any($3::text[]) limit $4"""
+FIRST_ORGANISATIONS_IN_SMALL_GROUPS_SQL = f"""with found as materialized (select bin, lacks {FROM_INCLUDED_ORGANISATIONS_SQL} and standings = any($2::text[]))
   select bin, lacks from found order by bin limit $3"""
 ROWS_WITH_FAILURES_SQL = f"""select place from unnest($2::int[]) place
-  where exists (select {FROM_INCLUDED_SQL} \
-and substr(standings, {SIGNS_PER_ROW} * place + 1, 1) = '{SIGN_BY_STANDING["against"]}')"""
-FROM_INCLUDED_LATERAL_SQL = "from views.organisations where evaluation = asked and left_out is null"
+  where exists (select {FROM_INCLUDED_ORGANISATIONS_SQL} \
+and substr(standings, {ENCODED_CHARS_PER_SHEET_ROW} * place + 1, 1) = '{CHAR_BY_CRITERION_RESULT["against"]}')"""
+FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL = "from views.organisations where evaluation = asked and left_out is null"
 HAS_MISSING_FACTS_SQL = f"""select asked, exists(
     select from (
-      select distinct place, substr(standings, place, 1) = '{SIGN_BY_STANDING["missing"]}' as now
-      from (select distinct standings {FROM_INCLUDED_LATERAL_SQL} and lacks is not null) texts,
-        generate_series(1, length(standings), {SIGNS_PER_ROW}) place
-      where strpos(substr(standings, place, 2), '{SIGN_BY_STANDING["missing"]}') > 0 offset 0) open
-    where now or exists(select {FROM_INCLUDED_LATERAL_SQL} \
-and substr(standings, place, 1) = '{SIGN_BY_STANDING["against"]}')) as lacks
-  from unnest($1::uuid[]) asked, lateral (select {FROM_INCLUDED_LATERAL_SQL} limit 1) one"""
-COUNT_UNPROJECTED_SQL = """select count(*) from (
+      select distinct place, substr(standings, place, 1) = '{CHAR_BY_CRITERION_RESULT["missing"]}' as now
+      from (select distinct standings {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} and lacks is not null) texts,
+        generate_series(1, length(standings), {ENCODED_CHARS_PER_SHEET_ROW}) place
+      where strpos(substr(standings, place, 2), '{CHAR_BY_CRITERION_RESULT["missing"]}') > 0 offset 0) open
+    where now or exists(select {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} \
+and substr(standings, place, 1) = '{CHAR_BY_CRITERION_RESULT["against"]}')) as lacks
+  from unnest($1::uuid[]) asked, lateral (select {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} limit 1) one"""
+COUNT_UNPROJECTED_ORGANISATIONS_SQL = """select count(*) from (
     select stream, max(version) as head from events where stream > $1 and stream < $2 group by stream
   ) told left join views.organisations o on o.subject = told.stream where o.version is distinct from told.head"""
-DEAD_LETTERED_BINS_SQL = """select split_part(subject, ':', 3) as bin from held
+DEAD_LETTERED_ORGANISATIONS_SQL = """select split_part(subject, ':', 3) as bin from held
   where reader = 'organisations' and error is not null and subject > $1 and subject < $2 order by bin limit 10"""
-FACT_DIGESTS_SQL = f"select digest {FROM_INCLUDED_SQL} order by bin"
+FACT_DIGESTS_SQL = f"select digest {FROM_INCLUDED_ORGANISATIONS_SQL} order by bin"
 PROJECTED_VERSION_SQL = "select version from views.organisations where subject = $1"
-DIGEST_PAGE_SIZE = 5000
+FACT_DIGESTS_PER_QUERY = 5000
 
 
 class OrganisationLine(BaseModel):
@@ -118,23 +118,30 @@ class OrganisationFilter(NamedTuple):
     """
 
     bins: list[str] | None
-    standing: StandingFilter | None
+    standing: CriterionResultFilter | None
     row: str | None
     set_aside: bool
     search_text: str = ""
 
 
-async def load_editions_for_rows(store: EventStore, _: Vault, rows: Sequence[EventRow]) -> dict[str, ScaleEdition]:
+async def load_scoring_editions_for_events(
+    store: EventStore, _: KeyVault, rows: Sequence[EventRow]
+) -> dict[str, ScoringRulesEdition]:
     """Load the editions under which these organisations are evaluated, by digest."""
     digests = [json.loads(row.data)["edition"] for row in rows if row.version == 1]
     return await load_editions(store, digests)
 
 
-def project_organisation(subject: str, rows: list[EventRow], editions: dict[str, ScaleEdition]) -> ReadModelRows:
+def build_organisation_read_model_row(
+    subject: str, rows: list[EventRow], editions: dict[str, ScoringRulesEdition]
+) -> ReadModelRows:
     organisation = replay_aggregate(ManagedOrganisation, rows)
     scoring_input, edition = organisation.scoring_input, editions[organisation.edition]
     facts = resolve_facts(scoring_input.facts)
-    verdicts = {r.number: judge_effective_facts(r, facts, organisation.period) for r in edition.rows(organisation.part)}
+    verdicts = {
+        r.number: assess_resolved_facts(r, facts, organisation.period)
+        for r in edition.get_scored_rows(organisation.part)
+    }
     gaps = [[number, *gap] for number, v in verdicts.items() for gap in v.lacks]
     return [
         {
@@ -146,7 +153,7 @@ def project_organisation(subject: str, rows: list[EventRow], editions: dict[str,
             "version": organisation.version,
             "facts": len(scoring_input.facts),
             "digest": hash_organisation(scoring_input),
-            "standings": encode_standings(verdicts.values()),
+            "standings": encode_criterion_results(verdicts.values()),
             "lacks": gaps or None,
             "left_out": organisation.exclusion_reason,
             "set_aside": len(organisation.overruled_facts),
@@ -159,12 +166,12 @@ def hash_organisation(scoring_input: Organisation) -> str:
     return digest_of(canonical(scoring_input.model_dump(mode="json")))
 
 
-ORGANISATIONS = Projection(
+ORGANISATIONS_PROJECTION = Projection(
     "organisations",
     CREATE_TABLE_SQL,
     accept_every_event,
-    load_editions_for_rows,
-    project_organisation,
+    load_scoring_editions_for_events,
+    build_organisation_read_model_row,
     inputs_version=compute_rules_version,
     stream_kind="organisation",
 )
@@ -176,7 +183,7 @@ ORGANISATIONS = Projection(
 async def list_organisations(
     pool: DbPool,
     evaluation: UUID,
-    part: Sequence[PartRow],
+    part: Sequence[ScoredRowDefinition],
     filters: OrganisationFilter,
     cursor: str | None,
     limit: int,
@@ -184,7 +191,7 @@ async def list_organisations(
     """Return one page of an evaluation's organisations in BIN order, with their standing in the part's rows."""
     numbers, compared_rows = [row.number for row in part], await find_rows_needing_last_year(pool, evaluation, part)
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
-    standings = build_standings_pattern(numbers, filters.standing, filters.row, compared_rows)
+    standings = build_encoded_results_regex(numbers, filters.standing, filters.row, compared_rows)
     rows = await pool.fetch(
         LIST_ORGANISATIONS_SQL,
         evaluation,
@@ -195,7 +202,7 @@ async def list_organisations(
         filters.set_aside,
         _build_case_insensitive_patterns(filters.search_text),
     )
-    items = [_build_list_item(r, numbers, compared_rows) for r in rows[:limit]]
+    items = [_build_organisation_list_item(r, numbers, compared_rows) for r in rows[:limit]]
     return Page(items=items, next=encode_cursor(items[-1].bin) if len(rows) > limit else None)
 
 
@@ -215,20 +222,24 @@ async def check_for_missing_facts(connection: Queryable, evaluations: Sequence[U
     return {r["asked"]: r["lacks"] for r in await connection.fetch(HAS_MISSING_FACTS_SQL, evaluations)}
 
 
-async def count_standing_groups(
-    connection: Queryable, evaluation: UUID, rows: Sequence[PartRow], max_listed: int
-) -> dict[str, list[StandingGroup]]:
+async def count_organisations_by_result(
+    connection: Queryable, evaluation: UUID, rows: Sequence[ScoredRowDefinition], max_listed: int
+) -> dict[str, list[OrganisationGroupByResult]]:
     """Return the organisations' standings, grouped and counted, by row number.
 
     `max_listed` is how many organisations the caller will list per row.
     """
-    groups_by_row: dict[str, list[StandingGroup]] = {row.number: [] for row in rows}
-    for row_index, *group in await connection.fetch(GROUP_STANDINGS_SQL, evaluation, len(rows), max_listed):
-        groups_by_row[rows[row_index].number].append(StandingGroup(*group))
+    groups_by_row: dict[str, list[OrganisationGroupByResult]] = {row.number: [] for row in rows}
+    for row_index, *group in await connection.fetch(
+        GROUP_ORGANISATIONS_BY_RESULT_SQL, evaluation, len(rows), max_listed
+    ):
+        groups_by_row[rows[row_index].number].append(OrganisationGroupByResult(*group))
     return groups_by_row
 
 
-async def find_rows_needing_last_year(connection: Queryable, evaluation: UUID, rows: Sequence[PartRow]) -> set[str]:
+async def find_rows_needing_last_year(
+    connection: Queryable, evaluation: UUID, rows: Sequence[ScoredRowDefinition]
+) -> set[str]:
     """Return the numbers of the rows that also need last year's facts.
 
     It matches `needs_last_year` without counting.
@@ -243,17 +254,17 @@ async def get_projected_version(connection: Queryable, organisation: str) -> int
     return version
 
 
-async def require_up_to_date(connection: Queryable, evaluation: UUID) -> None:
+async def require_read_model_up_to_date(connection: Queryable, evaluation: UUID) -> None:
     """Raise ViewBehind if reported facts are not projected yet, or CantBeCounted if their events are dead-lettered."""
-    if dead_letters := await connection.fetch(DEAD_LETTERED_BINS_SQL, *_get_stream_range(evaluation)):
+    if dead_letters := await connection.fetch(DEAD_LETTERED_ORGANISATIONS_SQL, *_get_stream_range(evaluation)):
         raise CantBeCounted(organisations=[r["bin"] for r in dead_letters])
-    if behind_count := await count_unprojected(connection, evaluation):
+    if behind_count := await count_unprojected_organisations(connection, evaluation):
         raise ViewBehind(organisations=behind_count)
 
 
-async def count_unprojected(connection: Queryable, evaluation: UUID) -> int:
+async def count_unprojected_organisations(connection: Queryable, evaluation: UUID) -> int:
     """Return the number of organisations with reported facts that the read model does not include yet."""
-    return int(await connection.fetchval(COUNT_UNPROJECTED_SQL, *_get_stream_range(evaluation)))
+    return int(await connection.fetchval(COUNT_UNPROJECTED_ORGANISATIONS_SQL, *_get_stream_range(evaluation)))
 
 
 def _get_stream_range(evaluation: UUID) -> tuple[str, str]:
@@ -265,13 +276,17 @@ async def hash_all_facts(connection: DbConnection, evaluation: UUID) -> str:
     """Return one SHA-256 over all organisations' fact digests in BIN order, reading them page by page."""
     hasher = hashlib.sha256()
     digests = await connection.cursor(FACT_DIGESTS_SQL, evaluation)
-    while page := await digests.fetch(DIGEST_PAGE_SIZE):
+    while page := await digests.fetch(FACT_DIGESTS_PER_QUERY):
         hasher.update("".join(r["digest"] for r in page).encode())
     return hasher.hexdigest()
 
 
-async def fetch_first_in_groups(
-    connection: Queryable, evaluation: UUID, row_index: int, listed_groups: Sequence[StandingGroup], max_listed: int
+async def fetch_first_organisations_in_groups(
+    connection: Queryable,
+    evaluation: UUID,
+    row_index: int,
+    listed_groups: Sequence[OrganisationGroupByResult],
+    max_listed: int,
 ) -> list[Any]:
     """Return the first organisations, by BIN, in these groups of a row, with the facts that they lack.
 
@@ -285,26 +300,35 @@ async def fetch_first_in_groups(
     texts = [group.full_standings for group in listed_groups]
     if None not in texts:
         records: list[Any] = await connection.fetch(
-            FIRST_OF_SMALL_GROUPS_SQL, evaluation, [t for each in texts for t in each or ()], max_listed
+            FIRST_ORGANISATIONS_IN_SMALL_GROUPS_SQL, evaluation, [t for each in texts for t in each or ()], max_listed
         )
     else:
         records = await connection.fetch(
-            FIRST_OF_LARGE_GROUPS_SQL,
+            FIRST_ORGANISATIONS_IN_LARGE_GROUPS_SQL,
             evaluation,
-            SIGNS_PER_ROW * row_index + 1,
+            ENCODED_CHARS_PER_SHEET_ROW * row_index + 1,
             [g.signs for g in listed_groups],
             max_listed,
         )
     return records
 
 
-def _build_list_item(record: Any, numbers: Sequence[str], compared_rows: Container[str]) -> OrganisationLine:
-    signs = list(zip(numbers, record["standings"][::SIGNS_PER_ROW], record["standings"][1::SIGNS_PER_ROW], strict=True))
+def _build_organisation_list_item(
+    record: Any, numbers: Sequence[str], compared_rows: Container[str]
+) -> OrganisationLine:
+    signs = list(
+        zip(
+            numbers,
+            record["standings"][::ENCODED_CHARS_PER_SHEET_ROW],
+            record["standings"][1::ENCODED_CHARS_PER_SHEET_ROW],
+            strict=True,
+        )
+    )
     fields = {name: record[name] for name in ("bin", "name", "region", "facts", "left_out", "set_aside")}
-    against = [number for number, now, _ in signs if now == SIGN_BY_STANDING["against"]]
-    lacking = SIGN_BY_STANDING["missing"]
+    against = [number for number, now, _ in signs if now == CHAR_BY_CRITERION_RESULT["against"]]
+    lacking = CHAR_BY_CRITERION_RESULT["missing"]
     missing = [n for n, now, before in signs if now == lacking or (before == lacking and n in compared_rows)]
     gaps = summarise_missing_facts(
-        ((number, FactGap(*gap)) for number, *gap in json.loads(record["lacks"] or "[]")), compared_rows
+        ((number, UnusableFact(*gap)) for number, *gap in json.loads(record["lacks"] or "[]")), compared_rows
     )
     return OrganisationLine(**fields, against=against, missing=missing, lacks=gaps)

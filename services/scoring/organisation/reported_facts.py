@@ -7,7 +7,7 @@ from pydantic_core import to_json
 
 from services.scoring.sheet.facts import FACT_ADAPTER, Fact, Reported
 
-Side = Literal["authority", "evaluated"]
+ReportingParty = Literal["authority", "evaluated"]
 """The side that reports a fact: the evaluating authority, or the evaluated body and its organisations."""
 
 
@@ -26,7 +26,7 @@ def _coerce_fact(value: Any, _: ValidatorFunctionWrapHandler) -> Any:
 StoredFact = Annotated[Fact, WrapValidator(_coerce_fact)]
 
 
-def get_report_slot(fact: Fact, by: Side) -> tuple[str, ...]:
+def get_fact_report_storage_key(fact: Fact, by: ReportingParty) -> tuple[str, ...]:
     """Return the key under which a report is stored: the fact's key, its source and the reporting side.
 
     A later report with the same key replaces the earlier one. Reports from another source or side are kept alongside.

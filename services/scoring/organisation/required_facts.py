@@ -3,9 +3,9 @@
 from collections.abc import Container, Iterable
 from typing import NamedTuple
 
-from services.scoring.sheet.edition import ScaleEdition
+from services.scoring.sheet.edition import ScoringRulesEdition
 from services.scoring.sheet.questions import list_fact_keys
-from services.scoring.sheet.tally import FactGap
+from services.scoring.sheet.tally import UnusableFact
 from services.scoring.table.columns import FactColumns, get_columns_by_fact_key
 from shared.procedure.basics import Names
 
@@ -18,10 +18,10 @@ class RequiredFact(NamedTuple):
     rows: tuple[str, ...]
 
 
-def list_required_facts(edition: ScaleEdition, part: str, period: int) -> dict[str, RequiredFact]:
+def list_required_facts(edition: ScoringRulesEdition, part: str, period: int) -> dict[str, RequiredFact]:
     """Return the facts that a part of the sheet requires, by fact key, in the order of the import table."""
     rows: dict[str, tuple[str, ...]] = {}
-    for row in edition.rows(part):
+    for row in edition.get_scored_rows(part):
         answer, *compared = list_fact_keys(row, period)
         rows[answer] = (*rows.get(answer, ()), row.number)
         rows |= {key: rows.get(key, ()) for key in compared}
@@ -33,7 +33,7 @@ def list_required_facts(edition: ScaleEdition, part: str, period: int) -> dict[s
     }
 
 
-def summarise_missing_facts(gaps: Iterable[tuple[str, FactGap]], compared_rows: Container[str]) -> dict[str, str]:
+def summarise_missing_facts(gaps: Iterable[tuple[str, UnusableFact]], compared_rows: Container[str]) -> dict[str, str]:
     """Return the reason why each needed fact is unusable, by fact key. `gaps` pairs each gap with its row number.
 
     Last year's facts are needed only for the rows in `compared_rows`.

@@ -12,15 +12,15 @@ from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.organisation.fact_formatting import format_fact, format_source
 from services.scoring.organisation.reported_facts import parse_fact
 from services.scoring.organisation.required_facts import list_required_facts, summarise_missing_facts
-from services.scoring.sheet.edition import ScaleEdition
+from services.scoring.sheet.edition import ScoringRulesEdition
 from services.scoring.sheet.facts import Fact, OrganisationKind
-from services.scoring.sheet.questions import judge_organisation
-from services.scoring.sheet.tally import Standing, Verdict
+from services.scoring.sheet.questions import assess_organisation
+from services.scoring.sheet.tally import CriterionResult, OrganisationVerdict
 from services.scoring.table.columns import get_columns_by_fact_key
 from shared.contracts.schema_names import published_as
 from shared.kernel.store.event_store import EventRow
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
+from shared.texts.texts import get_display_name_for_code
 
 
 @published_as("services__scoring__organisation__reads__RowShown")
@@ -31,8 +31,8 @@ class RowShown(BaseModel):
     """
 
     number: str
-    standing: Standing
-    before: Standing | None
+    standing: CriterionResult
+    before: CriterionResult | None
     lacks: dict[str, str]
     assumed: list[str]
 
@@ -93,7 +93,9 @@ class OrganisationShown(BaseModel):
     lacks: dict[str, str] = Field(default={}, description="Why each needed fact is unusable, by fact key")
 
 
-def build_required_facts_response(edition: ScaleEdition, part: str, period: int, language: Language) -> list[FactShown]:
+def build_required_facts_response(
+    edition: ScoringRulesEdition, part: str, period: int, language: Language
+) -> list[FactShown]:
     return [
         FactShown(
             fact=key,
@@ -107,7 +109,7 @@ def build_required_facts_response(edition: ScaleEdition, part: str, period: int,
 
 def build_organisation_response(
     organisation: ManagedOrganisation,
-    edition: ScaleEdition,
+    edition: ScoringRulesEdition,
     history: Sequence[EventRow],
     compared_rows: Container[str],
     language: Language,
@@ -115,8 +117,8 @@ def build_organisation_response(
     """Build the response for one organisation. `compared_rows` are the rows that also need last year's facts."""
     scoring_input, set_aside = organisation.scoring_input, organisation.overruled_facts
     verdicts = {
-        row.number: judge_organisation(row, scoring_input, organisation.period)
-        for row in edition.rows(organisation.part)
+        row.number: assess_organisation(row, scoring_input, organisation.period)
+        for row in edition.get_scored_rows(organisation.part)
     }
     reports = [(fact, True) for fact in scoring_input.facts] + [(fact, False) for fact in set_aside]
     return OrganisationShown(
@@ -137,7 +139,7 @@ def build_organisation_response(
     )
 
 
-def _build_row_response(number: str, row_verdict: Verdict) -> RowShown:
+def _build_row_response(number: str, row_verdict: OrganisationVerdict) -> RowShown:
     gaps = {gap.fact: gap.why for gap in row_verdict.lacks}
     return RowShown(
         number=number,
@@ -169,6 +171,6 @@ def _build_history_entry(row: EventRow, period: int, language: Language) -> Happ
         role=meta["role"],
         recorded_at=row.at,
         said=data,
-        title=display_name("reported", row.type, language),
+        title=get_display_name_for_code("reported", row.type, language),
         told=[*descriptions, *([data["reason"]] if "reason" in data else [])],
     )

@@ -7,30 +7,40 @@ used.
 from collections.abc import Container, Iterable, Sequence
 from typing import Literal, NamedTuple
 
-from services.scoring.sheet.tally import Standing, StandingCount, Tally, Verdict
+from services.scoring.sheet.tally import CriterionResult, CriterionResultCount, OrganisationVerdict, RowResultCounts
 
-SIGN_BY_STANDING: dict[Standing | None, str] = {"for": "+", "against": "-", "apart": "o", "missing": "?", None: "."}
-STANDING_BY_SIGN: dict[str, Standing | None] = {sign: standing for standing, sign in SIGN_BY_STANDING.items()}
-ASSUMED_SIGN = "a"
-NOT_ASSUMED_SIGN = "."
-SIGNS_PER_ROW = 3
+CHAR_BY_CRITERION_RESULT: dict[CriterionResult | None, str] = {
+    "for": "+",
+    "against": "-",
+    "apart": "o",
+    "missing": "?",
+    None: ".",
+}
+CRITERION_RESULT_BY_CHAR: dict[str, CriterionResult | None] = {
+    sign: standing for standing, sign in CHAR_BY_CRITERION_RESULT.items()
+}
+ASSUMED_FACT_CHAR = "a"
+NO_ASSUMED_FACT_CHAR = "."
+ENCODED_CHARS_PER_SHEET_ROW = 3
 
-StandingFilter = Literal["against", "missing"]
+CriterionResultFilter = Literal["against", "missing"]
 """List filter: organisations that cost points in a row, or that lack facts for it.
 
 Filtering by row alone gives both.
 """
-ALL_STANDING_FILTERS: tuple[StandingFilter, ...] = ("against", "missing")
+ALL_CRITERION_RESULT_FILTERS: tuple[CriterionResultFilter, ...] = ("against", "missing")
 
 
-def encode_standings(verdicts: Iterable[Verdict]) -> str:
+def encode_criterion_results(verdicts: Iterable[OrganisationVerdict]) -> str:
     return "".join(
-        SIGN_BY_STANDING[v.standing] + SIGN_BY_STANDING[v.before] + (ASSUMED_SIGN if v.assumed else NOT_ASSUMED_SIGN)
+        CHAR_BY_CRITERION_RESULT[v.standing]
+        + CHAR_BY_CRITERION_RESULT[v.before]
+        + (ASSUMED_FACT_CHAR if v.assumed else NO_ASSUMED_FACT_CHAR)
         for v in verdicts
     )
 
 
-class StandingGroup(NamedTuple):
+class OrganisationGroupByResult(NamedTuple):
     """The number of organisations that have these three `signs` in one row.
 
     `full_standings` holds their complete standing strings, but only if the group is small.
@@ -41,28 +51,28 @@ class StandingGroup(NamedTuple):
     full_standings: tuple[str, ...] | None = None
 
     @property
-    def now(self) -> Standing:
-        standing = STANDING_BY_SIGN[self.signs[0]]
+    def this_year_result(self) -> CriterionResult:
+        standing = CRITERION_RESULT_BY_CHAR[self.signs[0]]
         assert standing
         return standing
 
     @property
-    def before(self) -> Standing | None:
-        return STANDING_BY_SIGN[self.signs[1]]
+    def last_year_result(self) -> CriterionResult | None:
+        return CRITERION_RESULT_BY_CHAR[self.signs[1]]
 
     @property
-    def standing_count(self) -> StandingCount:
-        assumed = self.organisations if self.signs[2] == ASSUMED_SIGN else 0
-        return StandingCount(self.now, self.before, self.organisations, assumed)
+    def result_count(self) -> CriterionResultCount:
+        assumed = self.organisations if self.signs[2] == ASSUMED_FACT_CHAR else 0
+        return CriterionResultCount(self.this_year_result, self.last_year_result, self.organisations, assumed)
 
 
-def tally_groups(groups: Iterable[StandingGroup]) -> Tally:
+def sum_organisation_groups(groups: Iterable[OrganisationGroupByResult]) -> RowResultCounts:
     """Add up the groups of one row into its tally."""
-    return Tally.from_counts(group.standing_count for group in groups)
+    return RowResultCounts.from_counts(group.result_count for group in groups)
 
 
-def build_standings_pattern(
-    numbers: Sequence[str], standing: StandingFilter | None, row: str | None, compared_rows: Container[str]
+def build_encoded_results_regex(
+    numbers: Sequence[str], standing: CriterionResultFilter | None, row: str | None, compared_rows: Container[str]
 ) -> str | None:
     """Return a regex that matches standing strings with the given standing in the given row, or in any row.
 
@@ -70,12 +80,14 @@ def build_standings_pattern(
     """
     if standing is None and row is None:
         return None
-    wanted = [standing] if standing else ALL_STANDING_FILTERS
+    wanted = [standing] if standing else ALL_CRITERION_RESULT_FILTERS
     sign, missing_sign = (
-        "[" + "".join(SIGN_BY_STANDING[wanted_standing] for wanted_standing in wanted) + "]",
-        f"[{SIGN_BY_STANDING['missing']}]",
+        "[" + "".join(CHAR_BY_CRITERION_RESULT[wanted_standing] for wanted_standing in wanted) + "]",
+        f"[{CHAR_BY_CRITERION_RESULT['missing']}]",
     )
-    offsets = {number: SIGNS_PER_ROW * offset for offset, number in enumerate(numbers) if row in (None, number)}
+    offsets = {
+        number: ENCODED_CHARS_PER_SHEET_ROW * offset for offset, number in enumerate(numbers) if row in (None, number)
+    }
     now = [f".{{{offset}}}{sign}" for offset in offsets.values()]
     before = [
         f".{{{offset + 1}}}{missing_sign}"

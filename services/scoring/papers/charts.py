@@ -9,12 +9,12 @@ from typing import Any, NamedTuple
 
 import leather
 
-from services.scoring.papers.form import SheetForm, translate_label
+from services.scoring.papers.form import PrintableSheet, translate_label
 from shared.documents.fonts import SANS_FONT
 from shared.texts.languages import Language
 
 _POINTS_COLOR = "#0b4a8f"
-_MAXIMUM_COLOR = "#949494"
+_MAX_POINTS_BAR_COLOR = "#949494"
 _TEXT_COLOR = "#333333"
 _WIDTH_PX = 800
 _ROW_HEIGHT_PX = 28
@@ -37,7 +37,7 @@ class PeriodTotal(NamedTuple):
     max: int
 
 
-def render_points_chart(form: SheetForm) -> str:
+def render_points_chart(form: PrintableSheet) -> str:
     """Render a bar chart of each scored row's points against its maximum."""
     rows = [row for line in form.lines if (row := line.scored)]
     chart, maximum = leather.Chart(form.label("by-criterion")), max(row.max for row in rows)
@@ -71,7 +71,7 @@ def _build_series(
     has_points = any(points is not None for points, _ in scores)
     yield (
         names[0],
-        _MAXIMUM_COLOR,
+        _MAX_POINTS_BAR_COLOR,
         [maximum if points is not None or not has_points else None for points, maximum in scores],
     )
     if has_points:

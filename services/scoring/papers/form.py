@@ -14,8 +14,8 @@ from services.scoring.sheet.scale import Part, PartLine
 from services.scoring.sheet.schemas import MissingShown, RowShown
 from shared.procedure.basics import Names
 from shared.texts.languages import Language
-from shared.texts.paragraphs import paragraph_text
-from shared.texts.texts import format_value
+from shared.texts.paragraphs import format_paragraph_reference
+from shared.texts.texts import format_value_in_language
 
 _LABELS_FILE = Path(__file__).with_name("words.yaml")
 
@@ -39,7 +39,7 @@ class SheetMetadata:
 
 
 @dataclass(frozen=True, slots=True)
-class FormLine:
+class PrintableSheetLine:
     """A line of the form: a heading (`scored` is None), or a scored row with its points."""
 
     number: str
@@ -49,7 +49,7 @@ class FormLine:
 
 
 @dataclass(frozen=True, slots=True)
-class SheetForm:
+class PrintableSheet:
     """Everything that the PDF, XLSX and HTML documents show, in one language. `notes` are (label, value) footnotes."""
 
     language: Language
@@ -57,7 +57,7 @@ class SheetForm:
     period: str
     part: str
     computed_on: date
-    lines: tuple[FormLine, ...]
+    lines: tuple[PrintableSheetLine, ...]
     total: str
     max: int
     missing: tuple[MissingShown, ...]
@@ -67,37 +67,37 @@ class SheetForm:
         return translate_label(code, self.language, **params)
 
     def format_paragraph(self, row: RowShown) -> str:
-        return paragraph_text(row.paragraph, self.language)
+        return format_paragraph_reference(row.paragraph, self.language)
 
     def format_organisations(self, row: RowShown, limit: int) -> str:
         """Format up to `limit` BINs of the organisations that decided a row, and how many more there are."""
-        listed, more = row.organisations[:limit], self.count_unlisted(row, limit)
+        listed, more = row.organisations[:limit], self.count_unlisted_organisations(row, limit)
         return ", ".join([*listed, self.label("others", count=more)] if more else listed)
 
-    def count_unlisted(self, row: RowShown, limit: int) -> int:
+    def count_unlisted_organisations(self, row: RowShown, limit: int) -> int:
         """Return how many organisations decided a row in addition to those listed, given the `limit`."""
         return row.decided - min(len(row.organisations), limit)
 
 
-def build_form(sheet: Sheet, part: Part, metadata: SheetMetadata, language: Language) -> SheetForm:
+def build_sheet_view_model(sheet: Sheet, part: Part, metadata: SheetMetadata, language: Language) -> PrintableSheet:
     """Build the form of a sheet. `part` supplies the headings and titles of its edition."""
     rows = {row.number: row.to_response(language) for row in sheet.rows}
-    placeholder = translate_label(_choose_placeholder_code(sheet), language)
-    return SheetForm(
+    placeholder = translate_label(_choose_no_points_label_code(sheet), language)
+    return PrintableSheet(
         language=language,
         body=getattr(metadata.body, language),
         period=translate_label("year", language, year=sheet.period),
         part=getattr(part.title, language),
         computed_on=metadata.drawn,
-        lines=tuple(_build_line(line, rows.get(line.number), language, placeholder) for line in part.rows),
+        lines=tuple(_build_printable_line(line, rows.get(line.number), language, placeholder) for line in part.rows),
         total=placeholder if sheet.total is None or not sheet.rows else str(sheet.total),
         max=sheet.max,
         missing=tuple(missing.to_response(language) for missing in sheet.missing),
-        notes=tuple(_build_notes(sheet, metadata, language)),
+        notes=tuple(_build_footnotes(sheet, metadata, language)),
     )
 
 
-def _choose_placeholder_code(sheet: Sheet) -> str:
+def _choose_no_points_label_code(sheet: Sheet) -> str:
     """Return the code of the label shown instead of points: part not opened, no such organisation, or facts missing."""
     if not sheet.rows:
         return "not-opened"
@@ -114,17 +114,23 @@ def _load_labels() -> Mapping[str, Names]:
     return TypeAdapter(dict[str, Names]).validate_python(yaml.safe_load(_LABELS_FILE.read_text(encoding="utf-8")))
 
 
-def _build_line(line: PartLine, row: RowShown | None, language: Language, placeholder: str) -> FormLine:
+def _build_printable_line(
+    line: PartLine, row: RowShown | None, language: Language, placeholder: str
+) -> PrintableSheetLine:
     points = "" if row is None else placeholder if row.points is None else str(row.points)
-    return FormLine(line.number, getattr(line.title, language), row, points)
+    return PrintableSheetLine(line.number, getattr(line.title, language), row, points)
 
 
-def _build_notes(sheet: Sheet, metadata: SheetMetadata, language: Language) -> list[tuple[str, str]]:
-    approved = format_value(metadata.approved, language) if metadata.approved else translate_label("draft", language)
+def _build_footnotes(sheet: Sheet, metadata: SheetMetadata, language: Language) -> list[tuple[str, str]]:
+    approved = (
+        format_value_in_language(metadata.approved, language)
+        if metadata.approved
+        else translate_label("draft", language)
+    )
     entries = [
-        ("drawn", format_value(metadata.drawn, language)),
+        ("drawn", format_value_in_language(metadata.drawn, language)),
         ("approved", approved),
-        ("objections", format_value(metadata.objections, language) if metadata.objections else ""),
+        ("objections", format_value_in_language(metadata.objections, language) if metadata.objections else ""),
         ("behind", str(metadata.behind or "")),
         ("version", str(metadata.version or "")),
         ("digest", metadata.digest or ""),

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from html import escape
 
 from services.scoring.papers.charts import PeriodTotal, render_periods_chart, render_points_chart
-from services.scoring.papers.form import SheetForm
+from services.scoring.papers.form import PrintableSheet
 from shared.documents.fonts import SANS_FONT
 
 MAX_LISTED_ORGANISATIONS = 100
@@ -16,7 +16,7 @@ th{{overflow-wrap:normal}}
 figure{{margin:1rem 0}}svg{{max-width:100%;height:auto}}"""
 
 
-def render_page(form: SheetForm, periods: Sequence[PeriodTotal]) -> str:
+def render_sheet_html_page(form: PrintableSheet, periods: Sequence[PeriodTotal]) -> str:
     """Render a self-contained HTML page without scripts. `periods` are the body's totals, in order."""
     title = escape(f"{form.label('sheet')}: {form.body}, {form.period}")
     return f"""<!doctype html>
@@ -39,19 +39,19 @@ def render_page(form: SheetForm, periods: Sequence[PeriodTotal]) -> str:
 """
 
 
-def _render_periods_section(form: SheetForm, periods: Sequence[PeriodTotal]) -> str:
+def _render_periods_section(form: PrintableSheet, periods: Sequence[PeriodTotal]) -> str:
     figure = f"<figure>{render_periods_chart(periods, form.language)}</figure>"
     return f"<h2>{escape(form.label('by-period'))}</h2>\n{figure}\n{_render_periods_table(form, periods)}"
 
 
-def _render_sheet_table(form: SheetForm) -> str:
+def _render_sheet_table(form: PrintableSheet) -> str:
     lines = [(line.number, line.title, line.points) for line in form.lines]
     return _render_table(
         form, form.part, ("number", "criterion", "points"), lines, total=(form.label("total"), form.total)
     )
 
 
-def _render_points_table(form: SheetForm) -> str:
+def _render_points_table(form: PrintableSheet) -> str:
     rows = [
         (
             line.number,
@@ -68,12 +68,12 @@ def _render_points_table(form: SheetForm) -> str:
     return _render_table(form, form.label("by-criterion"), heading_codes, rows)
 
 
-def _render_periods_table(form: SheetForm, periods: Sequence[PeriodTotal]) -> str:
+def _render_periods_table(form: PrintableSheet, periods: Sequence[PeriodTotal]) -> str:
     rows = [(str(p.period), form.label("unknown") if p.total is None else str(p.total), str(p.max)) for p in periods]
     return _render_table(form, form.label("by-period"), ("of-period", "sum", "max"), rows)
 
 
-def _render_missing_facts(form: SheetForm) -> str:
+def _render_missing_facts(form: PrintableSheet) -> str:
     if not form.missing:
         return ""
     rows = [(gap.row, gap.organisation or "", gap.what, gap.whom) for gap in form.missing[:MAX_LISTED_MISSING_FACTS]]
@@ -83,7 +83,7 @@ def _render_missing_facts(form: SheetForm) -> str:
 
 
 def _render_table(
-    form: SheetForm,
+    form: PrintableSheet,
     caption: str,
     heading_codes: Iterable[str],
     rows: Iterable[Sequence[str]],

@@ -11,9 +11,9 @@ from typing import Any
 
 from typst import Compiler
 
-from services.scoring.papers.form import FormLine, SheetForm
+from services.scoring.papers.form import PrintableSheet, PrintableSheetLine
 from services.scoring.sheet.schemas import RowShown
-from shared.documents.fonts import load_fonts, replace_unprintable
+from shared.documents.fonts import load_fonts, replace_unprintable_characters
 
 _TEMPLATE = Path(__file__).with_name("sheet.typ")
 _LABEL_CODES = ("form", "sheet", "body", "period", "number", "criterion", "points", "total", "max", "reasons", "paragraph",
@@ -23,20 +23,24 @@ MAX_LISTED_ORGANISATIONS = 12
 MAX_LISTED_MISSING_FACTS = 200
 
 
-def render_pdf(*forms: SheetForm) -> bytes:
+def render_pdf(*forms: PrintableSheet) -> bytes:
     """Render the form and its reasons as a PDF, which takes about 30 ms of CPU time.
 
     Several forms must be parts of one sheet, with the same body, period and language.
     """
     computed_on = datetime.combine(max(form.computed_on for form in forms), time(), UTC)
-    inputs = {"sheet": json.dumps(replace_unprintable(_build_template_data(forms, computed_on)), ensure_ascii=False)}
+    inputs = {
+        "sheet": json.dumps(
+            replace_unprintable_characters(_build_template_data(forms, computed_on)), ensure_ascii=False
+        )
+    }
     compiler = Compiler(_TEMPLATE, font_paths=load_fonts(), ignore_system_fonts=True, sys_inputs=inputs)
     content = compiler.compile(format="pdf", pdf_standards=["a-2a", "ua-1"], timestamp=computed_on)
     assert isinstance(content, bytes)
     return content
 
 
-def _build_template_data(forms: Sequence[SheetForm], computed_on: date) -> dict[str, Any]:
+def _build_template_data(forms: Sequence[PrintableSheet], computed_on: date) -> dict[str, Any]:
     first = forms[0]
     return {
         "language": first.language,
@@ -44,17 +48,17 @@ def _build_template_data(forms: Sequence[SheetForm], computed_on: date) -> dict[
         "body": first.body,
         "period": first.period,
         "drawn": {"year": computed_on.year, "month": computed_on.month, "day": computed_on.day},
-        "parts": [_build_part_data(form) for form in forms],
+        "parts": [_build_sheet_part_template_data(form) for form in forms],
     }
 
 
-def _build_part_data(form: SheetForm) -> dict[str, Any]:
+def _build_sheet_part_template_data(form: PrintableSheet) -> dict[str, Any]:
     more = len(form.missing) - MAX_LISTED_MISSING_FACTS
     return {
         "title": form.part,
         "lines": [{"number": line.number, "title": line.title, "points": line.points} for line in form.lines],
         "total": form.total,
-        "reasons": [_build_reason_data(form, line, line.scored) for line in form.lines if line.scored],
+        "reasons": [_build_score_explanation_data(form, line, line.scored) for line in form.lines if line.scored],
         "missing": [
             {"row": m.row, "organisation": m.organisation or "", "what": m.what, "whom": m.whom} for m in form.missing
         ][:MAX_LISTED_MISSING_FACTS],
@@ -63,7 +67,7 @@ def _build_part_data(form: SheetForm) -> dict[str, Any]:
     }
 
 
-def _build_reason_data(form: SheetForm, line: FormLine, row: RowShown) -> dict[str, str]:
+def _build_score_explanation_data(form: PrintableSheet, line: PrintableSheetLine, row: RowShown) -> dict[str, str]:
     return {
         "number": line.number,
         "points": f"{line.points} / {row.max}",

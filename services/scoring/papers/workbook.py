@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from openpyxl import Workbook
 from openpyxl.worksheet.worksheet import Worksheet
 
-from services.scoring.papers.form import SheetForm
+from services.scoring.papers.form import PrintableSheet
 from shared.tables.xlsx import new_workbook, set_column_widths, workbook_to_bytes, write_row
 
 MAX_LISTED_ORGANISATIONS = 5_000
@@ -15,7 +15,7 @@ MAX_LISTED_ORGANISATIONS = 5_000
 RowValues = Sequence[str | int]
 
 
-def render_workbook(*forms: SheetForm) -> bytes:
+def render_workbook(*forms: PrintableSheet) -> bytes:
     """Render the form as XLSX with deterministic output.
 
     Several forms must be parts of one sheet, with the same body, period and language.
@@ -23,13 +23,13 @@ def render_workbook(*forms: SheetForm) -> bytes:
     book, first = new_workbook(), forms[0]
     book.properties.title, book.properties.language = first.label("sheet"), first.language
     book.properties.creator = "Reglament"
-    _add_form_sheet(book, forms)
+    _add_official_form_worksheet(book, forms)
     for position, form in enumerate(forms, 1):
-        _add_detail_sheets(book, form, f"{position}. " if len(forms) > 1 else "")
+        _add_detail_worksheets(book, form, f"{position}. " if len(forms) > 1 else "")
     return workbook_to_bytes(book)
 
 
-def _add_form_sheet(book: Workbook, forms: Sequence[SheetForm]) -> None:
+def _add_official_form_worksheet(book: Workbook, forms: Sequence[PrintableSheet]) -> None:
     first = forms[0]
     sheet = book.create_sheet(first.label("sheet"))
     set_column_widths(sheet, 8, 100, 14)
@@ -44,7 +44,7 @@ def _add_form_sheet(book: Workbook, forms: Sequence[SheetForm]) -> None:
     for number, text in enumerate(header_lines, 1):
         write_row(sheet, number, ["", text], bold=number in (2, 3, 5))
     for form in forms:
-        _append_part(sheet, form)
+        _append_sheet_part_to_worksheet(sheet, form)
     for form in forms:
         notes = [f"{name}: {value}" for name, value in form.notes]
         for note in notes if len(forms) == 1 else [form.part, *notes]:
@@ -55,7 +55,7 @@ def _add_form_sheet(book: Workbook, forms: Sequence[SheetForm]) -> None:
     sheet.sheet_properties.pageSetUpPr.fitToPage = True
 
 
-def _append_part(sheet: Worksheet, form: SheetForm) -> None:
+def _append_sheet_part_to_worksheet(sheet: Worksheet, form: PrintableSheet) -> None:
     """Append one part of the form, with its total, below the worksheet's existing rows."""
     write_row(sheet, sheet.max_row + 1, ["", form.part], bold=True)
     write_row(sheet, sheet.max_row + 1, [form.label(w) for w in ("number", "criterion", "points")], bold=True)
@@ -64,23 +64,23 @@ def _append_part(sheet: Worksheet, form: SheetForm) -> None:
     write_row(sheet, sheet.max_row + 1, ["", form.label("total"), _to_number_cell(form.total)], bold=True)
 
 
-def _add_detail_sheets(book: Workbook, form: SheetForm, title_prefix: str) -> None:
+def _add_detail_worksheets(book: Workbook, form: PrintableSheet, title_prefix: str) -> None:
     """Add the worksheets that explain a part's points: reasons, organisations and missing facts."""
     headings = [form.label(w) for w in ("number", "points", "max", "paragraph", "because")]
-    _add_table_sheet(
-        book, title_prefix + form.label("reasons"), headings, _build_reason_rows(form), (8, 14, 10, 22, 100)
+    _add_table_worksheet(
+        book, title_prefix + form.label("reasons"), headings, _build_score_explanation_rows(form), (8, 14, 10, 22, 100)
     )
     headings = [form.label(w) for w in ("row", "organisation")]
-    _add_table_sheet(
+    _add_table_worksheet(
         book, title_prefix + form.label("organisations"), headings, _build_organisation_rows(form), (8, 30)
     )
     if form.missing:
         headings = [form.label(w) for w in ("row", "organisation", "what", "whom")]
         gaps = ((m.row, m.organisation or "", m.what, m.whom) for m in form.missing)
-        _add_table_sheet(book, title_prefix + form.label("missing"), headings, gaps, (8, 18, 50, 50))
+        _add_table_worksheet(book, title_prefix + form.label("missing"), headings, gaps, (8, 18, 50, 50))
 
 
-def _add_table_sheet(
+def _add_table_worksheet(
     book: Workbook, title: str, headings: Sequence[str], lines: Iterable[RowValues], column_widths: Sequence[int]
 ) -> None:
     sheet = book.create_sheet(title.partition(" (")[0])  # A worksheet's name is limited to 31 characters.
@@ -91,17 +91,17 @@ def _add_table_sheet(
         write_row(sheet, number, line)
 
 
-def _build_reason_rows(form: SheetForm) -> Iterator[RowValues]:
+def _build_score_explanation_rows(form: PrintableSheet) -> Iterator[RowValues]:
     for line in form.lines:
         if row := line.scored:
             yield line.number, _to_number_cell(line.points), row.max, form.format_paragraph(row), row.because
 
 
-def _build_organisation_rows(form: SheetForm) -> Iterator[RowValues]:
+def _build_organisation_rows(form: PrintableSheet) -> Iterator[RowValues]:
     for line in form.lines:
         if line.scored:
             yield from ((line.number, bin_) for bin_ in line.scored.organisations[:MAX_LISTED_ORGANISATIONS])
-            if more := form.count_unlisted(line.scored, MAX_LISTED_ORGANISATIONS):
+            if more := form.count_unlisted_organisations(line.scored, MAX_LISTED_ORGANISATIONS):
                 yield line.number, form.label("others", count=more)
 
 

@@ -8,17 +8,17 @@ from pydantic import AfterValidator
 
 from services.scoring.access import (
     API_PREFIX,
-    ByEvaluator,
-    ByReportingRole,
-    Reader,
+    CallerWithReadAccess,
+    EvaluatorCommandRequest,
+    FactReporterCommandRequest,
     get_visible_organisations,
     require_organisation_access,
     require_visible_evaluation,
 )
 from services.scoring.aggregates import load_evaluation, load_organisation
-from services.scoring.edition.adopted import load_edition, require_scored_row
+from services.scoring.edition.adopted import load_edition, require_scored_sheet_row
 from services.scoring.evaluation.commands import GiveReason
-from services.scoring.fresh import WAIT_IF_FRESH
+from services.scoring.fresh import WAIT_FOR_PROJECTIONS_IF_REQUESTED
 from services.scoring.organisation import projections
 from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.organisation.refusals import WrongCells
@@ -28,23 +28,23 @@ from services.scoring.organisation.schemas import (
     build_organisation_response,
     build_required_facts_response,
 )
-from services.scoring.organisation.standings import StandingFilter
+from services.scoring.organisation.standings import CriterionResultFilter
 from services.scoring.reporting import commands, handlers
 from services.scoring.reporting.effects import Changed, simulate_fact_change
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_bin
 from shared.pagination import Cursor, Page, PageSize
 from shared.tables.check import WrongTable
 from shared.web.command_execution import Accepted
-from shared.web.command_request import begin_read_work
+from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.commands import STORABLE_TEXT_PATTERN
 from shared.web.etag import format_etag
-from shared.web.idempotency import no_key_needed
+from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.table_uploads import build_cell_errors_response
 
 ORGANISATION_PATH = "/organisations/{bin}"
 
-BinPath = Annotated[
+BusinessIdPathParam = Annotated[
     str,
     AfterValidator(parse_bin),
     Path(json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN}, examples=["990140000384"]),
@@ -54,34 +54,54 @@ router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}", tags=["organ
 
 @router.post(
     ORGANISATION_PATH,
+    name="report",
     summary="Report facts of an organisation; they replace your side's earlier report from the same source",
 )
-async def report(evaluation: UUID, bin: BinPath, by: ByReportingRole, command: commands.ReportFacts) -> Accepted:
+async def report_organisation_facts(
+    evaluation: UUID, bin: BusinessIdPathParam, by: FactReporterCommandRequest, command: commands.ReportFacts
+) -> Accepted:
     return await by.execute(handlers.report_facts, evaluation, bin, command)
 
 
-@router.post("/organisations", status_code=201, summary="Report an organisation as one row of the import table")
-async def report_row(evaluation: UUID, request: Request, by: ByReportingRole, command: commands.ReportRow) -> Accepted:
+@router.post(
+    "/organisations",
+    name="report_row",
+    status_code=201,
+    summary="Report an organisation as one row of the import table",
+)
+async def report_facts_as_table_row(
+    evaluation: UUID, request: Request, by: FactReporterCommandRequest, command: commands.ReportRow
+) -> Accepted:
     try:
-        return await by.execute(handlers.report_row, evaluation, command)
+        return await by.execute(handlers.report_facts_as_table_row, evaluation, command)
     except WrongTable as invalid:
         return build_cell_errors_response(request, WrongCells(), invalid, "cells")  # type: ignore[return-value]
 
 
 @router.post(
-    f"{ORGANISATION_PATH}/settlements", summary="Settle a missing or contradictory fact, overruling all reports of it"
+    f"{ORGANISATION_PATH}/settlements",
+    name="settle",
+    summary="Settle a missing or contradictory fact, overruling all reports of it",
 )
-async def settle(evaluation: UUID, bin: BinPath, by: ByEvaluator, command: commands.SettleFact) -> Accepted:
-    return await by.execute(handlers.settle_fact, evaluation, bin, command)
+async def set_final_fact_value(
+    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: commands.SettleFact
+) -> Accepted:
+    return await by.execute(handlers.set_final_fact_value, evaluation, bin, command)
 
 
-@router.post(f"{ORGANISATION_PATH}/exclusion", summary="Exclude an organisation that the body does not manage")
-async def leave_out(evaluation: UUID, bin: BinPath, by: ByEvaluator, command: GiveReason) -> Accepted:
+@router.post(
+    f"{ORGANISATION_PATH}/exclusion", name="leave_out", summary="Exclude an organisation that the body does not manage"
+)
+async def exclude_organisation(
+    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: GiveReason
+) -> Accepted:
     return await by.execute(handlers.exclude_organisation, evaluation, bin, command)
 
 
 @router.post(f"{ORGANISATION_PATH}/inclusion", name="count_again", summary="Include an excluded organisation again")
-async def include_again(evaluation: UUID, bin: BinPath, by: ByEvaluator, command: GiveReason) -> Accepted:
+async def reinclude_organisation(
+    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: GiveReason
+) -> Accepted:
     return await by.execute(handlers.reinclude_organisation, evaluation, bin, command)
 
 
@@ -89,13 +109,13 @@ async def include_again(evaluation: UUID, bin: BinPath, by: ByEvaluator, command
     "/organisations",
     name="organisations",
     summary="List organisations, optionally those that cost points or lack facts",
-    dependencies=[WAIT_IF_FRESH],
+    dependencies=[WAIT_FOR_PROJECTIONS_IF_REQUESTED],
 )
 async def list_organisations(
     evaluation: UUID,
     request: Request,
-    caller: Reader,
-    standing: StandingFilter | None = None,
+    caller: CallerWithReadAccess,
+    standing: CriterionResultFilter | None = None,
     row: str | None = None,
     cursor: Cursor = None,
     limit: PageSize = 50,
@@ -104,20 +124,22 @@ async def list_organisations(
         str, Query(max_length=200, pattern=STORABLE_TEXT_PATTERN, description="A part of the name or BIN")
     ] = "",
 ) -> Page[projections.OrganisationLine]:
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await load_evaluation(work, evaluation)
     own_bins = get_visible_organisations(caller, aggregate.body)
     pool, edition = work.store.pool, await load_edition(work, aggregate.edition)
-    require_scored_row(edition, aggregate.part, row)
+    require_scored_sheet_row(edition, aggregate.part, row)
     filters = projections.OrganisationFilter(own_bins, standing, row, set_aside, named)
-    return await projections.list_organisations(pool, evaluation, edition.rows(aggregate.part), filters, cursor, limit)
+    return await projections.list_organisations(
+        pool, evaluation, edition.get_scored_rows(aggregate.part), filters, cursor, limit
+    )
 
 
 @router.get("/facts", name="facts", summary="List the facts required of every organisation, and who supplies them")
 async def list_required_facts(
-    evaluation: UUID, request: Request, caller: Reader, language: RequestLanguage
+    evaluation: UUID, request: Request, caller: CallerWithReadAccess, language: RequestLanguage
 ) -> list[FactShown]:
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await load_evaluation(work, evaluation)
     get_visible_organisations(caller, aggregate.body)
     return build_required_facts_response(
@@ -129,9 +151,14 @@ async def list_required_facts(
     ORGANISATION_PATH, name="one", summary="Get an organisation: its facts, its standing in each row and its history"
 )
 async def get_organisation(
-    evaluation: UUID, bin: BinPath, request: Request, response: Response, caller: Reader, language: RequestLanguage
+    evaluation: UUID,
+    bin: BusinessIdPathParam,
+    request: Request,
+    response: Response,
+    caller: CallerWithReadAccess,
+    language: RequestLanguage,
 ) -> OrganisationShown:
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await load_evaluation(work, evaluation)
     require_organisation_access(caller, aggregate.body, bin)
     organisation = await load_organisation(work, evaluation, bin)
@@ -139,7 +166,7 @@ async def get_organisation(
     response.headers["ETag"] = format_etag(organisation.version)
     edition = await load_edition(work, aggregate.edition)
     compared_rows = await projections.find_rows_needing_last_year(
-        work.store.pool, evaluation, edition.rows(aggregate.part)
+        work.store.pool, evaluation, edition.get_scored_rows(aggregate.part)
     )
     return build_organisation_response(organisation, edition, history, compared_rows, language)
 
@@ -148,11 +175,15 @@ async def get_organisation(
     f"{ORGANISATION_PATH}/effects",
     name="suppose",
     summary="Simulate how a changed fact would affect the sheet",
-    dependencies=[Depends(no_key_needed)],
+    dependencies=[Depends(allow_without_idempotency_key)],
 )
-async def preview_fact_effect(
-    evaluation: UUID, bin: BinPath, request: Request, caller: Reader, command: commands.Supposed
+async def preview_score_change(
+    evaluation: UUID,
+    bin: BusinessIdPathParam,
+    request: Request,
+    caller: CallerWithReadAccess,
+    command: commands.Supposed,
 ) -> list[Changed]:
-    work = await begin_read_work(request, caller)
+    work = await begin_unit_of_work_for_reading(request, caller)
     require_visible_evaluation(caller, (await load_evaluation(work, evaluation)).body)
     return await simulate_fact_change(work, evaluation, bin, command)

@@ -9,18 +9,18 @@ from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.organisation.fact_formatting import format_fact, format_fact_columns, format_source
 from services.scoring.organisation.required_facts import list_required_facts
 from services.scoring.reporting import api
-from services.scoring.sheet.edition import ScaleEdition
+from services.scoring.sheet.edition import ScoringRulesEdition
 from services.scoring.sheet.facts import Fact
 from services.scoring.table.columns import Column, get_columns_by_fact_key, load_table_format
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 from shared.web.available_commands.offer import Offer
 
-EXAMPLE_BIN = "010140000004"
+EXAMPLE_BUSINESS_ID = "010140000004"
 """A valid BIN that belongs to no real organisation."""
 MONEY_FIELD = {"format": "money"}
 MULTILINE_FIELD = {"maxLength": 8000}
-FIELD_SCHEMA_BY_READER: Mapping[str, Mapping[str, Any]] = {
+FIELD_SCHEMA_BY_CELL_READER: Mapping[str, Mapping[str, Any]] = {
     "day": {"format": "date"},
     "count": {"format": "digits"},
     "tenge": MONEY_FIELD,
@@ -34,8 +34,12 @@ FIELD_SCHEMA_BY_READER: Mapping[str, Mapping[str, Any]] = {
 """JSON Schema additions for form fields that are not short text, by the name of the cell reader."""
 
 
-def build_enter_organisation_command(
-    evaluation: Evaluation, edition: ScaleEdition, own_bins: Sequence[str] | None, today: date, language: Language
+def build_add_organisation_command(
+    evaluation: Evaluation,
+    edition: ScoringRulesEdition,
+    own_bins: Sequence[str] | None,
+    today: date,
+    language: Language,
 ) -> Offer:
     """Return the command for reporting a new organisation.
 
@@ -44,35 +48,39 @@ def build_enter_organisation_command(
     fixed_bin = {"bin": own_bins[0]} if own_bins and len(own_bins) == 1 else {}
     return Offer(
         "enter-organisation",
-        api.report_row,
+        api.report_facts_as_table_row,
         {"evaluation": evaluation.evaluation},
         preset_fields=fixed_bin,
         choices={"bin": dict(zip(own_bins, own_bins, strict=True))} if own_bins else {},
         schema=_build_facts_form_schema(evaluation, edition, {}, today, language),
-        example={"bin": own_bins[0] if own_bins else EXAMPLE_BIN},
+        example={"bin": own_bins[0] if own_bins else EXAMPLE_BUSINESS_ID},
         summary_values=fixed_bin,
     )
 
 
 def list_organisation_commands(
-    evaluation: Evaluation, edition: ScaleEdition, organisation: ManagedOrganisation, today: date, language: Language
+    evaluation: Evaluation,
+    edition: ScoringRulesEdition,
+    organisation: ManagedOrganisation,
+    today: date,
+    language: Language,
 ) -> Iterator[Offer]:
     path_params = {"evaluation": evaluation.evaluation, "bin": organisation.bin}
     current_facts = {fact.key: fact for fact in organisation.scoring_input.facts}
     detail_fields = {name: {"type": "string", "default": getattr(organisation, name)} for name in ("name", "region")}
     yield Offer(
         "report-facts",
-        api.report_row,
+        api.report_facts_as_table_row,
         {"evaluation": evaluation.evaluation},
         preset_fields={"bin": organisation.bin},
         schema=detail_fields | _build_facts_form_schema(evaluation, edition, current_facts, today, language),
     )
-    yield from _list_settle_commands(organisation, path_params, language)
-    yield Offer("leave-out", api.leave_out, path_params)
-    yield Offer("count-again", api.include_again, path_params)
+    yield from _list_resolve_fact_conflict_commands(organisation, path_params, language)
+    yield Offer("leave-out", api.exclude_organisation, path_params)
+    yield Offer("count-again", api.reinclude_organisation, path_params)
 
 
-def _list_settle_commands(
+def _list_resolve_fact_conflict_commands(
     organisation: ManagedOrganisation, path_params: Mapping[str, object], language: Language
 ) -> Iterator[Offer]:
     """Yield a command for each fact with conflicting reports, with which the evaluator chooses one of them."""
@@ -93,7 +101,7 @@ def _list_settle_commands(
             chosen = {"type": "object", "oneOf": options}
             yield Offer(
                 "settle-fact",
-                api.settle,
+                api.set_final_fact_value,
                 path_params,
                 schema={"fact": chosen},
                 item=key,
@@ -102,7 +110,11 @@ def _list_settle_commands(
 
 
 def _build_facts_form_schema(
-    evaluation: Evaluation, edition: ScaleEdition, current_facts: Mapping[str, Fact], today: date, language: Language
+    evaluation: Evaluation,
+    edition: ScoringRulesEdition,
+    current_facts: Mapping[str, Fact],
+    today: date,
+    language: Language,
 ) -> dict[str, Any]:
     """Return a form with a field for each required column. Values in `current_facts` are shown as hints."""
     cells = {}
@@ -120,7 +132,7 @@ def _build_field_schema(column: Column, previous: str | None, language: Language
     hint: str = getattr(column.hint, language)
     if previous:
         hint = f"{hint}. {load_display_names('reported')['known'].render(language, {'said': previous})}"
-    shape = FIELD_SCHEMA_BY_READER.get(column.reads, {})
+    shape = FIELD_SCHEMA_BY_CELL_READER.get(column.reads, {})
     if column.reads == "yes_or_no":
         shape = {
             "oneOf": [

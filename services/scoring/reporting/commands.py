@@ -7,7 +7,7 @@ from pydantic import Field, StringConstraints, WrapValidator
 
 from services.scoring.evaluation.commands import Reason
 from services.scoring.organisation.reported_facts import StoredFact
-from services.scoring.sheet.facts import CheckedBin, OrganisationKind, ShortText, Source
+from services.scoring.sheet.facts import OrganisationKind, ShortText, Source, ValidatedBusinessId
 from shared.web.commands import Command
 
 
@@ -31,7 +31,7 @@ class ReportFacts(Command):
 class ReportRow(Command):
     """Facts about one organisation, entered in the same format as a row of the import table."""
 
-    bin: CheckedBin
+    bin: ValidatedBusinessId
     name: ShortText
     region: ShortText
     date: Day = Field(description="Date as of which the facts are reported")

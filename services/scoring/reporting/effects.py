@@ -6,7 +6,7 @@ from pydantic import BaseModel, Field
 
 from services.scoring.aggregates import load_evaluation, load_organisation
 from services.scoring.edition.adopted import load_edition
-from services.scoring.evaluation.counting import read_snapshot
+from services.scoring.evaluation.counting import open_read_snapshot
 from services.scoring.organisation import projections, standings
 from services.scoring.organisation.refusals import LeftOutCountsNowhere
 from services.scoring.refusals import ViewBehind
@@ -43,13 +43,13 @@ async def simulate_fact_change(work: UnitOfWork, evaluation: UUID, bin: str, sup
     if organisation.exclusion_reason is not None:
         raise LeftOutCountsNowhere(organisation=bin)
     edition = await load_edition(work, aggregate.edition)
-    async with read_snapshot(work.store.pool) as connection:
+    async with open_read_snapshot(work.store.pool) as connection:
         if await projections.get_projected_version(connection, organisation.id) != organisation.version:
             raise ViewBehind(organisations=1)
-        groups = await projections.count_standing_groups(
-            connection, evaluation, edition.rows(aggregate.part), max_listed=0
+        groups = await projections.count_organisations_by_result(
+            connection, evaluation, edition.get_scored_rows(aggregate.part), max_listed=0
         )
-    tallies = {number: standings.tally_groups(row_groups) for number, row_groups in groups.items()}
+    tallies = {number: standings.sum_organisation_groups(row_groups) for number, row_groups in groups.items()}
     changed = replace_fact(organisation.scoring_input, supposed.fact)
     changes = find_row_changes(edition, aggregate.part, aggregate.period, tallies, organisation.scoring_input, changed)
     return [

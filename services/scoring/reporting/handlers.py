@@ -10,11 +10,11 @@ from services.scoring.evaluation.commands import GiveReason
 from services.scoring.evaluation.domain import Evaluation, FileTaken
 from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.organisation.refusals import AssumedByOthers, MisplacedFact, OtherKindOfOrganisation
-from services.scoring.organisation.reported_facts import Side
+from services.scoring.organisation.reported_facts import ReportingParty
 from services.scoring.reporting.commands import ReportFacts, ReportRow, SettleFact
 from services.scoring.sheet import facts as sheet
-from services.scoring.sheet.compute import merge_by_bin
-from services.scoring.sheet.fact_validation import find_misplacement
+from services.scoring.sheet.compute import merge_organisations_by_business_id
+from services.scoring.sheet.fact_validation import find_fact_period_error
 from services.scoring.sheet.facts import Fact
 from services.scoring.table.form_row import parse_organisation_form
 from shared.identity.number import Bin
@@ -26,16 +26,18 @@ from shared.web.etag import require_expected_version
 
 async def report_facts(work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: ReportFacts) -> str:
     """Record an organisation's details and facts, and return its BIN."""
-    aggregate = await _load_for_reporting(work, acting, evaluation, bin)
+    aggregate = await _load_evaluation_for_reporting(work, acting, evaluation, bin)
     reported = sheet.Organisation(
         bin=Bin(bin), name=command.name, kind=command.kind, region=command.region, facts=command.facts
     )
     return await _report_single_organisation(work, acting, aggregate, reported)
 
 
-async def report_row(work: UnitOfWork, acting: ActorContext, evaluation: UUID, command: ReportRow) -> str:
+async def report_facts_as_table_row(
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, command: ReportRow
+) -> str:
     """Record an organisation from values in the import table's format, and return its BIN. Raises WrongTable."""
-    aggregate = await _load_for_reporting(work, acting, evaluation, command.bin)
+    aggregate = await _load_evaluation_for_reporting(work, acting, evaluation, command.bin)
     source = f"{command.source.kind}: {command.source.reference}"
     identity = {"bin": command.bin, "name": command.name, "kind": aggregate.kind, "region": command.region}
     report = {"date": command.date.isoformat(), "reporter": "-", "source": source}
@@ -49,14 +51,18 @@ async def _report_single_organisation(
 ) -> str:
     existing = await work.find(ManagedOrganisation, ManagedOrganisation.create_id(evaluation.evaluation, reported.bin))
     require_expected_version(acting.expected_versions, existing.version if existing else 0)
-    return _save_if_changed(work, acting, evaluation, await _apply_report(work, acting, evaluation, reported))
+    return _save_if_changed(
+        work, acting, evaluation, await _record_organisation_facts(work, acting, evaluation, reported)
+    )
 
 
-async def settle_fact(work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: SettleFact) -> str:
+async def set_final_fact_value(
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: SettleFact
+) -> str:
     """Overrule all reports of a fact with one version, which ends any contradiction."""
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
-    _require_reportable(get_reporting_side(work.actor), aggregate, bin, command.fact)
-    organisation.settle(_with_caller_as_reporter(acting, command.fact), command.reason, work.now)
+    _require_fact_may_be_reported(get_reporting_party(work.actor), aggregate, bin, command.fact)
+    organisation.set_final_fact_value(_with_caller_as_reporter(acting, command.fact), command.reason, work.now)
     return _save_if_changed(work, acting, aggregate, organisation)
 
 
@@ -64,7 +70,7 @@ async def exclude_organisation(
     work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: GiveReason
 ) -> str:
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
-    organisation.exclude(command.reason, work.now)
+    organisation.exclude_from_evaluation(command.reason, work.now)
     return _save_if_changed(work, acting, aggregate, organisation)
 
 
@@ -72,7 +78,7 @@ async def reinclude_organisation(
     work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: GiveReason
 ) -> str:
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
-    organisation.reinclude(command.reason, work.now)
+    organisation.reinclude_in_evaluation(command.reason, work.now)
     return _save_if_changed(work, acting, aggregate, organisation)
 
 
@@ -85,11 +91,14 @@ async def import_batch(
     """
     streams = [ManagedOrganisation.create_id(evaluation, o.bin) for o in batch]
     await work.prefetch([], [Evaluation.create_id(evaluation), *streams])
-    aggregate = await _load_for_reporting(work, acting, evaluation, *[o.bin for o in batch])
-    if (get_reporting_side(work.actor), file) in aggregate.imported_files:
+    aggregate = await _load_evaluation_for_reporting(work, acting, evaluation, *[o.bin for o in batch])
+    if (get_reporting_party(work.actor), file) in aggregate.imported_files:
         return ""
     aggregate.require_no_other_import(file)
-    updated = [await _apply_report(work, acting, aggregate, reported) for reported in merge_by_bin(batch)]
+    updated = [
+        await _record_organisation_facts(work, acting, aggregate, reported)
+        for reported in merge_organisations_by_business_id(batch)
+    ]
     new = [organisation for organisation in updated if organisation.pending_events]
     if new:
         aggregate.begin_import(file, rows, work.now)
@@ -103,18 +112,20 @@ async def import_batch(
 
 async def complete_import(work: UnitOfWork, acting: ActorContext, evaluation: UUID, taken: FileTaken) -> str:
     """Mark a file as fully imported, and return the summary of its first import as JSON."""
-    aggregate = await _load_for_reporting(work, acting, evaluation)
-    first = aggregate.complete_import(taken, get_reporting_side(work.actor), work.now)
+    aggregate = await _load_evaluation_for_reporting(work, acting, evaluation)
+    first = aggregate.complete_import(taken, get_reporting_party(work.actor), work.now)
     work.save(aggregate)
     return first.model_dump_json()
 
 
-async def _load_for_reporting(work: UnitOfWork, acting: ActorContext, evaluation: UUID, *bins: str) -> Evaluation:
+async def _load_evaluation_for_reporting(
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, *bins: str
+) -> Evaluation:
     """Load an evaluation, checking that it is open and that the caller may report these organisations."""
     aggregate = await load_evaluation(work, evaluation)
     for bin in bins:
         find_reporting_grant(acting.caller, aggregate.body, bin)
-    aggregate.require_open()
+    aggregate.require_open_for_reporting()
     work.actor = resolve_reporting_actor(acting, aggregate)
     return aggregate
 
@@ -123,33 +134,39 @@ async def _load_existing_organisation(
     work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str
 ) -> tuple[Evaluation, ManagedOrganisation]:
     """Load an open evaluation and an organisation already reported in it. Raises UnknownOrganisation or Stale."""
-    aggregate = await _load_for_reporting(work, acting, evaluation, bin)
+    aggregate = await _load_evaluation_for_reporting(work, acting, evaluation, bin)
     organisation = await load_organisation(work, evaluation, bin)
     acting.require_current_version(organisation)
     return aggregate, organisation
 
 
-async def _apply_report(
+async def _record_organisation_facts(
     work: UnitOfWork, acting: ActorContext, evaluation: Evaluation, reported: sheet.Organisation
 ) -> ManagedOrganisation:
-    by = get_reporting_side(resolve_reporting_actor(acting, evaluation, reported.bin))
+    by = get_reporting_party(resolve_reporting_actor(acting, evaluation, reported.bin))
     for fact in reported.facts:
-        _require_reportable(by, evaluation, reported.bin, fact)
+        _require_fact_may_be_reported(by, evaluation, reported.bin, fact)
     stream = ManagedOrganisation.create_id(evaluation.evaluation, reported.bin)
-    organisation = await work.find(ManagedOrganisation, stream) or _enrol_organisation(evaluation, reported, work.now)
+    organisation = await work.find(ManagedOrganisation, stream) or _add_organisation_to_evaluation(
+        evaluation, reported, work.now
+    )
     organisation.update_details(reported.name, reported.kind, reported.region, work.now)
-    organisation.report([_with_caller_as_reporter(acting, fact) for fact in reported.facts], by, work.now)
+    organisation.record_reported_facts(
+        [_with_caller_as_reporter(acting, fact) for fact in reported.facts], by, work.now
+    )
     return organisation
 
 
-def _require_matching_kind(reported: sheet.Organisation, evaluation: Evaluation) -> None:
+def _require_matching_organisation_kind(reported: sheet.Organisation, evaluation: Evaluation) -> None:
     """Raise OtherKindOfOrganisation unless the organisation is of the kind that the evaluation covers."""
     if reported.kind != evaluation.kind:
         raise OtherKindOfOrganisation(organisation=reported.bin, kind=evaluation.kind)
 
 
-def _enrol_organisation(evaluation: Evaluation, reported: sheet.Organisation, at: datetime) -> ManagedOrganisation:
-    _require_matching_kind(reported, evaluation)
+def _add_organisation_to_evaluation(
+    evaluation: Evaluation, reported: sheet.Organisation, at: datetime
+) -> ManagedOrganisation:
+    _require_matching_organisation_kind(reported, evaluation)
     e = evaluation
     return ManagedOrganisation(
         e.evaluation, e.part, e.period, e.edition, reported.bin, reported.name, reported.kind, reported.region, at
@@ -158,11 +175,11 @@ def _enrol_organisation(evaluation: Evaluation, reported: sheet.Organisation, at
 
 def require_fact_in_period(evaluation: Evaluation, bin: str, fact: Fact) -> None:
     """Raise MisplacedFact unless the fact belongs to the evaluation's period."""
-    if find_misplacement(fact, evaluation.period):
+    if find_fact_period_error(fact, evaluation.period):
         raise MisplacedFact(organisation=bin, fact=fact.fact, period=evaluation.period)
 
 
-def _require_reportable(by: Side, evaluation: Evaluation, bin: str, fact: Fact) -> None:
+def _require_fact_may_be_reported(by: ReportingParty, evaluation: Evaluation, bin: str, fact: Fact) -> None:
     """Raise MisplacedFact for a fact of another period, or AssumedByOthers if anyone but the authority assumes a
     fact.
     """
@@ -171,7 +188,7 @@ def _require_reportable(by: Side, evaluation: Evaluation, bin: str, fact: Fact) 
         raise AssumedByOthers(organisation=bin, fact=fact.fact)
 
 
-def get_reporting_side(actor: EventActor) -> Side:
+def get_reporting_party(actor: EventActor) -> ReportingParty:
     return "authority" if actor.role is Role.EVALUATOR else "evaluated"
 
 

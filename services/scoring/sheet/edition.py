@@ -9,13 +9,13 @@ from datetime import date
 from functools import cached_property, lru_cache
 from pathlib import Path
 
-from services.scoring.sheet.checks import validate_part, validate_scale
+from services.scoring.sheet.checks import validate_scoring_scale, validate_sheet_part
 from services.scoring.sheet.scale import Criterion, Part, PartLine, Scale
 from shared.contracts.canonical import canonical, digest_of
 from shared.procedure.act import Act
 from shared.procedure.basics import Names, RegulationModel
-from shared.procedure.checks import Fault
-from shared.procedure.editions import FileFault, InvalidRegulation, find_all_act_folders, read_file
+from shared.procedure.checks import RegulationFault
+from shared.procedure.editions import InvalidRegulation, RegulationFileFault, find_all_act_folders, read_regulation_file
 from shared.texts import strict_yaml
 
 
@@ -36,7 +36,7 @@ class EvaluationRules(RegulationModel):
 
 
 @dataclass(frozen=True)
-class PartRow:
+class ScoredRowDefinition:
     """A scored row of one part of the sheet, with the criterion that awards its points and the interpretations in
     use.
     """
@@ -55,14 +55,14 @@ class PartRow:
 
 
 @dataclass(frozen=True)
-class ScaleEdition:
+class ScoringRulesEdition:
     """One edition of the scoring rules, with its canonical text and the digest that identifies it."""
 
     digest: str
     text: str
     evaluation: EvaluationRules
 
-    def part(self, code: str) -> Part:
+    def get_sheet_part(self, code: str) -> Part:
         """Return the part with this code. Raises PartNotFound."""
         found = next((part for part in self.evaluation.parts if part.code == code), None)
         if found is None:
@@ -71,16 +71,16 @@ class ScaleEdition:
             )
         return found
 
-    def rows(self, code: str) -> tuple[PartRow, ...]:
+    def get_scored_rows(self, code: str) -> tuple[ScoredRowDefinition, ...]:
         """Return the scored rows of a part, in order. Raises PartNotFound."""
-        return self._rows[self.part(code).code]
+        return self._scored_rows_by_part[self.get_sheet_part(code).code]
 
     @cached_property
-    def _rows(self) -> dict[str, tuple[PartRow, ...]]:
+    def _scored_rows_by_part(self) -> dict[str, tuple[ScoredRowDefinition, ...]]:
         scale = self.evaluation.scale
         return {
             part.code: tuple(
-                PartRow(line, scale.criterion(line.scored_by), scale.choices_in_use)
+                ScoredRowDefinition(line, scale.get_criterion(line.scored_by), scale.selected_interpretations)
                 for line in part.rows
                 if line.scored_by
             )
@@ -88,24 +88,26 @@ class ScaleEdition:
         }
 
 
-def create_edition(evaluation: EvaluationRules) -> ScaleEdition:
+def create_edition(evaluation: EvaluationRules) -> ScoringRulesEdition:
     """Create an edition from the rules' canonical JSON, with sorted keys and without unset defaults."""
     data = evaluation.model_dump(mode="json", exclude_unset=True)
     return parse_edition(canonical(data))
 
 
 @lru_cache(maxsize=16)
-def parse_edition(text: str) -> ScaleEdition:
+def parse_edition(text: str) -> ScoringRulesEdition:
     """Parse an edition from its canonical text. The digest is taken of the text, not of the parsed model."""
-    return ScaleEdition(digest_of(text), text, EvaluationRules.model_validate_json(text))
+    return ScoringRulesEdition(digest_of(text), text, EvaluationRules.model_validate_json(text))
 
 
-def load_installed_editions() -> list[ScaleEdition]:
+def load_installed_editions() -> list[ScoringRulesEdition]:
     """Load the scoring rules of every installed evaluation act. Raises InvalidRegulation."""
     return [load_edition_from_folder(folder) for folder in find_all_act_folders() if get_scale_path(folder).is_file()]
 
 
-def find_edition_for_period(period: int, candidates: Iterable[ScaleEdition] | None = None) -> ScaleEdition:
+def find_edition_for_period(
+    period: int, candidates: Iterable[ScoringRulesEdition] | None = None
+) -> ScoringRulesEdition:
     """Return the edition in force on the last day of the year. Raises EditionNotFound or InvalidRegulation.
 
     This rule is an assumption: no act says which edition applies to a period.
@@ -114,7 +116,7 @@ def find_edition_for_period(period: int, candidates: Iterable[ScaleEdition] | No
     found = [
         e
         for e in (load_installed_editions() if candidates is None else candidates)
-        if e.evaluation.act.in_force.includes(last)
+        if e.evaluation.act.in_force.includes_day(last)
     ]
     if not found:
         raise EditionNotFound(f"no installed evaluation act was in force on {last}")
@@ -126,24 +128,29 @@ def get_scale_path(folder: Path) -> Path:
     return folder / "evaluation" / "scale.yaml"
 
 
-def load_edition_from_folder(folder: Path) -> ScaleEdition:
+def load_edition_from_folder(folder: Path) -> ScoringRulesEdition:
     """Load and validate the scoring rules in an act's folder. Raises InvalidRegulation."""
-    scale = read_file(get_scale_path(folder), Scale)
+    scale = read_regulation_file(get_scale_path(folder), Scale)
     files = {code: get_scale_path(folder).parent / "parts" / f"{code}.yaml" for code in scale.parts}
-    parts = {code: read_file(path, Part) for code, path in files.items()}
-    _raise_on_faults(get_scale_path(folder), list(validate_scale(scale, parts.values())))
+    parts = {code: read_regulation_file(path, Part) for code, path in files.items()}
+    _raise_on_faults(get_scale_path(folder), list(validate_scoring_scale(scale, parts.values())))
     for code, part in parts.items():
-        name_faults = [] if part.code == code else [Fault(("code",), f"the code must match the file name, {code}.yaml")]
-        _raise_on_faults(files[code], [*name_faults, *validate_part(part, scale)])
+        name_faults = (
+            [] if part.code == code else [RegulationFault(("code",), f"the code must match the file name, {code}.yaml")]
+        )
+        _raise_on_faults(files[code], [*name_faults, *validate_sheet_part(part, scale)])
     return create_edition(
-        EvaluationRules(act=read_file(folder / "act.yaml", Act), scale=scale, parts=tuple(parts.values()))
+        EvaluationRules(act=read_regulation_file(folder / "act.yaml", Act), scale=scale, parts=tuple(parts.values()))
     )
 
 
-def _raise_on_faults(path: Path, faults: list[Fault]) -> None:
+def _raise_on_faults(path: Path, faults: list[RegulationFault]) -> None:
     if faults:
         text = path.read_text()
         found = [
-            FileFault(path, strict_yaml.find_line(text, f.loc), ".".join(map(str, f.loc)), f.message) for f in faults
+            RegulationFileFault(
+                path, strict_yaml.find_line_of_key_path(text, f.loc), ".".join(map(str, f.loc)), f.message
+            )
+            for f in faults
         ]
         raise InvalidRegulation(found)

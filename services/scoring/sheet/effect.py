@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
-from services.scoring.sheet.edition import PartRow, ScaleEdition
+from services.scoring.sheet.edition import ScoredRowDefinition, ScoringRulesEdition
 from services.scoring.sheet.facts import Fact, Organisation
-from services.scoring.sheet.questions import judge_organisation
-from services.scoring.sheet.rules import decide_outcome
-from services.scoring.sheet.tally import Tally
+from services.scoring.sheet.questions import assess_organisation
+from services.scoring.sheet.rules import decide_row_outcome
+from services.scoring.sheet.tally import RowResultCounts
 
 RowScore = tuple[str | None, int | None]
 """A row's outcome code and points. Both are None if there is not enough data."""
@@ -29,14 +29,19 @@ def replace_fact(organisation: Organisation, fact: Fact) -> Organisation:
 
 
 def find_row_changes(
-    edition: ScaleEdition, part: str, period: int, tallies: Mapping[str, Tally], old: Organisation, new: Organisation
+    edition: ScoringRulesEdition,
+    part: str,
+    period: int,
+    tallies: Mapping[str, RowResultCounts],
+    old: Organisation,
+    new: Organisation,
 ) -> tuple[RowChange, ...]:
     """Return the rows that change if organisation `old`, counted in the tallies, becomes `new`. Raises PartNotFound."""
 
     def iter_changes() -> Iterator[RowChange]:
-        for row in edition.rows(part):
+        for row in edition.get_scored_rows(part):
             tally = tallies[row.number]
-            moved = tally.replace_verdict(judge_organisation(row, old, period), judge_organisation(row, new, period))
+            moved = tally.replace_verdict(assess_organisation(row, old, period), assess_organisation(row, new, period))
             change = RowChange(row.number, _score_row(row, tally), _score_row(row, moved))
             if change.before != change.after:
                 yield change
@@ -44,6 +49,6 @@ def find_row_changes(
     return tuple(iter_changes())
 
 
-def _score_row(row: PartRow, tally: Tally) -> RowScore:
-    row_outcome = decide_outcome(row, tally)
+def _score_row(row: ScoredRowDefinition, tally: RowResultCounts) -> RowScore:
+    row_outcome = decide_row_outcome(row, tally)
     return (row_outcome.code, row.criterion.get_outcome(row_outcome.code).points) if row_outcome else (None, None)

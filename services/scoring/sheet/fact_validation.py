@@ -5,10 +5,10 @@ from datetime import date
 from typing import Literal, NamedTuple
 
 from services.scoring.sheet.facts import Audits, Fact, Facts, NetResult, Organisation, Plans, Reports, Transfer
-from shared.procedure.checks import Fault
+from shared.procedure.checks import RegulationFault
 
-MisplacementReason = Literal["other-year", "without-result", "outside-period", "after-its-date"]
-MESSAGE_BY_REASON: dict[MisplacementReason, str] = {
+FactPeriodErrorReason = Literal["other-year", "without-result", "outside-period", "after-its-date"]
+MESSAGE_BY_REASON: dict[FactPeriodErrorReason, str] = {
     "other-year": "a net result must be for the reporting year or the year before; correct `year`, or remove the fact",
     "without-result": "give the amount, or remove the organisation if it didn't exist in the period",
     "outside-period": "audit dates and deadlines must be in the period; correct the date, or remove the entry",
@@ -16,29 +16,29 @@ MESSAGE_BY_REASON: dict[MisplacementReason, str] = {
 }
 
 
-class Misplacement(NamedTuple):
+class FactPeriodError(NamedTuple):
     """The reason why a fact does not fit a period, and the field at fault."""
 
-    reason: MisplacementReason
+    reason: FactPeriodErrorReason
     field: str
 
 
-def find_misplacement(fact: Fact, period: int) -> Misplacement | None:
+def find_fact_period_error(fact: Fact, period: int) -> FactPeriodError | None:
     """Return the reason why a fact cannot belong to this period, or None if it can."""
     if isinstance(fact, NetResult) and fact.year not in (period, period - 1):
-        return Misplacement("other-year", "year")
+        return FactPeriodError("other-year", "year")
     if isinstance(fact, NetResult) and fact.year == period and fact.amount is None:
-        return Misplacement("without-result", "amount")
-    for field, days in _list_period_dates(fact):
+        return FactPeriodError("without-result", "amount")
+    for field, days in _list_dates_required_within_period(fact):
         if any(day.year != period for day in days):
-            return Misplacement("outside-period", field)
-    for field, days in _list_action_dates(fact):
+            return FactPeriodError("outside-period", field)
+    for field, days in _list_dates_of_completed_actions(fact):
         if any(day > fact.date for day in days):
-            return Misplacement("after-its-date", field)
+            return FactPeriodError("after-its-date", field)
     return None
 
 
-def validate_facts(facts: Facts) -> Iterator[Fault]:
+def validate_facts(facts: Facts) -> Iterator[RegulationFault]:
     """Yield a fault for each fact outside its period, and for each BIN listed twice with different details."""
     first: dict[str, Organisation] = {}
     for i, organisation in enumerate(facts.organisations):
@@ -46,18 +46,18 @@ def validate_facts(facts: Facts) -> Iterator[Fault]:
         for field in ("name", "kind", "region"):
             if getattr(earlier, field) != getattr(organisation, field):
                 message = f"{organisation.bin} is already listed with another {field}; use the same in both entries"
-                yield Fault(("organisations", i, field), message)
+                yield RegulationFault(("organisations", i, field), message)
         for j, fact in enumerate(organisation.facts):
             yield from validate_fact(fact, facts.period, "organisations", i, "facts", j)
 
 
-def validate_fact(fact: Fact, period: int, *location: str | int) -> Iterator[Fault]:
-    misplacement = find_misplacement(fact, period)
+def validate_fact(fact: Fact, period: int, *location: str | int) -> Iterator[RegulationFault]:
+    misplacement = find_fact_period_error(fact, period)
     if misplacement is not None:
-        yield Fault((*location, misplacement.field), MESSAGE_BY_REASON[misplacement.reason])
+        yield RegulationFault((*location, misplacement.field), MESSAGE_BY_REASON[misplacement.reason])
 
 
-def _list_period_dates(fact: Fact) -> Iterable[tuple[str, list[date]]]:
+def _list_dates_required_within_period(fact: Fact) -> Iterable[tuple[str, list[date]]]:
     """Yield, by field, the dates that must lie within the period: audit dates and deadlines."""
     match fact:
         case Audits():
@@ -68,7 +68,7 @@ def _list_period_dates(fact: Fact) -> Iterable[tuple[str, list[date]]]:
             yield "submissions", [submission.due_by for submission in fact.submissions]
 
 
-def _list_action_dates(fact: Fact) -> Iterable[tuple[str, list[date]]]:
+def _list_dates_of_completed_actions(fact: Fact) -> Iterable[tuple[str, list[date]]]:
     """Yield, by field, the dates on which something was done. None may be later than the fact's own date."""
     match fact:
         case Audits():

@@ -28,12 +28,12 @@ from shared.identity.number import TWELVE_DIGITS_PATTERN, Bin, parse_bin
 
 OrganisationKind = Literal["state-institution", "state-enterprise", "joint-stock-company", "llp"]
 """Legal form: state institution or enterprise, or a state-controlled joint-stock company or partnership (LLP)."""
-Norm = Literal["areas", "cars", "telephones-furniture", "special-vehicles"]
+AuditedResourceNorm = Literal["areas", "cars", "telephones-furniture", "special-vehicles"]
 """A norm that the state financial control bodies audit. The act that defines it depends on the organisation's kind."""
 
 TENGE_PATTERN = r"^-?(0|[1-9][0-9]{0,17})(\.[0-9]{1,2})?$"
-MEASURE_PATTERN = r"^-?(0|[1-9][0-9]{0,17})(\.[0-9]{1,6})?$"
-CheckedBin = Annotated[
+INDICATOR_VALUE_PATTERN = r"^-?(0|[1-9][0-9]{0,17})(\.[0-9]{1,6})?$"
+ValidatedBusinessId = Annotated[
     Bin, AfterValidator(parse_bin), WithJsonSchema({"type": "string", "pattern": TWELVE_DIGITS_PATTERN})
 ]
 """A business identification number (BIN): twelve digits, of which the last is a check digit."""
@@ -51,11 +51,11 @@ NonNegativeTenge = Annotated[
     WithJsonSchema({"type": "string", "pattern": TENGE_PATTERN.replace("-?", "")}),
 ]
 """An amount in tenge that is never negative."""
-Measure = Annotated[
+IndicatorValue = Annotated[
     Decimal,
-    BeforeValidator(make_decimal_parser(MEASURE_PATTERN)),
+    BeforeValidator(make_decimal_parser(INDICATOR_VALUE_PATTERN)),
     PlainSerializer(format_decimal_canonically),
-    WithJsonSchema({"type": "string", "pattern": MEASURE_PATTERN}),
+    WithJsonSchema({"type": "string", "pattern": INDICATOR_VALUE_PATTERN}),
 ]
 """The value of a performance indicator in its own unit, written as a decimal string."""
 ShortText = Annotated[
@@ -171,7 +171,7 @@ class Audits(Reported):
     """All audits of one norm in the period. An empty list means that there was no audit."""
 
     fact: Literal["audits"]
-    norm: Norm
+    norm: AuditedResourceNorm
     audits: Annotated[tuple[Audit, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
     @property
@@ -232,8 +232,8 @@ class Indicator(StrictData):
     """
 
     name: ShortText
-    planned: Measure
-    reached: Measure
+    planned: IndicatorValue
+    reached: IndicatorValue
     better: Literal["more", "less"]
 
 
@@ -265,7 +265,7 @@ class Organisation(StrictData):
     `name` is its official name and `region` a region code.
     """
 
-    bin: CheckedBin
+    bin: ValidatedBusinessId
     name: ShortText
     kind: OrganisationKind
     region: ShortText

@@ -6,7 +6,7 @@ Each question is a pure function of one fact. `judge_organisation` finds that fa
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from services.scoring.sheet.edition import PartRow
+from services.scoring.sheet.edition import ScoredRowDefinition
 from services.scoring.sheet.fact_resolution import EffectiveFacts, resolve_facts
 from services.scoring.sheet.facts import (
     Audits,
@@ -24,19 +24,19 @@ from services.scoring.sheet.facts import (
     Transfer,
 )
 from services.scoring.sheet.scale import FactKind, Question
-from services.scoring.sheet.tally import FactGap, Standing, Verdict
+from services.scoring.sheet.tally import CriterionResult, OrganisationVerdict, UnusableFact
 
-Choices = Mapping[str, str]
+InterpretationChoices = Mapping[str, str]
 
 
-def judge_net_result(fact: NetResult, _: Choices) -> Standing:
+def assess_net_financial_result(fact: NetResult, _: InterpretationChoices) -> CriterionResult:
     """Return "against" for a loss, and "apart" (not applicable) if the organisation did not exist that year."""
     if fact.amount is None:
         return "apart"
     return "against" if fact.amount < 0 else "for"
 
 
-def judge_transfer(fact: Transfer, _: Choices) -> Standing:
+def assess_payments_to_budget(fact: Transfer, _: InterpretationChoices) -> CriterionResult:
     """Return "for" if the payments made by the deadline cover the amount due, and "apart" if nothing was due."""
     if not fact.due or fact.due_by is None:
         return "apart"
@@ -44,33 +44,33 @@ def judge_transfer(fact: Transfer, _: Choices) -> Standing:
     return "for" if in_time >= fact.due else "against"
 
 
-def judge_audits(fact: Audits, _: Choices) -> Standing:
+def assess_audit_violations(fact: Audits, _: InterpretationChoices) -> CriterionResult:
     if not fact.audits:
         return "apart"
     return "against" if any(audit.violations for audit in fact.audits) else "for"
 
 
-def judge_objects(fact: Objects, choices: Choices) -> Standing:
+def assess_asset_record_keeping(fact: Objects, choices: InterpretationChoices) -> CriterionResult:
     others = fact.inventory + fact.revaluation if choices["objects-counted"] == "all-three" else 0
     return "against" if fact.passporting + others else "for"
 
 
-def judge_submissions(fact: Plans | Reports, choices: Choices) -> Standing:
+def assess_plan_or_report_submissions(fact: Plans | Reports, choices: InterpretationChoices) -> CriterionResult:
     if not fact.submissions:
         return "apart"
     return "for" if all(_counts_as_submitted(item, choices) for item in fact.submissions) else "against"
 
 
-def _counts_as_submitted(submission: Submission, choices: Choices) -> bool:
+def _counts_as_submitted(submission: Submission, choices: InterpretationChoices) -> bool:
     late_counts = choices["given-late"] == "given"
     return submission.given_on is not None and (late_counts or submission.given_on <= submission.due_by)
 
 
-def judge_plan_quality(fact: PlanQuality, _: Choices) -> Standing:
+def assess_plan_quality(fact: PlanQuality, _: InterpretationChoices) -> CriterionResult:
     return "for" if fact.measurable and fact.tied else "against"
 
 
-def judge_indicators(fact: Indicators, _: Choices) -> Standing:
+def assess_performance_indicators(fact: Indicators, _: InterpretationChoices) -> CriterionResult:
     if not fact.indicators:
         return "apart"
     return "for" if all(_is_target_reached(item) for item in fact.indicators) else "against"
@@ -82,49 +82,55 @@ def _is_target_reached(indicator: Indicator) -> bool:
     return indicator.reached >= indicator.planned
 
 
-def judge_solvency(fact: Solvency, _: Choices) -> Standing:
+def assess_solvency(fact: Solvency, _: InterpretationChoices) -> CriterionResult:
     return "for" if fact.solvent else "against"
 
 
-JUDGE_BY_FACT: dict[FactKind, Callable[[Any, Choices], Standing]] = {
-    "net-result": judge_net_result,
-    "transfer": judge_transfer,
-    "audits": judge_audits,
-    "objects": judge_objects,
-    "plans": judge_submissions,
-    "reports": judge_submissions,
-    "plan-quality": judge_plan_quality,
-    "indicators": judge_indicators,
-    "solvency": judge_solvency,
+ASSESS_FUNCTION_BY_FACT_KIND: dict[FactKind, Callable[[Any, InterpretationChoices], CriterionResult]] = {
+    "net-result": assess_net_financial_result,
+    "transfer": assess_payments_to_budget,
+    "audits": assess_audit_violations,
+    "objects": assess_asset_record_keeping,
+    "plans": assess_plan_or_report_submissions,
+    "reports": assess_plan_or_report_submissions,
+    "plan-quality": assess_plan_quality,
+    "indicators": assess_performance_indicators,
+    "solvency": assess_solvency,
 }
 
 
-def judge_organisation(row: PartRow, organisation: Organisation, period: int) -> Verdict:
+def assess_organisation(row: ScoredRowDefinition, organisation: Organisation, period: int) -> OrganisationVerdict:
     """Return an organisation's verdict in one row, based only on its own facts."""
-    return judge_effective_facts(row, resolve_facts(organisation.facts), period)
+    return assess_resolved_facts(row, resolve_facts(organisation.facts), period)
 
 
-def judge_effective_facts(row: PartRow, effective_facts: EffectiveFacts, period: int) -> Verdict:
+def assess_resolved_facts(
+    row: ScoredRowDefinition, effective_facts: EffectiveFacts, period: int
+) -> OrganisationVerdict:
     """Return the verdict in one row from facts already resolved, so that all rows of an organisation can share them."""
-    now = _judge_year(row, effective_facts, period, before=False)
+    now = _assess_facts_of_one_year(row, effective_facts, period, before=False)
     if row.criterion.rule != "compared-with-last-year":
         return now
-    last_year = _judge_year(row, effective_facts, period - 1, before=True)
-    before: Standing = last_year.standing
+    last_year = _assess_facts_of_one_year(row, effective_facts, period - 1, before=True)
+    before: CriterionResult = last_year.standing
     if before == "missing" and row.choices["last-year-unknown"] == "as-not-negative":
-        return Verdict(now.standing, "for", now.lacks, now.assumed)
-    return Verdict(now.standing, before, now.lacks + last_year.lacks, now.assumed + last_year.assumed)
+        return OrganisationVerdict(now.standing, "for", now.lacks, now.assumed)
+    return OrganisationVerdict(now.standing, before, now.lacks + last_year.lacks, now.assumed + last_year.assumed)
 
 
-def _judge_year(row: PartRow, effective_facts: EffectiveFacts, year: int, *, before: bool) -> Verdict:
+def _assess_facts_of_one_year(
+    row: ScoredRowDefinition, effective_facts: EffectiveFacts, year: int, *, before: bool
+) -> OrganisationVerdict:
     question = row.criterion.question
     key = get_fact_key(question, year)
     fact: Fact | None = effective_facts.get(key)
     if fact is None:
-        return Verdict(
-            "missing", lacks=(FactGap(key, "contradictory" if key in effective_facts else "not-reported", before),)
+        return OrganisationVerdict(
+            "missing", lacks=(UnusableFact(key, "contradictory" if key in effective_facts else "not-reported", before),)
         )
-    return Verdict(JUDGE_BY_FACT[question.asks](fact, row.choices), assumed=(key,) if fact.assumed else ())
+    return OrganisationVerdict(
+        ASSESS_FUNCTION_BY_FACT_KIND[question.asks](fact, row.choices), assumed=(key,) if fact.assumed else ()
+    )
 
 
 def get_fact_key(question: Question, year: int) -> str:
@@ -134,7 +140,7 @@ def get_fact_key(question: Question, year: int) -> str:
     return f"{question.asks}:{question.norm}" if question.norm else question.asks
 
 
-def list_fact_keys(row: PartRow, period: int) -> tuple[str, ...]:
+def list_fact_keys(row: ScoredRowDefinition, period: int) -> tuple[str, ...]:
     """Return the keys of all facts that a row may need: this year's first, then last year's if it is compared."""
     years = (period, period - 1) if row.criterion.rule == "compared-with-last-year" else (period,)
     return tuple(get_fact_key(row.criterion.question, year) for year in years)

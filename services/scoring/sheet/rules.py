@@ -6,70 +6,76 @@ They use only the counts, so a body with a million organisations takes no longer
 from collections.abc import Callable
 from fractions import Fraction
 
-from services.scoring.sheet.edition import PartRow
+from services.scoring.sheet.edition import ScoredRowDefinition
 from services.scoring.sheet.scale import ScoringRule
-from services.scoring.sheet.tally import Outcome, Standing, Tally
+from services.scoring.sheet.tally import CriterionResult, RowResultCounts, SheetRowOutcome
 
-NOT_FAILING: frozenset[Standing] = frozenset({"for", "apart"})
-FAILING: frozenset[Standing] = frozenset({"against"})
-NOT_APPLICABLE: frozenset[Standing] = frozenset({"apart"})
+NON_FAILING_RESULTS: frozenset[CriterionResult] = frozenset({"for", "apart"})
+FAILING_RESULTS: frozenset[CriterionResult] = frozenset({"against"})
+NOT_APPLICABLE_RESULTS: frozenset[CriterionResult] = frozenset({"apart"})
 
 
-def score_share_of_organisations(row: PartRow, tally: Tally) -> Outcome | None:
+def score_by_share_of_failing_organisations(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
     """Return the first outcome whose limit covers the share of failing organisations among those the row applies to."""
-    if _is_unscorable_as_nothing_due(row, tally):
+    if _is_unscorable_because_nothing_was_due(row, tally):
         return None
     failed, passed = tally.count_this_year("against"), tally.count_this_year("for")
     share = Fraction(failed, failed + passed) if failed else Fraction(0)
     code = next(s.code for s in row.criterion.outcomes if s.at_most is not None and share <= Fraction(s.at_most))
-    return Outcome(code, FAILING if failed else NOT_FAILING)
+    return SheetRowOutcome(code, FAILING_RESULTS if failed else NON_FAILING_RESULTS)
 
 
-def score_all_or_nothing(row: PartRow, tally: Tally) -> Outcome | None:
-    if _is_unscorable_as_nothing_due(row, tally):
+def score_all_or_nothing(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
+    if _is_unscorable_because_nothing_was_due(row, tally):
         return None
-    return Outcome("not-all", FAILING) if tally.count_this_year("against") else Outcome("all", NOT_FAILING)
+    return (
+        SheetRowOutcome("not-all", FAILING_RESULTS)
+        if tally.count_this_year("against")
+        else SheetRowOutcome("all", NON_FAILING_RESULTS)
+    )
 
 
-def _is_unscorable_as_nothing_due(row: PartRow, tally: Tally) -> bool:
+def _is_unscorable_because_nothing_was_due(row: ScoredRowDefinition, tally: RowResultCounts) -> bool:
     """Return True if nothing was due from any organisation and the scale treats that as not enough data."""
     applies_to_none = 0 < tally.organisations == tally.count_this_year("apart")
     return applies_to_none and row.choices["nothing-due"] == "not-enough-data"
 
 
-def score_against_last_year(row: PartRow, tally: Tally) -> Outcome | None:
+def score_against_last_year(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
     """Return whether no organisations failed, fewer than last year, or not fewer.
 
     Without last year's facts, only "none" can be decided.
     """
     failed = tally.count_this_year("against")
     if not failed:
-        return Outcome("none", NOT_FAILING)
+        return SheetRowOutcome("none", NON_FAILING_RESULTS)
     if tally.count_last_year("missing"):
         return None
     before = tally.count_last_year("against")
     fewer = failed < before or (failed == before and row.choices["equal-counts"] == "fewer")
-    return Outcome("fewer" if fewer else "not-fewer", FAILING, FAILING)
+    return SheetRowOutcome("fewer" if fewer else "not-fewer", FAILING_RESULTS, FAILING_RESULTS)
 
 
-def score_audit_findings(row: PartRow, tally: Tally) -> Outcome:
+def score_audit_findings(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome:
     if tally.count_this_year("against"):
-        return Outcome("violated", FAILING)
+        return SheetRowOutcome("violated", FAILING_RESULTS)
     unaudited = tally.count_this_year("apart")
     if not tally.count_this_year("for") or (unaudited and row.choices["some-audited"] == "not-audited"):
-        return Outcome("not-audited", NOT_APPLICABLE)
-    return Outcome("none", frozenset({"for"}))
+        return SheetRowOutcome("not-audited", NOT_APPLICABLE_RESULTS)
+    return SheetRowOutcome("none", frozenset({"for"}))
 
 
-RULES: dict[ScoringRule, Callable[[PartRow, Tally], Outcome | None]] = {
-    "share-of-organisations": score_share_of_organisations,
+SCORING_FUNCTION_BY_RULE: dict[
+    ScoringRule, Callable[[ScoredRowDefinition, RowResultCounts], SheetRowOutcome | None]
+] = {
+    "share-of-organisations": score_by_share_of_failing_organisations,
     "all-or-nothing": score_all_or_nothing,
     "compared-with-last-year": score_against_last_year,
     "violated-none-or-not-audited": score_audit_findings,
 }
 
 
-def decide_outcome(row: PartRow, tally: Tally) -> Outcome | None:
+def decide_row_outcome(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
     """Return a row's outcome, or None if there is not enough data.
 
     One organisation with a missing fact blocks the row.
@@ -78,9 +84,9 @@ def decide_outcome(row: PartRow, tally: Tally) -> Outcome | None:
         not tally.organisations and row.choices["no-organisation"] == "not-enough-data"
     ):
         return None
-    return RULES[row.criterion.rule](row, tally)
+    return SCORING_FUNCTION_BY_RULE[row.criterion.rule](row, tally)
 
 
-def needs_last_year(tally: Tally) -> bool:
+def needs_last_year_facts(tally: RowResultCounts) -> bool:
     """Return True if last year's facts are needed, which is only when an organisation fails this year."""
     return tally.count_this_year("against") > 0

@@ -5,7 +5,7 @@ from typing import Annotated, Literal, Self
 
 from pydantic import Field, StringConstraints, model_validator
 
-from services.scoring.sheet.facts import Norm, OrganisationKind
+from services.scoring.sheet.facts import AuditedResourceNorm, OrganisationKind
 from shared.procedure.basics import Code, Names, Paragraph, RegulationModel
 from shared.procedure.format import Contradiction
 
@@ -25,7 +25,7 @@ OUTCOMES_BY_RULE: dict[ScoringRule, tuple[str, ...]] = {
     "violated-none-or-not-audited": ("none", "not-audited", "violated"),
 }
 """The possible outcomes of each rule, best first. The outcomes of a share rule are defined in the data."""
-ALLOWED_CHOICES: dict[str, frozenset[str]] = {
+ALLOWED_INTERPRETATIONS: dict[str, frozenset[str]] = {
     "no-organisation": frozenset({"not-enough-data", "as-counted"}),
     "last-year-unknown": frozenset({"not-enough-data", "as-not-negative"}),
     "some-audited": frozenset({"none", "not-audited"}),
@@ -35,13 +35,13 @@ ALLOWED_CHOICES: dict[str, frozenset[str]] = {
     "equal-counts": frozenset({"not-fewer", "fewer"}),
 }
 """Questions of interpretation that the scale must answer, with the answers that the calculation supports."""
-REASON_PLACEHOLDERS = ("outcome", "paragraph", "against", "kept", "apart", "missing", "before", "all")
+SCORE_EXPLANATION_PLACEHOLDERS = ("outcome", "paragraph", "against", "kept", "apart", "missing", "before", "all")
 """Placeholders allowed in the text that explains a row's score."""
 
 
 class Question(RegulationModel):
     asks: FactKind
-    norm: Norm | None = None
+    norm: AuditedResourceNorm | None = None
 
     @model_validator(mode="after")
     def check_norm_only_for_audits(self) -> Self:
@@ -142,11 +142,11 @@ class Scale(RegulationModel):
     contradictions: tuple[Contradiction, ...] = ()
 
     @property
-    def choices_in_use(self) -> dict[str, str]:
+    def selected_interpretations(self) -> dict[str, str]:
         """The selected answer for each question of interpretation, by its code."""
         return {choice.code: choice.in_use for choice in self.choices}
 
-    def criterion(self, number: str) -> Criterion:
+    def get_criterion(self, number: str) -> Criterion:
         return next(c for c in self.criteria if c.number == number)
 
 

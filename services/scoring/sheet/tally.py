@@ -8,16 +8,16 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
-Standing = Literal["for", "against", "apart", "missing"]
+CriterionResult = Literal["for", "against", "apart", "missing"]
 """An organisation's result in a row.
 
 "for": it meets the criterion. "against": it fails. "apart": the row does not apply (not audited, nothing due).
 "missing": its facts are insufficient.
 """
-Counts = Mapping[tuple[Standing, Standing | None], int]
+OrganisationCountsByResult = Mapping[tuple[CriterionResult, CriterionResult | None], int]
 
 
-class FactGap(NamedTuple):
+class UnusableFact(NamedTuple):
     """A needed fact, by key, that is unusable because it was not reported or its reports conflict.
 
     `before` marks last year's fact, which is needed only when years are compared.
@@ -28,63 +28,63 @@ class FactGap(NamedTuple):
     before: bool = False
 
 
-class Verdict(NamedTuple):
+class OrganisationVerdict(NamedTuple):
     """An organisation's standing in one row. `before` is last year's standing, if the row compares years.
 
     `lacks` are the unusable facts of both years. `assumed` are the keys of the assumed facts that were used.
     """
 
-    standing: Standing
-    before: Standing | None = None
-    lacks: tuple[FactGap, ...] = ()
+    standing: CriterionResult
+    before: CriterionResult | None = None
+    lacks: tuple[UnusableFact, ...] = ()
     assumed: tuple[str, ...] = ()
 
 
-class StandingCount(NamedTuple):
+class CriterionResultCount(NamedTuple):
     """One GROUP BY result: how many organisations have these standings, and how many of them rely on an assumed
     fact.
     """
 
-    standing: Standing
-    before: Standing | None
+    standing: CriterionResult
+    before: CriterionResult | None
     organisations: int
     assumed: int = 0
 
 
 @dataclass(frozen=True, slots=True)
-class Tally:
+class RowResultCounts:
     """Counts of all organisations' verdicts in one row of the sheet."""
 
-    counts: Counts
+    counts: OrganisationCountsByResult
     assumed: int = 0
 
     @classmethod
-    def from_counts(cls, lines: Iterable[StandingCount]) -> "Tally":
-        counts: Counter[tuple[Standing, Standing | None]] = Counter()
+    def from_counts(cls, lines: Iterable[CriterionResultCount]) -> "RowResultCounts":
+        counts: Counter[tuple[CriterionResult, CriterionResult | None]] = Counter()
         assumed = 0
         for line in lines:
             counts[line.standing, line.before] += line.organisations
             assumed += line.assumed
         return cls(counts, assumed)
 
-    def replace_verdict(self, old: Verdict, new: Verdict) -> "Tally":
+    def replace_verdict(self, old: OrganisationVerdict, new: OrganisationVerdict) -> "RowResultCounts":
         """Return the tally after one organisation's verdict changes from `old` to `new`."""
         counts = Counter(self.counts)
         counts[old.standing, old.before] -= 1
         counts[new.standing, new.before] += 1
-        return Tally(+counts, self.assumed + bool(new.assumed) - bool(old.assumed))
+        return RowResultCounts(+counts, self.assumed + bool(new.assumed) - bool(old.assumed))
 
     @property
     def organisations(self) -> int:
         return sum(self.counts.values())
 
-    def count_this_year(self, standing: Standing) -> int:
+    def count_this_year(self, standing: CriterionResult) -> int:
         return sum(n for (now, _), n in self.counts.items() if now == standing)
 
-    def count_last_year(self, standing: Standing) -> int:
+    def count_last_year(self, standing: CriterionResult) -> int:
         return sum(n for (_, before), n in self.counts.items() if before == standing)
 
-    def count_missing(self, last_year_too: bool) -> int:
+    def count_organisations_missing_facts(self, last_year_too: bool) -> int:
         """Return how many organisations lack this year's fact or, if `last_year_too`, last year's."""
         return sum(
             n for (now, before), n in self.counts.items() if now == "missing" or (last_year_too and before == "missing")
@@ -92,17 +92,17 @@ class Tally:
 
 
 @dataclass(frozen=True, slots=True)
-class Outcome:
+class SheetRowOutcome:
     """A row's outcome code, with the standings of this year (`now`) and last year (`before`) that decided it."""
 
     code: str
-    now: frozenset[Standing]
-    before: frozenset[Standing] = frozenset()
+    now: frozenset[CriterionResult]
+    before: frozenset[CriterionResult] = frozenset()
 
-    def is_decided_by(self, standing: Standing, before: Standing | None) -> bool:
+    def is_caused_by_results(self, standing: CriterionResult, before: CriterionResult | None) -> bool:
         """Return True if an organisation with these standings is among those that decided the outcome."""
         return standing in self.now or before in self.before
 
-    def count_deciding(self, tally: Tally) -> int:
+    def count_organisations_behind_outcome(self, tally: RowResultCounts) -> int:
         """Return how many organisations in the tally decided this outcome."""
-        return sum(n for (now, before), n in tally.counts.items() if self.is_decided_by(now, before))
+        return sum(n for (now, before), n in tally.counts.items() if self.is_caused_by_results(now, before))

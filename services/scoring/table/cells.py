@@ -14,12 +14,12 @@ from services.scoring.table import refusals
 from services.scoring.table.columns import get_accepted_spellings, load_table_format
 from shared.identity.number import Bin, parse_bin
 from shared.tables import cells
-from shared.tables.cells import Cell, count, day, parse_date_text, parse_decimal, tenge, text
+from shared.tables.cells import CellValue, count, day, parse_date_text, parse_decimal, tenge, text
 from shared.tables.columns import normalize_heading
 from shared.tables.refusals import NotAnAmount
 
-CACHE_SIZE = 4096
-MAX_CACHED_LENGTH = 100
+PARSED_CELL_CACHE_SIZE = 4096
+MAX_CACHED_CELL_LENGTH = 100
 
 _BIN_WITHOUT_LEADING_ZEROS_PATTERN = re.compile(r"([1-9]?(0[1-9]|1[0-2])|[1-9])[4-6][0-9]{7}")
 """A BIN from 2000 to 2009 whose leading zeros a spreadsheet dropped: year, month, entity type and seven more digits."""
@@ -27,25 +27,25 @@ _NUMBER_PATTERN = re.compile(r"[-\u2212]?[0-9][0-9\s.,]*")
 ORGANISATION_KINDS: tuple[str, ...] = get_args(OrganisationKind)
 
 
-def number(cell: Cell) -> Bin:
+def number(cell: CellValue) -> Bin:
     """Read a BIN, restoring dropped leading zeros. The check digit confirms that they were restored correctly."""
-    return parse_bin(cells.read_id_digits(cell, _BIN_WITHOUT_LEADING_ZEROS_PATTERN))
+    return parse_bin(cells.read_iin_or_bin_digits(cell, _BIN_WITHOUT_LEADING_ZEROS_PATTERN))
 
 
-def kind(cell: Cell) -> str:
+def kind(cell: CellValue) -> str:
     """Read the organisation's kind (legal form), written in any language."""
     return parse_keyword(cell, ORGANISATION_KINDS)
 
 
-def yes_or_no(cell: Cell) -> bool:
+def yes_or_no(cell: CellValue) -> bool:
     return cell if isinstance(cell, bool) else parse_keyword(cell, ("yes", "no")) == "yes"
 
 
-def tenge_or_none(cell: Cell) -> Decimal | None:
-    return None if is_none(cell) else tenge(cell)
+def tenge_or_none(cell: CellValue) -> Decimal | None:
+    return None if is_none_keyword(cell) else tenge(cell)
 
 
-def tenge_due(cell: Cell) -> Decimal:
+def tenge_due(cell: CellValue) -> Decimal:
     """Read an amount in tenge that must not be negative."""
     amount_due = tenge(cell)
     if amount_due < 0:
@@ -53,7 +53,7 @@ def tenge_due(cell: Cell) -> Decimal:
     return amount_due
 
 
-def source(cell: Cell) -> dict[str, str]:
+def source(cell: CellValue) -> dict[str, str]:
     """Read a source written as `kind: reference`, such as `document: No. 5 of 2022-12-31`."""
     name, colon, reference = text(cell).partition(":")
     if not colon or not reference.strip():
@@ -61,36 +61,38 @@ def source(cell: Cell) -> dict[str, str]:
     return {"kind": parse_keyword(name, ("document", "register", "audit")), "reference": reference.strip()}
 
 
-def payments(cell: Cell) -> list[dict[str, Any]]:
+def payments(cell: CellValue) -> list[dict[str, Any]]:
     """Read payments written as `2022-04-10: 1500000; 2022-04-14: 250000.50`, or `none`."""
-    return [{"on": parse_date_text(on), "amount": tenge_due(amount)} for on, amount in _split_pairs(cell)]
+    return [{"on": parse_date_text(on), "amount": tenge_due(amount)} for on, amount in _split_cell_into_pairs(cell)]
 
 
-def audits(cell: Cell) -> list[dict[str, Any]]:
+def audits(cell: CellValue) -> list[dict[str, Any]]:
     """Read audits written as date and number of violations, such as `2022-10-03: 0`, or `none`."""
-    return [{"on": parse_date_text(on), "violations": count(violations)} for on, violations in _split_pairs(cell)]
+    return [
+        {"on": parse_date_text(on), "violations": count(violations)} for on, violations in _split_cell_into_pairs(cell)
+    ]
 
 
-def submissions(cell: Cell) -> list[dict[str, Any]]:
+def submissions(cell: CellValue) -> list[dict[str, Any]]:
     """Read submissions written as deadline and submission date, such as `2022-05-01: 2022-04-28`, or `none`.
 
     `2022-05-01: none` means that it was never submitted.
     """
     return [
-        {"due_by": parse_date_text(due), "given_on": None if is_none(submitted) else parse_date_text(submitted)}
-        for due, submitted in _split_pairs(cell)
+        {"due_by": parse_date_text(due), "given_on": None if is_none_keyword(submitted) else parse_date_text(submitted)}
+        for due, submitted in _split_cell_into_pairs(cell)
     ]
 
 
-def indicators(cell: Cell) -> list[dict[str, Any]]:
+def indicators(cell: CellValue) -> list[dict[str, Any]]:
     """Read indicators written as `Patients: 100: 104: more is better; Waiting days: 9: 8: less is better`, or `none`.
 
     The direction is required and never guessed.
     """
-    return [_parse_indicator(parts) for parts in _split_items(cell)]
+    return [_parse_indicator(parts) for parts in _split_cell_into_items(cell)]
 
 
-def parse_keyword(cell: Cell, codes: tuple[str, ...]) -> str:
+def parse_keyword(cell: CellValue, codes: tuple[str, ...]) -> str:
     """Return which of the `codes` the cell holds, as the code itself or as a word in any language.
 
     Raises UnknownWord.
@@ -103,18 +105,18 @@ def parse_keyword(cell: Cell, codes: tuple[str, ...]) -> str:
     raise refusals.UnknownWord(expected=expected)
 
 
-def is_none(cell: Cell) -> bool:
+def is_none_keyword(cell: CellValue) -> bool:
     """Return True if the cell holds the word "none" in any language."""
     return isinstance(cell, str) and normalize_heading(cell) in get_accepted_spellings("none")
 
 
-def _with_cache(read: Callable[[Cell], Any]) -> Callable[[Cell], Any]:
+def _with_cache(read: Callable[[CellValue], Any]) -> Callable[[CellValue], Any]:
     """Cache a cell reader's results for short values, since most columns repeat a few of them."""
-    cached = lru_cache(maxsize=CACHE_SIZE, typed=True)(read)
-    return lambda cell: (read if isinstance(cell, str) and len(cell) > MAX_CACHED_LENGTH else cached)(cell)
+    cached = lru_cache(maxsize=PARSED_CELL_CACHE_SIZE, typed=True)(read)
+    return lambda cell: (read if isinstance(cell, str) and len(cell) > MAX_CACHED_CELL_LENGTH else cached)(cell)
 
 
-CELL_READERS: dict[str, Callable[[Cell], Any]] = {
+CELL_READERS: dict[str, Callable[[CellValue], Any]] = {
     read.__name__: _with_cache(read)
     for read in (
         text, number, kind, yes_or_no, day, tenge, tenge_or_none, tenge_due, count, source,
@@ -123,8 +125,8 @@ CELL_READERS: dict[str, Callable[[Cell], Any]] = {
 }  # fmt: skip
 
 
-def _split_items(cell: Cell) -> list[list[str]]:
-    if is_none(cell):
+def _split_cell_into_items(cell: CellValue) -> list[list[str]]:
+    if is_none_keyword(cell):
         return []
     if not isinstance(cell, str):
         raise refusals.NotInParts
@@ -132,8 +134,8 @@ def _split_items(cell: Cell) -> list[list[str]]:
     return [[part.strip() for part in item.split(":")] for item in items]
 
 
-def _split_pairs(cell: Cell) -> list[list[str]]:
-    items = _split_items(cell)
+def _split_cell_into_pairs(cell: CellValue) -> list[list[str]]:
+    items = _split_cell_into_items(cell)
     if any(len(item) != 2 for item in items):
         raise refusals.NotInParts
     return items

@@ -17,7 +17,7 @@ from shared.texts.languages import LANGUAGES, Language
 _COLUMNS_FILE = Path(__file__).with_name("columns.yaml")
 
 
-class Column(tables.Column):
+class Column(tables.ColumnDefinition):
     """One column of the import table.
 
     `makes` holds the fixed values of the column's fact, and `field` is the fact's field that the column fills.
@@ -45,13 +45,13 @@ class TableFormat(RegulationModel):
     groups: tuple[ColumnGroup, ...]
 
     @property
-    def common_source(self) -> Column:
+    def default_source_column(self) -> Column:
         """The column that gives the source for all facts of a row that have no source of their own."""
         return next(column for column in self.report if column.reads == "source")
 
     def build_source_column(self, group: ColumnGroup) -> Column:
         """Return the source column of a group, with a heading derived from the group's title."""
-        common = self.common_source
+        common = self.default_source_column
         headings = {
             language: f"{getattr(group.title, language)}: {_lowercase_heading(common, language)}"
             for language in LANGUAGES

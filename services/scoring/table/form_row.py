@@ -4,26 +4,26 @@ from collections.abc import Mapping
 
 from services.scoring.sheet.facts import Organisation
 from services.scoring.table.rows import get_table_spec, parse_organisation_row
-from shared.tables.check import CheckedTable, TableProblem, WrongTable
-from shared.tables.columns import Column
+from shared.tables.check import TableProblem, TableValidationResult, WrongTable
+from shared.tables.columns import ColumnDefinition
 from shared.tables.headings import SheetHeadings, match_headings
 from shared.tables.refusals import UnknownHeading
-from shared.tables.rows import Row
+from shared.tables.rows import TableRowReader
 from shared.tables.sheets import TableRow
 
 
-class _FormRow(Row):
+class _FormRow(TableRowReader):
     def __init__(self, cells: Mapping[str, str]) -> None:
         headings, values = TableRow(1, tuple(cells)), TableRow(2, tuple(cells.values()))
         super().__init__(
             None, values, SheetHeadings(get_table_spec(), headings, match_headings(headings, get_table_spec()))
         )
 
-    def has_column(self, column: Column) -> bool:
+    def has_column(self, column: ColumnDefinition) -> bool:
         """Return True for any known column, because a form omits its empty fields."""
         return get_table_spec().find_column(column.code) is not None
 
-    def address(self, code: str) -> str:
+    def get_cell_address(self, code: str) -> str:
         return code
 
 
@@ -35,5 +35,5 @@ def parse_organisation_form(cells: Mapping[str, str], period: int) -> Organisati
             row.add_error(code, UnknownHeading())
     organisation = parse_organisation_row(row, period)
     if organisation is None:
-        raise WrongTable(CheckedTable(1, tuple(TableProblem(None, *error) for error in row.errors)))
+        raise WrongTable(TableValidationResult(1, tuple(TableProblem(None, *error) for error in row.errors)))
     return organisation

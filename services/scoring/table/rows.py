@@ -6,24 +6,24 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from services.scoring.sheet.fact_validation import find_misplacement
+from services.scoring.sheet.fact_validation import find_fact_period_error
 from services.scoring.sheet.facts import FACT_ADAPTER, Fact, Organisation
 from services.scoring.table import refusals
 from services.scoring.table.cells import CELL_READERS
 from services.scoring.table.columns import FactColumns, list_columns, list_fact_columns, load_table_format
-from shared.tables.columns import Table
-from shared.tables.rows import Row
+from shared.tables.columns import TableDefinition
+from shared.tables.rows import TableRowReader
 
 _ORGANISATION_ADAPTER = TypeAdapter(Organisation)
 
 
 @cache
-def get_table_spec() -> Table:
+def get_table_spec() -> TableDefinition:
     """Return the import table's specification: its columns, cell readers and errors."""
-    return Table(list_columns(), CELL_READERS, refusals.NoHeadings, refusals.NothingToImport)
+    return TableDefinition(list_columns(), CELL_READERS, refusals.NoHeadings, refusals.NothingToImport)
 
 
-def parse_organisation_row(row: Row, period: int) -> Organisation | None:
+def parse_organisation_row(row: TableRowReader, period: int) -> Organisation | None:
     """Return the organisation and facts in a row, or None if the row has errors. Errors are recorded on the row."""
     fields = row.read_values(load_table_format().organisation)
     report = row.read_values(load_table_format().report)
@@ -34,7 +34,7 @@ def parse_organisation_row(row: Row, period: int) -> Organisation | None:
     return row.build_model(_ORGANISATION_ADAPTER, fields, load_table_format().organisation)
 
 
-def _parse_fact(row: Row, fact_columns: FactColumns, report: Mapping[str, Any], period: int) -> Fact | None:
+def _parse_fact(row: TableRowReader, fact_columns: FactColumns, report: Mapping[str, Any], period: int) -> Fact | None:
     """Return the fact in these columns, or None if they are all empty or invalid."""
     if not any(column.code in row.cells for column in fact_columns.columns):
         return None
@@ -56,8 +56,8 @@ def _parse_fact(row: Row, fact_columns: FactColumns, report: Mapping[str, Any], 
     return parsed
 
 
-def _check_fact_dates(row: Row, fact_columns: FactColumns, fact: Fact, period: int) -> None:
-    misplacement = find_misplacement(fact, period)
+def _check_fact_dates(row: TableRowReader, fact_columns: FactColumns, fact: Fact, period: int) -> None:
+    misplacement = find_fact_period_error(fact, period)
     if misplacement:
         is_after_report_date = misplacement.reason == "after-its-date"
         error = refusals.AfterItsDate(date=fact.date) if is_after_report_date else refusals.OutsidePeriod(period=period)

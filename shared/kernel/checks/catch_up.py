@@ -2,7 +2,7 @@
 
 import asyncio
 
-from shared.kernel.store.event_store import PUBLIC_EVENTS_FILTER, EventStore
+from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, EventStore
 from shared.kernel.subscriptions.subscription import find_checkpoint
 
 CATCH_UP_TIMEOUT_SECONDS = 10.0
@@ -12,7 +12,7 @@ POLL_INTERVAL_SECONDS = 0.05
 async def wait_until_caught_up(
     store: EventStore,
     subscription: str,
-    event_filter: str = PUBLIC_EVENTS_FILTER,
+    event_filter: str = INTEGRATION_EVENTS_FILTER,
     timeout_seconds: float = CATCH_UP_TIMEOUT_SECONDS,
 ) -> bool:
     """Return True if the subscription reaches the newest event that matches the filter before the timeout."""

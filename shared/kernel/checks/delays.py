@@ -13,7 +13,7 @@ from pydantic import Field
 
 from shared.contracts.topics import READERS
 from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
-from shared.kernel.store.event_store import PUBLIC_EVENTS_FILTER, START_POSITION, EventStore
+from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, START_POSITION, EventStore
 from shared.kernel.store.restore_guard import COUNT_MISSING_EVENTS_SQL
 from shared.kernel.subscriptions.subscription import find_checkpoint
 
@@ -21,10 +21,10 @@ DELAY_THRESHOLD = timedelta(seconds=5)
 """A shorter delay is normal and is not reported."""
 SELECT_NEXT_EVENT_TIME_SQL = (
     "select at from events where (tx, position) > ($1, $2) and tx < pg_snapshot_xmin(pg_current_snapshot())"
-    f" and {PUBLIC_EVENTS_FILTER} order by tx, position limit 1"
+    f" and {INTEGRATION_EVENTS_FILTER} order by tx, position limit 1"
 )
 SELECT_WATERMARKS_SQL = "select source, at from watermarks"
-SELECT_VERSION_GAPS_SQL = """select stream, version, before, at, subject from (
+SELECT_STREAM_VERSION_GAPS_SQL = """select stream, version, before, at, subject from (
     select stream, version, subject, at, lag(version, 1, 0) over (partition by stream order by version) as before
     from events where origin is not null
   ) f where version > before + 1 and at < $1 order by at limit 1000"""
@@ -63,10 +63,10 @@ async def find_delays(store: EventStore, subscriptions: Iterable[str]) -> list[L
     """Return every delay that is longer than DELAY_THRESHOLD."""
     limit = datetime.now(UTC) - DELAY_THRESHOLD
     delays = [
-        *await _find_restore_loss(store),
-        *await _list_source_delays(store),
+        *await _find_events_lost_by_restore(store),
+        *await _list_source_service_delays(store),
         *[await _find_subscription_delay(store, name) for name in subscriptions],
-        *await _find_version_gaps(store, limit),
+        *await _find_stream_version_gaps(store, limit),
     ]
     return [entry for entry in delays if entry and (entry.since is None or entry.since < limit)]
 
@@ -81,13 +81,13 @@ async def find_oldest_transaction(store: EventStore) -> Transaction | None:
     return Transaction(row["pid"], row["role"], row["application"], row["since"], row["state"]) if row else None
 
 
-async def _find_restore_loss(store: EventStore) -> list[Late]:
+async def _find_events_lost_by_restore(store: EventStore) -> list[Late]:
     """Report how many of the service's own events exist only as copies in other services."""
     missing = await store.pool.fetchval(COUNT_MISSING_EVENTS_SQL)
     return [Late("log", str(missing), None, None)] if missing else []
 
 
-async def _list_source_delays(store: EventStore) -> list[Late]:
+async def _list_source_service_delays(store: EventStore) -> list[Late]:
     watermarks = {r["source"]: r["at"] for r in await store.pool.fetch(SELECT_WATERMARKS_SQL)}
     return [
         Late("source", source, None, watermarks.get(source))
@@ -102,8 +102,8 @@ async def _find_subscription_delay(store: EventStore, name: str) -> Late | None:
     return Late("reader", name, None, row["at"]) if row else None
 
 
-async def _find_version_gaps(store: EventStore, before: datetime) -> list[Late]:
+async def _find_stream_version_gaps(store: EventStore, before: datetime) -> list[Late]:
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(ALLOW_SEQSCAN_SQL)
-        rows = await connection.fetch(SELECT_VERSION_GAPS_SQL, before)
+        rows = await connection.fetch(SELECT_STREAM_VERSION_GAPS_SQL, before)
     return [Late("gap", f"{r['stream']}@{r['before'] + 1}", r["subject"], r["at"]) for r in rows]

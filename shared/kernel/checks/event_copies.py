@@ -13,7 +13,7 @@ EVENT_DIGEST_SQL = (
 )
 # The inner query filters by the index key only. With any other condition, the planner may sort all of a source's events
 # to return one page.
-SELECT_DIGESTS_PAGE_SQL = f"""select stream, version, id, encode({EVENT_DIGEST_SQL}, 'hex') as digest,
+SELECT_EVENT_DIGESTS_PAGE_SQL = f"""select stream, version, id, encode({EVENT_DIGEST_SQL}, 'hex') as digest,
     subject is not null and origin is not distinct from $6 as counts
   from (
     select * from events where (stream, version) > ($1, $2) and (stream, version) <= ($3, $4)
@@ -61,7 +61,7 @@ async def read_event_range(
     """
     begin, end = after if after.stream else StreamVersion(f"{source}:"), until or StreamVersion(f"{source};")
     origin = None if source == store.service else source
-    rows = await store.pool.fetch(SELECT_DIGESTS_PAGE_SQL, *begin, *end, None if until else limit, origin)
+    rows = await store.pool.fetch(SELECT_EVENT_DIGESTS_PAGE_SQL, *begin, *end, None if until else limit, origin)
     events = [Fact(r["stream"], r["version"], str(r["id"]), r["digest"]) for r in rows if r["counts"]]
     has_more = until is None and len(rows) == limit
     return EventRange(events, StreamVersion(rows[-1]["stream"], rows[-1]["version"]) if has_more else until)

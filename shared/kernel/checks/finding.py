@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-CHECK_TIMEOUT_SECONDS = 600.0
+CONSISTENCY_CHECK_TIMEOUT_SECONDS = 600.0
 """How long a check may take to respond. Some checks scan the whole event store."""
 
 

@@ -7,9 +7,9 @@ from contextlib import asynccontextmanager
 import asyncpg
 
 from shared.kernel.checks.catch_up import wait_until_caught_up
-from shared.kernel.checks.finding import CHECK_TIMEOUT_SECONDS, Wrong
+from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS, Wrong
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
 from shared.kernel.projections.projection import SELECT_SUBJECTS_PAGE_SQL
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
@@ -25,7 +25,7 @@ RECHECK_ATTEMPTS = 3
 RECHECK_DELAY_SECONDS = 0.5
 
 
-async def find_duplicate_effects(store: EventStore) -> list[Wrong]:
+async def find_duplicate_reaction_effects(store: EventStore) -> list[Wrong]:
     """Report the events that were reacted to more than once.
 
     A restored event store no longer knows which events shared a transaction, so duplicates from before a restore are
@@ -34,11 +34,11 @@ async def find_duplicate_effects(store: EventStore) -> list[Wrong]:
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(DISABLE_TRANSACTION_TIMEOUT_SQL)
         await connection.execute(ALLOW_SEQSCAN_SQL)
-        rows = await connection.fetch(SELECT_DUPLICATE_EFFECTS_SQL, timeout=CHECK_TIMEOUT_SECONDS)
+        rows = await connection.fetch(SELECT_DUPLICATE_EFFECTS_SQL, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS)
     return [Wrong("effect", r["cause"], f"the event was reacted to {r['times']} times") for r in rows]
 
 
-async def find_missing_effects(node: Node, after: str, limit: int) -> tuple[list[Wrong], str | None]:
+async def find_missing_reaction_effects(node: ServiceNode, after: str, limit: int) -> tuple[list[Wrong], str | None]:
     """Report reactions that still have something to write for the next page of subjects.
 
     Each reaction runs again on a read-only store. It writes nothing if its effect already exists. Also return the
@@ -54,47 +54,51 @@ async def find_missing_effects(node: Node, after: str, limit: int) -> tuple[list
     if subjects and not await wait_until_caught_up(node.store, reactor):
         return [Wrong("effect", reactor, "the subscription lags behind the event store")], None
     held_subjects = {
-        h.subject for h in await held_events.list_held(node.store, include_deferred=True) if h.subscription == reactor
+        h.subject
+        for h in await held_events.list_held_back_events(node.store, include_deferred=True)
+        if h.subscription == reactor
     }
     async with _open_read_only_store(node) as read_only_store:
-        problems = await _find_pending_by_subject(
+        problems = await _find_missing_effects_by_subject(
             node, read_only_store, [s for s in subjects if s not in held_subjects]
         )
         for _ in range(RECHECK_ATTEMPTS):
             if problems:
                 await asyncio.sleep(RECHECK_DELAY_SECONDS)  # the reaction may be just about to run
-                problems = await _find_pending_by_subject(node, read_only_store, sorted(problems))
+                problems = await _find_missing_effects_by_subject(node, read_only_store, sorted(problems))
     return [*await _report_dead_letters(node, subjects), *(d for wrong in problems.values() for d in wrong)], last
 
 
-async def _report_dead_letters(node: Node, subjects: Sequence[str]) -> list[Wrong]:
+async def _report_dead_letters(node: ServiceNode, subjects: Sequence[str]) -> list[Wrong]:
     dead_letters = [
         h
-        for h in await held_events.list_held(node.store)
+        for h in await held_events.list_held_back_events(node.store)
         if h.subscription == node.reactor.name and h.subject in set(subjects)
     ]
     return [Wrong("effect", str(h.event_id), f"its reaction is parked: {h.error}") for h in dead_letters]
 
 
-async def _find_pending_by_subject(node: Node, store: EventStore, subjects: Iterable[str]) -> dict[str, list[Wrong]]:
+async def _find_missing_effects_by_subject(
+    node: ServiceNode, store: EventStore, subjects: Iterable[str]
+) -> dict[str, list[Wrong]]:
     problems_by_subject = {subject: await _rerun_reactions(node, store, subject) for subject in subjects}
     return {subject: wrong for subject, wrong in problems_by_subject.items() if wrong}
 
 
-async def _rerun_reactions(node: Node, store: EventStore, subject: str) -> list[Wrong]:
+async def _rerun_reactions(node: ServiceNode, store: EventStore, subject: str) -> list[Wrong]:
     """Run each reaction again with the last event that it handles.
 
     Its effect depends on the current state of the case.
     """
-    rows = sorted(await store.read_subjects([subject]), key=lambda r: r.global_position)
+    rows = sorted(await store.read_integration_events_about([subject]), key=lambda r: r.global_position)
     if rows and rows[-1].global_position > (await find_checkpoint(store, node.reactor.name) or START_POSITION):
         return []
     last = {node.reactions[row.type]: row for row in rows if row.type in node.reactions}
-    results = [(row, await _describe_pending_effect(node, store, row)) for row in last.values()]
+    results = [(row, await _describe_missing_reaction_effect(node, store, row)) for row in last.values()]
     return [Wrong("effect", str(row.id), f"{row.type}: {message}") for row, message in results if message]
 
 
-async def _describe_pending_effect(node: Node, store: EventStore, row: EventRow) -> str:
+async def _describe_missing_reaction_effect(node: ServiceNode, store: EventStore, row: EventRow) -> str:
     work = UnitOfWork(store, node.service, node.vault, await node.clock.now(), cause=row.id)
     try:
         await node.reactions[row.type](work, row)
@@ -112,7 +116,7 @@ async def _describe_pending_effect(node: Node, store: EventStore, row: EventRow)
 
 
 @asynccontextmanager
-async def _open_read_only_store(node: Node) -> AsyncIterator[EventStore]:
+async def _open_read_only_store(node: ServiceNode) -> AsyncIterator[EventStore]:
     """Open the service's event store over read-only connections."""
     separator = "&" if "?" in node.store.dsn else "?"
     store = await EventStore(

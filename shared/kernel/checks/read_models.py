@@ -7,10 +7,10 @@ from shared.kernel.checks.catch_up import wait_until_caught_up
 from shared.kernel.checks.finding import Wrong
 from shared.kernel.projections.projection import Projector
 
-SELECT_PROJECTED_SUBJECTS_SQL = (
+SELECT_READ_MODEL_SUBJECTS_SQL = (
     "select distinct subject from views.{view} where subject > $1 and ($2::text is null or subject <= $2)"
 )
-SELECT_DIFFERING_SUBJECTS_SQL = """\
+SELECT_SUBJECTS_WITH_WRONG_ROWS_SQL = """\
 with fold as (select subject, to_jsonb(n) as row from jsonb_populate_recordset(null::views.{view}, $1::jsonb) n),
   live as (select subject, to_jsonb(l) as row from views.{view} l where subject = any($2::text[]))
 select distinct subject from (
@@ -29,26 +29,26 @@ async def check_read_model(projector: Projector, after: str, limit: int) -> tupl
     stored_subjects = await projector.list_subjects(after, limit)
     last = stored_subjects[-1] if len(stored_subjects) == limit else None
     projected_subjects = {
-        r["subject"] for r in await pool.fetch(SELECT_PROJECTED_SUBJECTS_SQL.format(view=view), after, last)
+        r["subject"] for r in await pool.fetch(SELECT_READ_MODEL_SUBJECTS_SQL.format(view=view), after, last)
     }
-    differences = await _find_differences(projector, sorted(projected_subjects.union(stored_subjects)))
+    differences = await _find_read_model_differences(projector, sorted(projected_subjects.union(stored_subjects)))
     for _ in range(RECHECK_ATTEMPTS):
         if not differences:
             break
         await asyncio.sleep(RECHECK_DELAY_SECONDS)  # the projection may only be catching up
         if not await wait_until_caught_up(projector.store, view, projector.projection.event_filter):
             return [Wrong("view", view, "the subscription lags behind the event store")], None
-        differences = await _find_differences(projector, sorted(differences))
+        differences = await _find_read_model_differences(projector, sorted(differences))
     return [Wrong("view", f"{view}/{subject}", message) for subject, message in sorted(differences.items())], last
 
 
-async def _find_differences(projector: Projector, subjects: Sequence[str]) -> dict[str, str]:
+async def _find_read_model_differences(projector: Projector, subjects: Sequence[str]) -> dict[str, str]:
     """Return a description of the difference for each subject that has one.
 
     A subject that waits for an event keeps its old rows, which does not count as a difference.
     """
-    json_rows, holds = await projector.read_and_fold(subjects)
-    query = SELECT_DIFFERING_SUBJECTS_SQL.format(view=projector.projection.name)
+    json_rows, holds = await projector.read_events_and_compute_rows(subjects)
+    query = SELECT_SUBJECTS_WITH_WRONG_ROWS_SQL.format(view=projector.projection.name)
     differing_rows = await projector.store.pool.fetch(query, f"[{','.join(json_rows)}]", list(subjects))
     failed = {h.subject: f"the projection fails: {h.error}" for h in holds if h.error}
     held_subjects = {h.subject for h in holds}

@@ -19,7 +19,7 @@ SELECT_EVENTS_PAGE_SQL = (
 )
 
 
-class ChainLink(NamedTuple):
+class HashChainLink(NamedTuple):
     """The last event that was checked.
 
     The next event of its stream must chain to its hash and come later in the store.
@@ -32,27 +32,29 @@ class ChainLink(NamedTuple):
     position: int = 0
 
 
-async def check_streams(store: EventStore, after: ChainLink, limit: int) -> tuple[list[Wrong], ChainLink | None]:
+async def check_stream_integrity(
+    store: EventStore, after: HashChainLink, limit: int
+) -> tuple[list[Wrong], HashChainLink | None]:
     """Check the next page of events, ordered by stream and version.
 
     Return the problems found and the cursor of the next page, or None after the last page.
     """
     rows = await store.pool.fetch(SELECT_EVENTS_PAGE_SQL, after.stream, after.version, limit)
     problems = list(find_stream_problems(rows, after))
-    return problems, _build_link(rows[-1]) if len(rows) == limit else None
+    return problems, _build_hash_chain_link(rows[-1]) if len(rows) == limit else None
 
 
-def find_stream_problems(rows: Iterable[EventRow], last: ChainLink | None = None) -> Iterator[Wrong]:
+def find_stream_problems(rows: Iterable[EventRow], last: HashChainLink | None = None) -> Iterator[Wrong]:
     """Yield the problems in events that are sorted by stream and version. `last` is the event before the first row."""
-    last = last or ChainLink()
+    last = last or HashChainLink()
     for row in rows:
-        before = last if last.stream == row.stream else ChainLink(row.stream)
-        last = _build_link(row)
-        for message in _describe_problems(row, before):
+        before = last if last.stream == row.stream else HashChainLink(row.stream)
+        last = _build_hash_chain_link(row)
+        for message in _describe_event_integrity_problems(row, before):
             yield Wrong("stream", f"{row.stream}@{row.version}", message)
 
 
-def _describe_problems(row: EventRow, before: ChainLink) -> Iterator[str]:
+def _describe_event_integrity_problems(row: EventRow, before: HashChainLink) -> Iterator[str]:
     follows = row.version == before.version + 1
     if not follows and row.origin is None:
         yield f"versions are missing after version {before.version}"
@@ -68,5 +70,5 @@ def _has_valid_hash(row: EventRow, previous_hash: str) -> bool:
     return bool(stored_hash == compute_event_hash(previous_hash, row, meta))
 
 
-def _build_link(row: EventRow) -> ChainLink:
-    return ChainLink(row.stream, row.version, json.loads(row.meta).get("hash", GENESIS_HASH), *row.global_position)
+def _build_hash_chain_link(row: EventRow) -> HashChainLink:
+    return HashChainLink(row.stream, row.version, json.loads(row.meta).get("hash", GENESIS_HASH), *row.global_position)

@@ -14,7 +14,7 @@ from pydantic import BaseModel, ConfigDict
 
 from shared.contracts.personal import Keys
 
-ENVELOPE_FIELDS = {"originator_id", "originator_version", "originator_topic", "timestamp"}
+EVENT_ENVELOPE_FIELDS = {"originator_id", "originator_version", "originator_topic", "timestamp"}
 PLACEHOLDER_TIMESTAMP = datetime(1970, 1, 1, tzinfo=UTC)
 
 
@@ -62,7 +62,7 @@ class Aggregate(BaseAggregate[str]):
         originator_topic: str
 
 
-A = TypeVar("A", bound=Aggregate)
+AggregateT = TypeVar("AggregateT", bound=Aggregate)
 
 
 class EventRegistry:
@@ -72,10 +72,12 @@ class EventRegistry:
         self.classes: dict[str, type[DomainEvent]] = {name: cls for table in tables for name, cls in table.items()}
         self.names = {cls: name for name, cls in self.classes.items()}
 
-    def dump(self, event: DomainEvent, keys: Keys) -> str:
-        return event.model_dump_json(exclude=ENVELOPE_FIELDS, context=keys)
+    def serialize_event(self, event: DomainEvent, keys: Keys) -> str:
+        return event.model_dump_json(exclude=EVENT_ENVELOPE_FIELDS, context=keys)
 
-    def load(self, stored_name: str, version: int, data: str, envelope: dict[str, Any], keys: Keys) -> DomainEvent:
+    def deserialize_event(
+        self, stored_name: str, version: int, data: str, envelope: dict[str, Any], keys: Keys
+    ) -> DomainEvent:
         cls = self.classes[stored_name]
         fields = json.loads(data)
         for old_version in range(version, cls.class_version):
@@ -83,15 +85,17 @@ class EventRegistry:
         return cls.model_validate({**fields, **envelope}, context=keys)
 
 
-def replay_events(_: type[A], events: Iterable[DomainEvent], snapshot: Aggregate | None = None) -> A | None:
+def replay_events(
+    _: type[AggregateT], events: Iterable[DomainEvent], snapshot: Aggregate | None = None
+) -> AggregateT | None:
     """Apply the events to `snapshot`, or build the aggregate from them. Return None if there is neither."""
     aggregate: Any = snapshot
     for event in events:
         aggregate = event.mutate(aggregate)
-    return cast("A | None", aggregate)
+    return cast("AggregateT | None", aggregate)
 
 
-def build_envelope(cls: type[Aggregate], stream: str, version: int, at: datetime) -> dict[str, Any]:
+def build_event_envelope(cls: type[Aggregate], stream: str, version: int, at: datetime) -> dict[str, Any]:
     """Return the fields that the `eventsourcing` library needs, besides the event's data, to replay an event."""
     created = {"originator_topic": get_topic(cls)} if version == 1 else {}
     return {"originator_id": stream, "originator_version": version, "timestamp": at, **created}

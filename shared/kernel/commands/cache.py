@@ -13,18 +13,18 @@ from time import sleep
 from typing import Any, NamedTuple, TypeVar, cast
 from uuid import UUID
 
-from shared.kernel.commands.aggregate import A, Aggregate, DomainEvent, replay_events
+from shared.kernel.commands.aggregate import Aggregate, AggregateT, DomainEvent, replay_events
 from shared.kernel.commands.snapshot import AggregateSnapshot
 from shared.kernel.store.event_store import EventRow, NewEventRow
 from shared.kernel.store.vault import KeyRing, extract_person_ids
 
-T = TypeVar("T")
-GENERATION_SECONDS = 30.0
+EventT = TypeVar("EventT")
+CACHE_GENERATION_SECONDS = 30.0
 """How often the cache starts a new generation. An unread entry is dropped after two generations."""
-MAX_GENERATION_SIZE = 1_000
+MAX_CACHE_GENERATION_ENTRIES = 1_000
 """A new generation also starts at this many entries. An event takes about 13 KB."""
 
-NO_KEYS = KeyRing({})
+EMPTY_KEY_RING = KeyRing({})
 BYPASS_CACHE = ContextVar("once", default=False)
 """True where each event is read only once, as in a rebuild. Such reads are not cached, so they evict nothing."""
 
@@ -36,24 +36,24 @@ class _CachedEvent(NamedTuple):
     event: Any
 
 
-_current_generation = dict[UUID | str, Any]()
+_current_cache_generation = dict[UUID | str, Any]()
 """Cached events by id, and aggregate snapshots by stream."""
-_previous_generation = dict[UUID | str, Any]()
+_previous_cache_generation = dict[UUID | str, Any]()
 
 
-def get_or_validate_event(row: EventRow, keys: KeyRing | None, validate: Callable[[], T]) -> T:
+def get_or_validate_event(row: EventRow, keys: KeyRing | None, validate: Callable[[], EventT]) -> EventT:
     """Return the row's event from the cache, or build it with `validate`. The event is shared, so do not modify it."""
     if BYPASS_CACHE.get():
         return validate()
-    caller_keys, cached = keys or NO_KEYS, _get_cached_event(row)
-    if cached is None or not caller_keys.contains_all(cached.keys):
+    caller_keys, cached = keys or EMPTY_KEY_RING, _get_cached_event(row)
+    if cached is None or not caller_keys.contains_all_keys_of(cached.keys):
         event, person_ids = validate(), extract_person_ids([row.data])
         if not all(map(caller_keys.has_key, person_ids)):
-            evict(row.id)
+            evict_from_cache(row.id)
             return event
         cached = _CachedEvent(caller_keys.subset(person_ids), event)
-    _put_entry(row.id, cached)
-    return cast("T", cached.event)
+    _put_cache_entry(row.id, cached)
+    return cast("EventT", cached.event)
 
 
 def find_person_ids(rows: Iterable[EventRow]) -> set[UUID]:
@@ -67,17 +67,17 @@ def find_person_ids(rows: Iterable[EventRow]) -> set[UUID]:
     return person_ids | extract_person_ids(texts)
 
 
-def get_snapshot(stream: str) -> AggregateSnapshot | None:
-    return _current_generation.get(stream) or _previous_generation.get(stream)
+def get_cached_snapshot(stream: str) -> AggregateSnapshot | None:
+    return _current_cache_generation.get(stream) or _previous_cache_generation.get(stream)
 
 
 def build_aggregate(
-    cls: type[A],
+    cls: type[AggregateT],
     snapshot: AggregateSnapshot | None,
     rows: Sequence[EventRow],
     keys: KeyRing,
     parse_event: Callable[[EventRow], DomainEvent],
-) -> A | None:
+) -> AggregateT | None:
     """Replay the rows and return an aggregate that the caller may modify.
 
     `rows` is the whole stream or, if there is a snapshot, the stream from the snapshot's last event on.
@@ -90,64 +90,64 @@ def build_aggregate(
         )
         person_ids = find_person_ids(newer) | person_ids
         snapshot = AggregateSnapshot(
-            cast("A", replay_events(cls, map(parse_event, newer), before)),
+            cast("AggregateT", replay_events(cls, map(parse_event, newer), before)),
             rows[-1].id,
             person_ids,
             keys.subset(person_ids),
         )
-    _put_entry(rows[0].stream, snapshot)
-    return cast("A", snapshot.copy())
+    _put_cache_entry(rows[0].stream, snapshot)
+    return cast("AggregateT", snapshot.copy())
 
 
-def store_committed_aggregate(aggregate: Aggregate, rows: Sequence[NewEventRow], keys: KeyRing) -> None:
+def cache_committed_aggregate(aggregate: Aggregate, rows: Sequence[NewEventRow], keys: KeyRing) -> None:
     """Cache an aggregate whose new events were just committed, for the next command. Do not modify it afterwards."""
-    snapshot, person_ids = get_snapshot(aggregate.id), extract_person_ids(row.data for row in rows)
+    snapshot, person_ids = get_cached_snapshot(aggregate.id), extract_person_ids(row.data for row in rows)
     if snapshot and snapshot.aggregate.version == rows[0].version - 1:
         person_ids |= snapshot.persons
     elif rows[0].version > 1:
         return
-    _put_entry(aggregate.id, AggregateSnapshot(aggregate, rows[-1].id, person_ids, keys.subset(person_ids)))
+    _put_cache_entry(aggregate.id, AggregateSnapshot(aggregate, rows[-1].id, person_ids, keys.subset(person_ids)))
 
 
-def evict(cache_key: UUID | str) -> None:
-    _current_generation.pop(cache_key, None)
-    _previous_generation.pop(cache_key, None)
+def evict_from_cache(cache_key: UUID | str) -> None:
+    _current_cache_generation.pop(cache_key, None)
+    _previous_cache_generation.pop(cache_key, None)
 
 
 def clear_cache() -> None:
-    _current_generation.clear()
-    _previous_generation.clear()
+    _current_cache_generation.clear()
+    _previous_cache_generation.clear()
 
 
-def rotate_generations() -> None:
+def rotate_cache_generations() -> None:
     """Start a new generation, and drop the entries that were not read since the previous rotation."""
-    global _current_generation, _previous_generation
-    _current_generation, _previous_generation = {}, _current_generation
+    global _current_cache_generation, _previous_cache_generation
+    _current_cache_generation, _previous_cache_generation = {}, _current_cache_generation
 
 
 def _get_cached_event(row: EventRow) -> _CachedEvent | None:
-    return _current_generation.get(row.id) or _previous_generation.get(row.id)
+    return _current_cache_generation.get(row.id) or _previous_cache_generation.get(row.id)
 
 
-def _put_entry(cache_key: UUID | str, entry: _CachedEvent | AggregateSnapshot) -> None:
-    _start_rotation_thread()
-    if len(_current_generation) >= MAX_GENERATION_SIZE:
-        rotate_generations()
-    _current_generation[cache_key] = entry
+def _put_cache_entry(cache_key: UUID | str, entry: _CachedEvent | AggregateSnapshot) -> None:
+    _start_cache_rotation_thread()
+    if len(_current_cache_generation) >= MAX_CACHE_GENERATION_ENTRIES:
+        rotate_cache_generations()
+    _current_cache_generation[cache_key] = entry
 
 
 @cache
-def _start_rotation_thread() -> Thread:
+def _start_cache_rotation_thread() -> Thread:
     """Start the thread that expires entries, once.
 
     It is a thread because a process may have no event loop, or several.
     """
 
-    def rotate_forever() -> None:
+    def rotate_cache_forever() -> None:
         while True:
-            sleep(GENERATION_SECONDS)
-            rotate_generations()
+            sleep(CACHE_GENERATION_SECONDS)
+            rotate_cache_generations()
 
-    thread = Thread(target=rotate_forever, name="lately", daemon=True)
+    thread = Thread(target=rotate_cache_forever, name="lately", daemon=True)
     thread.start()
     return thread

@@ -7,7 +7,7 @@ from uuid import UUID
 from asyncpg import ReadOnlySQLTransactionError
 
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import KeyRing, Vault
+from shared.kernel.store.vault import KeyRing, KeyVault
 
 DRY_RUN_POOL_SIZE = 4
 
@@ -25,12 +25,12 @@ class DryRunSucceeded(Exception):
 class DryRunStores:
     """The read-only event store and vault for a service's dry runs. The first dry run opens them."""
 
-    def __init__(self, store: EventStore, vault: Vault) -> None:
+    def __init__(self, store: EventStore, vault: KeyVault) -> None:
         self._writable_store, self._vault = store, ReadOnlyVault(vault)
         self._open_lock = asyncio.Lock()
         self._read_only_store: EventStore | None = None
 
-    async def get_stores(self) -> tuple[EventStore, Vault]:
+    async def get_read_only_stores(self) -> tuple[EventStore, KeyVault]:
         """Return the read-only event store and vault. If connecting fails, the next dry run tries again."""
         async with self._open_lock:
             if self._read_only_store is None:
@@ -44,10 +44,10 @@ class DryRunStores:
             self._read_only_store = None
 
 
-class ReadOnlyVault(Vault):
+class ReadOnlyVault(KeyVault):
     """A vault that reads keys but refuses to create or delete them."""
 
-    def __init__(self, vault: Vault) -> None:
+    def __init__(self, vault: KeyVault) -> None:
         self._vault = vault
 
     async def load_keys(self, persons: Iterable[UUID]) -> KeyRing:

@@ -43,7 +43,7 @@ class DuplicateCommand(Exception):
         self.command_result = command_result
 
 
-async def read_unless_duplicate(
+async def read_events_unless_duplicate_command(
     store: EventStore, key: IdempotencyKey | None, subjects: Sequence[str], streams: Mapping[str, int]
 ) -> dict[str, list[EventRow]]:
     """Read the events of these subjects and streams, and check the idempotency key in the same query.
@@ -56,7 +56,7 @@ async def read_unless_duplicate(
     return rows
 
 
-async def find_previous_result(store: EventStore, key: IdempotencyKey) -> CommandResult | None:
+async def find_previous_command_result(store: EventStore, key: IdempotencyKey) -> CommandResult | None:
     """Return the result stored for this idempotency key, or None. Raises KeyReused if the request body differs."""
     row = await store.pool.fetchrow(SELECT_IDEMPOTENCY_RECORD_SQL, key.scope, key.key)
     return _parse_stored_result(key, row["body"], row["result"]) if row else None
@@ -79,6 +79,6 @@ def build_idempotency_record(key: IdempotencyKey, command_result: CommandResult)
     )
 
 
-async def delete_expired_records(store: EventStore) -> None:
+async def delete_expired_idempotency_records(store: EventStore) -> None:
     """Delete idempotency records older than one day. Clients do not retry a command that late."""
     await store.pool.execute(DELETE_EXPIRED_RECORDS_SQL)

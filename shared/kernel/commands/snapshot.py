@@ -33,11 +33,11 @@ class AggregateSnapshot(NamedTuple):
     def copy(self) -> Aggregate:
         """Return a copy of the aggregate that a command may modify without affecting the snapshot."""
         clone = object.__new__(type(self.aggregate))
-        clone.__dict__ = _copy_mutable(vars(self.aggregate))
+        clone.__dict__ = _copy_mutable_values(vars(self.aggregate))
         return clone
 
 
-def _copy_mutable(value: Any) -> Any:
+def _copy_mutable_values(value: Any) -> Any:
     """Copy the mutable parts of a value and share the immutable ones.
 
     `deepcopy` would cost more than replaying the events.
@@ -45,12 +45,14 @@ def _copy_mutable(value: Any) -> Any:
     if isinstance(value, dict) and not any(map(_is_mutable_type, set(map(type, value.values())))):
         return value.copy()  # fast path, for example for a body's hundreds of sittings
     if isinstance(value, dict):
-        return value | {key: _copy_mutable(part) for key, part in value.items() if _is_mutable_type(part.__class__)}
+        return value | {
+            key: _copy_mutable_values(part) for key, part in value.items() if _is_mutable_type(part.__class__)
+        }
     if isinstance(value, set):
         return value.copy()
     if isinstance(value, list):
-        return [_copy_mutable(part) if _is_mutable_type(part.__class__) else part for part in value]
-    return type(value)(**_copy_mutable({name: getattr(value, name) for name in value.__dataclass_fields__}))
+        return [_copy_mutable_values(part) if _is_mutable_type(part.__class__) else part for part in value]
+    return type(value)(**_copy_mutable_values({name: getattr(value, name) for name in value.__dataclass_fields__}))
 
 
 @cache

@@ -18,8 +18,8 @@ from pydantic_core import from_json
 from shared.contracts.common import CaseFact, PublicFact
 from shared.identity.roles import Role
 from shared.kernel.commands import cache
-from shared.kernel.commands.aggregate import Aggregate, DomainEvent, EventRegistry, build_envelope
-from shared.kernel.commands.idempotency import IdempotencyKey, read_unless_duplicate
+from shared.kernel.commands.aggregate import Aggregate, DomainEvent, EventRegistry, build_event_envelope
+from shared.kernel.commands.idempotency import IdempotencyKey, read_events_unless_duplicate_command
 from shared.kernel.commands.snapshot import AggregateSnapshot
 from shared.kernel.store import documents
 from shared.kernel.store.event_store import AppendBatch, EventRow, EventStore, IdempotencyRecord, NewEventRow
@@ -27,13 +27,13 @@ from shared.kernel.store.hash_chain import StreamHead, compute_event_hash, get_s
 from shared.kernel.store.prefetch import PrefetchHint
 from shared.kernel.store.size_limit import check_event_size
 from shared.kernel.store.stream_locks import StreamLock
-from shared.kernel.store.vault import KeyRing, Vault
+from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.refusal import NotFound
 from shared.telemetry.spans import is_recording_spans, link_event_spans
 from shared.telemetry.tracing import current_traceparent
 
-A = TypeVar("A", bound=Aggregate)
-P = TypeVar("P", bound=PublicFact)
+AggregateT = TypeVar("AggregateT", bound=Aggregate)
+IntegrationEventT = TypeVar("IntegrationEventT", bound=PublicFact)
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +85,7 @@ class UnitOfWork:
 
     store: EventStore
     service: ServiceDefinition
-    vault: Vault
+    vault: KeyVault
     now: datetime
     actor: EventActor = SYSTEM_ACTOR
     correlation: str = ""
@@ -107,23 +107,23 @@ class UnitOfWork:
 
     # -- reading
 
-    async def find(self, cls: type[A], stream: str) -> A | None:
+    async def find(self, cls: type[AggregateT], stream: str) -> AggregateT | None:
         """Return the aggregate of this stream, or None if the stream has no events."""
         if stream in self._aggregates:
-            return cast("A | None", self._aggregates[stream])
+            return cast("AggregateT | None", self._aggregates[stream])
         if stream not in self._prefetched:
             hint = self._take_prefetch_hint(stream)
             await self.prefetch(hint.subjects, [stream, *hint.streams])
         self._prefetch_hint.streams.append(stream)
         rows = self._prefetched.pop(stream)
-        self._remember_head(stream, rows)
+        self._remember_stream_head(stream, rows)
         aggregate = cache.build_aggregate(
             cls, self._snapshots.pop(stream, None), rows, self._keys, partial(self._get_domain_event, cls)
         )
         self._aggregates[stream] = aggregate
         return aggregate
 
-    async def load(self, cls: type[A], stream: str) -> A:
+    async def load(self, cls: type[AggregateT], stream: str) -> AggregateT:
         """Return the aggregate of this stream. Raises NotFound if the stream has no events."""
         if (aggregate := await self.find(cls, stream)) is None:
             raise NotFound
@@ -138,21 +138,21 @@ class UnitOfWork:
             stream for stream in streams if stream not in self._aggregates and stream not in self._prefetched
         ]
         if new_subjects or new_streams:
-            await self._fetch(new_subjects, new_streams)
+            await self._fetch_events(new_subjects, new_streams)
 
-    async def require_not_duplicate(self) -> None:
+    async def require_not_duplicate_command(self) -> None:
         """Raise DuplicateCommand or KeyReused if the idempotency key was used before.
 
         Any earlier read has already checked it.
         """
         if self.idempotency_key:
-            await self._fetch([], [])
+            await self._fetch_events([], [])
 
-    async def _fetch(self, subjects: list[str], streams: list[str]) -> None:
+    async def _fetch_events(self, subjects: list[str], streams: list[str]) -> None:
         key, self.idempotency_key = self.idempotency_key, None
-        snapshots = {stream: snapshot for stream in streams if (snapshot := cache.get_snapshot(stream))}
+        snapshots = {stream: snapshot for stream in streams if (snapshot := cache.get_cached_snapshot(stream))}
         since = {stream: snapshots[stream].aggregate.version if stream in snapshots else 1 for stream in streams}
-        rows = await read_unless_duplicate(self.store, key, subjects, since)
+        rows = await read_events_unless_duplicate_command(self.store, key, subjects, since)
         person_ids = cache.find_person_ids(chain(*rows.values()))
         await self.load_person_keys(person_ids.union(*(snapshot.persons for snapshot in snapshots.values())))
         self._prefetched |= rows
@@ -160,8 +160,8 @@ class UnitOfWork:
             if snapshot.is_valid_for(self._prefetched[stream], self._keys):
                 self._snapshots[stream] = snapshot
             else:
-                cache.evict(stream)
-                await self._fetch([], [stream])
+                cache.evict_from_cache(stream)
+                await self._fetch_events([], [stream])
 
     async def load_events(self, subject: str) -> list[EventRow]:
         """Return every integration event about the subject that this service has.
@@ -169,22 +169,22 @@ class UnitOfWork:
         This also fixes the version at which the service's own new events about the subject are appended.
         """
         if subject not in self._prefetched:
-            await self._fetch([subject], [])
+            await self._fetch_events([subject], [])
         self._prefetch_hint.subjects.append(subject)
         rows = self._prefetched.pop(subject)
         if is_recording_spans():
             self._rows_for_tracing |= {r.id: r for r in rows}
-        own_stream = self._get_public_stream(subject)
-        self._remember_head(own_stream, [row for row in rows if row.stream == own_stream])
+        own_stream = self._get_integration_event_stream(subject)
+        self._remember_stream_head(own_stream, [row for row in rows if row.stream == own_stream])
         return rows
 
-    def parse_event(self, cls: type[P], row: EventRow) -> P:
+    def parse_event(self, cls: type[IntegrationEventT], row: EventRow) -> IntegrationEventT:
         """Parse an integration event, and decrypt its personal fields if the vault has the keys."""
         return cache.get_or_validate_event(
             row, self._keys, lambda: cls.model_validate_json(row.data, context=self._keys)
         )
 
-    async def prepare_to_record(self, subject: str) -> None:
+    async def prepare_to_record_events(self, subject: str) -> None:
         """Read an existing subject's events, so that new events about it are appended after them."""
         await self.load_events(subject)
 
@@ -219,7 +219,7 @@ class UnitOfWork:
         if aggregate.is_lockable and aggregate.pending_events:
             self._stream_locks.add(StreamLock(aggregate.id, None))
         for event in cast("Sequence[DomainEvent]", aggregate.collect_events()):
-            self._queue_row(aggregate.id, None, *self._serialize_domain_event(event))
+            self._queue_event_row(aggregate.id, None, *self._serialize_domain_event(event))
             for subject, stored_event in self.service.publish(event, aggregate, self):
                 self.record(subject, stored_event)
 
@@ -228,12 +228,12 @@ class UnitOfWork:
 
         An existing subject's events must be read first.
         """
-        stream = self._get_public_stream(subject)
+        stream = self._get_integration_event_stream(subject)
         if stream not in self._stream_heads:
             self._assumed_new_streams.add(stream)
         data = event.model_dump_json(context=self._keys)
         check_event_size(data)
-        row = self._queue_row(stream, subject, event.name(), data, event.version)
+        row = self._queue_event_row(stream, subject, event.name(), data, event.version)
         link_event_spans(
             self._rows_for_tracing[i] for i in get_causal_dependencies(event) if i in self._rows_for_tracing
         )
@@ -260,16 +260,16 @@ class UnitOfWork:
         for stream in filter(
             None, (self._first_stream, *(a.id for a in cacheable if a.id not in self._prefetch_hint.streams))
         ):
-            self.store.prefetch_hints.remember(stream, self._prefetch_hint)
+            self.store.prefetch_hints.remember_hint(stream, self._prefetch_hint)
         if self.pending_rows or idempotency_record:
-            await self.store.append(self.build_batch(idempotency_record))
+            await self.store.append(self.build_append_batch(idempotency_record))
         for aggregate in cacheable:
             if not aggregate.pending_events and (
                 rows := [row for row in self.pending_rows if row.stream == aggregate.id]
             ):
-                cache.store_committed_aggregate(aggregate, rows, self._keys)
+                cache.cache_committed_aggregate(aggregate, rows, self._keys)
 
-    async def require_subjects_read(self) -> None:
+    async def require_existing_events_read(self) -> None:
         """Raise SubjectNotRead if an event was recorded about an existing subject as if it were new.
 
         A retry would not help.
@@ -289,7 +289,7 @@ class UnitOfWork:
             a.pending_events for a in self._aggregates.values() if a
         )
 
-    def build_batch(self, idempotency_record: IdempotencyRecord | None = None) -> AppendBatch:
+    def build_append_batch(self, idempotency_record: IdempotencyRecord | None = None) -> AppendBatch:
         return AppendBatch(
             tuple(self.pending_rows),
             (idempotency_record,) if idempotency_record else (),
@@ -311,30 +311,30 @@ class UnitOfWork:
         self._first_stream = stream
         return self.store.prefetch_hints.get_hint(stream)
 
-    def _get_public_stream(self, subject: str) -> str:
+    def _get_integration_event_stream(self, subject: str) -> str:
         return f"{self.service.name}:{subject}"
 
     def _get_domain_event(self, cls: type[Aggregate], row: EventRow) -> DomainEvent:
         return cache.get_or_validate_event(row, self._keys, lambda: self._parse_domain_event(cls, row))
 
     def _parse_domain_event(self, cls: type[Aggregate], row: EventRow) -> DomainEvent:
-        envelope_fields = build_envelope(cls, row.stream, row.version, row.at)
-        return self.service.event_registry.load(
+        envelope_fields = build_event_envelope(cls, row.stream, row.version, row.at)
+        return self.service.event_registry.deserialize_event(
             row.type, from_json(row.meta)["class_version"], row.data, envelope_fields, self._keys
         )
 
     def _serialize_domain_event(self, event: DomainEvent) -> tuple[str, str, int]:
         registry = self.service.event_registry
-        return registry.names[type(event)], registry.dump(event, self._keys), event.class_version
+        return registry.names[type(event)], registry.serialize_event(event, self._keys), event.class_version
 
-    def _remember_head(self, stream: str, rows: Sequence[EventRow]) -> None:
+    def _remember_stream_head(self, stream: str, rows: Sequence[EventRow]) -> None:
         """Remember the stream's head from the first read only.
 
         New events must follow the state that the decision was based on.
         """
         self._stream_heads.setdefault(stream, get_stream_head(rows))
 
-    def _queue_row(
+    def _queue_event_row(
         self, stream: str, subject: str | None, event_type: str, data: str, class_version: int
     ) -> NewEventRow:
         head = self._stream_heads.setdefault(stream, StreamHead())

@@ -11,7 +11,7 @@ import asyncpg
 
 from shared.kernel.postgres.pool import Pool
 
-R = TypeVar("R", bound=asyncpg.Record)
+RecordT = TypeVar("RecordT", bound=asyncpg.Record)
 
 QUERY_TIMEOUT_SECONDS = 60.0
 """How long to wait for a query's response. A host can disappear without closing the connection."""
@@ -35,10 +35,10 @@ ALLOW_SEQSCAN_SQL = "set local enable_seqscan = on"
 """Allows sequential scans in the current transaction, for queries that read a whole table."""
 
 
-async def open_pool(dsn: str, size: int, record_class: type[R], **settings: str) -> Pool[R]:
+async def open_pool(dsn: str, size: int, record_class: type[RecordT], **settings: str) -> Pool[RecordT]:
     """Open a connection pool. The first connection is made at once, so an unreachable server raises here."""
 
-    async def open_connection() -> "asyncpg.Connection[R]":
+    async def open_connection() -> "asyncpg.Connection[RecordT]":
         return await asyncpg.connect(
             dsn,
             record_class=record_class,

@@ -12,35 +12,35 @@ from typing import Any, Generic, TypeAlias, TypeVar
 
 import asyncpg
 
-R = TypeVar("R", bound=asyncpg.Record)
+RecordT = TypeVar("RecordT", bound=asyncpg.Record)
 
 MAX_IDLE_SECONDS = 300.0
 CLOSE_TIMEOUT_SECONDS = 10.0
 
 
-class Pool(Generic[R]):
+class Pool(Generic[RecordT]):
     """A pool of up to `size` connections, opened on demand.
 
     A connection is closed if it was lost or its user was interrupted.
     """
 
-    def __init__(self, size: int, connect: "Callable[[], Awaitable[asyncpg.Connection[R]]]") -> None:
+    def __init__(self, size: int, connect: "Callable[[], Awaitable[asyncpg.Connection[RecordT]]]") -> None:
         self._size, self._connect = size, connect
         self._slots = asyncio.Semaphore(size)
-        self._idle: list[tuple[float, asyncpg.Connection[R]]] = []
-        self._in_use: set[asyncpg.Connection[R]] = set()
+        self._idle: list[tuple[float, asyncpg.Connection[RecordT]]] = []
+        self._in_use: set[asyncpg.Connection[RecordT]] = set()
         self._close_tasks = set[asyncio.Task[None]]()
         self._closing = False
 
-    def acquire(self) -> "_ConnectionLease[R]":
+    def acquire(self) -> "_ConnectionLease[RecordT]":
         """Return an async context manager that lends a connection for exclusive use."""
         return _ConnectionLease(self)
 
-    async def fetch(self, query: str, *args: object) -> list[R]:
+    async def fetch(self, query: str, *args: object) -> list[RecordT]:
         async with self.acquire() as connection:
             return await connection.fetch(query, *args)
 
-    async def fetchrow(self, query: str, *args: object) -> R | None:
+    async def fetchrow(self, query: str, *args: object) -> RecordT | None:
         async with self.acquire() as connection:
             return await connection.fetchrow(query, *args)
 
@@ -79,7 +79,7 @@ class Pool(Generic[R]):
         for connection in (*self._in_use, *(c for _, c in self._idle)):
             connection.terminate()
 
-    async def checkout(self) -> "asyncpg.Connection[R]":
+    async def checkout_connection(self) -> "asyncpg.Connection[RecordT]":
         await self._slots.acquire()
         try:
             connection = self._pop_idle_connection() or await self._connect()
@@ -89,13 +89,13 @@ class Pool(Generic[R]):
         self._in_use.add(connection)
         return connection
 
-    def release(self, connection: "asyncpg.Connection[R]", error: BaseException | None) -> None:
+    def release(self, connection: "asyncpg.Connection[RecordT]", error: BaseException | None) -> None:
         """Return a connection to the pool. This never awaits, so a cancellation cannot interrupt it."""
         self._in_use.discard(connection)
         if isinstance(error, TimeoutError) or (isinstance(error, Exception) and connection.is_closed()):
             self._discard_idle_connections()
         if not connection.is_closed():
-            if _is_reusable_after(error):
+            if _is_connection_reusable_after(error):
                 self._idle.append((monotonic(), connection))
             else:
                 self._close_in_background(connection)
@@ -112,7 +112,7 @@ class Pool(Generic[R]):
             _, connection = self._idle.pop()
             connection.terminate()
 
-    def _pop_idle_connection(self) -> "asyncpg.Connection[R] | None":
+    def _pop_idle_connection(self) -> "asyncpg.Connection[RecordT] | None":
         """Return the most recently used idle connection, whose server-side caches are still warm."""
         if self._closing:
             raise asyncpg.InterfaceError("the pool is closed")
@@ -122,8 +122,8 @@ class Pool(Generic[R]):
                 return connection
         return None
 
-    def _close_in_background(self, connection: "asyncpg.Connection[R]") -> None:
-        self._close_tasks.add(close_task := asyncio.create_task(_close_quietly(connection)))
+    def _close_in_background(self, connection: "asyncpg.Connection[RecordT]") -> None:
+        self._close_tasks.add(close_task := asyncio.create_task(_close_connection_quietly(connection)))
         close_task.add_done_callback(self._close_tasks.discard)
 
 
@@ -135,23 +135,23 @@ Queryable: TypeAlias = "DbPool | DbConnection"
 """A pool or a connection, for a function that only runs single statements."""
 
 
-class _ConnectionLease(Generic[R]):
+class _ConnectionLease(Generic[RecordT]):
     """A context manager that takes a connection from the pool and returns it afterwards."""
 
     __slots__ = ("connection", "pool")
 
-    def __init__(self, pool: Pool[R]) -> None:
+    def __init__(self, pool: Pool[RecordT]) -> None:
         self.pool = pool
 
-    async def __aenter__(self) -> "asyncpg.Connection[R]":
-        self.connection = await self.pool.checkout()
+    async def __aenter__(self) -> "asyncpg.Connection[RecordT]":
+        self.connection = await self.pool.checkout_connection()
         return self.connection
 
     async def __aexit__(self, _: object, error: BaseException | None, __: TracebackType | None) -> None:
         self.pool.release(self.connection, error)
 
 
-def _is_reusable_after(error: BaseException | None) -> bool:
+def _is_connection_reusable_after(error: BaseException | None) -> bool:
     """Return True if a connection can be reused after this error.
 
     After an interruption, its query may still be running.
@@ -162,6 +162,6 @@ def _is_reusable_after(error: BaseException | None) -> bool:
     )
 
 
-async def _close_quietly(connection: "asyncpg.Connection[Any]") -> None:
+async def _close_connection_quietly(connection: "asyncpg.Connection[Any]") -> None:
     with suppress(OSError, asyncpg.PostgresError, asyncpg.InterfaceError, asyncpg.InternalClientError):
         await connection.close(timeout=CLOSE_TIMEOUT_SECONDS)

@@ -37,7 +37,7 @@ class PicklableEventRow(namedtuple("Carried", ("tx", "position", *NewEventRow._f
     source = EventRow.source
 
 
-def fold_subject(
+def fold_events_into_rows(
     fold: FoldFunction, subject: str, rows: Sequence[EventRow], context: Any
 ) -> tuple[JsonRows, HoldRequest | None]:
     """Return the subject's read model rows as JSON, or a hold request that says why the subject cannot be folded."""
@@ -59,7 +59,7 @@ def _serialize_rows(rows: Sequence[dict[str, Any]]) -> JsonRows:
     return json_rows
 
 
-def start_fold_workers(count: int) -> ProcessPoolExecutor:
+def start_projection_worker_pool(count: int) -> ProcessPoolExecutor:
     """Create a pool of worker processes that only compute. They have no database connection and write nothing.
 
     The workers are spawned, not forked, because this process has threads and open connections.
@@ -67,11 +67,11 @@ def start_fold_workers(count: int) -> ProcessPoolExecutor:
     return ProcessPoolExecutor(count, multiprocessing.get_context("spawn"), _initialize_worker)
 
 
-def to_picklable(events_by_subject: Mapping[str, Sequence[EventRow]]) -> dict[str, list[tuple[Any, ...]]]:
+def to_picklable_events(events_by_subject: Mapping[str, Sequence[EventRow]]) -> dict[str, list[tuple[Any, ...]]]:
     return {subject: [tuple(row) for row in rows] for subject, rows in events_by_subject.items()}
 
 
-def fold_in_worker(
+def compute_rows_in_worker(
     fold: FoldFunction, events_by_subject: Mapping[str, Sequence[tuple[Any, ...]]], context: Any
 ) -> tuple[JsonRows, list[HoldRequest]]:
     """Fold several subjects inside a worker process.
@@ -81,7 +81,7 @@ def fold_in_worker(
     json_rows: JsonRows = []
     holds: list[HoldRequest] = []
     for subject, rows in events_by_subject.items():
-        subject_rows, hold = fold_subject(
+        subject_rows, hold = fold_events_into_rows(
             fold, subject, cast("list[EventRow]", [PicklableEventRow(*row) for row in rows]), context
         )
         json_rows += subject_rows

@@ -13,13 +13,13 @@ from typing import Any
 
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.postgres.pool import DbConnection
-from shared.kernel.projections.fold import FoldFunction, JsonRows, fold_subject
-from shared.kernel.store.event_store import PUBLIC_EVENTS_FILTER, EventRow, EventStore
-from shared.kernel.store.vault import Vault
+from shared.kernel.projections.fold import FoldFunction, JsonRows, fold_events_into_rows
+from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, EventRow, EventStore
+from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import HoldRequest
 
-PRIVATE_EVENTS_FILTER = "subject is null"
+DOMAIN_EVENTS_SQL_FILTER = "subject is null"
 SELECT_VALID_UUIDS_SQL = "select person::uuid from unnest($1::text[]) person where pg_input_is_valid(person, 'uuid')"
 SELECT_STREAMS_PAGE_SQL = """with recursive s as (
   (select stream from events where stream > $1 and stream < $3 order by stream limit 1)
@@ -38,10 +38,10 @@ INSERT_ROWS_SQL = "insert into {table} select * from json_populate_recordset(nul
 ReadModelRows = list[dict[str, Any]]
 EventsBySubject = dict[str, list[EventRow]]
 
-ContextLoader = Callable[[EventStore, Vault, Sequence[EventRow]], Awaitable[Any]]
+ProjectionContextLoader = Callable[[EventStore, KeyVault, Sequence[EventRow]], Awaitable[Any]]
 
 
-async def prepare_nothing(_log: EventStore, _vault: Vault, _rows: Sequence[EventRow]) -> None:
+async def load_no_projection_context(_log: EventStore, _vault: KeyVault, _rows: Sequence[EventRow]) -> None:
     """Load no context. Use this for a fold that needs only the events."""
 
 
@@ -65,7 +65,7 @@ class Projection:
     name: str
     table_ddl: str
     is_relevant: Callable[[EventRow], bool]
-    prepare: ContextLoader
+    prepare: ProjectionContextLoader
     fold: FoldFunction
     person_column: str | None = None
     fold_version: int = 1
@@ -79,7 +79,7 @@ class Projection:
         A projection of private streams reads all domain events, so that its checkpoint moves past the irrelevant ones
         too.
         """
-        return PRIVATE_EVENTS_FILTER if self.stream_kind else PUBLIC_EVENTS_FILTER
+        return DOMAIN_EVENTS_SQL_FILTER if self.stream_kind else INTEGRATION_EVENTS_FILTER
 
     def get_subject(self, row: EventRow) -> str:
         """Return the event's subject in this projection, or an empty string if the event does not belong to it."""
@@ -95,7 +95,7 @@ class Projection:
 
 
 @dataclass(frozen=True, slots=True)
-class FoldInput:
+class ProjectionInput:
     """The input of a fold: the events of each subject, and the context that `prepare` loaded."""
 
     events_by_subject: EventsBySubject
@@ -108,13 +108,13 @@ class Projector:
 
     projection: Projection
     store: EventStore
-    vault: Vault
+    vault: KeyVault
 
     async def write_rows(self, table: str, json_rows: JsonRows, holds: list[HoldRequest]) -> None:
         """Insert the rows into the table, and record the subjects that could not be folded."""
         async with self.store.pool.acquire() as connection, connection.transaction():
             await _insert_rows(connection, table, json_rows)
-            await held_events.save_holds(connection, table, holds)
+            await held_events.save_held_back_events(connection, table, holds)
 
     async def list_subjects(self, after: str, limit: int) -> list[str]:
         """Return the next page of subjects in the event store, in sorted order."""
@@ -123,27 +123,31 @@ class Projector:
         rows = await self.store.pool.fetch(SELECT_STREAMS_PAGE_SQL, max(after, f"{kind}:"), limit, f"{kind};")
         return [r["subject"] for r in rows]
 
-    async def read_and_fold(self, subjects: Iterable[str]) -> tuple[JsonRows, list[HoldRequest]]:
+    async def read_events_and_compute_rows(self, subjects: Iterable[str]) -> tuple[JsonRows, list[HoldRequest]]:
         """Fold these subjects from all their current events.
 
         Return the JSON rows and hold requests for those that failed.
         """
-        return await self.fold(await self.load_fold_input(subjects))
+        return await self.compute_read_model_rows(await self.load_projection_input(subjects))
 
-    async def load_fold_input(self, subjects: Iterable[str]) -> FoldInput:
-        events_by_subject = self.filter_relevant(await self.load_events(subjects))
-        return FoldInput(events_by_subject, await self.load_context(events_by_subject, self.projection.prepare))
+    async def load_projection_input(self, subjects: Iterable[str]) -> ProjectionInput:
+        events_by_subject = self.filter_relevant_subjects(await self.load_events(subjects))
+        return ProjectionInput(
+            events_by_subject, await self.load_projection_context(events_by_subject, self.projection.prepare)
+        )
 
     async def load_events(self, subjects: Iterable[str]) -> EventsBySubject:
         """Load all events about these subjects."""
         events_by_subject: EventsBySubject = {}
         for row in await (
-            self.store.read_streams(subjects) if self.projection.stream_kind else self.store.read_subjects(subjects)
+            self.store.read_streams(subjects)
+            if self.projection.stream_kind
+            else self.store.read_integration_events_about(subjects)
         ):
             events_by_subject.setdefault(row.subject or row.stream, []).append(row)
         return events_by_subject
 
-    def filter_relevant(self, stored_events: EventsBySubject) -> EventsBySubject:
+    def filter_relevant_subjects(self, stored_events: EventsBySubject) -> EventsBySubject:
         """Keep only the subjects that have at least one event that is relevant to this projection."""
         return {
             s: rows
@@ -151,20 +155,22 @@ class Projector:
             if any(self.projection.get_subject(r) and self.projection.is_relevant(r) for r in rows)
         }
 
-    async def load_context(self, events_by_subject: EventsBySubject, prepare: ContextLoader) -> Any:
+    async def load_projection_context(
+        self, events_by_subject: EventsBySubject, prepare: ProjectionContextLoader
+    ) -> Any:
         return await prepare(self.store, self.vault, [r for rows in events_by_subject.values() for r in rows])
 
-    async def fold(self, fold_input: FoldInput) -> tuple[JsonRows, list[HoldRequest]]:
+    async def compute_read_model_rows(self, fold_input: ProjectionInput) -> tuple[JsonRows, list[HoldRequest]]:
         json_rows: JsonRows = []
         holds: list[HoldRequest] = []
         for subject, rows in sorted(fold_input.events_by_subject.items()):
             await asyncio.sleep(0)  # folding many subjects takes seconds, so let other tasks run
-            subject_rows, hold = fold_subject(self.projection.fold, subject, rows, fold_input.context)
+            subject_rows, hold = fold_events_into_rows(self.projection.fold, subject, rows, fold_input.context)
             json_rows += subject_rows
             holds += [hold] if hold else []
         return json_rows, holds
 
-    async def find_erased_subjects(self, rows: Iterable[EventRow]) -> set[str]:
+    async def find_subjects_of_erased_persons(self, rows: Iterable[EventRow]) -> set[str]:
         """Return the subjects whose rows hold data of a person whom these events erase."""
         erased_ids = [r.subject for r in rows if r.type == ApplicantErased.name() and r.subject]
         if self.projection.person_column is None or not erased_ids:

@@ -13,39 +13,39 @@ from contextlib import asynccontextmanager
 from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.postgres import connections
 from shared.kernel.postgres.collation import enforce_code_point_collation
-from shared.kernel.projections.fold import fold_in_worker, start_fold_workers, to_picklable
+from shared.kernel.projections.fold import compute_rows_in_worker, start_projection_worker_pool, to_picklable_events
 from shared.kernel.projections.projection import Projector
 from shared.kernel.runtime.cancellation import cancel_and_wait
 
-SELECT_FINGERPRINT_SQL = "select form from views where name = $1"
+SELECT_PROJECTION_FINGERPRINT_SQL = "select form from views where name = $1"
 TRY_REBUILD_LOCK_SQL = "select pg_try_advisory_lock(7162003, hashtext($1))"
-SAVE_FINGERPRINT_SQL = (
+SAVE_PROJECTION_FINGERPRINT_SQL = (
     "insert into views(name, form) values($1, $2) on conflict (name) do update set form = excluded.form"
 )
 SET_CHECKPOINT_SQL = (
     "insert into cursors(name, tx, position) values($1, $2, $3)"
     " on conflict (name) do update set tx = excluded.tx, position = excluded.position"
 )
-DELETE_HELD_SQL = "delete from held where reader = $1"
-REASSIGN_HELD_SQL = "update held set reader = $1 where reader = $2"
-SUBJECTS_PER_CHUNK = 200
+DELETE_HELD_BACK_EVENTS_SQL = "delete from held where reader = $1"
+REASSIGN_HELD_BACK_EVENTS_SQL = "update held set reader = $1 where reader = $2"
+REBUILD_CHUNK_SIZE = 200
 MAX_CONCURRENT_QUERIES = 3
 """Limits a rebuild's queries, so that connections remain for commands and readers."""
-WORKER_THRESHOLD_ROWS = 2_000
+MIN_ROWS_FOR_WORKER_PROCESSES = 2_000
 """Worker processes start only after this many rows. Fewer rows are folded faster than the workers can start."""
 
 
-async def ensure_built(projector: Projector) -> None:
+async def ensure_read_model_built(projector: Projector) -> None:
     """Build the read model if its table is missing or its fingerprint has changed. Concurrent calls take turns."""
     async with _rebuild_lock(projector):
-        if not await is_built(projector):
-            await _build(projector)
+        if not await is_read_model_built(projector):
+            await _build_and_swap_read_model(projector)
 
 
-async def is_built(projector: Projector) -> bool:
+async def is_read_model_built(projector: Projector) -> bool:
     """Return True if the live table exists and was built with the projection's current fingerprint."""
     return bool(
-        await projector.store.pool.fetchval(SELECT_FINGERPRINT_SQL, projector.projection.name)
+        await projector.store.pool.fetchval(SELECT_PROJECTION_FINGERPRINT_SQL, projector.projection.name)
         == projector.projection.fingerprint
     )
 
@@ -53,10 +53,10 @@ async def is_built(projector: Projector) -> bool:
 async def rebuild_read_model(projector: Projector) -> int:
     """Rebuild the read model in a shadow table and swap it in. Return the number of rows."""
     async with _rebuild_lock(projector):
-        return await _build(projector)
+        return await _build_and_swap_read_model(projector)
 
 
-async def _build(projector: Projector) -> int:
+async def _build_and_swap_read_model(projector: Projector) -> int:
     """Fill a shadow table and swap it in. Return the number of rows.
 
     The checkpoint is reset to the position noted at the start, so the subscription replays the events that arrived
@@ -68,16 +68,16 @@ async def _build(projector: Projector) -> int:
     await store.pool.execute(f"drop table if exists {shadow_table}")
     await store.pool.execute(projection.table_ddl.format(table=shadow_table, name=name))
     await enforce_code_point_collation(store.pool, "views_next", name)
-    await store.pool.execute(DELETE_HELD_SQL, shadow_table)
+    await store.pool.execute(DELETE_HELD_BACK_EVENTS_SQL, shadow_table)
     count = await _fill_shadow_table(projector, shadow_table)
     # without statistics, queries are planned as if the table were empty until autovacuum runs
     await store.pool.execute(f"analyze {shadow_table}")
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(f"drop table if exists views.{name}")
         await connection.execute(f"alter table {shadow_table} set schema views")
-        await connection.execute(DELETE_HELD_SQL, name)
-        await connection.execute(REASSIGN_HELD_SQL, name, shadow_table)
-        await connection.execute(SAVE_FINGERPRINT_SQL, name, projection.fingerprint)
+        await connection.execute(DELETE_HELD_BACK_EVENTS_SQL, name)
+        await connection.execute(REASSIGN_HELD_BACK_EVENTS_SQL, name, shadow_table)
+        await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, name, projection.fingerprint)
         await connection.execute(SET_CHECKPOINT_SQL, name, *head)
     store.notify_commit(has_new_events=False)
     return count
@@ -92,13 +92,13 @@ async def _fill_shadow_table(projector: Projector, shadow_table: str) -> int:
     query_slots, tasks = asyncio.Semaphore(MAX_CONCURRENT_QUERIES), deque[asyncio.Task[int]]()
     workers: ProcessPoolExecutor | None = None
     try:
-        while subjects := await projector.list_subjects(last, SUBJECTS_PER_CHUNK):
+        while subjects := await projector.list_subjects(last, REBUILD_CHUNK_SIZE):
             last = subjects[-1]
-            tasks.append(asyncio.create_task(_process_chunk(projector, shadow_table, subjects, query_slots, workers)))
+            tasks.append(asyncio.create_task(_rebuild_chunk(projector, shadow_table, subjects, query_slots, workers)))
             if len(tasks) > (cores + 1 if workers else 2):
                 count += await tasks.popleft()
-            if count > WORKER_THRESHOLD_ROWS and cores > 1 and not workers:
-                workers = start_fold_workers(cores)
+            if count > MIN_ROWS_FOR_WORKER_PROCESSES and cores > 1 and not workers:
+                workers = start_projection_worker_pool(cores)
         while tasks:
             count += await tasks.popleft()
     finally:
@@ -108,7 +108,7 @@ async def _fill_shadow_table(projector: Projector, shadow_table: str) -> int:
     return count
 
 
-async def _process_chunk(
+async def _rebuild_chunk(
     projector: Projector,
     shadow_table: str,
     subjects: list[str],
@@ -118,15 +118,18 @@ async def _process_chunk(
     """Read, fold and write one chunk of subjects. Return the number of rows. Each chunk runs in its own task."""
     BYPASS_CACHE.set(True)
     async with query_slots:
-        fold_input = await projector.load_fold_input(subjects)
+        fold_input = await projector.load_projection_input(subjects)
     if workers:
         future = workers.submit(
-            fold_in_worker, projector.projection.fold, to_picklable(fold_input.events_by_subject), fold_input.context
+            compute_rows_in_worker,
+            projector.projection.fold,
+            to_picklable_events(fold_input.events_by_subject),
+            fold_input.context,
         )
         # Shielded, because a process pool that breaks fails on cancelled futures.
         json_rows, holds = await asyncio.shield(asyncio.wrap_future(future))
     else:
-        json_rows, holds = await projector.fold(fold_input)
+        json_rows, holds = await projector.compute_read_model_rows(fold_input)
     async with query_slots:
         await projector.write_rows(shadow_table, json_rows, holds)
     return len(json_rows)

@@ -14,13 +14,19 @@ from typing import Any
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.commands import cache as cache_module
 from shared.kernel.projections.fold import JsonRows
-from shared.kernel.projections.projection import INSERT_ROWS_SQL, ContextLoader, EventsBySubject, FoldInput, Projector
-from shared.kernel.projections.rebuild import ensure_built
+from shared.kernel.projections.projection import (
+    INSERT_ROWS_SQL,
+    EventsBySubject,
+    ProjectionContextLoader,
+    ProjectionInput,
+    Projector,
+)
+from shared.kernel.projections.rebuild import ensure_read_model_built
 from shared.kernel.runtime import failpoints
-from shared.kernel.store.event_store import NOTIFY_ERASURE, EventRow, EventStore
+from shared.kernel.store.event_store import PERSON_ERASED_NOTIFY_PAYLOAD, EventRow, EventStore
 from shared.kernel.subscriptions import held_events
 from shared.kernel.subscriptions.held_events import HeldEvent, HoldRequest
-from shared.kernel.subscriptions.reactions import Reactor
+from shared.kernel.subscriptions.reactions import ReactionRunner
 from shared.kernel.subscriptions.subscription import (
     CheckpointMoved,
     SubscriptionBatch,
@@ -45,7 +51,7 @@ MOVE_CHECKPOINTS_SQL = """with ready as (
 A concurrent writer of the same read model rows always leaves a new row version (`xmin`) of a checkpoint, even at the
 same position.
 """
-REPLACE_ROWS_SQL = """, gone_{view} as (
+REPLACE_READ_MODEL_ROWS_SQL = """, gone_{view} as (
   delete from views.{view} where subject = any(${gone}::text[]) and exists(select from moved) returning true
 ), come_{view} as (
   {insert} where exists(select from moved) and (select count(*) from gone_{view}) >= 0
@@ -64,39 +70,41 @@ class _ReadModelChange:
     holds: list[HoldRequest]
 
 
-async def run_projections(projectors: Sequence[Projector], reactor: Reactor | None = None) -> None:
+async def run_projections(projectors: Sequence[Projector], reactor: ReactionRunner | None = None) -> None:
     """Keep the read models up to date and run the reactor after each batch. An error in any of them stops all.
 
     All projections must use the same event filter.
     """
     store, by_name = projectors[0].store, {p.projection.name: p for p in projectors}
     for projector in projectors:
-        await ensure_built(projector)
+        await ensure_read_model_built(projector)
 
     async def process_batch(batch: SubscriptionBatch) -> None:
         held_back = (
-            await held_events.find_affected(store, batch.names, held_events.get_dependency_keys(batch.rows))
+            await held_events.find_held_back_events_to_recheck(
+                store, batch.names, held_events.get_dependency_keys(batch.rows)
+            )
             if batch.has_held_events
             else []
         )
-        reacting = reactor and reactor.name in batch.names and reactor.has_work(batch.rows, held_back)
+        reacting = reactor and reactor.name in batch.names and reactor.has_events_to_handle(batch.rows, held_back)
         names = [name for name in batch.names if name in by_name or not reacting]
         if names:
             active_projectors = [by_name[name] for name in names if name in by_name]
-            await _apply_batch(store, active_projectors, replace(batch, names=names), held_back)
+            await _apply_batch_to_read_models(store, active_projectors, replace(batch, names=names), held_back)
         if reactor and reacting:
-            effect = await reactor.react(batch.rows, held_back)
+            effect = await reactor.react_to_events(batch.rows, held_back)
             await commit_batch(store, replace(batch, names=[reactor.name]), effect)
         if any(row.type == ApplicantErased.name() for row in batch.rows):
             cache_module.clear_cache()
-            store.pending_notifications.add(NOTIFY_ERASURE)
+            store.pending_notifications.add(PERSON_ERASED_NOTIFY_PAYLOAD)
             store.notify_commit(has_new_events=False)
 
     names = [*by_name, *([reactor.name] if reactor else [])]
     await run_subscriptions(store, names, process_batch, event_filter=projectors[0].projection.event_filter)
 
 
-async def _apply_batch(
+async def _apply_batch_to_read_models(
     store: EventStore, projectors: Sequence[Projector], batch: SubscriptionBatch, held_back: Sequence[HeldEvent]
 ) -> None:
     """Apply a batch to these read models.
@@ -106,44 +114,44 @@ async def _apply_batch(
     with ExitStack() as spans:
         for projector in projectors:
             spans.enter_context(trace_each_event(f"view {projector.projection.name}", batch.rows))
-        changes = await _compute_changes(projectors, batch.rows, held_back)
-        await _commit_changes(store, batch, changes)
+        changes = await _compute_read_model_changes(projectors, batch.rows, held_back)
+        await _commit_read_model_changes(store, batch, changes)
     if changes:
         store.notify_commit(has_new_events=False)
 
 
-async def refold_subject(projector: Projector, subject: str) -> None:
+async def recompute_read_model_rows(projector: Projector, subject: str) -> None:
     """Recompute one subject's rows. Raises CheckpointMoved, after which the caller should retry."""
     store, name = projector.store, projector.projection.name
     after = await get_or_create_checkpoint(store, name)
-    await _commit_changes(
+    await _commit_read_model_changes(
         store,
         SubscriptionBatch([name], after, after, []),
-        await _fold_subjects([projector], {name: {subject}}, {name: set()}),
+        await _compute_rows_per_projection([projector], {name: {subject}}, {name: set()}),
     )
 
 
-async def _compute_changes(
+async def _compute_read_model_changes(
     projectors: Sequence[Projector], rows: Sequence[EventRow], held_back: Sequence[HeldEvent]
 ) -> list[_ReadModelChange]:
     subjects_by_projection, erased_by_projection = dict[str, set[str]](), dict[str, set[str]]()
     for projector in projectors:
         view = projector.projection
-        erased_by_projection[view.name] = await projector.find_erased_subjects(rows)
+        erased_by_projection[view.name] = await projector.find_subjects_of_erased_persons(rows)
         subjects_by_projection[view.name] = erased_by_projection[view.name] | {
             h.subject for h in held_back if h.subscription == view.name
         }
         subjects_by_projection[view.name] |= {
             subject for r in rows if (subject := view.get_subject(r)) and view.is_relevant(r)
         }
-    return await _fold_subjects(
+    return await _compute_rows_per_projection(
         [p for p in projectors if subjects_by_projection[p.projection.name]],
         subjects_by_projection,
         erased_by_projection,
     )
 
 
-async def _fold_subjects(
+async def _compute_rows_per_projection(
     projectors: Sequence[Projector],
     subjects_by_projection: Mapping[str, set[str]],
     erased_by_projection: Mapping[str, set[str]],
@@ -156,16 +164,18 @@ async def _fold_subjects(
         return []
     stored_events = await projectors[0].load_events(set().union(*subjects_by_projection.values()))
     events_per_projector = [
-        p.filter_relevant(
+        p.filter_relevant_subjects(
             {s: stored_events[s] for s in subjects_by_projection[p.projection.name] if s in stored_events}
         )
         for p in projectors
     ]
-    contexts = await _load_fold_contexts(projectors, events_per_projector)
+    contexts = await _load_projection_contexts(projectors, events_per_projector)
     changes = list[_ReadModelChange]()
     for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
         name = projector.projection.name
-        json_rows, holds = await projector.fold(FoldInput(events_by_subject, contexts[projector.projection.prepare]))
+        json_rows, holds = await projector.compute_read_model_rows(
+            ProjectionInput(events_by_subject, contexts[projector.projection.prepare])
+        )
         folded_subjects = subjects_by_projection[name] - {h.subject for h in holds}
         changes.append(
             _ReadModelChange(
@@ -175,35 +185,37 @@ async def _fold_subjects(
     return changes
 
 
-async def _load_fold_contexts(
+async def _load_projection_contexts(
     projectors: Sequence[Projector], events_per_projector: Iterable[EventsBySubject]
-) -> dict[ContextLoader, Any]:
+) -> dict[ProjectionContextLoader, Any]:
     """Load the fold contexts, once for all projections that share a `prepare` function."""
-    subjects = dict[ContextLoader, EventsBySubject]()
+    subjects = dict[ProjectionContextLoader, EventsBySubject]()
     for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
         subjects.setdefault(projector.projection.prepare, {}).update(events_by_subject)
     return {
-        prepare: await projectors[0].load_context(events_by_subject, prepare)
+        prepare: await projectors[0].load_projection_context(events_by_subject, prepare)
         for prepare, events_by_subject in subjects.items()
     }
 
 
-async def _commit_changes(store: EventStore, batch: SubscriptionBatch, changes: Sequence[_ReadModelChange]) -> None:
+async def _commit_read_model_changes(
+    store: EventStore, batch: SubscriptionBatch, changes: Sequence[_ReadModelChange]
+) -> None:
     """Write the read model rows and the checkpoints in one statement. Raises CheckpointMoved."""
     released = [(c.projection_name, subject) for c in changes for subject in c.folded_subjects]
     subscriptions, subjects = [r[0] for r in released], [r[1] for r in released]
     rows = [part for c in changes for part in (c.deleted_subjects, f"[{','.join(c.json_rows)}]")]
     statement, has_holds = _build_commit_sql(tuple(c.projection_name for c in changes)), any(c.holds for c in changes)
-    failpoints.reached("follower: before effect")
+    failpoints.hit_failpoint("follower: before effect")
     async with store.pool.acquire() as connection, connection.transaction() if has_holds else nullcontext():
         if not await connection.fetchval(
             statement, batch.names, *batch.after, *batch.last, subscriptions, subjects, *rows
         ):
             raise CheckpointMoved
         for change in changes:
-            await held_events.save_holds(connection, change.projection_name, change.holds)
-        failpoints.reached("follower: before commit")
-    failpoints.reached("follower: committed")
+            await held_events.save_held_back_events(connection, change.projection_name, change.holds)
+        failpoints.hit_failpoint("follower: before commit")
+    failpoints.hit_failpoint("follower: committed")
 
 
 @functools.cache
@@ -212,7 +224,7 @@ def _build_commit_sql(projection_names: tuple[str, ...]) -> str:
     for number, view in enumerate(projection_names):
         subjects_param, rows_param = 8 + 2 * number, 9 + 2 * number
         parts.append(
-            REPLACE_ROWS_SQL.format(
+            REPLACE_READ_MODEL_ROWS_SQL.format(
                 view=view,
                 gone=subjects_param,
                 insert=INSERT_ROWS_SQL.format(table=f"views.{view}", rows=f"${rows_param}"),

@@ -25,9 +25,9 @@ from typing import Any, NamedTuple
 from shared.telemetry.log import describe_failure, log
 
 PROJECT_ROOT = Path(__file__).parents[3]
-NICE_INCREMENT = 10
+SUBPROCESS_NICE_INCREMENT = 10
 """Lowers the subprocess's CPU priority, so that HTTP requests are served first."""
-LIMIT_EXIT_CODES = -signal.SIGXCPU, -signal.SIGABRT
+RESOURCE_LIMIT_EXIT_CODES = -signal.SIGXCPU, -signal.SIGABRT
 """Exit codes of a subprocess that hit the CPU limit, or hit the memory limit inside native code."""
 MAX_LINE_BYTES = 1_000_000
 SendMessage = Callable[..., None]
@@ -86,7 +86,7 @@ async def _read_messages(process: Process, on_message: MessageHandler) -> None:
                 raise ResourceLimitExceeded
             case ["failed", error_fields]:
                 log("check-failed", level=logging.ERROR, **error_fields)
-    if await process.wait() in LIMIT_EXIT_CODES:
+    if await process.wait() in RESOURCE_LIMIT_EXIT_CODES:
         raise ResourceLimitExceeded
     raise SubprocessFailed
 
@@ -95,7 +95,7 @@ async def _read_messages(process: Process, on_message: MessageHandler) -> None:
 
 
 def main(memory: str, seconds: str) -> None:
-    os.nice(NICE_INCREMENT)
+    os.nice(SUBPROCESS_NICE_INCREMENT)
     job: partial[None] = pickle.load(sys.stdin.buffer)  # noqa: S301 - only the parent process writes to this pipe
     Thread(target=_exit_with_parent, daemon=True).start()
     resource.setrlimit(resource.RLIMIT_AS, (int(memory), int(memory)))

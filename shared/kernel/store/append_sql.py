@@ -14,8 +14,8 @@ UNNEST_IDEMPOTENCY_RECORDS_SQL = "select * from unnest($10::text[], $11::text[],
 WITH_IDEMPOTENCY_RECORDS_SQL = "with answered as (insert into answers(scope, key, body, status, result) %s) "
 INSERT_EVENTS_SQL = f"insert into events({EVENT_COLUMNS}) %s"
 EVENT_COLUMN_COUNT = UNNEST_EVENTS_SQL.count("$")
-RECORD_COLUMN_COUNT = UNNEST_IDEMPOTENCY_RECORDS_SQL.count("$")
-MAX_INLINE_EVENTS = 8
+IDEMPOTENCY_RECORD_COLUMN_COUNT = UNNEST_IDEMPOTENCY_RECORDS_SQL.count("$")
+MAX_EVENTS_WITHOUT_SQL_ARRAYS = 8
 """Up to this many events are passed as plain SQL parameters.
 
 Arrays cost the client and the server more, but one statement then fits any number of events.
@@ -25,17 +25,19 @@ SqlValues = tuple[Any, ...]
 
 def build_append_query(rows: Sequence[SqlValues], idempotency_records: Sequence[SqlValues]) -> SqlValues:
     """Return the insert statement followed by its arguments."""
-    if 0 < len(rows) <= MAX_INLINE_EVENTS and len(idempotency_records) <= 1:
-        return _build_inline_sql(len(rows), bool(idempotency_records)), *chain(*rows, *idempotency_records)
+    if 0 < len(rows) <= MAX_EVENTS_WITHOUT_SQL_ARRAYS and len(idempotency_records) <= 1:
+        return _build_append_sql_without_arrays(len(rows), bool(idempotency_records)), *chain(
+            *rows, *idempotency_records
+        )
     return (
         WITH_IDEMPOTENCY_RECORDS_SQL % UNNEST_IDEMPOTENCY_RECORDS_SQL + INSERT_EVENTS_SQL % UNNEST_EVENTS_SQL,
         *_transpose_to_columns(rows, EVENT_COLUMN_COUNT),
-        *_transpose_to_columns(idempotency_records, RECORD_COLUMN_COUNT),
+        *_transpose_to_columns(idempotency_records, IDEMPOTENCY_RECORD_COLUMN_COUNT),
     )
 
 
 @cache
-def _build_inline_sql(event_count: int, has_idempotency_record: bool) -> str:
+def _build_append_sql_without_arrays(event_count: int, has_idempotency_record: bool) -> str:
     numbers = count(1)
 
     def build_placeholders(width: int) -> str:
@@ -45,7 +47,7 @@ def _build_inline_sql(event_count: int, has_idempotency_record: bool) -> str:
         "values " + ", ".join(build_placeholders(EVENT_COLUMN_COUNT) for _ in range(event_count))
     )
     return (
-        WITH_IDEMPOTENCY_RECORDS_SQL % ("values " + build_placeholders(RECORD_COLUMN_COUNT)) + insert_events
+        WITH_IDEMPOTENCY_RECORDS_SQL % ("values " + build_placeholders(IDEMPOTENCY_RECORD_COLUMN_COUNT)) + insert_events
         if has_idempotency_record
         else insert_events
     )

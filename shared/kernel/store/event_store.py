@@ -22,9 +22,9 @@ from shared.kernel.store.append_sql import build_append_query
 from shared.kernel.store.group_commit import GroupCommit
 from shared.kernel.store.prefetch import PrefetchHints
 from shared.kernel.store.read_batching import ReadBatcher
-from shared.kernel.store.read_sql import READ_SUBJECTS_SQL, SELECT_EVENTS_SQL, build_read_query
-from shared.kernel.store.stream_locks import StreamLock, lock_and_check_versions, transaction_for_locks
-from shared.telemetry.metrics import APPEND_SECONDS
+from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL, SELECT_EVENTS_SQL, build_read_query
+from shared.kernel.store.stream_locks import StreamLock, lock_and_check_versions, open_transaction_if_locking
+from shared.telemetry.metrics import EVENT_APPEND_SECONDS_HISTOGRAM
 from shared.telemetry.spans import start_child_span
 
 READ_AFTER_POSITION_SQL = (
@@ -32,8 +32,8 @@ READ_AFTER_POSITION_SQL = (
     " and tx < pg_snapshot_xmin(pg_current_snapshot()) and %s order by tx, position limit $3"
 )
 ALL_EVENTS_FILTER = "true"
-PUBLIC_EVENTS_FILTER = "subject is not null"
-OWN_PUBLIC_EVENTS_FILTER = "subject is not null and origin is null"
+INTEGRATION_EVENTS_FILTER = "subject is not null"
+OWN_INTEGRATION_EVENTS_FILTER = "subject is not null and origin is null"
 READ_STREAM_SQL = f"{SELECT_EVENTS_SQL} where stream = $1 order by version"
 READ_STREAMS_SQL = f"{SELECT_EVENTS_SQL} where stream = any((select $1::text[])::text[]) order by version"
 FIND_EXISTING_STREAM_SQL = "select stream from events where stream = any($1::text[]) and version = 1 limit 1"
@@ -42,11 +42,11 @@ SELECT_HEAD_POSITION_SQL = (
     "select tx, position from events where tx < pg_snapshot_xmin(pg_current_snapshot()) and %s"
     " order by tx desc, position desc limit 1"
 )
-NOTIFY_EVENTS = "facts"
+NEW_EVENTS_NOTIFY_PAYLOAD = "facts"
 """Notification payload: new events were committed."""
-NOTIFY_READ_MODELS = "views"
+READ_MODELS_CHANGED_NOTIFY_PAYLOAD = "views"
 """Notification payload: only read models changed."""
-NOTIFY_ERASURE = "erased"
+PERSON_ERASED_NOTIFY_PAYLOAD = "erased"
 """Notification payload: a person was erased."""
 
 
@@ -195,9 +195,9 @@ class EventStore:
         self.subscriptions: dict[tuple[str, str], tuple[EventStore, str, str]] = {}
         self.commit_signal, self.pending_notifications = asyncio.Event(), set[str]()
         self.prefetch_hints = PrefetchHints()
-        self._read_batcher = ReadBatcher(self._fetch_batch)
-        self._append_timer = APPEND_SECONDS.labels(service)
-        self.group_commit = GroupCommit(self._commit_group)
+        self._read_batcher = ReadBatcher(self._fetch_read_requests)
+        self._append_timer = EVENT_APPEND_SECONDS_HISTOGRAM.labels(service)
+        self.group_commit = GroupCommit(self._commit_batch_group)
 
     async def open(self, **settings: str) -> "EventStore":
         default_settings = {"search_path": "public, views", "application_name": self.service}
@@ -205,7 +205,7 @@ class EventStore:
         return self
 
     async def close(self) -> None:
-        await self.group_commit.drain()
+        await self.group_commit.wait_for_queued_writes()
         await self.pool.close()
 
     def notify_commit(self, has_new_events: bool = True, only_copies: bool = False) -> None:
@@ -214,11 +214,13 @@ class EventStore:
 
         Pass `has_new_events=False` if only read models changed.
         """
-        self.pending_notifications.add(NOTIFY_EVENTS if has_new_events else NOTIFY_READ_MODELS)
+        self.pending_notifications.add(
+            NEW_EVENTS_NOTIFY_PAYLOAD if has_new_events else READ_MODELS_CHANGED_NOTIFY_PAYLOAD
+        )
         self.commit_signal.set()
-        self.wake_waiters(has_new_events, only_copies)
+        self.wake_waiting_readers(has_new_events, only_copies)
 
-    def wake_waiters(self, has_new_events: bool = True, only_copies: bool = False) -> None:
+    def wake_waiting_readers(self, has_new_events: bool = True, only_copies: bool = False) -> None:
         """Wake this process's waiting readers after a commit. If there are new events, wake its subscriptions too."""
         subscription_wakeups = (
             (self.subscription_wakeups if only_copies else self.subscription_wakeups | self.own_event_wakeups)
@@ -236,7 +238,7 @@ class EventStore:
         with start_child_span("append"), self._append_timer.time():
             await self.group_commit.write(batch)
 
-    async def _commit_group(self, group: list[AppendBatch]) -> list[Exception | None]:
+    async def _commit_batch_group(self, group: list[AppendBatch]) -> list[Exception | None]:
         """Commit a group of batches.
 
         If several write the same stream version, the first wins and the others get a conflict.
@@ -246,33 +248,37 @@ class EventStore:
             versions = [(row.stream, row.version) for row in batch.rows]
             is_winner.append(claimed_versions.isdisjoint(versions))
             claimed_versions.update(versions if is_winner[-1] else ())
-        errors = iter(await self._commit_or_bisect([*compress(group, is_winner)]))
+        errors = iter(await self._commit_batches_or_retry_halves([*compress(group, is_winner)]))
         self.notify_commit()
         return [next(errors) if tried else Conflict() for tried in is_winner]
 
-    async def _commit_or_bisect(self, batches: list[AppendBatch]) -> list[Exception | None]:
+    async def _commit_batches_or_retry_halves(self, batches: list[AppendBatch]) -> list[Exception | None]:
         """Commit all batches in one statement.
 
         If that definitely failed, retry each half, so one bad batch blocks no other.
         """
         error, half = await self._commit(batches), len(batches) // 2
         if error and half and not isinstance(error, OutcomeUnknown):
-            return await self._commit_or_bisect(batches[:half]) + await self._commit_or_bisect(batches[half:])
+            return await self._commit_batches_or_retry_halves(
+                batches[:half]
+            ) + await self._commit_batches_or_retry_halves(batches[half:])
         return [error] * len(batches)
 
     async def _commit(self, batches: list[AppendBatch]) -> Exception | None:
         try:
-            failpoints.reached("append: before commit")
-            async with transaction_for_locks(self.pool, [g for b in batches for g in b.stream_locks]) as connection:
+            failpoints.hit_failpoint("append: before commit")
+            async with open_transaction_if_locking(
+                self.pool, [g for b in batches for g in b.stream_locks]
+            ) as connection:
                 await append_batches(connection, batches)
-            failpoints.reached("append: committed")
+            failpoints.hit_failpoint("append: committed")
         except CONNECTION_ERRORS as lost:
             return OutcomeUnknown(type(lost).__name__)
         except Exception as error:
             return error
         return None
 
-    async def read_after(
+    async def read_events_after(
         self, after: GlobalPosition, event_filter: str = ALL_EVENTS_FILTER, limit: int = 500
     ) -> list[EventRow]:
         return await self.pool.fetch(READ_AFTER_POSITION_SQL % event_filter, *after, limit)
@@ -283,9 +289,9 @@ class EventStore:
     async def read_streams(self, streams: Iterable[str]) -> list[EventRow]:
         return await self.pool.fetch(READ_STREAMS_SQL, list(streams))
 
-    async def read_subjects(self, subjects: Iterable[str]) -> list[EventRow]:
+    async def read_integration_events_about(self, subjects: Iterable[str]) -> list[EventRow]:
         """Return every integration event about these subjects that this service has, in no particular order."""
-        return await self.pool.fetch(READ_SUBJECTS_SQL, list(subjects))
+        return await self.pool.fetch(READ_EVENTS_BY_SUBJECT_SQL, list(subjects))
 
     async def read_for_command(
         self, read_request: ReadRequest
@@ -299,7 +305,7 @@ class EventStore:
             rows[stream] = [row for row in matches.get(stream, ()) if row.version >= since]
         return rows, idempotency_records.get(read_request.key) if read_request.key else None
 
-    async def _fetch_batch(
+    async def _fetch_read_requests(
         self, read_requests: Sequence[ReadRequest]
     ) -> tuple[dict[str, list[EventRow]], dict[tuple[str, str], IdempotencyRecord]]:
         subjects: set[str] = set()
@@ -327,7 +333,7 @@ class EventStore:
         existing_stream: str | None = await self.pool.fetchval(FIND_EXISTING_STREAM_SQL, list(streams))
         return existing_stream
 
-    async def read_at_positions(self, positions: Sequence[GlobalPosition]) -> list[EventRow]:
+    async def read_events_at_positions(self, positions: Sequence[GlobalPosition]) -> list[EventRow]:
         return (
             await self.pool.fetch(READ_AT_POSITIONS_SQL, [p.tx for p in positions], [p.position for p in positions])
             if positions

@@ -11,11 +11,11 @@ from collections.abc import Awaitable, Callable, Sequence
 from time import monotonic
 from typing import Generic, TypeVar
 
-Item = TypeVar("Item")
+WriteItemT = TypeVar("WriteItemT")
 
-MAX_GROUP_SIZE = 200
+MAX_WRITES_PER_COMMIT = 200
 """The maximum number of writes in one commit."""
-BUSY_COMMAND_COUNT = 4
+MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT = 4
 """A commit waits for other commands only if at least this many are running."""
 MAX_WAIT_SECONDS = 0.01
 """The longest time that a commit waits for other commands."""
@@ -24,16 +24,16 @@ SLOW_COMMAND_SECONDS = 0.1
 """A commit does not wait for a command that has been running longer than this."""
 
 
-class GroupCommit(Generic[Item]):
+class GroupCommit(Generic[WriteItemT]):
     """Queues writes and commits them in groups.
 
     `commit` writes one group and returns an error or None for each item.
     """
 
-    def __init__(self, commit: Callable[[list[Item]], Awaitable[Sequence[Exception | None]]]) -> None:
+    def __init__(self, commit: Callable[[list[WriteItemT]], Awaitable[Sequence[Exception | None]]]) -> None:
         self._commit = commit
         self._running_commands: dict[object, float] = {}
-        self._queue: list[tuple[Item, asyncio.Future[None]]] = []
+        self._queue: list[tuple[WriteItemT, asyncio.Future[None]]] = []
         self._flush_task: asyncio.Task[None] | None = None
 
     def register_command(self, command: object) -> None:
@@ -43,14 +43,14 @@ class GroupCommit(Generic[Item]):
     def unregister_command(self, command: object) -> None:
         self._running_commands.pop(command, None)
 
-    def write(self, item: Item) -> "asyncio.Future[None]":
+    def write(self, item: WriteItemT) -> "asyncio.Future[None]":
         """Queue an item and return a future for its commit. The item is committed even if the caller stops waiting."""
         future: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._queue.append((item, future))
         self._flush_task = self._flush_task or asyncio.create_task(self._flush())
         return future
 
-    async def drain(self) -> None:
+    async def wait_for_queued_writes(self) -> None:
         if self._flush_task:
             await self._flush_task
 
@@ -58,7 +58,7 @@ class GroupCommit(Generic[Item]):
         try:
             while self._queue:
                 await self._wait_for_running_commands()
-                group, self._queue = self._queue[:MAX_GROUP_SIZE], self._queue[MAX_GROUP_SIZE:]
+                group, self._queue = self._queue[:MAX_WRITES_PER_COMMIT], self._queue[MAX_WRITES_PER_COMMIT:]
                 errors = await self._commit([item for item, _ in group])
                 for (_, future), error in zip(group, errors, strict=True):
                     _resolve_future(future, error)
@@ -67,11 +67,13 @@ class GroupCommit(Generic[Item]):
 
     async def _wait_for_running_commands(self) -> None:
         deadline = monotonic() + MAX_WAIT_SECONDS
-        while len(self._running_commands) >= BUSY_COMMAND_COUNT and (now := monotonic()) < deadline:
+        while len(self._running_commands) >= MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT and (now := monotonic()) < deadline:
             recent_count = sum(
                 now - started_at < SLOW_COMMAND_SECONDS for started_at in self._running_commands.values()
             )
-            if recent_count < BUSY_COMMAND_COUNT or len(self._queue) >= min(recent_count, MAX_GROUP_SIZE):
+            if recent_count < MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT or len(self._queue) >= min(
+                recent_count, MAX_WRITES_PER_COMMIT
+            ):
                 return
             await asyncio.sleep(0.001)
 

@@ -5,9 +5,9 @@ Hints are keyed by the aggregate that a command loaded first or created.
 
 from dataclasses import dataclass, field
 
-MAX_PREFETCH_ITEMS = 20
+MAX_ENTRIES_PER_PREFETCH_HINT = 20
 """A hint with more streams and subjects than this is dropped: it is too much to read on a guess."""
-MAX_HINTS = 5_000
+MAX_PREFETCH_HINTS = 5_000
 """Hints are remembered for at most this many aggregates."""
 
 
@@ -30,9 +30,9 @@ class PrefetchHints:
     def get_hint(self, stream: str) -> PrefetchHint:
         return self._hints.get(stream) or PrefetchHint()
 
-    def remember(self, stream: str, hint: PrefetchHint) -> None:
+    def remember_hint(self, stream: str, hint: PrefetchHint) -> None:
         self._hints.pop(stream, None)
-        if len(hint.subjects) + len(hint.streams) <= MAX_PREFETCH_ITEMS:
+        if len(hint.subjects) + len(hint.streams) <= MAX_ENTRIES_PER_PREFETCH_HINT:
             self._hints[stream] = hint
-        if len(self._hints) > MAX_HINTS:
+        if len(self._hints) > MAX_PREFETCH_HINTS:
             del self._hints[next(iter(self._hints))]

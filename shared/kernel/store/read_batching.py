@@ -9,24 +9,24 @@ from typing import Generic, TypeVar
 
 from asyncpg import DataError
 
-Question = TypeVar("Question")
-Found = TypeVar("Found")
+ReadRequestT = TypeVar("ReadRequestT")
+ReadResultT = TypeVar("ReadResultT")
 
 
-class ReadBatcher(Generic[Question, Found]):
+class ReadBatcher(Generic[ReadRequestT, ReadResultT]):
     """Combines concurrent read requests into one call of `fetch`. Each caller picks its own part of the shared result.
 
     A single caller is served at once, unless the last batch had several: commands that commit together tend to read
     together. A caller never joins a query that has already started, so it never sees stale data.
     """
 
-    def __init__(self, fetch: Callable[[Sequence[Question]], Awaitable[Found]]) -> None:
+    def __init__(self, fetch: Callable[[Sequence[ReadRequestT]], Awaitable[ReadResultT]]) -> None:
         self._fetch = fetch
         self._active_callers, self._last_batch_was_shared = 0, False
-        self._pending_requests: list[Question] = []
-        self._next_batch: asyncio.Task[Found] | None = None
+        self._pending_requests: list[ReadRequestT] = []
+        self._next_batch: asyncio.Task[ReadResultT] | None = None
 
-    async def read(self, request: Question) -> Found:
+    async def read(self, request: ReadRequestT) -> ReadResultT:
         self._active_callers += 1
         should_batch = self._active_callers > 1 or self._last_batch_was_shared
         try:
@@ -34,7 +34,7 @@ class ReadBatcher(Generic[Question, Found]):
         finally:
             self._active_callers -= 1
 
-    async def _read_in_batch(self, request: Question) -> Found:
+    async def _read_in_batch(self, request: ReadRequestT) -> ReadResultT:
         self._pending_requests.append(request)
         self._next_batch = self._next_batch or asyncio.create_task(self._run_batch())
         try:
@@ -42,7 +42,7 @@ class ReadBatcher(Generic[Question, Found]):
         except DataError:  # another caller's request may have caused the error
             return await self._fetch([request])
 
-    async def _run_batch(self) -> Found:
+    async def _run_batch(self) -> ReadResultT:
         requests, self._pending_requests, self._next_batch = self._pending_requests, [], None
         self._last_batch_was_shared = len(requests) > 1
         return await self._fetch(requests)

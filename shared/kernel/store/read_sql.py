@@ -15,8 +15,8 @@ SELECT_IDEMPOTENCY_RECORDS_SQL = (
     "select null, null, null, scope, status, null, key, result, body, null, null from answers"
 )
 # Each array is wrapped in a subselect. If the planner can see how short an array is, it replans the query every time.
-READ_SUBJECTS_SQL = f"{SELECT_EVENTS_SQL} where subject = any((select $1::text[])::text[])"
-READ_WITH_ARRAYS_SQL = f"""{READ_SUBJECTS_SQL}
+READ_EVENTS_BY_SUBJECT_SQL = f"{SELECT_EVENTS_SQL} where subject = any((select $1::text[])::text[])"
+READ_EVENTS_WITH_ARRAY_PARAMS_SQL = f"""{READ_EVENTS_BY_SUBJECT_SQL}
   union all select e.* from (select unnest((select $2::text[])), unnest((select $3::int[]))) s(name, since),
     lateral ({SELECT_EVENTS_SQL} where stream = name and version >= since offset 0) e
   union all {SELECT_IDEMPOTENCY_RECORDS_SQL} where scope = any((select $4::text[])::text[]) \
@@ -27,7 +27,7 @@ and key = any((select $5::text[])::text[])
 The limit is always null. A generic plan with a limit looks cheaper to PostgreSQL than one without, so it keeps that
 plan as the table grows.
 """
-MAX_INLINE_VALUES = 2
+MAX_VALUES_WITHOUT_SQL_ARRAYS = 2
 """Up to this many subjects, and as many streams, are passed as plain SQL parameters.
 
 Arrays cost the client and the server more, but one statement then fits any number of values.
@@ -40,18 +40,18 @@ def build_read_query(
     """Return the query followed by its arguments. `subjects` must not contain duplicates."""
     if (
         (subjects or first_versions)
-        and len(subjects) <= MAX_INLINE_VALUES
-        and len(first_versions) <= MAX_INLINE_VALUES
+        and len(subjects) <= MAX_VALUES_WITHOUT_SQL_ARRAYS
+        and len(first_versions) <= MAX_VALUES_WITHOUT_SQL_ARRAYS
         and len(keys) <= 1
     ):
         return (
-            _build_inline_sql(len(subjects), len(first_versions), len(keys)),
+            _build_read_sql_without_arrays(len(subjects), len(first_versions), len(keys)),
             *subjects,
             *chain(*first_versions.items(), *keys),
             None,
         )
     return (
-        READ_WITH_ARRAYS_SQL,
+        READ_EVENTS_WITH_ARRAY_PARAMS_SQL,
         [*subjects],
         [*first_versions],
         [*first_versions.values()],
@@ -62,7 +62,7 @@ def build_read_query(
 
 
 @cache
-def _build_inline_sql(subject_count: int, stream_count: int, key_count: int) -> str:
+def _build_read_sql_without_arrays(subject_count: int, stream_count: int, key_count: int) -> str:
     parts = [f"{SELECT_EVENTS_SQL} where subject = ?"] * subject_count + [
         f"{SELECT_EVENTS_SQL} where stream = ? and version >= ?"
     ] * stream_count

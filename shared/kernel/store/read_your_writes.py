@@ -10,7 +10,7 @@ READ_MODEL_HAS_VERSION_SQL = (
 )
 
 
-async def has_reached_version(store: EventStore, projection_name: str | None, stream: str, version: int) -> bool:
+async def has_reached_stream_version(store: EventStore, projection_name: str | None, stream: str, version: int) -> bool:
     """Return True if the read model has all of the stream's events up to `version`.
 
     Without a read model, check the store.

@@ -23,7 +23,7 @@ class RestoredBehind(Refused):
 
 
 @dataclass
-class RestoreGuard:
+class IncompleteRestoreGuard:
     """Counts the service's own integration events that a restore lost. The count is refreshed every few seconds."""
 
     store: EventStore

@@ -31,7 +31,7 @@ class StreamLock(NamedTuple):
 
 
 @asynccontextmanager
-async def transaction_for_locks(pool: DbPool, locks: Iterable[StreamLock]) -> AsyncIterator[Queryable]:
+async def open_transaction_if_locking(pool: DbPool, locks: Iterable[StreamLock]) -> AsyncIterator[Queryable]:
     """Yield a connection in a transaction if there are locks to hold, because locks last for one transaction.
 
     Otherwise yield the pool itself.

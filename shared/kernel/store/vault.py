@@ -28,7 +28,7 @@ INSERT_KEY_SQL = "insert into keys(person, key) values($1, $2) on conflict do no
 INSERT_KEYS_SQL = "insert into keys(person, key) select * from unnest($1::uuid[], $2::bytea[]) on conflict do nothing"
 DELETE_KEY_SQL = "delete from keys where person = $1"
 NONCE_BYTES = 12
-PROVIDER_KEY_NAMESPACE = UUID("0d7f3c55-6f0e-4c1b-8d0c-5f6a0c1f4e2b")
+PROVIDER_KEY_UUID_NAMESPACE = UUID("0d7f3c55-6f0e-4c1b-8d0c-5f6a0c1f4e2b")
 
 
 def derive_provider_key_id(provider: str) -> UUID:
@@ -36,7 +36,7 @@ def derive_provider_key_id(provider: str) -> UUID:
 
     This key is never deleted, because the record of officials' work must remain.
     """
-    return uuid5(PROVIDER_KEY_NAMESPACE, provider)
+    return uuid5(PROVIDER_KEY_UUID_NAMESPACE, provider)
 
 
 def extract_person_ids(texts: Iterable[str]) -> set[UUID]:
@@ -99,7 +99,7 @@ class KeyRing:
         """Return a key ring with only these persons' keys, as far as this one has them."""
         return KeyRing({person: key for person in persons if (key := self._keys.get(person))})
 
-    def contains_all(self, other: "KeyRing") -> bool:
+    def contains_all_keys_of(self, other: "KeyRing") -> bool:
         """Return True if this key ring contains every key of the other."""
         return other._keys.items() <= self._keys.items()
 
@@ -107,18 +107,18 @@ class KeyRing:
         return KeyRing({**self._keys, **other._keys})
 
 
-class Vault:
+class KeyVault:
     """Reads, creates and deletes personal encryption keys. Database grants let only intake create and delete them."""
 
     def __init__(self, pool: Pool[asyncpg.Record]) -> None:
         self.pool = pool
-        self._read_batcher = ReadBatcher(self._fetch_batch)
+        self._read_batcher = ReadBatcher(self._fetch_keys_for_requests)
 
     async def load_keys(self, persons: Iterable[UUID]) -> KeyRing:
         person_ids = set(persons)
         return (await self._read_batcher.read(person_ids)).subset(person_ids) if person_ids else KeyRing({})
 
-    async def _fetch_batch(self, requests: Sequence[Set[UUID]]) -> KeyRing:
+    async def _fetch_keys_for_requests(self, requests: Sequence[Set[UUID]]) -> KeyRing:
         rows = await self.pool.fetch(SELECT_KEYS_SQL, [*set[UUID]().union(*requests)])
         return KeyRing({r["person"]: r["key"] for r in rows})
 
@@ -143,7 +143,7 @@ class Vault:
         await self.pool.close()
 
 
-class NoVault(Vault):
+class DisabledKeyVault(KeyVault):
     """The vault of a service that may not read keys. It can neither decrypt nor encrypt anything."""
 
     def __init__(self) -> None: ...

@@ -17,24 +17,24 @@ from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.store.event_store import EventRow, EventStore, GlobalPosition
 from shared.refusal import Refused
 
-SELECT_AFFECTED_SQL = (
+SELECT_HELD_BACK_EVENTS_TO_RECHECK_SQL = (
     "select reader, subject, tx, position, fact, awaits, error, since from held where (reader, subject) in (select reader,"
     " subject from held where reader = any($1::text[]) and (subject = any($2::text[]) or awaits && $2::text[]))"
     " order by tx, position"
 )
-UPSERT_HELD_SQL = (
+UPSERT_HELD_BACK_EVENTS_SQL = (
     "insert into held(reader, subject, tx, position, fact, awaits, error)"
     " select $1, $2, $3, $4, $5, $6, $7 on conflict (reader, subject, tx, position)"
     " do update set awaits = excluded.awaits, error = excluded.error"
 )
-DELETE_HELD_SQL = (
+DELETE_HELD_BACK_EVENTS_SQL = (
     "delete from held where reader = $1 and (tx, position) in (select * from unnest($2::xid8[], $3::bigint[]))"
 )
 LOCK_DEAD_LETTERS_SQL = (
     "select subject from held where reader = $1 and subject = any($2::text[]) and error is not null for update"
 )
-SELECT_HELD_POSITIONS_SQL = "select tx, position from held where reader = $1 and subject = $2"
-LIST_HELD_SQL = (
+SELECT_HELD_BACK_EVENT_POSITIONS_SQL = "select tx, position from held where reader = $1 and subject = $2"
+LIST_HELD_BACK_EVENTS_SQL = (
     "select reader, subject, tx, position, fact, awaits, error, since from held where error is not null or $1"
     " order by since"
 )
@@ -73,31 +73,35 @@ def get_dependency_keys(rows: Iterable[EventRow]) -> set[str]:
     return {key for r in rows for key in (r.subject or r.stream, str(r.id))}
 
 
-async def find_affected(
+async def find_held_back_events_to_recheck(
     store: EventStore, subscriptions: Sequence[str], arrived_keys: Iterable[str]
 ) -> list[HeldEvent]:
     """Return the subscriptions' held events for every subject that is in `arrived_keys` or waits for one of them."""
     return [
         _parse_held_event(r)
-        for r in await store.pool.fetch(SELECT_AFFECTED_SQL, subscriptions, sorted(set(arrived_keys)))
+        for r in await store.pool.fetch(
+            SELECT_HELD_BACK_EVENTS_TO_RECHECK_SQL, subscriptions, sorted(set(arrived_keys))
+        )
     ]
 
 
-async def list_held(store: EventStore, include_deferred: bool = False) -> list[HeldEvent]:
+async def list_held_back_events(store: EventStore, include_deferred: bool = False) -> list[HeldEvent]:
     """Return the dead-lettered events, oldest first. With `include_deferred`, return all held events."""
-    return [_parse_held_event(r) for r in await store.pool.fetch(LIST_HELD_SQL, include_deferred)]
+    return [_parse_held_event(r) for r in await store.pool.fetch(LIST_HELD_BACK_EVENTS_SQL, include_deferred)]
 
 
-async def save_holds(connection: DbConnection, subscription: str, holds: Iterable[HoldRequest]) -> None:
+async def save_held_back_events(connection: DbConnection, subscription: str, holds: Iterable[HoldRequest]) -> None:
     rows = [(subscription, h.subject, *h.global_position, h.event_id, list(h.awaits), h.error) for h in holds]
     if rows:
-        await connection.executemany(UPSERT_HELD_SQL, rows)
+        await connection.executemany(UPSERT_HELD_BACK_EVENTS_SQL, rows)
 
 
-async def release(connection: DbConnection, subscription: str, positions: Sequence[GlobalPosition]) -> bool:
+async def release_held_back_events(
+    connection: DbConnection, subscription: str, positions: Sequence[GlobalPosition]
+) -> bool:
     """Release the held events at these positions. Return False if another worker released any of them first."""
     status = await connection.execute(
-        DELETE_HELD_SQL, subscription, [p.tx for p in positions], [p.position for p in positions]
+        DELETE_HELD_BACK_EVENTS_SQL, subscription, [p.tx for p in positions], [p.position for p in positions]
     )
     return int(status.split()[1]) == len(positions)
 
@@ -110,13 +114,13 @@ async def lock_dead_letters(connection: DbConnection, subscription: str, subject
     } == set(wanted)
 
 
-async def holds_only(
+async def has_no_other_held_back_events(
     connection: DbConnection, subscription: str, subject: str, positions: Iterable[GlobalPosition]
 ) -> bool:
     """Return True if the subject has no held events other than those at these positions."""
     return {
         GlobalPosition(r["tx"], r["position"])
-        for r in await connection.fetch(SELECT_HELD_POSITIONS_SQL, subscription, subject)
+        for r in await connection.fetch(SELECT_HELD_BACK_EVENT_POSITIONS_SQL, subscription, subject)
     } <= set(positions)
 
 

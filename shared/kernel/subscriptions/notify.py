@@ -11,14 +11,14 @@ from typing import Any
 from shared.kernel.commands import cache
 from shared.kernel.postgres import connections
 from shared.kernel.postgres.pool import DbConnection
-from shared.kernel.store.event_store import NOTIFY_ERASURE, NOTIFY_EVENTS, EventStore
+from shared.kernel.store.event_store import NEW_EVENTS_NOTIFY_PAYLOAD, PERSON_ERASED_NOTIFY_PAYLOAD, EventStore
 
 NOTIFY_CHANNEL = "log"
 NOTIFY_INTERVAL_SECONDS = 0.001
 """Minimum time between two notifications. Commits made in between share the next one."""
 
 
-async def exchange_notifications(store: EventStore) -> None:
+async def exchange_commit_notifications(store: EventStore) -> None:
     """Notify other processes of local commits and listen for theirs, until the connection is lost.
 
     Raises ConnectionError when it is lost. Errors from connecting are passed on.
@@ -28,9 +28,9 @@ async def exchange_notifications(store: EventStore) -> None:
 
     def on_notification(_: Any, sender_pid: int, __: str, payload: str) -> None:
         if sender_pid != connection.get_server_pid():
-            if NOTIFY_ERASURE in payload:
+            if PERSON_ERASED_NOTIFY_PAYLOAD in payload:
                 cache.clear_cache()
-            store.wake_waiters(NOTIFY_EVENTS in payload)
+            store.wake_waiting_readers(NEW_EVENTS_NOTIFY_PAYLOAD in payload)
 
     connection.add_termination_listener(lambda _: lost.set())
     wait_for_loss = asyncio.ensure_future(lost.wait())
@@ -51,7 +51,7 @@ async def _listen_and_notify(connection: DbConnection, store: EventStore, on_not
     """
     await connection.add_listener(NOTIFY_CHANNEL, on_notification)
     cache.clear_cache()  # an erasure may have been announced while this process was not listening
-    store.wake_waiters()
+    store.wake_waiting_readers()
     while True:
         await store.commit_signal.wait()
         payload = " ".join(store.pending_notifications)

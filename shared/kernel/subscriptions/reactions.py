@@ -13,7 +13,7 @@ from uuid import UUID
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.postgres.pool import DbConnection
 from shared.kernel.store.event_store import (
-    PUBLIC_EVENTS_FILTER,
+    INTEGRATION_EVENTS_FILTER,
     Conflict,
     EventRow,
     EventStore,
@@ -26,21 +26,21 @@ from shared.kernel.subscriptions.subscription import (
     TRANSIENT_ERRORS,
     CheckpointMoved,
     DependencyMissing,
-    Effect,
+    HandlerResultWriter,
     run_subscription,
 )
 from shared.telemetry.spans import continue_event_trace, get_event_attributes, start_span
 
 Reaction = Callable[[UnitOfWork, EventRow], Awaitable[None]]
-WorkFactory = Callable[[], Awaitable[UnitOfWork]]
+UnitOfWorkFactory = Callable[[], Awaitable[UnitOfWork]]
 
 
-class _RestartBatch(Exception):
+class _EventBatchMustRestart(Exception):
     """The unit of work must be discarded: a failed reaction has changed it, or needs to read fresh data."""
 
 
 @dataclass(slots=True)
-class _BatchOutcome:
+class _ReactionBatchOutcome:
     """The result of reacting to a batch.
 
     `blocked_subjects` already had a dead-lettered event, and their new events are queued behind it.
@@ -53,26 +53,30 @@ class _BatchOutcome:
 
 
 @dataclass(frozen=True, slots=True)
-class Reactor:
+class ReactionRunner:
     """Runs one service's reactions under one checkpoint. `reactions` maps event names to reaction functions."""
 
     name: str
     store: EventStore
-    begin_work: WorkFactory
+    begin_work: UnitOfWorkFactory
     reactions: Mapping[str, Reaction]
 
     async def run(self) -> None:
-        await run_subscription(self.store, self.name, self.handle, event_filter=PUBLIC_EVENTS_FILTER)
+        await run_subscription(self.store, self.name, self.handle_events, event_filter=INTEGRATION_EVENTS_FILTER)
 
-    async def handle(self, rows: Sequence[EventRow]) -> Effect | None:
+    async def handle_events(self, rows: Sequence[EventRow]) -> HandlerResultWriter | None:
         """React to these events and to the held events that were waiting for them."""
-        held_back = await held_events.find_affected(self.store, [self.name], held_events.get_dependency_keys(rows))
-        return await self.react(rows, held_back) if self.has_work(rows, held_back) else None
+        held_back = await held_events.find_held_back_events_to_recheck(
+            self.store, [self.name], held_events.get_dependency_keys(rows)
+        )
+        return await self.react_to_events(rows, held_back) if self.has_events_to_handle(rows, held_back) else None
 
-    def has_work(self, rows: Iterable[EventRow], held_back: Iterable[HeldEvent]) -> bool:
+    def has_events_to_handle(self, rows: Iterable[EventRow], held_back: Iterable[HeldEvent]) -> bool:
         return any(r.type in self.reactions for r in rows) or any(h.subscription == self.name for h in held_back)
 
-    async def react(self, rows: Iterable[EventRow], held_back: Iterable[HeldEvent]) -> Effect | None:
+    async def react_to_events(
+        self, rows: Iterable[EventRow], held_back: Iterable[HeldEvent]
+    ) -> HandlerResultWriter | None:
         """React to these events and to this reactor's share of the held events. Return the effect to commit, if any."""
         new_rows, own_held = (
             [r for r in rows if r.type in self.reactions],
@@ -81,45 +85,49 @@ class Reactor:
         outcome = await self._react_to_batch(new_rows, own_held, frozenset(h.subject for h in own_held if h.error))
         if not (outcome.work.pending_rows or outcome.blocked_subjects or outcome.holds or outcome.released):
             return None  # moving only the checkpoint takes one statement and wakes no subscriber
-        return lambda connection: self._write_outcome(connection, outcome)
+        return lambda connection: self._write_reaction_results(connection, outcome)
 
-    async def retry(self, subject: str, discard_event_id: UUID | None = None) -> None:
+    async def retry_held_back_events(self, subject: str, discard_event_id: UUID | None = None) -> None:
         """Retry the subject's held events in order, skipping the event `discard_event_id` if given.
 
         Raises CheckpointMoved or Conflict, after which the caller should retry.
         """
         held_back = [
-            h for h in await held_events.find_affected(self.store, [self.name], [subject]) if h.subject == subject
+            h
+            for h in await held_events.find_held_back_events_to_recheck(self.store, [self.name], [subject])
+            if h.subject == subject
         ]
         outcome = await self._react_to_batch([], [h for h in held_back if h.event_id != discard_event_id], frozenset())
         outcome.released += [h.global_position for h in held_back if h.event_id == discard_event_id]
         async with self.store.pool.acquire() as connection, connection.transaction():
-            await self._write_outcome(connection, outcome)
-            if not await held_events.holds_only(connection, self.name, subject, [h.global_position for h in held_back]):
+            await self._write_reaction_results(connection, outcome)
+            if not await held_events.has_no_other_held_back_events(
+                connection, self.name, subject, [h.global_position for h in held_back]
+            ):
                 raise CheckpointMoved
         self.store.notify_commit()
 
     async def _react_to_batch(
         self, new_rows: Sequence[EventRow], held_back: Sequence[HeldEvent], dead_subjects: frozenset[str]
-    ) -> _BatchOutcome:
+    ) -> _ReactionBatchOutcome:
         pending_rows = sorted(
-            [*await self.store.read_at_positions([h.global_position for h in held_back]), *new_rows],
+            [*await self.store.read_events_at_positions([h.global_position for h in held_back]), *new_rows],
             key=lambda r: r.global_position,
         )
         held_positions = {h.global_position for h in held_back}
         failures: dict[UUID, HoldRequest | None] = {}
         while True:
-            with suppress(_RestartBatch):
-                return await self._try_batch(pending_rows, held_positions, dead_subjects, failures)
+            with suppress(_EventBatchMustRestart):
+                return await self._try_reacting_to_batch(pending_rows, held_positions, dead_subjects, failures)
 
-    async def _try_batch(
+    async def _try_reacting_to_batch(
         self,
         pending_rows: Sequence[EventRow],
         held_positions: set[GlobalPosition],
         dead_subjects: frozenset[str],
         failures: dict[UUID, HoldRequest | None],
-    ) -> _BatchOutcome:
-        outcome, blocked = _BatchOutcome(await self.begin_work()), set(dead_subjects)
+    ) -> _ReactionBatchOutcome:
+        outcome, blocked = _ReactionBatchOutcome(await self.begin_work()), set(dead_subjects)
         await outcome.work.prefetch({row.subject for row in pending_rows if row.subject} - blocked)
         for row in pending_rows:
             subject = row.subject or ""
@@ -143,7 +151,7 @@ class Reactor:
         try:
             with continue_event_trace(row), start_span(f"reaction {row.type}", get_event_attributes(row)):
                 await self.reactions[row.type](work, row)
-                await work.require_subjects_read()
+                await work.require_existing_events_read()
         except DependencyMissing as waiting:
             hold = HoldRequest(row.subject or "", row.global_position, row.id, awaits=waiting.awaits)
         except (*TRANSIENT_ERRORS, Conflict):
@@ -152,20 +160,20 @@ class Reactor:
             # a commit between two of its reads may be the cause: retry once with fresh data
             if row.id not in failures:
                 failures[row.id] = None
-                raise _RestartBatch from error
+                raise _EventBatchMustRestart from error
             hold = HoldRequest(row.subject or "", row.global_position, row.id, error=held_events.describe_error(error))
         else:
             return None
         failures[row.id] = hold
         if work.has_changes(row_count_before):
-            raise _RestartBatch
+            raise _EventBatchMustRestart
         return hold
 
-    async def _write_outcome(self, connection: DbConnection, outcome: _BatchOutcome) -> None:
+    async def _write_reaction_results(self, connection: DbConnection, outcome: _ReactionBatchOutcome) -> None:
         if outcome.work.pending_rows:
-            await append_batches(connection, [outcome.work.build_batch()])
+            await append_batches(connection, [outcome.work.build_append_batch()])
         if not await held_events.lock_dead_letters(connection, self.name, outcome.blocked_subjects):
             raise CheckpointMoved
-        await held_events.save_holds(connection, self.name, outcome.holds)
-        if outcome.released and not await held_events.release(connection, self.name, outcome.released):
+        await held_events.save_held_back_events(connection, self.name, outcome.holds)
+        if outcome.released and not await held_events.release_held_back_events(connection, self.name, outcome.released):
             raise CheckpointMoved

@@ -22,7 +22,7 @@ from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.kernel.store.event_store import (
     ALL_EVENTS_FILTER,
     CONNECTION_ERRORS,
-    OWN_PUBLIC_EVENTS_FILTER,
+    OWN_INTEGRATION_EVENTS_FILTER,
     READ_AFTER_POSITION_SQL,
     START_POSITION,
     Conflict,
@@ -37,13 +37,13 @@ from shared.telemetry.spans import trace_each_event
 INSERT_CHECKPOINTS_SQL = "insert into cursors(name) select unnest($1::text[]) on conflict do nothing"
 SELECT_CHECKPOINTS_SQL = "select name, tx, position from cursors where name = any($1::text[])"
 MOVE_CHECKPOINT_SQL = "update cursors set tx = $4, position = $5 where name = $1 and tx = $2 and position = $3"
-HAS_HIDDEN_EVENTS_SQL = (
+HAS_NOT_YET_READABLE_EVENTS_SQL = (
     "select exists(select from events where tx >= pg_snapshot_xmin(pg_current_snapshot())) as hidden"
 )
 """Tests for committed events that cannot be read yet, because an older transaction is still open."""
-HAS_HELD_EVENTS_SQL = "select exists(select from held) as holding"
-POLL_SQL = (
-    f"select facts.*, hidden, holding from ({HAS_HIDDEN_EVENTS_SQL}) h cross join ({HAS_HELD_EVENTS_SQL}) o"
+HAS_HELD_BACK_EVENTS_SQL = "select exists(select from held) as holding"
+POLL_EVENTS_SQL = (
+    f"select facts.*, hidden, holding from ({HAS_NOT_YET_READABLE_EVENTS_SQL}) h cross join ({HAS_HELD_BACK_EVENTS_SQL}) o"
     f" left join ({READ_AFTER_POSITION_SQL}) facts on true order by tx, position"
 )
 """Reads the events and both flags from one snapshot, so an event that is not returned is always reported as hidden."""
@@ -56,9 +56,9 @@ MIN_RETRY_SECONDS = 0.05
 MAX_RETRY_SECONDS = 2.0
 MAX_CONSECUTIVE_CONFLICTS = 200
 
-Effect = Callable[[DbConnection], Awaitable[object]]
+HandlerResultWriter = Callable[[DbConnection], Awaitable[object]]
 """A function that writes a handler's results on the connection that also moves the checkpoint."""
-EventBatchHandler = Callable[[list[EventRow]], Awaitable[Effect | None]]
+EventBatchHandler = Callable[[list[EventRow]], Awaitable[HandlerResultWriter | None]]
 
 
 class DependencyMissing(Exception):
@@ -231,14 +231,16 @@ async def run_subscriptions(
     target, wakeup, backoff = target or source, asyncio.Event(), _Backoff(limit, limit)
     checkpoints: dict[str, GlobalPosition] = {}  # the subscription that has waited longest comes first
     _register_subscriptions(source, target, names, event_filter)
-    with _register_wakeup(_get_wakeups(source, event_filter), wakeup):
+    with _register_wakeup_signal(_get_wakeup_signals(source, event_filter), wakeup):
         while True:
             wakeup.clear()
             try:
                 checkpoints = checkpoints or await backoff.load_checkpoints(target, names)
                 after = next(iter(checkpoints.values()))
-                rows, has_hidden_events, has_held_events = await _poll(source, after, event_filter, backoff.batch_size)
-                batch = _build_batch(checkpoints, after, rows, has_held_events)
+                rows, has_hidden_events, has_held_events = await _poll_events(
+                    source, after, event_filter, backoff.batch_size
+                )
+                batch = _build_subscription_batch(checkpoints, after, rows, has_held_events)
                 has_more = len(rows) >= backoff.batch_size or len(batch.rows) < len(rows)
                 if rows:
                     await process_batch(batch)
@@ -262,9 +264,9 @@ def _register_subscriptions(source: EventStore, target: EventStore, names: Seque
         source.subscriptions[target.service, name.partition(":")[0]] = target, name, event_filter
 
 
-def _get_wakeups(source: EventStore, event_filter: str) -> set[asyncio.Event]:
+def _get_wakeup_signals(source: EventStore, event_filter: str) -> set[asyncio.Event]:
     """Return the set of wakeups that the store signals when it commits events that match this filter."""
-    return source.own_event_wakeups if event_filter == OWN_PUBLIC_EVENTS_FILTER else source.subscription_wakeups
+    return source.own_event_wakeups if event_filter == OWN_INTEGRATION_EVENTS_FILTER else source.subscription_wakeups
 
 
 def _advance_checkpoints(
@@ -275,7 +277,7 @@ def _advance_checkpoints(
     return others | dict.fromkeys(batch.names, batch.last)
 
 
-def _build_batch(
+def _build_subscription_batch(
     checkpoints: Mapping[str, GlobalPosition], after: GlobalPosition, rows: list[EventRow], has_held_events: bool
 ) -> SubscriptionBatch:
     """Build a batch that stops at the next subscription's checkpoint, so that both subscriptions continue together."""
@@ -290,7 +292,7 @@ def _build_batch(
 
 
 @contextmanager
-def _register_wakeup(wakeups: set[asyncio.Event], wakeup: asyncio.Event) -> Iterator[None]:
+def _register_wakeup_signal(wakeups: set[asyncio.Event], wakeup: asyncio.Event) -> Iterator[None]:
     wakeups.add(wakeup)
     try:
         yield
@@ -298,31 +300,33 @@ def _register_wakeup(wakeups: set[asyncio.Event], wakeup: asyncio.Event) -> Iter
         wakeups.discard(wakeup)
 
 
-async def _poll(
+async def _poll_events(
     source: EventStore, after: GlobalPosition, event_filter: str, limit: int
 ) -> tuple[list[EventRow], bool, bool]:
     """Return the next events, whether an open transaction hides more, and whether any events are held back."""
-    result_rows = await source.pool.fetch(POLL_SQL % event_filter, *after, limit)
+    result_rows = await source.pool.fetch(POLL_EVENTS_SQL % event_filter, *after, limit)
     return [row for row in result_rows if row["id"]], result_rows[0]["hidden"], result_rows[0]["holding"]
 
 
 async def commit_batch(
-    target: EventStore, batch: SubscriptionBatch, effect: Effect | None, writes_events: bool = True
+    target: EventStore, batch: SubscriptionBatch, effect: HandlerResultWriter | None, writes_events: bool = True
 ) -> None:
     """Commit one subscription's effect together with its checkpoint. Raises CheckpointMoved."""
-    failpoints.reached("follower: before effect")
+    failpoints.hit_failpoint("follower: before effect")
     async with target.pool.acquire() as connection, _transaction_if_needed(connection, effect):
         if effect:
             await effect(connection)
-        failpoints.reached("follower: before cursor")
+        failpoints.hit_failpoint("follower: before cursor")
         if await connection.execute(MOVE_CHECKPOINT_SQL, *batch.names, *batch.after, *batch.last) != "UPDATE 1":
             raise CheckpointMoved
-        failpoints.reached("follower: before commit")
-    failpoints.reached("follower: committed")
+        failpoints.hit_failpoint("follower: before commit")
+    failpoints.hit_failpoint("follower: committed")
     if effect:
         target.notify_commit(writes_events)
 
 
-def _transaction_if_needed(connection: DbConnection, effect: Effect | None) -> AbstractAsyncContextManager[Any]:
+def _transaction_if_needed(
+    connection: DbConnection, effect: HandlerResultWriter | None
+) -> AbstractAsyncContextManager[Any]:
     """Open a transaction only if there is an effect. Moving a checkpoint alone is a single statement."""
     return connection.transaction() if effect else nullcontext()

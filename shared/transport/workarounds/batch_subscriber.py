@@ -6,7 +6,7 @@ from dataclasses import replace
 from aiokafka import ConsumerRecord
 from faststream.message import StreamMessage
 
-Records = tuple[ConsumerRecord, ...]
+ConsumerRecordBatch = tuple[ConsumerRecord, ...]
 
 ENDLESS_BATCH_TIMEOUT_MS = 10 * 365 * 24 * 60 * 60 * 1000
 """A `batch_timeout_ms` that never expires. A poll still returns as soon as one record arrives.
@@ -17,8 +17,9 @@ record that arrives during the sleep has to wait. A short timeout avoids the del
 
 
 async def parse_without_headers(
-    records: Records, default_parser: Callable[[Records], Awaitable[StreamMessage[Records]]]
-) -> StreamMessage[Records]:
+    records: ConsumerRecordBatch,
+    default_parser: Callable[[ConsumerRecordBatch], Awaitable[StreamMessage[ConsumerRecordBatch]]],
+) -> StreamMessage[ConsumerRecordBatch]:
     """Parse a batch without decoding its headers. The unchanged records are in the message's `raw_message`.
 
     Defect (FastStream 0.7.8): the default parser raises if one header value is null or not UTF-8. The handler then sees no

@@ -15,7 +15,7 @@ async def fetch_cluster_id(admin: AIOKafkaAdminClient) -> str:
     return str((await admin._get_cluster_metadata(topics=[])).cluster_id)
 
 
-def open_connections(admin: AIOKafkaAdminClient) -> dict[object, AIOKafkaConnection]:
+def get_open_kafka_connections(admin: AIOKafkaAdminClient) -> dict[object, AIOKafkaConnection]:
     """Return the client's live table of connections. The table changes when a connection opens or breaks."""
     connections: dict[object, AIOKafkaConnection] = admin._client._conns
     return connections

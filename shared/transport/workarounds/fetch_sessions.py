@@ -13,7 +13,7 @@ from typing import Any
 from aiokafka import AIOKafkaConsumer
 from aiokafka.protocol.fetch import FetchRequest
 
-FIRST_VERSION_WITH_SESSIONS = 7
+MIN_FETCH_API_VERSION_FOR_SESSIONS = 7
 """The first version of the fetch request that supports sessions. An older broker always gets the full request."""
 FETCH_CONNECTION_GROUP = "fetches"
 """Fetches get their own connection. On a shared one, every other request would wait behind the long poll."""
@@ -40,7 +40,7 @@ class _IncrementalFetchRequest(FetchRequest):  # type: ignore[misc]
         self.positions = {(topic, p[0]): p for topic, positions in full_request.topics for p in positions}
 
     def build(self, version: Any) -> Any:
-        if version.API_VERSION < FIRST_VERSION_WITH_SESSIONS:
+        if version.API_VERSION < MIN_FETCH_API_VERSION_FOR_SESSIONS:
             return super().build(version)
         previous = self.session.positions
         self._topics = [(key[0], [p]) for key, p in self.positions.items() if previous.get(key) != p]
@@ -55,7 +55,7 @@ def enable_fetch_sessions(consumer: AIOKafkaConsumer) -> None:
     original_send = consumer._client.send
     sessions: dict[int, _FetchSession] = {}
 
-    async def send(node_id: int, request: Any, **options: Any) -> Any:
+    async def send_with_fetch_session(node_id: int, request: Any, **options: Any) -> Any:
         if not isinstance(request, FetchRequest):
             return await original_send(node_id, request, **options)
         incremental = _IncrementalFetchRequest(request, sessions.pop(node_id, _FetchSession()))
@@ -64,4 +64,4 @@ def enable_fetch_sessions(consumer: AIOKafkaConsumer) -> None:
             sessions[node_id] = _FetchSession(session_id, incremental.session.epoch + 1, incremental.positions)
         return response
 
-    consumer._client.send = send
+    consumer._client.send = send_with_fetch_session

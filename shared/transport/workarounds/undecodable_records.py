@@ -20,10 +20,10 @@ class UndecodableRecord(ConsumerRecord):  # type: ignore[misc]
 
 def replace_undecodable_records() -> None:
     """Make every aiokafka consumer in this process return an UndecodableRecord instead of raising."""
-    PartitionRecords.__next__ = _next_or_placeholder
+    PartitionRecords.__next__ = _next_record_or_placeholder
 
 
-def _next_or_placeholder(records: PartitionRecords) -> ConsumerRecord:
+def _next_record_or_placeholder(records: PartitionRecords) -> ConsumerRecord:
     try:
         return original_next(records)
     except (StopIteration, KafkaError):  # a bad checksum or a missing codec may be temporary, so it is not skipped

@@ -17,13 +17,13 @@ from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.refusal import Refused
 from shared.texts.languages import choose_locale
 from shared.web.available_commands.dry_run import dry_run_command
-from shared.web.available_commands.form import apply_signature_policy, build_form
+from shared.web.available_commands.form import apply_signature_policy, build_command_form
 from shared.web.available_commands.offer import Offer
 from shared.web.available_commands.schemas import CommandShown, build_command_response
 
-HIDDEN_STATUSES = frozenset({401, 403, 404})
+HTTP_STATUSES_THAT_HIDE_COMMAND = frozenset({401, 403, 404})
 """A dry run with one of these statuses hides the command: this caller may never run it."""
-INVALID_EXAMPLE_STATUS = 422
+INVALID_EXAMPLE_HTTP_STATUS = 422
 """A dry run with this status rejected only the example values, so the command itself is available."""
 
 
@@ -39,16 +39,16 @@ async def filter_available_commands(
     routes = {r.endpoint: r for r in iter_route_contexts(request.app.routes) if r.endpoint}
     commands = []
     for offer in offers:
-        route, form = routes[offer.endpoint], build_form(offer, language)
+        route, form = routes[offer.endpoint], build_command_form(offer, language)
         result = await dry_run_command(request, offer, route, form)
         is_shown_as_blocked = (
             isinstance(result, Refused)
             and (result.is_temporary or offer.explain_any_refusal)
-            and result.status not in HIDDEN_STATUSES
+            and result.status not in HTTP_STATUSES_THAT_HIDE_COMMAND
         )
         blocker = result if isinstance(result, Refused) and is_shown_as_blocked else None
         if blocker or (
-            result.would_write if isinstance(result, DryRunSucceeded) else result.status == INVALID_EXAMPLE_STATUS
+            result.would_write if isinstance(result, DryRunSucceeded) else result.status == INVALID_EXAMPLE_HTTP_STATUS
         ):
             form = apply_signature_policy(form, request.app.state.notary.trust.signatures)
             commands.append(build_command_response(offer, route, form, blocker, language, zone, cases))

@@ -8,13 +8,13 @@ from fastapi.exceptions import RequestValidationError
 
 from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.refusal import Refused
-from shared.web.available_commands.example import build_example, encode_body
-from shared.web.available_commands.form import get_body_media_type
+from shared.web.available_commands.example import build_example_from_schema, encode_request_body
+from shared.web.available_commands.form import get_request_body_media_type
 from shared.web.available_commands.offer import Offer
 from shared.web.idempotency import DRY_RUN_HEADER
 
 FORWARDED_HEADERS = (b"authorization", b"accept-language")
-DROPPED_SCOPE_KEYS = ("starlette.exception_handlers", "route", "endpoint")
+ASGI_SCOPE_KEYS_TO_DROP = ("starlette.exception_handlers", "route", "endpoint")
 """ASGI scope entries that the inner request does not inherit.
 
 Without exception handlers, a refusal propagates as raised.
@@ -24,11 +24,13 @@ Without exception handlers, a refusal propagates as raised.
 async def dry_run_command(
     request: Request, offer: Offer, route: Any, form: Mapping[str, Any]
 ) -> DryRunSucceeded | Refused:
-    content, media_type = encode_body({**build_example(form), **offer.example}, form, get_body_media_type(offer))
+    content, media_type = encode_request_body(
+        {**build_example_from_schema(form), **offer.example}, form, get_request_body_media_type(offer)
+    )
     path = route.path_format.format(**offer.path_params)
     headers = [(name, value) for name, value in request.scope["headers"] if name in FORWARDED_HEADERS]
     scope = {
-        **{key: value for key, value in request.scope.items() if key not in DROPPED_SCOPE_KEYS},
+        **{key: value for key, value in request.scope.items() if key not in ASGI_SCOPE_KEYS_TO_DROP},
         "method": next(iter(route.methods)),
         "path": path,
         "raw_path": path.encode(),

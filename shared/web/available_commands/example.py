@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping
 from typing import Any
 
-EXAMPLE_BY_FORMAT = {
+EXAMPLE_VALUE_BY_SCHEMA_FORMAT = {
     "uuid": "00000000-0000-4000-8000-000000000000",
     "date-time": "2019-12-01T10:00:00+05:00",
     "date": "2019-12-01",
@@ -13,32 +13,36 @@ EXAMPLE_BY_FORMAT = {
 MULTIPART_BOUNDARY = "trial"
 
 
-def build_example(schema: Mapping[str, Any]) -> Any:
+def build_example_from_schema(schema: Mapping[str, Any]) -> Any:
     if "const" in schema:
         return schema["const"]
     if "oneOf" in schema:
-        return build_example(schema["oneOf"][0]) if schema["oneOf"] else ""
+        return build_example_from_schema(schema["oneOf"][0]) if schema["oneOf"] else ""
     match schema.get("type"):
         case "object":
             properties = schema.get("properties", {})
-            return {name: build_example(properties[name]) for name in schema.get("required", ()) if name in properties}
+            return {
+                name: build_example_from_schema(properties[name])
+                for name in schema.get("required", ())
+                if name in properties
+            }
         case "array":
-            return [build_example(schema["items"])] * schema.get("minItems", 0)
+            return [build_example_from_schema(schema["items"])] * schema.get("minItems", 0)
         case "boolean":
             return True
         case "integer":
             return schema.get("minimum", 0)
-    return EXAMPLE_BY_FORMAT.get(schema.get("format", ""), (schema.get("examples") or ["–"])[0])
+    return EXAMPLE_VALUE_BY_SCHEMA_FORMAT.get(schema.get("format", ""), (schema.get("examples") or ["–"])[0])
 
 
-def encode_body(values: Mapping[str, Any], form: Mapping[str, Any], media_type: str) -> tuple[bytes, str]:
+def encode_request_body(values: Mapping[str, Any], form: Mapping[str, Any], media_type: str) -> tuple[bytes, str]:
     """Encode the values as JSON or as a multipart form. Return the body and its Content-Type."""
     if media_type == "application/json":
         return json.dumps(values).encode(), media_type
-    parts = [_encode_form_part(name, value, form["properties"][name]) for name, value in values.items()]
+    parts = [_encode_multipart_field(name, value, form["properties"][name]) for name, value in values.items()]
     return b"".join(parts) + f"--{MULTIPART_BOUNDARY}--\r\n".encode(), f"{media_type}; boundary={MULTIPART_BOUNDARY}"
 
 
-def _encode_form_part(name: str, value: Any, schema: Mapping[str, Any]) -> bytes:
+def _encode_multipart_field(name: str, value: Any, schema: Mapping[str, Any]) -> bytes:
     file = '; filename="a.pdf"' if schema.get("format") == "file" else ""
     return f'--{MULTIPART_BOUNDARY}\r\nContent-Disposition: form-data; name="{name}"{file}\r\n\r\n{value}\r\n'.encode()

@@ -11,19 +11,19 @@ from fastapi.params import File, Form
 from pydantic import BaseModel, TypeAdapter
 
 from shared.eds.trust import SignaturePolicy
-from shared.texts.commands import choice_titles, field_texts
+from shared.texts.commands import get_choice_titles, get_command_field_texts
 from shared.texts.languages import Language
 from shared.web.available_commands.offer import Offer
 
-Schema = dict[str, Any]
+JsonSchemaDict = dict[str, Any]
 
 
-def build_form(offer: Offer, language: Language) -> Schema:
+def build_command_form(offer: Offer, language: Language) -> JsonSchemaDict:
     """Build the form of an available command.
 
     Preset fields become a `const`. `required` also gives the order of the fields.
     """
-    schema = get_body_schema(offer.endpoint)
+    schema = get_request_body_schema(offer.endpoint)
     all_properties = {**schema["properties"], **offer.schema}
     described = [name for name, field_schema in offer.schema.items() if field_schema.get("required") != []]
     return {
@@ -35,7 +35,7 @@ def build_form(offer: Offer, language: Language) -> Schema:
     }
 
 
-def apply_signature_policy(form: Schema, signatures: SignaturePolicy) -> Schema:
+def apply_signature_policy(form: JsonSchemaDict, signatures: SignaturePolicy) -> JsonSchemaDict:
     """Make the `signature` field optional, required or absent, according to the kinds of signature that the operator
     accepts.
     """
@@ -49,7 +49,7 @@ def apply_signature_policy(form: Schema, signatures: SignaturePolicy) -> Schema:
     }
 
 
-def get_body_media_type(offer: Offer) -> str:
+def get_request_body_media_type(offer: Offer) -> str:
     return "multipart/form-data" if _get_multipart_fields(offer.endpoint) else "application/json"
 
 
@@ -57,7 +57,7 @@ def get_body_media_type(offer: Offer) -> str:
 
 
 @cache
-def get_body_schema(endpoint: Callable[..., Any]) -> Schema:
+def get_request_body_schema(endpoint: Callable[..., Any]) -> JsonSchemaDict:
     for name, hint in get_type_hints(endpoint).items():
         if name != "return" and isinstance(hint, type) and issubclass(hint, BaseModel):
             schema = hint.model_json_schema()
@@ -74,7 +74,7 @@ def get_body_schema(endpoint: Callable[..., Any]) -> Schema:
 
 
 @cache
-def _get_multipart_fields(endpoint: Callable[..., Any]) -> dict[str, Schema]:
+def _get_multipart_fields(endpoint: Callable[..., Any]) -> dict[str, JsonSchemaDict]:
     """Return the schemas of a route's multipart form fields, by name."""
     hints = get_type_hints(endpoint, include_extras=True)
     markers = {name: marker for name, hint in hints.items() for marker in getattr(hint, "__metadata__", ())}
@@ -85,7 +85,7 @@ def _get_multipart_fields(endpoint: Callable[..., Any]) -> dict[str, Schema]:
     }
 
 
-def _simplify_schema(schema: Schema, root: Schema) -> Schema:
+def _simplify_schema(schema: JsonSchemaDict, root: JsonSchemaDict) -> JsonSchemaDict:
     """Inline references, drop developer documentation, and replace each nullable type with its non-null alternative."""
     if "$ref" in schema:
         schema = {**root["$defs"][schema["$ref"].rsplit("/", 1)[-1]], **schema}
@@ -110,7 +110,7 @@ def _simplify_schema(schema: Schema, root: Schema) -> Schema:
 # -- texts for users
 
 
-def _localize_field(name: str, schema: Mapping[str, Any], offer: Offer, language: Language) -> Schema:
+def _localize_field(name: str, schema: Mapping[str, Any], offer: Offer, language: Language) -> JsonSchemaDict:
     if name in offer.preset_fields:
         return {"const": offer.preset_fields[name]}
     localized = {**_get_field_texts(name, schema, offer, language), **schema}
@@ -120,26 +120,26 @@ def _localize_field(name: str, schema: Mapping[str, Any], offer: Offer, language
         }
     choices = offer.choices.get(name)
     if choices is None and "enum" in localized:
-        choices = choice_titles(localized.pop("enum"), language)
+        choices = get_choice_titles(localized.pop("enum"), language)
     if choices is None:
         return localized
-    choice_schema = {"options": choices} if isinstance(choices, str) else {"oneOf": _build_options(choices)}
+    choice_schema = {"options": choices} if isinstance(choices, str) else {"oneOf": _build_field_options(choices)}
     return {**localized, "items": choice_schema} if localized.get("type") == "array" else {**localized, **choice_schema}
 
 
-def _get_field_texts(name: str, schema: Mapping[str, Any], offer: Offer, language: Language) -> Schema:
+def _get_field_texts(name: str, schema: Mapping[str, Any], offer: Offer, language: Language) -> JsonSchemaDict:
     """Return a field's translated title and hint.
 
     Only a field that the procedure defines, such as an expert's criterion, may have no translation and bring its own
     title.
     """
     try:
-        return field_texts(offer.name, name, language)
+        return get_command_field_texts(offer.name, name, language)
     except KeyError:
         if "title" not in schema:
             raise
         return {}
 
 
-def _build_options(choices: Mapping[str, str]) -> list[Schema]:
+def _build_field_options(choices: Mapping[str, str]) -> list[JsonSchemaDict]:
     return [{"const": value, "title": title} for value, title in choices.items()]

@@ -10,22 +10,22 @@ from pydantic.config import JsonDict
 from shared.case.case import Case
 from shared.identity.roles import Role
 from shared.refusal import Refused
-from shared.texts.commands import command_text, field_texts
+from shared.texts.commands import get_command_field_texts, get_command_text
 from shared.texts.languages import Language
-from shared.texts.texts import format_value as as_read
-from shared.texts.texts import problem_text
-from shared.web.available_commands.form import get_body_media_type
+from shared.texts.texts import format_value_in_language as as_read
+from shared.texts.texts import render_problem_text
+from shared.web.available_commands.form import get_request_body_media_type
 from shared.web.available_commands.offer import Offer
 from shared.web.available_commands.step import StepShown, describe_open_step
 from shared.web.documents import PaperListed, build_document_link
 
-_EXAMPLE_ITEM_ID = "0f8fad5b-d9cb-469f-a165-70867728950e"
-_EXAMPLE: JsonDict = {
+_EXAMPLE_AGENDA_ITEM_ID = "0f8fad5b-d9cb-469f-a165-70867728950e"
+_EXAMPLE_COMMAND_RESPONSE: JsonDict = {
     "name": "close-vote",
     "title": "Close the vote",
     "effect": "The decision is made. The applicant reads the reasons that you write.",
     "method": "POST",
-    "href": f"/api/commission/v1/sittings/7c9e6679-7425-40de-944b-e07fc1f90ae7/items/{_EXAMPLE_ITEM_ID}/decision",
+    "href": f"/api/commission/v1/sittings/7c9e6679-7425-40de-944b-e07fc1f90ae7/items/{_EXAMPLE_AGENDA_ITEM_ID}/decision",
     "media_type": "application/json",
     "form": {
         "type": "object",
@@ -33,7 +33,7 @@ _EXAMPLE: JsonDict = {
         "properties": {"reasons": {"title": "Reasons", "type": "string", "maxLength": 10000}},
     },
     "zone": "Asia/Almaty",
-    "item": _EXAMPLE_ITEM_ID,
+    "item": _EXAMPLE_AGENDA_ITEM_ID,
     "step": {
         "title": "Sitting of the commission",
         "paragraph": "§5.4",
@@ -66,7 +66,7 @@ class Said(BaseModel):
 class CommandShown(BaseModel):
     """A command that is available to the caller, with texts in the language of Accept-Language."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [_EXAMPLE]})
+    model_config = ConfigDict(json_schema_extra={"examples": [_EXAMPLE_COMMAND_RESPONSE]})
 
     name: str = Field(description="A stable identifier for programs")
     title: str = Field(description="The label for the command's button")
@@ -99,31 +99,31 @@ def build_command_response(
     zone: ZoneInfo | None,
     cases: Sequence[Case],
 ) -> CommandShown:
-    texts = command_text(offer.name, language)
+    texts = get_command_text(offer.name, language)
     return CommandShown(
         name=offer.name,
         title=texts.title,
         effect=texts.effect,
         method=next(iter(route.methods)),
         href=route.path_format.format(**offer.path_params),
-        media_type=get_body_media_type(offer),
+        media_type=get_request_body_media_type(offer),
         form=form,
         zone=str(zone) if zone else None,
         item=offer.item,
         step=offer.step or describe_open_step(offer.step_kind, offer.item, cases, language),
-        blocked=Blocked(**problem_text(blocker.code(), language, blocker.params)._asdict()) if blocker else None,
-        says=format_statements(offer.name, offer.summary_values, language),
+        blocked=Blocked(**render_problem_text(blocker.code(), language, blocker.params)._asdict()) if blocker else None,
+        says=format_confirmation_values(offer.name, offer.summary_values, language),
         papers=[build_document_link(kind, href, language) for kind, href in offer.documents_to_sign],
     )
 
 
-def format_statements(command: str, statements: Mapping[str, object], language: Language) -> list[Said]:
+def format_confirmation_values(command: str, statements: Mapping[str, object], language: Language) -> list[Said]:
     """Format the values that a user agrees to with a command, in the user's language."""
-    return [_format_statement(command, name, value, language) for name, value in statements.items()]
+    return [_format_confirmation_value(command, name, value, language) for name, value in statements.items()]
 
 
-def _format_statement(command: str, name: str, value: object, language: Language) -> Said:
-    texts, values = field_texts(command, name, language), value if isinstance(value, tuple) else (value,)
+def _format_confirmation_value(command: str, name: str, value: object, language: Language) -> Said:
+    texts, values = get_command_field_texts(command, name, language), value if isinstance(value, tuple) else (value,)
     return Said(
         title=texts["title"],
         value=", ".join(as_read(v, language, "roles" if isinstance(v, Role) else "") for v in values),

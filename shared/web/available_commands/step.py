@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from shared.calendar.short_explanation import shorten_explanation
+from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.case import Case
 from shared.case.outcome_deadlines import ByOutcome, build_outcome_deadlines
 from shared.contracts.schema_names import published_as
@@ -34,7 +34,7 @@ def describe_open_step(
     if case is None or open_step is None:
         return None
     deadline = case.calculate_deadline(open_step)
-    reasons = shorten_explanation(deadline.because, open_step.action.paragraph) if deadline else []
+    reasons = shorten_deadline_explanation(deadline.because, open_step.action.paragraph) if deadline else []
     return StepShown(
         title=getattr(open_step.action.title, language),
         paragraph=open_step.action.paragraph,

@@ -7,12 +7,12 @@ from pydantic import BaseModel
 
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.web.access import allow
+from shared.web.access import allow_roles
 from shared.web.idempotency import require_idempotency_key
 
-Operator = Annotated[Caller, Depends(allow(Role.OPERATOR))]
-OperatorOrAuditor = Annotated[Caller, Depends(allow(Role.OPERATOR, Role.AUDITOR))]
-Auditor = Annotated[Caller, Depends(allow(Role.AUDITOR))]
+OperatorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR))]
+OperatorOrAuditorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR, Role.AUDITOR))]
+AuditorCaller = Annotated[Caller, Depends(allow_roles(Role.AUDITOR))]
 REQUIRE_IDEMPOTENCY_KEY = [Depends(require_idempotency_key)]
 """Requires an Idempotency-Key but stores no record, because these operations are safe to repeat."""
 

@@ -11,11 +11,11 @@ from shared.kernel.store import access_log
 from shared.pagination import Cursor, Page, PageSize
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
-from shared.web.command_execution import get_node
+from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
-from shared.web.operations.access import Auditor
+from shared.web.operations.access import AuditorCaller
 
-MAX_FILTER_SUBJECTS = 100
+MAX_IDS_IN_ACCESS_LOG_FILTER = 100
 
 
 class OpeningShown(access_log.Opening):
@@ -26,21 +26,21 @@ class OpeningShown(access_log.Opening):
 
 
 def add_access_log_routes(router: APIRouter) -> None:
-    router.get("/openings", name="_openings", summary="List who read whose personal data")(_list_accesses)
+    router.get("/openings", name="_openings", summary="List who read whose personal data")(_list_access_log_entries)
 
 
-async def _list_accesses(
+async def _list_access_log_entries(
     request: Request,
-    _: Auditor,
+    _: AuditorCaller,
     language: RequestLanguage,
     subject: Annotated[
-        list[UUID] | None, Query(max_length=MAX_FILTER_SUBJECTS, description="Only these subjects")
+        list[UUID] | None, Query(max_length=MAX_IDS_IN_ACCESS_LOG_FILTER, description="Only these subjects")
     ] = None,
     cursor: Cursor = None,
     limit: PageSize = 50,
 ) -> Page[OpeningShown]:
-    work = await get_node(request).begin_work()
-    page = await access_log.list_accesses(work.store.pool, subject, cursor, limit)
+    work = await get_service_node(request).begin_unit_of_work()
+    page = await access_log.list_access_log_entries(work.store.pool, subject, cursor, limit)
     officials = await load_officials(work, {opening.account for opening in page.items})
     items = [
         OpeningShown(**dict(o), name=officials[o.account].name, what=describe_route(o.route, language))

@@ -13,18 +13,20 @@ from shared.contracts.schema_names import published_as
 from shared.kernel.checks.delays import Late, Transaction, find_delays, find_oldest_transaction
 from shared.kernel.checks.event_copies import Fact, StreamVersion, read_event_range
 from shared.kernel.checks.finding import Wrong
-from shared.kernel.checks.reaction_effects import find_duplicate_effects, find_missing_effects
+from shared.kernel.checks.reaction_effects import find_duplicate_reaction_effects, find_missing_reaction_effects
 from shared.kernel.checks.read_models import check_read_model
 from shared.kernel.checks.signed_documents import find_missing_documents
-from shared.kernel.checks.stream_integrity import ChainLink, check_streams
+from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
 from shared.pagination import Cursor, decode_cursor, encode_cursor
-from shared.web.command_execution import get_node
-from shared.web.operations.access import OperatorOrAuditor
+from shared.web.command_execution import get_service_node
+from shared.web.operations.access import OperatorOrAuditorCaller
 
 EVENTS_PER_PAGE = 5000
 SUBJECTS_PER_PAGE = 100
-Source = Annotated[str, Query(pattern="^[a-z]{1,40}$", description="The service that published the events")]
-Limit = Annotated[int, Query(ge=1, le=EVENTS_PER_PAGE)]
+SourceServiceQueryParam = Annotated[
+    str, Query(pattern="^[a-z]{1,40}$", description="The service that published the events")
+]
+PageLimitQueryParam = Annotated[int, Query(ge=1, le=EVENTS_PER_PAGE)]
 
 
 class Checked(BaseModel):
@@ -51,15 +53,15 @@ class Lateness(BaseModel):
     oldest_transaction: Transaction | None
 
 
-def add_check_routes(router: APIRouter) -> None:
+def add_consistency_check_routes(router: APIRouter) -> None:
     router.get("/checks/streams", name="_streams", summary="Check streams for gaps and broken hash chains")(
-        _check_streams
+        _check_stream_integrity
     )
     router.get("/checks/effects", name="_effects", summary="Find events that were reacted to twice")(
-        _check_duplicate_effects
+        _check_duplicate_reaction_effects
     )
     router.get("/checks/reactions", name="_reactions", summary="Find reactions whose effect is missing")(
-        _check_missing_effects
+        _check_missing_reaction_effects
     )
     router.get("/checks/views", name="_views", summary="Compare the read models with their events")(_check_read_models)
     router.get("/checks/papers", name="_papers", summary="Find signed documents whose file is missing")(
@@ -73,48 +75,50 @@ def add_check_routes(router: APIRouter) -> None:
     )
 
 
-async def _check_streams(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
-    after = ChainLink(*decode_cursor(cursor, tuple[str, int, str, int, int])) if cursor else ChainLink()
-    problems, last = await check_streams(get_node(request).store, after, EVENTS_PER_PAGE)
-    return _build_check_page(problems, encode_cursor(*last) if last else None)
+async def _check_stream_integrity(request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None) -> Checked:
+    after = HashChainLink(*decode_cursor(cursor, tuple[str, int, str, int, int])) if cursor else HashChainLink()
+    problems, last = await check_stream_integrity(get_service_node(request).store, after, EVENTS_PER_PAGE)
+    return _build_check_results_page(problems, encode_cursor(*last) if last else None)
 
 
-async def _check_duplicate_effects(request: Request, _: OperatorOrAuditor) -> Checked:
-    return _build_check_page(await find_duplicate_effects(get_node(request).store), None)
+async def _check_duplicate_reaction_effects(request: Request, _: OperatorOrAuditorCaller) -> Checked:
+    return _build_check_results_page(await find_duplicate_reaction_effects(get_service_node(request).store), None)
 
 
-async def _check_missing_effects(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
+async def _check_missing_reaction_effects(
+    request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None
+) -> Checked:
     """Run every reaction again without writing, and report those that still have something to write."""
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
-    problems, last = await find_missing_effects(get_node(request), after, SUBJECTS_PER_PAGE)
-    return _build_check_page(problems, encode_cursor(last) if last else None)
+    problems, last = await find_missing_reaction_effects(get_service_node(request), after, SUBJECTS_PER_PAGE)
+    return _build_check_results_page(problems, encode_cursor(last) if last else None)
 
 
-async def _check_read_models(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
+async def _check_read_models(request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None) -> Checked:
     """Compare the read models with a fresh fold of their events, one read model after another."""
-    projectors = get_node(request).projectors
+    projectors = get_service_node(request).projectors
     projector_index, after = decode_cursor(cursor, tuple[int, str]) if cursor else (0, "")
     if not 0 <= projector_index < len(projectors):
         return Checked(differences=[])
     problems, last = await check_read_model(projectors[projector_index], after, SUBJECTS_PER_PAGE)
     has_more = last is not None or projector_index + 1 < len(projectors)
     next_cursor = (projector_index, last) if last is not None else (projector_index + 1, "")
-    return _build_check_page(problems, encode_cursor(*next_cursor) if has_more else None)
+    return _build_check_results_page(problems, encode_cursor(*next_cursor) if has_more else None)
 
 
-async def _check_signed_documents(request: Request, _: OperatorOrAuditor, cursor: Cursor = None) -> Checked:
-    node, after = get_node(request), decode_cursor(cursor, tuple[str])[0] if cursor else ""
+async def _check_signed_documents(request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None) -> Checked:
+    node, after = get_service_node(request), decode_cursor(cursor, tuple[str])[0] if cursor else ""
     problems, last = await find_missing_documents(node.store, node.vault, after, EVENTS_PER_PAGE)
-    return _build_check_page(problems, encode_cursor(last) if last else None)
+    return _build_check_results_page(problems, encode_cursor(last) if last else None)
 
 
 async def _get_event_digest(
     request: Request,
-    _: OperatorOrAuditor,
-    of: Source,
+    _: OperatorOrAuditorCaller,
+    of: SourceServiceQueryParam,
     after: Cursor = None,
     until: Cursor = None,
-    limit: Limit = EVENTS_PER_PAGE,
+    limit: PageLimitQueryParam = EVENTS_PER_PAGE,
     listed: bool = False,
 ) -> Section:
     """Return a digest of the events after `after`, up to `until` or else up to `limit` events.
@@ -122,7 +126,7 @@ async def _get_event_digest(
     `of` is this service or a source that it reads. With `listed`, the events are listed too.
     """
     event_range = await read_event_range(
-        get_node(request).store,
+        get_service_node(request).store,
         of,
         _decode_stream_version(after) or StreamVersion(),
         _decode_stream_version(until),
@@ -133,15 +137,15 @@ async def _get_event_digest(
     return Section(count=len(event_range.events), digest=event_range.digest, until=end, facts=events)
 
 
-async def _list_delays(request: Request, _: OperatorOrAuditor) -> Lateness:
-    node = get_node(request)
+async def _list_delays(request: Request, _: OperatorOrAuditorCaller) -> Lateness:
+    node = get_service_node(request)
     subscriptions = [*(view.name for view in node.projections), *([node.reactor.name] if node.reactions else [])]
     return Lateness(
         late=await find_delays(node.store, subscriptions), oldest_transaction=await find_oldest_transaction(node.store)
     )
 
 
-def _build_check_page(problems: Iterable[Wrong], next_cursor: str | None) -> Checked:
+def _build_check_results_page(problems: Iterable[Wrong], next_cursor: str | None) -> Checked:
     return Checked(differences=list(problems), next=next_cursor)
 
 

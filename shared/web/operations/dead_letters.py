@@ -12,16 +12,16 @@ from shared.kernel.store.lookups import find_application_numbers, find_event_typ
 from shared.kernel.subscriptions import held_events
 from shared.pagination import decode_cursor, encode_cursor
 from shared.refusal import NotFound, Refused
-from shared.texts.texts import display_name, load_display_names
+from shared.texts.texts import get_display_name_for_code, load_display_names
 from shared.transport import dead_letters
 from shared.transport.dead_letters import DeadLetterCipher, RecordLocation
 from shared.transport.wire import InvalidRecord
-from shared.web.command_execution import get_node
+from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
-from shared.web.operations.access import REQUIRE_IDEMPOTENCY_KEY, Done, Operator, OperatorOrAuditor
+from shared.web.operations.access import REQUIRE_IDEMPOTENCY_KEY, Done, OperatorCaller, OperatorOrAuditorCaller
 
-Partition = Annotated[int, Field(ge=0, lt=2**31)]
-Offset = Annotated[int, Field(ge=0, lt=2**63)]
+KafkaPartitionNumber = Annotated[int, Field(ge=0, lt=2**31)]
+KafkaOffset = Annotated[int, Field(ge=0, lt=2**63)]
 
 
 class StillUnfit(Refused):
@@ -81,9 +81,11 @@ def add_dead_letter_routes(router: APIRouter) -> None:
         summary="Skip a parked event",
         dependencies=REQUIRE_IDEMPOTENCY_KEY,
     )(_skip_held_event)
-    router.get("/records/parked", name="_records", summary="List dead-lettered Kafka records")(_list_records)
+    router.get("/records/parked", name="_records", summary="List dead-lettered Kafka records")(
+        _list_dead_letter_records
+    )
     router.get("/records/parked/{record}", name="_record", summary="Get a dead-lettered record's raw content")(
-        _get_record
+        _get_dead_letter_record
     )
     router.post(
         "/records/parked/{record}/retry", summary="Retry a parked record", dependencies=REQUIRE_IDEMPOTENCY_KEY
@@ -94,11 +96,11 @@ def add_dead_letter_routes(router: APIRouter) -> None:
 
 
 async def _list_held_events(
-    request: Request, _: OperatorOrAuditor, language: RequestLanguage, waiting: bool = False
+    request: Request, _: OperatorOrAuditorCaller, language: RequestLanguage, waiting: bool = False
 ) -> list[HeldFact]:
     """List the dead-lettered events. With `waiting`, also list the events that are only deferred."""
-    store = get_node(request).store
-    held_back = await held_events.list_held(store, waiting)
+    store = get_service_node(request).store
+    held_back = await held_events.list_held_back_events(store, waiting)
     application_numbers, event_types = (
         await find_application_numbers(store, [h.subject for h in held_back]),
         await find_event_types(store, [h.event_id for h in held_back]),
@@ -109,7 +111,7 @@ async def _list_held_events(
             subject=h.subject,
             number=application_numbers.get(h.subject),
             fact=h.event_id,
-            title=display_name("events", event_types[h.event_id], language)
+            title=get_display_name_for_code("events", event_types[h.event_id], language)
             if event_types.get(h.event_id) in load_display_names("events")
             else None,
             awaits=h.awaits,
@@ -120,56 +122,60 @@ async def _list_held_events(
     ]
 
 
-async def _retry_held_events(request: Request, reader: str, subject: str, _: Operator) -> Done:
+async def _retry_held_events(request: Request, reader: str, subject: str, _: OperatorCaller) -> Done:
     """Retry the events that a subscription holds back for a subject, in order."""
-    await get_node(request).retry_held_events(reader, subject)
+    await get_service_node(request).retry_held_events(reader, subject)
     return Done(id=subject)
 
 
-async def _skip_held_event(request: Request, reader: str, subject: str, fact: UUID, _: Operator) -> Done:
+async def _skip_held_event(request: Request, reader: str, subject: str, fact: UUID, _: OperatorCaller) -> Done:
     """Make a subscription skip an event and continue with those queued behind it.
 
     The event stays in the event store.
     """
-    await get_node(request).retry_held_events(reader, subject, discard_event_id=fact)
+    await get_service_node(request).retry_held_events(reader, subject, discard_event_id=fact)
     return Done(id=str(fact))
 
 
-async def _list_records(request: Request, _: OperatorOrAuditor) -> list[ParkedRecord]:
+async def _list_dead_letter_records(request: Request, _: OperatorOrAuditorCaller) -> list[ParkedRecord]:
     return [
         ParkedRecord(
             record=encode_cursor(*p.location), **p.location._asdict(), reason=p.reason, kept=p.has_content, at=p.at
         )
-        for p in await dead_letters.list_dead_letters(get_node(request).store)
+        for p in await dead_letters.list_dead_letters(get_service_node(request).store)
     ]
 
 
-async def _get_record(request: Request, record: str, _: Operator) -> RawRecord:
-    raw = await dead_letters.load_dead_letter(get_node(request).store, _decode_location(record), _build_cipher(request))
+async def _get_dead_letter_record(request: Request, record: str, _: OperatorCaller) -> RawRecord:
+    raw = await dead_letters.load_dead_letter(
+        get_service_node(request).store, _decode_record_location(record), _build_dead_letter_cipher(request)
+    )
     if raw is None:
         raise NotFound
     headers = [(name, _encode_base64(value) or "") for name, value in raw.headers]
     return RawRecord(topic=raw.topic, key=_encode_base64(raw.key), value=_encode_base64(raw.value), headers=headers)
 
 
-async def _retry_record(request: Request, record: str, _: Operator) -> Done:
+async def _retry_record(request: Request, record: str, _: OperatorCaller) -> Done:
     try:
-        await dead_letters.retry_dead_letter(get_node(request).store, _decode_location(record), _build_cipher(request))
+        await dead_letters.retry_dead_letter(
+            get_service_node(request).store, _decode_record_location(record), _build_dead_letter_cipher(request)
+        )
     except InvalidRecord as error:
         raise StillUnfit(reason=str(error)) from error
     return Done(id=record)
 
 
-async def _discard_record(request: Request, record: str, _: Operator) -> Done:
-    await dead_letters.discard_dead_letter(get_node(request).store, _decode_location(record))
+async def _discard_record(request: Request, record: str, _: OperatorCaller) -> Done:
+    await dead_letters.discard_dead_letter(get_service_node(request).store, _decode_record_location(record))
     return Done(id=record)
 
 
-def _decode_location(record: str) -> RecordLocation:
-    return RecordLocation(*decode_cursor(record, tuple[str, str, Partition, Offset]))
+def _decode_record_location(record: str) -> RecordLocation:
+    return RecordLocation(*decode_cursor(record, tuple[str, str, KafkaPartitionNumber, KafkaOffset]))
 
 
-def _build_cipher(request: Request) -> DeadLetterCipher:
+def _build_dead_letter_cipher(request: Request) -> DeadLetterCipher:
     return DeadLetterCipher(request.app.state.secret)
 
 

@@ -10,19 +10,19 @@ from fastapi import APIRouter, Query, Request
 from pydantic import BaseModel, Field, Json
 from pydantic_core import from_json
 
-from shared.case.officials import UNKNOWN_NAME, load_officials
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_officials
 from shared.contracts.schema_names import published_as
 from shared.contracts.topics import READERS
-from shared.kernel.node import Node
+from shared.kernel.node import ServiceNode
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.store.lookups import find_events_by_trace
 from shared.refusal import NotFound
 from shared.texts.languages import Language
-from shared.texts.texts import display_name
-from shared.web.command_execution import get_node
+from shared.texts.texts import get_display_name_for_code
+from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
-from shared.web.operations.access import REQUIRE_IDEMPOTENCY_KEY, Operator, OperatorOrAuditor
+from shared.web.operations.access import REQUIRE_IDEMPOTENCY_KEY, OperatorCaller, OperatorOrAuditorCaller
 
 TRACE_OR_CORRELATION_ID_PATTERN = (
     "^(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?$|^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
@@ -69,7 +69,7 @@ def _build_event_response(row: EventRow, names_by_account: Mapping[str, str], la
         version=row.version,
         subject=row.subject or "",
         type=row.type,
-        title=display_name("events", row.type, language),
+        title=get_display_name_for_code("events", row.type, language),
         readers=list(READERS[row.source]),
         recorded_at=row.at,
         by=names_by_account.get(_get_actor_account(row)),
@@ -79,17 +79,19 @@ def _build_event_response(row: EventRow, names_by_account: Mapping[str, str], la
     )
 
 
-async def list_subject_events(node: Node, subject: str, language: Language) -> list[FactShown]:
+async def list_subject_events(node: ServiceNode, subject: str, language: Language) -> list[FactShown]:
     """Return every integration event about a subject that this service has, oldest first."""
-    return await _build_event_responses(node, await node.store.read_subjects([subject]), language)
+    return await _build_event_responses(node, await node.store.read_integration_events_about([subject]), language)
 
 
-async def _build_event_responses(node: Node, rows: Iterable[EventRow], language: Language) -> list[FactShown]:
+async def _build_event_responses(node: ServiceNode, rows: Iterable[EventRow], language: Language) -> list[FactShown]:
     """Build the responses for these events, oldest first, with the names of the officials who acted."""
-    rows, work = sorted(rows, key=lambda r: (r.at, r.stream, r.version)), await node.begin_work()
+    rows, work = sorted(rows, key=lambda r: (r.at, r.stream, r.version)), await node.begin_unit_of_work()
     officials = await load_officials(work, {UUID(account) for row in rows if (account := _get_actor_account(row))})
     names_by_account = {
-        str(official.account): official.name for official in officials.values() if official.name != UNKNOWN_NAME
+        str(official.account): official.name
+        for official in officials.values()
+        if official.name != UNKNOWN_NAME_PLACEHOLDER
     }
     return [_build_event_response(row, names_by_account, language) for row in rows]
 
@@ -106,13 +108,13 @@ def add_event_routes(router: APIRouter) -> None:
     router.get("/facts/{subject}", name="_facts", summary="List the integration events about a subject")(_list_events)
 
 
-async def _rebuild(request: Request, view: str, _: Operator) -> Rebuilt:
-    return await _rebuild_by_name(get_node(request), view)
+async def _rebuild(request: Request, view: str, _: OperatorCaller) -> Rebuilt:
+    return await _rebuild_read_model_by_name(get_service_node(request), view)
 
 
 async def _list_correlated_events(
     request: Request,
-    _: OperatorOrAuditor,
+    _: OperatorOrAuditorCaller,
     language: RequestLanguage,
     of: Annotated[
         str, Query(pattern=TRACE_OR_CORRELATION_ID_PATTERN, description="A trace id, a correlation id or a traceparent")
@@ -120,17 +122,17 @@ async def _list_correlated_events(
 ) -> list[FactShown]:
     """Return the first 200 integration events that this service wrote under a trace id or correlation id."""
     id_match = re.fullmatch(TRACE_OR_CORRELATION_ID_PATTERN, of)
-    rows = await find_events_by_trace(get_node(request).store, (id_match and id_match[1]) or of)
-    return await _build_event_responses(get_node(request), rows, language)
+    rows = await find_events_by_trace(get_service_node(request).store, (id_match and id_match[1]) or of)
+    return await _build_event_responses(get_service_node(request), rows, language)
 
 
 async def _list_events(
-    request: Request, subject: str, _: OperatorOrAuditor, language: RequestLanguage
+    request: Request, subject: str, _: OperatorOrAuditorCaller, language: RequestLanguage
 ) -> list[FactShown]:
-    return await list_subject_events(get_node(request), subject, language)
+    return await list_subject_events(get_service_node(request), subject, language)
 
 
-async def _rebuild_by_name(node: Node, view: str) -> Rebuilt:
+async def _rebuild_read_model_by_name(node: ServiceNode, view: str) -> Rebuilt:
     """Rebuild the named read model. Raises UnknownView if the service has none of that name."""
     projectors_by_name = {projector.projection.name: projector for projector in node.projectors}
     if view not in projectors_by_name:

@@ -11,8 +11,8 @@ import asyncpg
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from services.scoring.sheet.compute import score_part
-from services.scoring.sheet.edition import ScaleEdition, find_edition_for_period
+from services.scoring.sheet.compute import score_sheet_part
+from services.scoring.sheet.edition import ScoringRulesEdition, find_edition_for_period
 from services.scoring.sheet.fact_validation import validate_facts
 from services.scoring.sheet.facts import Facts
 from services.scoring.sheet.result import Sheet, SheetRow
@@ -60,11 +60,11 @@ async def connection(postgres: EmbeddedPostgres) -> AsyncIterator[Any]:
     await connection.close()
 
 
-def score_with_rules(edition: ScaleEdition, batch: Batch) -> dict[BodyRowKey, RowResult]:
+def score_with_rules(edition: ScoringRulesEdition, batch: Batch) -> dict[BodyRowKey, RowResult]:
     return {
         (body, row.number): to_row_result(sheet, row)
         for body, part, text in batch
-        for sheet in [score_part(edition, part, parse_valid_facts(text))]
+        for sheet in [score_sheet_part(edition, part, parse_valid_facts(text))]
         for row in sheet.rows
     }
 

@@ -10,13 +10,13 @@ import pytest
 import pytest_asyncio
 
 from reglament.client.papers import SERVICES
-from reglament.demo.case_runner import build_case_report, compare_with_expected
-from reglament.demo.driver import CaseDriver
+from reglament.demo.case_runner import build_case_report, compare_case_with_expected_result
+from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
-from reglament.demo.people import OFFICIALS
-from reglament.demo.worked_case import WorkedCase, parse_local_time
-from reglament.demo.worked_cases import find_case_files, load_worked_case, read_worked_case
-from services.intake.lint.report import load_procedure_texts
+from reglament.demo.example_case import ExampleCase, parse_local_time
+from reglament.demo.example_case_loading import find_example_case_files, load_example_case, read_example_case
+from reglament.demo.people import DEMO_OFFICIALS
+from services.intake.lint.report import load_procedures_for_lint
 from shared.procedure.editions import PublishedEdition, load_all_editions, to_published_edition
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.archives import TOBYL_ACT_DIR, copy_act, zip_act
@@ -27,7 +27,9 @@ from tests.support.variations import variations
 
 pytestmark = pytest.mark.own_installation
 
-ALL_WORKED_CASES = [(code, name) for code in sorted(load_all_editions()) for name in sorted(find_case_files(code))]
+ALL_WORKED_CASES = [
+    (code, name) for code in sorted(load_all_editions()) for name in sorted(find_example_case_files(code))
+]
 PORTAL_CASES = [(code, name) for code, name in ALL_WORKED_CASES if name.startswith("portal-")]
 """The cases filed through the portal. In embedded mode, test_by_certificate.py plays them."""
 BASIC_CASES = [(code, name) for code, name in ALL_WORKED_CASES if name in ("granted", "refused")]
@@ -56,7 +58,7 @@ PAPERS_SAMPLE = [
 """Together these cases produce every kind of document."""
 
 
-ALL_HANDLES = ("applicant", *(person.handle for person in OFFICIALS))
+ALL_HANDLES = ("applicant", *(person.handle for person in DEMO_OFFICIALS))
 
 
 COMMAND_CHECKED_CASES = [
@@ -66,7 +68,7 @@ COMMAND_CHECKED_CASES = [
 
 def choose_driver(
     case: tuple[str, str], installation: Installation, problems: list[str], exhaustive: bool
-) -> Callable[..., CaseDriver]:
+) -> Callable[..., ExampleCaseDriver]:
     """Return the driver class for a case.
 
     In a few cases, one person after each act tries the available commands. In `make test-all`, everybody does so in
@@ -82,7 +84,7 @@ def choose_driver(
             problems=problems,
         )
         if case in COMMAND_CHECKED_CASES
-        else CaseDriver
+        else ExampleCaseDriver
     )
 
 
@@ -96,17 +98,17 @@ async def installation(
 
 
 async def check_worked_case(
-    installation: Installation, code: str, name: str, driver_class: Callable[..., CaseDriver] = CaseDriver
+    installation: Installation, code: str, name: str, driver_class: Callable[..., ExampleCaseDriver] = ExampleCaseDriver
 ) -> None:
-    published, worked = load_worked_case(code, name)
+    published, worked = load_example_case(code, name)
     first = worked.acts[0]
     stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
     await play_and_compare(published, worked, driver_class(stage, worked))
 
 
-async def play_and_compare(published: PublishedEdition, worked: WorkedCase, driver: CaseDriver) -> None:
-    result = build_case_report(await driver.play(), published, seconds=0)
-    assert compare_with_expected(result, published, worked) == []
+async def play_and_compare(published: PublishedEdition, worked: ExampleCase, driver: ExampleCaseDriver) -> None:
+    result = build_case_report(await driver.play_all_actions(), published, seconds=0)
+    assert compare_case_with_expected_result(result, published, worked) == []
     assert result["cabinet"]["status"] == worked.expect.outcome
 
 
@@ -149,10 +151,10 @@ TABLE_DOCUMENTS = {"pay-list"}
 async def test_every_document_of_an_ended_case_can_be_rendered(
     installation: Installation, code: str, name: str
 ) -> None:
-    published, worked = load_worked_case(code, name)
+    published, worked = load_example_case(code, name)
     first = worked.acts[0]
     stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
-    application = (await CaseDriver(stage, worked).play())["id"]
+    application = (await ExampleCaseDriver(stage, worked).play_all_actions())["id"]
     documents = dict[str, bytes]()
     for handle in ("clerk", "secretary"):
         client = await stage.get_client(handle)
@@ -195,10 +197,12 @@ async def test_act_uploaded_as_an_archive_needs_no_local_folder(installation: In
     )
     file = {"file": ("tobyl.zip", zip_act(folder), "application/zip")}
     await installation.operator.command("/api/intake/v1/acts", files=file)
-    published = to_published_edition(load_procedure_texts(folder)[0].edition)
-    worked = read_worked_case(TOBYL_ACT_DIR / "cases/startups/granted.yaml", published.edition.procedure)
+    published = to_published_edition(load_procedures_for_lint(folder)[0].edition)
+    worked = read_example_case(TOBYL_ACT_DIR / "cases/startups/granted.yaml", published.edition.procedure)
     stage = DemoEnvironment(installation.http, installation.operator, published)
-    case = CaseDriver(await stage.prepare(parse_local_time(worked.acts[0].receipt, published.edition.act.zone)), worked)
+    case = ExampleCaseDriver(
+        await stage.prepare_demo_data(parse_local_time(worked.acts[0].receipt, published.edition.act.zone)), worked
+    )
     await play_and_compare(published, worked, case)
     clerk = await stage.get_client("clerk")
     papers = await clerk.get(f"/api/commission/v1/applications/{case.application}/papers")

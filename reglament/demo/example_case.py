@@ -14,13 +14,13 @@ OUTCOME_BY_OPTIONAL_ACTION = {"withdraw": "withdrawn", "decline": "declined", "c
 """Actions outside the procedure's steps that the applicant or provider may take, with the outcome that each causes."""
 CORRECTION_ACTIONS = ("ask-for-corrections", "correct-package")
 """The request for corrections and the applicant's reply to it."""
-OVERDUE = "overdue"
+WAIT_FOR_ESCALATION_ACTION = "overdue"
 """Scripted action that only waits until the overdue steps have been escalated."""
 BACKDATABLE_ACTIONS = ("check", "draw-protocol", "approve-protocol")
 
 
 def _validate_action_kind(do: str) -> str:
-    known = (*STEP_KINDS, *OUTCOME_BY_OPTIONAL_ACTION, *CORRECTION_ACTIONS, OVERDUE)
+    known = (*STEP_KINDS, *OUTCOME_BY_OPTIONAL_ACTION, *CORRECTION_ACTIONS, WAIT_FOR_ESCALATION_ACTION)
     if do not in known:
         raise ValueError(f"unknown action {do}; known: {', '.join(known)}")
     return do
@@ -40,7 +40,7 @@ LocalTime = Annotated[str, AfterValidator(_validate_local_time)]
 """Date and time in the act's time zone, written in quotes."""
 
 
-class CaseAct(RegulationModel):
+class ScriptedCaseAction(RegulationModel):
     """One scripted action of a worked case. Times are in the act's time zone.
 
     `do` is a step kind, or one of withdraw, decline, close, ask-for-corrections and correct-package; `overdue` waits
@@ -83,7 +83,7 @@ class ExpectedEscalation(RegulationModel):
     due_at: LocalTime
 
 
-class ExpectedCase(RegulationModel):
+class ExpectedCaseResult(RegulationModel):
     """Expected result of a worked case.
 
     `escalations` are listed in order, and omitted if the script does not wait for any.
@@ -94,13 +94,13 @@ class ExpectedCase(RegulationModel):
     escalations: tuple[ExpectedEscalation, ...] = ()
 
 
-class WorkedCase(RegulationModel):
+class ExampleCase(RegulationModel):
     """An example case of a procedure: the scripted actions and the result worked out by hand from the act."""
 
     title: Names
     channel: Literal["paper", "portal"]
-    acts: tuple[CaseAct, ...] = Field(min_length=1)
-    expect: ExpectedCase
+    acts: tuple[ScriptedCaseAction, ...] = Field(min_length=1)
+    expect: ExpectedCaseResult
 
 
 def parse_local_time(text: str, zone: str) -> datetime:

@@ -8,9 +8,9 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import Browser
 
-from reglament.demo.case_runner import build_case_report, compare_with_expected
-from reglament.demo.worked_case import parse_local_time
-from reglament.demo.worked_cases import find_case_files, load_worked_case
+from reglament.demo.case_runner import build_case_report, compare_case_with_expected_result
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import find_example_case_files, load_example_case
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.own_installation
 ALL_COUNTER_CASES = [
     (code, name)
     for code in sorted(load_all_editions())
-    for name in sorted(find_case_files(code))
+    for name in sorted(find_example_case_files(code))
     if not name.startswith("portal-")
 ]
 """All worked cases that start at the counter. Online filing is covered by test_filing.py."""
@@ -95,11 +95,11 @@ async def play_and_compare(
     if (code, name) == CASE_WITHOUT_JAVASCRIPT:
         visitors = Visitors(visitors.browser, installation.url, {"java_script_enabled": False})
     hands = KeyboardInput() if (code, name) == CASE_BY_KEYBOARD else PointerInput()
-    published, worked = load_worked_case(code, name)
+    published, worked = load_example_case(code, name)
     first = worked.acts[0]
     stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
     state = await BrowserCasePlayer(installation, stage, worked, PageWalker(visitors, look, hands)).play()
-    assert compare_with_expected(build_case_report(state, published, seconds=0), published, worked) == []
+    assert compare_case_with_expected_result(build_case_report(state, published, seconds=0), published, worked) == []
     assert state["status"]["code"] == worked.expect.outcome
 
 
