@@ -8,7 +8,7 @@ from logging import WARNING
 from shared.telemetry.log import log
 
 MIN_OPEN_FILES = 4096
-"""File descriptors that one process needs. Each open page uses one, or two in the gateway."""
+"""The number of file descriptors that one process needs. Each open browser page uses one, or two in the gateway."""
 
 
 @dataclass(frozen=True)
@@ -21,7 +21,7 @@ class ServerRequirement:
     says: str
     """A message that gives the actual value, the required value and how to set it."""
     to_start: bool = True
-    """True if the installation cannot start without it. Otherwise it only causes a warning."""
+    """True if the installation cannot start while this requirement is not met. Otherwise it only causes a warning."""
 
 
 class RequirementsNotMet(Exception):

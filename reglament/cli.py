@@ -97,7 +97,7 @@ def demo(
     url: Annotated[str | None, typer.Option(help="URL of the running demo that uses this data folder.")] = None,
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Run one sample case from start to end and print its timeline.
+    """Run one example case from start to end and print its timeline.
 
     Uses a temporary data folder, or REGLAMENT_HOME if it is set. With --url, the case runs on a demo that is already
     running.

@@ -15,7 +15,10 @@ class PortUnavailable(Exception):
 
 
 def read_port(default: int = DEFAULT_PORT) -> int:
-    """Return the PORT variable, or the default. Port 0 lets the system choose. Raises PortUnavailable."""
+    """Return the port from the PORT environment variable, or the default.
+
+    Port 0 lets the system choose. Raises PortUnavailable.
+    """
     value = os.environ.get("PORT") or str(default)
     if not (value.isascii() and value.isdigit() and int(value) < 2**16):
         raise PortUnavailable(f"PORT is {value!r}; set it to a number from 0 to 65535")

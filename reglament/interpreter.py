@@ -1,4 +1,4 @@
-"""Tune the garbage collector and thread switching of the Python interpreter for load."""
+"""Tune Python's garbage collector and thread switching, so that a process performs well under heavy load."""
 
 import gc
 import sys

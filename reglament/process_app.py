@@ -18,13 +18,17 @@ from shared.web.service_app import ReadinessCheck, create_app
 
 DEMO_API_PREFIX = "/api/demonstration/v1"
 NON_PORTAL_PATH_PREFIXES = ("/api", "/health", "/ready", "/metrics")
-"""Paths with these prefixes go to the process's own app unless a service claims them. Other paths go to the portal."""
+"""Path prefixes that never go to the portal.
+
+A request with one of them goes to the matching service's API or, if there is none, to the process's own routes, such as
+/health.
+"""
 
 
 def build_health_and_demo_app(
     clock: Clock, keys: TokenSigningKeys, readiness: ReadinessCheck, get_operator_token: Callable[[], str] | None = None
 ) -> FastAPI:
-    """Build the process's own app.
+    """Build the ASGI app for the routes that belong to no service: health, readiness, metrics and the demo API.
 
     Pass `get_operator_token` only in a process that can reach all APIs; the demo routes use it to create their data.
     """

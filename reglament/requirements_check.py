@@ -18,10 +18,10 @@ from shared.environment import ConfigurationError
 
 
 async def check_requirements(home: Path) -> list[ServerRequirement]:
-    """Return each requirement and whether it is met.
+    """Return each system requirement and whether it is met.
 
-    Check the servers in POSTGRES_HOST and KAFKA_BOOTSTRAP, or else the data folder's own. If only Kafka is configured,
-    PostgreSQL is not checked.
+    Check the servers named in POSTGRES_HOST and KAFKA_BOOTSTRAP. If one is not set, check the data folder's local
+    server instead. If only Kafka is configured, PostgreSQL is not checked.
     """
     requirements = [check_open_file_limit(), _check_public_address()]
     if os.environ.get("POSTGRES_HOST") or not os.environ.get("KAFKA_BOOTSTRAP"):

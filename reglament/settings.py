@@ -77,7 +77,8 @@ class Settings(BaseModel):
     def build_database_dsn(self, database: str, user: str = "postgres") -> str:
         """Return the connection URL of a database. Raises ConfigurationError if a password is missing.
 
-        Owner roles have no password: the administrator logs in and assumes the role.
+        A role that owns a database has no password. To connect as that role, the URL logs in as the administrator and
+        then switches to the role.
         """
         query: dict[str, str | int] = {"host": self.postgres_host, "port": self.postgres_port}
         if user.endswith("_owner"):

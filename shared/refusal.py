@@ -1,4 +1,4 @@
-"""Refusals: one exception class per reason for rejecting a request.
+"""Exceptions for rejected requests (refusals), with one class per reason.
 
 No web framework is imported, so domain code can use them.
 """
@@ -22,24 +22,27 @@ class Refused(Exception):
     default_retry_after: ClassVar[int | None] = None
     """The default Retry-After value, in seconds."""
     is_temporary: ClassVar[bool] = False
-    """True if time or other people's actions will make the command possible.
+    """True if the refused command will become possible later, as time passes or after other people act.
 
-    A page then shows this reason in its place.
+    The web page then shows the reason for the refusal in place of the command.
     """
 
     headers: ClassVar[Mapping[str, str]] = {}
     """Extra HTTP headers for the problem response."""
 
     field: str = ""
-    """The JSON pointer of the body field that was refused. It is empty if the refusal concerns no field, or several."""
+    """The JSON pointer of the refused field in the request body.
+
+    It is empty if the error concerns no field, or several.
+    """
     schema_violations: Collection[tuple[str, str, object]] = ()
     """The fields that violate a JSON Schema, as (pointer, keyword, allowed value)."""
     other_refusals: Collection["Refused"] = ()
     """Further refusals of the same request, which are reported in the same response."""
     text_to_sign: str | None = None
-    """The text whose signature is missing."""
+    """The text that the user must sign digitally, if the request was refused for a missing signature."""
     signer_bin: str | None = None
-    """The BIN of the organisation on whose behalf the text must be signed."""
+    """The business id (BIN) of the organisation on whose behalf the user must sign, if a signature is missing."""
 
     def __init__(self, *, paragraph: str | None = None, retry_after: int | None = None, **params: object) -> None:
         if set(params) != set(self.param_names):
@@ -55,7 +58,7 @@ class Refused(Exception):
         return partial(refusal_class, **self.params), (), vars(self)
 
     def attach_to_field(self, field: str) -> Self:
-        """Attach this refusal to another body field than its default, and return it."""
+        """Set the request body field that this error refers to, replacing the default, and return the error."""
         self.field = field
         return self
 
@@ -66,7 +69,7 @@ class Refused(Exception):
 
 
 def raise_combined_refusals(refusals: Iterable[Refused]) -> None:
-    """Raise the first refusal, if there is any, with the others attached to it."""
+    """Raise the first of these errors, with the others attached to it. Do nothing if there are none."""
     reasons = list(refusals)
     if reasons:
         reasons[0].other_refusals = reasons[1:]
@@ -118,7 +121,7 @@ class KeyReused(Refused):
 
 
 class NotOpenYet(Refused):
-    """The step is not open in this service yet, because events from another service have not arrived."""
+    """The procedure step cannot be performed yet, because events from another service have not arrived."""
 
     status = 409
     default_retry_after = 1
@@ -169,7 +172,7 @@ class MethodNotAllowed(Refused):
 
 
 class BadAfter(Refused):
-    """The `after` parameter is not a token from a command's response."""
+    """The `after` query parameter is invalid. It must be a token returned in the response to an earlier command."""
 
     status = 400
 

@@ -110,9 +110,10 @@ def _build_allow_acl(
 
 
 def _find_users_without_marker_acl(client: AdminClient, prefix: str, users: Iterable[str]) -> list[str]:
-    """Return the users that exist without our marker: other systems' users, or ours from a release before markers.
+    """Return the existing Kafka users that lack the ACL which marks a user as created by Reglament.
 
-    The permission to list users is checked first, because librdkafka 2.16 aborts the process when it is denied.
+    They belong to other systems, or were created by a release that did not set this ACL. The permission to list users
+    is checked first, because librdkafka 2.16 aborts the process when it is denied.
     """
     (description,) = wait_for_results([client.describe_cluster(include_authorized_operations=True)])
     if not {AclOperation.ALTER, AclOperation.DESCRIBE} <= {*(description.authorized_operations or ())}:
@@ -163,7 +164,10 @@ def _list_acls(client: AdminClient) -> set[AclBinding]:
 
 
 def _is_managed_acl(prefix: str, grant: AclBinding) -> bool:
-    """Return True if the ACL is for one of our topics, the user's own groups or the marker group."""
+    """Return True if Reglament manages this Kafka ACL.
+
+    It manages the ACLs for its topics, for the user's own consumer groups, and for the group that marks its users.
+    """
     user = grant.principal.removeprefix("User:")
     return grant.name in {prefix + name for name in (*BY_NAME, *WATERMARKS, _MANAGED_USER_MARKER_GROUP)} | {
         user,

@@ -21,7 +21,7 @@ class LocalKafkaBroker:
     """
 
     def __init__(self, root: Path, *options: str) -> None:
-        """`options` are extra JVM options."""
+        """Set up the broker without starting it. `options` are extra JVM options."""
         self.root = root.absolute()
         self._node = BrokerProcess(root)
         self._options = options

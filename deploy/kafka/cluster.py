@@ -129,9 +129,9 @@ class BrokerCluster:
             node.wait_until_ready()
 
     def _format_storage(self) -> None:
-        """Format the brokers that have no data.
+        """Format the data folders of the Kafka brokers that have no data yet.
 
-        If none has any, use a new cluster id, so that relays resend all events.
+        If all brokers are empty, use a new cluster id, so that the outbox relays send all events again.
         """
         cluster = next((node.cluster_id for node in self._nodes if node.cluster_id), None) or generate_cluster_id()
         admin = f"SCRAM-SHA-512=[name={ADMIN_USER},password={self._password}]"

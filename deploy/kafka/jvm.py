@@ -23,7 +23,7 @@ def get_jvm_class_data_archive_path() -> Path:
 def build_java_command(main_class: str, *arguments: str, options: tuple[str, ...] = ()) -> list[str]:
     """Return the command line that runs a Java class.
 
-    The jars are sorted, because the archive fits only one exact class path.
+    The jars are sorted, because the JVM's class-data archive works only with one exact class path.
     """
     jars = ":".join(map(str, sorted(get_jars_dir().glob("*.jar"))))
     archived = (

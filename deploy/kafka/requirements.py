@@ -27,10 +27,9 @@ _build_requirement = partial(ServerRequirement, "Kafka")
 async def check_kafka_requirements(
     admin: KafkaCluster, services: Mapping[str, KafkaCluster]
 ) -> list[ServerRequirement]:
-    """Check every requirement that the administrator and the services can see. If Kafka is unreachable, report only
-    that.
+    """Check the Kafka cluster's requirements, as far as the administrator's and the services' accounts can see them.
 
-    `services` holds each service's connection settings.
+    If Kafka is unreachable, report only that. `services` holds each service's connection settings.
     """
     if not (connection_check := await check_connection(admin)).met:
         return [connection_check]

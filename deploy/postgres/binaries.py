@@ -1,4 +1,4 @@
-"""Locate the PostgreSQL 18 programs that come with the wheel, and build their environment."""
+"""Locate the PostgreSQL 18 programs that are installed from a Python wheel, and build their environment variables."""
 
 import os
 import shutil

@@ -94,7 +94,7 @@ class EmbeddedPostgres:
 
     @property
     def owner_pid(self) -> int | None:
-        """The id of the live process that currently runs PostgreSQL in this home, or None."""
+        """The id of the process that currently runs PostgreSQL in this installation's home directory, or None."""
         path = self.folder / "lock"
         if not path.exists():
             return None
@@ -129,7 +129,10 @@ class EmbeddedPostgres:
         self._stop_with_signal(signal.SIGINT)
 
     def stop_immediately(self) -> None:
-        """Stop the server without a checkpoint. Use this for a home that is about to be deleted."""
+        """Stop PostgreSQL at once, without writing a checkpoint.
+
+        Use this when its data directory is about to be deleted.
+        """
         self._stop_with_signal(signal.SIGQUIT)
 
     def kill(self) -> None:
@@ -155,9 +158,9 @@ class EmbeddedPostgres:
         lock.flush()
 
     def _remove_stale_files(self) -> None:
-        """Remove an earlier server's pid and socket files.
+        """Remove the pid and socket files left by an earlier PostgreSQL server.
 
-        While we hold the lock, that pid is stale even if it has been reused.
+        This process holds the directory lock, so that server is gone, even if another process now has its pid.
         """
         for stale_file in (
             self.data / "postmaster.pid",
@@ -224,7 +227,10 @@ class EmbeddedPostgres:
             time.sleep(0.005)
 
     def _is_ready(self) -> bool:
-        """Line 1 of postmaster.pid is the server's process id, line 8 its state."""
+        """Return True if postmaster.pid shows that this server is ready.
+
+        Line 1 is the process id, and line 8 is the state.
+        """
         with suppress(FileNotFoundError):
             lines = (self.data / "postmaster.pid").read_text().splitlines()
             return len(lines) >= 8 and lines[0] == str(self.pid) and lines[7].strip() == "ready"

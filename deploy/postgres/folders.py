@@ -13,7 +13,10 @@ _MAX_SOCKET_PATH_BYTES = 95  # the kernel's limit is 107, and the server adds a 
 
 
 def choose_socket_folder(folder: Path) -> Path:
-    """Return a folder next to the data. If that path is too long for a socket, return a short one derived from it."""
+    """Return the folder for PostgreSQL's Unix socket, normally next to the data.
+
+    If that path is too long for a socket, return a short path derived from it.
+    """
     default_folder = folder / "socket"
     if len(os.fsencode(default_folder / SOCKET_FILE_NAME)) <= _MAX_SOCKET_PATH_BYTES:
         return default_folder

@@ -72,7 +72,10 @@ async def provision_databases(
 
 
 async def set_password(admin: asyncpg.Connection, role: str, password: str) -> None:
-    """Set a role's password by its verifier, because services can see each other's statements (pg_read_all_stats)."""
+    """Set a PostgreSQL role's password by sending its SCRAM hash (verifier) instead of the plain text.
+
+    Services can see each other's SQL statements (pg_read_all_stats).
+    """
     await admin.execute(await admin.fetchval(FORMAT_ALTER_ROLE_SQL, role, compute_scram_verifier(password)))
 
 

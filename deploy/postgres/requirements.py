@@ -32,9 +32,9 @@ select datname as database, application_name as what, xact_start as since from p
 
 
 async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[str]) -> list[ServerRequirement]:
-    """Check every requirement that the administrator can see. If the server is unreachable, report only that.
+    """Check the PostgreSQL server's requirements, as far as the administrator's account can see them.
 
-    `names` are the services that have a database.
+    If the server is unreachable, report only that. `names` are the services that have a database.
     """
     try:
         admin = await asyncpg.connect(

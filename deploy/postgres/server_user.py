@@ -26,11 +26,12 @@ class UserHasNoName(ServerStartFailed):
 
 
 def choose_os_user_switch_function(*folders: Path) -> Callable[[], None] | None:
-    """Return the function that changes the child's user before it runs PostgreSQL, or None if the current user will do.
+    """Return the function that switches the child process to another OS user before it runs PostgreSQL.
 
-    The first choice is a user namespace in which this user is `nobody`. Files then keep their owner and permissions. If
-    namespaces are forbidden, root's child really becomes `nobody` and is given `folders`; the home above them must then
-    be open to all users. Raises UserHasNoName if neither is possible.
+    Return None if the current user can run PostgreSQL. The first choice is a user namespace in which the current user
+    is `nobody`. Files then keep their owner and permissions. If namespaces are forbidden and this process is root, the
+    child really becomes `nobody` and is made the owner of `folders`. Their parent directory must then be open to all
+    users. Raises UserHasNoName if neither is possible.
     """
     if os.geteuid() != 0 and _has_user_name():
         return None

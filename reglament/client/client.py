@@ -9,7 +9,7 @@ from uuid import uuid4
 import httpx
 
 PATIENCE = 20.0
-"""How long a request is retried, in seconds."""
+"""For how many seconds a request is retried when the server asks for a retry."""
 
 
 class Answered(Exception):
@@ -32,8 +32,8 @@ class Answered(Exception):
 def _format_problem_lines(problem: dict[str, Any]) -> Iterator[str]:
     """Yield the summary line of an error response, then one line for each invalid field.
 
-    A field error that repeats the title is skipped. If field errors remain, they carry the advice and the general
-    advice is left out.
+    A field error that only repeats the title is skipped. Each field error says how to fix it, so the response's general
+    advice is shown only when no field errors remain.
     """
     fields = [error for error in problem.get("errors") or () if not error["what"].startswith(problem["title"])]
     yield _join_sentences(problem.get("title"), problem.get("detail"), "" if fields else problem.get("fix"))
@@ -61,14 +61,17 @@ class Client:
     token: str = ""
     language: str = "en"
     tokens: list[str] = field(default_factory=list)
-    """The `after` tokens of this client's commands. A read can pass one to wait until the command is visible."""
+    """The consistency tokens (`after`) returned by this client's commands.
+
+    A read request can pass one to wait until the command's result is visible.
+    """
 
     async def log_in(self, number: str, password: str) -> "Client":
         """Log in and return a new client for that user, on the same HTTP connection."""
         return Client(self.http, (await self.session(number=number, password=password))["token"], self.language)
 
     async def session(self, path: str = "", **given: str) -> dict[str, str]:
-        """Return an access token and a refresh token, from a login or, with the path `/renewals`, from a refresh."""
+        """Log in, or refresh a session if `path` is `/renewals`. Return the new access token and refresh token."""
         response = await self.http.post(
             f"/api/intake/v1/sessions{path}", json=given, headers={"Accept-Language": self.language}
         )
@@ -76,7 +79,11 @@ class Client:
         return session
 
     async def get(self, path: str, **params: Any) -> Any:
-        """Send a GET request and return the JSON. With `after`, retry until the read model has caught up."""
+        """Send a GET request and return the JSON.
+
+        If a consistency token (`after`) is given, retry until the read model includes the command that returned the
+        token.
+        """
         deadline = asyncio.get_running_loop().time() + PATIENCE
         while True:
             response = await self.http.get(path, params=params or None, headers=self._build_headers())
@@ -103,7 +110,10 @@ class Client:
             yield page
 
     async def put(self, path: str, body: Any) -> Any:
-        """Send a PUT request without an idempotency key, for settings that are not commands of a regulation."""
+        """Send a PUT request without an idempotency key.
+
+        Use it to change settings, as opposed to performing a step of a procedure.
+        """
         return _parse_json_or_raise_api_error(await self.http.put(path, json=body, headers=self._build_headers()))
 
     async def command(self, path: str, body: Any = None, *, method: str = "POST", **options: Any) -> dict[str, Any]:
@@ -116,8 +126,9 @@ class Client:
         return result
 
     async def to_sign(self, path: str, body: Any) -> dict[str, str]:
-        """Return the `text` to sign for a command and, if it is signed for an organisation, that organisation's
-        `bin`.
+        """Ask the API for the `text` that the user must sign to send a command.
+
+        If the user signs for an organisation, the result also has `bin`, the organisation's identification number.
         """
         response = await self._request_with_retries("POST", path, {"Reglament-Trial": "text"}, json=body)
         signing_request: dict[str, str] = response.json() if response.content else {}

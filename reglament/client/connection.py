@@ -48,7 +48,8 @@ def known() -> tuple[str, str]:
 
 
 def may_go_by_proxy(url: str) -> bool:
-    """Return True if requests to the URL may use a proxy: they must be encrypted and leave this machine.
+    """Return True if requests to the URL may use an HTTP proxy, which is allowed only for encrypted requests to another
+    machine.
 
     A proxy could read the token of an unencrypted request, and it cannot reach this machine's loopback address.
     """
@@ -95,7 +96,7 @@ async def connected(patience: float | None = None) -> AsyncIterator[Client]:
 async def log_in(url: str, number: str, password: str) -> None:
     """Log in to the installation at `url` and save the session in a file that only this user can read.
 
-    Raises Answered or NotServing.
+    Raises Answered if the API returns an error, or NotServing if it cannot be reached.
     """
     async with opened(url, PATIENCE) as http:
         try:

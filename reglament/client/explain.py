@@ -13,7 +13,10 @@ from reglament.client.timeline import until
 
 
 async def history(number: str) -> dict[str, Any]:
-    """Fetch a case's state and its events, numbered in the order they were recorded. Raises Answered."""
+    """Fetch a case's state and its events, numbered in the order they were recorded.
+
+    Raises Answered if the API returns an error.
+    """
     async with connected() as client:
         application_id = await application(client, number)
         state = await client.get(f"/api/notification/v1/applications/{application_id}")
@@ -22,7 +25,10 @@ async def history(number: str) -> dict[str, Any]:
 
 
 def tell(state: dict[str, Any], facts: list[dict[str, Any]]) -> dict[str, Any]:
-    """Build the history of a case from its state and events. Times are given in the time zone of the act."""
+    """Build the history of a case from its state and events.
+
+    Times are given in the time zone of the case's legal act.
+    """
     entries = {entry["fact"]: entry for entry in state["timeline"]}
     positions, zone = {event["id"]: position for position, event in enumerate(facts, 1)}, ZoneInfo(state["zone"])
     return {

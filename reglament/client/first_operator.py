@@ -14,7 +14,7 @@ def told(url: str, home: InstallationHome) -> str:
 async def told_if_needed(url: str, home: InstallationHome) -> str:
     """Return the sign-up instructions if the installation has no operator yet, otherwise an empty string.
 
-    A demo never needs them, because any visitor can take the operator role with one click.
+    A demo never needs them, because anyone can take the operator role with one click.
     """
     if home.demonstration:
         return ""

@@ -1,4 +1,4 @@
-"""`reglament evaluation import`: upload a table and show the progress of its import."""
+"""`reglament evaluation import`: upload a spreadsheet of reported data and show the progress of its import."""
 
 import asyncio
 import hashlib
@@ -19,7 +19,10 @@ EVERY = 0.5
 
 
 async def imported(client: Client, path: str, table: Path) -> httpx.Response:
-    """Upload a table with a progress bar. Retry with one idempotency key until it is accepted or finally refused."""
+    """Upload a spreadsheet with a progress bar.
+
+    Retry with the same idempotency key until the API accepts or finally refuses it.
+    """
     columns = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn(), TimeRemainingColumn())
     headers = {
         "Authorization": f"Bearer {client.token}",
@@ -39,7 +42,9 @@ async def imported(client: Client, path: str, table: Path) -> httpx.Response:
 async def _upload_with_progress(
     client: Client, path: str, table: Path, headers: dict[str, str], show: Callable[..., None]
 ) -> httpx.Response:
-    """Upload the table once, and poll for the progress of the import until the response arrives."""
+    """Make one attempt to upload the spreadsheet, and poll for the progress of the import until the response
+    arrives.
+    """
     earlier_ids = {upload["id"] for upload in await client.get(path)}
     file_digest = await asyncio.to_thread(_hash_file, table)
     with table.open("rb") as stream:

@@ -7,7 +7,7 @@ from reglament.client.client import Client
 from reglament.client.connection import application
 
 SERVICES = ("intake", "expertise", "commission", "notification")
-"""The services that generate documents. Each service lists only its own."""
+"""The services that generate documents. Each service lists only the documents that it generated."""
 
 
 async def fetch(client: Client, number: str, folder: Path) -> list[Path]:

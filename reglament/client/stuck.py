@@ -1,4 +1,4 @@
-"""`reglament stuck`: list the work that is waiting, by case, and the oldest open database transaction."""
+"""`reglament stuck`: list delayed or failed event processing by case, and show the oldest open database transaction."""
 
 from collections.abc import Iterable
 from contextlib import suppress
@@ -13,14 +13,16 @@ LATE = {
     "gap": "{name} has not arrived",
     "log": "commands are refused: other services have {name} of its events that it lacks",
 }
-"""Message template for each kind of delay that a service reports."""
+"""Message template for each kind of event processing delay that a service can report."""
 Entry = dict[str, Any]
 
 
 async def stuck(client: Client) -> dict[str, Any]:
-    """Collect all waiting work from every service, oldest first. Raises Answered.
+    """Collect delayed or failed event processing from every service, oldest first. Raises Answered if the API returns
+    an error.
 
-    Each entry has the service, kind, subject, case number, a description and the time since when it waits.
+    Each entry has the service, the kind of problem, the subject (the id of what the events are about), the case number,
+    a description and the time when the wait began.
     """
     found: list[Entry] = []
     oldest: list[dict[str, Any]] = []
@@ -41,7 +43,7 @@ async def stuck(client: Client) -> dict[str, Any]:
 
 
 def lines(told: dict[str, Any]) -> list[str]:
-    """Format the result of `stuck` as lines for the terminal."""
+    """Format the report of delayed or failed event processing as lines for the terminal."""
     output = [
         f"{e['service']}  {e['kind']}  {e['number'] or e['subject'] or '-'}  {e['what']}"
         + (f"  since {e['since']}" if e["since"] else "")
@@ -73,7 +75,7 @@ def _describe_delay(service: str, late: dict[str, Any]) -> Entry:
 
 
 async def _fetch_case_numbers(client: Client, subjects: Iterable[str]) -> dict[str, str]:
-    """Return the case number of each subject that is a registered application."""
+    """Return the case number for each of these ids that belongs to a registered application."""
     found: dict[str, str] = {}
     for subject in subjects:
         with suppress(Answered):

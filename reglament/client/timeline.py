@@ -1,4 +1,6 @@
-"""Terminal view of a case: completed actions with deadlines and paragraphs, messages to the applicant, open steps."""
+"""Terminal view of a case: completed actions with deadlines and legal paragraphs, messages to the applicant, and open
+steps.
+"""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -40,9 +42,9 @@ class Show:
         self._print_line(f"{_format_benefit(state['given']['gives'])}\n" if state["given"] else "")
 
     def _find_unprinted_timeline_entries(self, state: dict[str, Any]) -> Iterator[dict[str, Any]]:
-        """Yield the entries not printed yet, in time order.
+        """Yield the timeline entries that have not been printed yet, in time order.
 
-        System actions are skipped, because their messages are shown.
+        Automatic actions are skipped, because the messages that they send to the applicant are printed instead.
         """
         for entry in sorted([*state["timeline"], *state["messages"]], key=_parse_entry_time):
             name = entry.get("fact"), entry.get("id")
@@ -65,7 +67,10 @@ class Show:
 
 
 def until(step: dict[str, Any]) -> str:
-    """Format the deadline of an open step, and of each outcome that has its own deadline."""
+    """Format the deadline of an open step.
+
+    If a possible outcome of the step has a separate deadline, include that too.
+    """
     terms = [f"until {_format_time(step['due'])}"] if step["due"] else []
     return (
         ", ".join([*terms, *(f"{o['title']} until {_format_time(o['due'])}" for o in step["by_outcome"])]) or "untimed"

@@ -1,4 +1,7 @@
-"""`reglament trace`: a case's events as a tree. Each event's parent is its newest cause or causal dependency."""
+"""`reglament trace`: show a case's events as a tree.
+
+Each event is placed under the most recent event that caused it or that it depends on.
+"""
 
 from collections.abc import Iterator
 from typing import Any
@@ -17,7 +20,10 @@ WIDE = 10_000
 
 
 async def trace(client: Client, number: str) -> dict[str, Any]:
-    """Fetch a case's events from all services and return them as a tree. Raises Answered or UnknownNumber."""
+    """Fetch a case's events from all services and return them as a tree.
+
+    Raises Answered if the API returns an error, or UnknownNumber if no application has this number.
+    """
     subject = await application(client, number)
     events: dict[str, EventJson] = {}
     for service in SERVICES:

@@ -21,7 +21,10 @@ Place = tuple[str, int]
 Part = tuple[str, str, str | None, str | None]
 """A range of events to compare: source service, subscribing service, start cursor and end cursor."""
 Wrong = dict[Place, tuple[str, str]]
-"""Differences by event position: the service at fault and a description."""
+"""The differences found between copies of events.
+
+Maps an event's (stream, version) to (service at fault, description).
+"""
 
 
 @dataclass
@@ -59,9 +62,9 @@ class Verification:
         self.seen(self.differences[-1])
 
     async def _compare_event_copies(self, source: str, reader: str) -> None:
-        """Compare a subscriber's copies with the source's events, range by range.
+        """Compare a subscribing service's copies of events with the originals, one range of events at a time.
 
-        Ranges with equal digests are skipped.
+        A range is skipped if its hash is the same in both services.
         """
         after = None
         while True:
@@ -77,7 +80,10 @@ class Verification:
                 return
 
     async def _wait_for_events_in_transit(self) -> None:
-        """Compare differing ranges again until the timeout, and keep only the differences that remain."""
+        """Compare the differing event ranges again until the timeout, because events may still be in transit.
+
+        Keep only the differences that remain.
+        """
         end = monotonic() + self.patience
         while any(self.unsettled.values()) and monotonic() < end:
             await asyncio.sleep(AGAIN)

@@ -1,4 +1,6 @@
-"""`reglament watch`: follow one application live in the terminal, over the cabinet's WebSocket."""
+"""`reglament watch`: follow one application live in the terminal, over the WebSocket of the applicant's cabinet
+(personal account page).
+"""
 
 import asyncio
 import json
@@ -17,9 +19,10 @@ AGAIN = 1.0
 
 
 async def watch(number: str, seen: Callable[[dict[str, Any]], None]) -> None:
-    """Call `seen` with each new state of the case until it ends. After a disconnect, resume from the last cursor.
+    """Call `seen` with each new state of the case until the case ends. After a disconnect, resume from the last cursor.
 
-    Raises NotServing, UnknownNumber or Answered. Raises ConnectionClosed if the token expires and cannot be refreshed.
+    Raises NotServing (no installation is reachable), UnknownNumber (no such application) or Answered (API error).
+    Raises ConnectionClosed if the token expires and cannot be refreshed.
     """
     async with connected() as client:
         application_id = await application(client, number)

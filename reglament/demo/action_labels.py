@@ -1,4 +1,4 @@
-"""Titles and actors of a worked case's scripted actions, for display during playback."""
+"""Labels for the demo page: the title of each action in an example case's script, and the demo users who perform it."""
 
 from functools import cache
 from pathlib import Path
@@ -25,7 +25,7 @@ DEMO_USER_BY_OPTIONAL_ACTION = {
     **dict.fromkeys(("withdraw", "decline", "correct-package", "bring"), "applicant"),
     "close": "head",
 }
-"""The demo user who performs each action that the procedure does not assign to a role."""
+"""Which demo user performs each optional action, such as withdrawing. The procedure names no role for these actions."""
 DEMO_USERS_BY_MULTI_USER_ACTION = {
     "examine": EXPERT_USERNAMES,
     "decide": COMMISSION_MEMBER_USERNAMES,
@@ -40,14 +40,14 @@ def _load_action_titles() -> dict[str, TrilingualText]:
 
 
 def get_action_title(kind: str, language: Language) -> str:
-    """Return the translated title of a scripted action, from `acts.yaml`."""
+    """Return the translated title of an action in an example case's script. The titles are in `acts.yaml`."""
     return _load_action_titles()[kind].render(language, {})
 
 
 def list_demo_users_for_action(act: ScriptedCaseAction, procedure: Procedure, channel: str = "paper") -> list[DemoUser]:
-    """Return the demo users who perform a scripted action.
+    """Return the demo users who perform an action in an example case's script.
 
-    The list is empty if the action only lets a deadline pass.
+    The list is empty if the action only waits for a deadline to pass.
     """
     if act.do == WAIT_FOR_ESCALATION_ACTION:
         return []

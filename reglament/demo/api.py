@@ -1,4 +1,4 @@
-"""Demo API at `/api/demonstration/v1`: one-click login, moving the legal clock, and playback of worked cases.
+"""Demo API at `/api/demonstration/v1`: log in with one click, move the simulated clock, and play example cases.
 
 Only a demo installation has these routes. They need no authentication, because all demo users are fictional.
 """
@@ -26,9 +26,9 @@ SESSIONS_PATH = "/api/intake/v1/sessions"
 
 
 class Begin(BaseModel):
-    """Request to play a worked case.
+    """Request to start playing an example case in the demo.
 
-    If `by_itself` is true, playback advances automatically, without `step` requests.
+    If `by_itself` is true, the actions run automatically. Otherwise each action waits for a `step` request.
     """
 
     procedure: str = Field(examples=["karaganda-2019/new-business-ideas"])

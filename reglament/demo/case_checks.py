@@ -1,4 +1,7 @@
-"""Static validation of a worked case against its procedure. Expected times can only be checked by running the case."""
+"""Validate an example case against its procedure without running it.
+
+The expected times can only be checked by running the case.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
@@ -12,13 +15,16 @@ from shared.procedure.format import Action, After, Procedure, Step
 from shared.procedure.kinds import STEP_KINDS
 
 STEP_KINDS_REQUIRING_OUTCOME = ("check", "inquire", "report", "compute-income", "determine")
-"""Step kinds for which a scripted action must state its outcome."""
+"""The kinds of procedure step for which an example case's script must state the outcome."""
 
 
 def find_example_case_errors(
     worked_case: ExampleCase, procedure: Procedure, in_force: InForce | None = None
 ) -> list[RegulationFault]:
-    """Return all faults of a worked case. If `in_force` is given, also check that the act is in force on filing day."""
+    """Return all validation errors of an example case.
+
+    If `in_force` is given, also check that the legal act is in force on the day when the application is filed.
+    """
     rules = (
         _check_filing_channel,
         _check_scripted_actions,
@@ -90,8 +96,9 @@ def _check_form_can_be_filled(_: ExampleCase, procedure: Procedure) -> Iterator[
 
 
 def _check_chronology(worked_case: ExampleCase) -> Iterator[RegulationFault]:
-    """Check that actions are in time order, that backdated times are in the past, and that sittings are in the
-    future.
+    """Check the times in an example case's script.
+
+    Actions must be in time order, a backdated time must be in the past, and a sitting must be scheduled for the future.
     """
     earlier = worked_case.acts[0].at
     for i, act in enumerate(worked_case.acts):
@@ -106,7 +113,10 @@ def _check_chronology(worked_case: ExampleCase) -> Iterator[RegulationFault]:
 
 
 def _check_step_prerequisites(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that each manual step that an action waits for was done earlier with the right outcome, or was skipped."""
+    """Check that no action in the script comes before a manual step that it depends on.
+
+    That step must have been done earlier with the required outcome, or have been skipped.
+    """
     for i, act in enumerate(worked_case.acts):
         done = {a.do: a.outcome for a in worked_case.acts[:i]}
         skipped = _find_skipped_steps(worked_case.acts[:i], procedure)
@@ -125,7 +135,11 @@ def _check_step_prerequisites(worked_case: ExampleCase, procedure: Procedure) ->
 
 
 def _find_skipped_steps(acts: Sequence[ScriptedCaseAction], procedure: Procedure) -> set[str]:
-    """Return the conditional steps that are skipped because their condition step ended differently or was skipped."""
+    """Return the codes of the conditional steps that do not run in this script.
+
+    A conditional step requires a certain outcome of an earlier step. It is skipped if the earlier step had another
+    outcome or was itself skipped.
+    """
     ended = {a.step or step.code: a.outcome for a in acts for step in _find_steps_of_kind(procedure, a.do)[:1]}
     skipped: set[str] = set()
     for _, step in procedure.steps.values():
@@ -171,7 +185,10 @@ def _check_expected_outcome(worked_case: ExampleCase, procedure: Procedure) -> I
 
 
 def _check_expected_actions(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that the script starts every expected action, and that every action it completes is listed as expected."""
+    """Check that an example case's list of expected actions agrees with its script.
+
+    The script must start every action in the list. Every action that the script completes must be in the list.
+    """
     expected = [action.code for action in worked_case.expect.actions]
     actions_by_code = {action.code: action for action in procedure.actions}
     for i, code in enumerate(expected):
@@ -194,7 +211,10 @@ def _is_action_started(action: Action, worked_case: ExampleCase) -> bool:
 
 
 def _is_action_completed(action: Action, worked_case: ExampleCase, procedure: Procedure) -> bool:
-    """Return True if the action has a time limit and each of its steps is certainly done or excluded by an outcome."""
+    """Return True if the procedure action has a time limit and the script certainly performs all of its steps.
+
+    Steps that cannot happen, because of the outcome of an earlier step, are ignored.
+    """
     done = {act.do: act.outcome for act in worked_case.acts}
     timed = action.term is not None and action.term_for is None
     reachable_steps = [step for step in action.steps if not _is_step_ruled_out_by_outcome(step, done, procedure)]
@@ -214,7 +234,10 @@ def _is_step_ruled_out_by_outcome(step: Step, done: Mapping[str, str | None], pr
 
 
 def _differs_from_required_outcome(after: After, outcome: str | None) -> bool:
-    """Return True if the awaited step ended with another outcome than required. An unstated outcome gives False."""
+    """Return True if a step's outcome differs from the outcome that a later step requires.
+
+    Return False if either is not stated.
+    """
     return None not in (after.outcome, outcome) and after.outcome != outcome
 
 
@@ -223,9 +246,9 @@ def _find_steps_of_kind(procedure: Procedure, kind: str) -> list[Step]:
 
 
 def _find_unique_step(procedure: Procedure, kind: str) -> list[Step]:
-    """Return the step of this kind in a list if there is exactly one, else an empty list.
+    """Return `[step]` if the procedure has exactly one step of this kind, or else an empty list.
 
-    With several steps of a kind, only running the case shows which of them an action performs.
+    If there are several, only running the case shows which one the script performs.
     """
     steps = _find_steps_of_kind(procedure, kind)
     return steps if len(steps) == 1 else []

@@ -1,4 +1,4 @@
-"""Run one worked case from start to end, report the result and compare it with the expected one."""
+"""Run one example case from start to end, report the result and compare it with the expected result."""
 
 import time
 from typing import Any
@@ -30,9 +30,9 @@ async def run_example_case(
     on_state: CaseStateCallback,
     by_certificate: bool = False,
 ) -> dict[str, Any]:
-    """Run a worked case through the API at `url`, using the operator's token to create the demo data.
+    """Run an example case through the API at `url`, using the operator's token to create the demo data.
 
-    Raises Answered.
+    Raises Answered if the API returns an error.
     """
     started_at = time.monotonic()
     async with opened(url, 30) as http:
@@ -67,7 +67,9 @@ def build_case_report(state: dict[str, Any], published: PublishedEdition, second
 def compare_case_with_expected_result(
     result: dict[str, Any], published: PublishedEdition, worked_case: ExampleCase
 ) -> list[str]:
-    """Return the differences between the case's actual result and the one worked out by hand."""
+    """Return the differences between an example case's actual result and its expected result, which was calculated by
+    hand.
+    """
     zone, differences = (
         published.edition.act.zone,
         [f"outcome {result['outcome']}, expected {worked_case.expect.outcome}"],

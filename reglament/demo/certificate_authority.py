@@ -42,8 +42,9 @@ class DemoCertificateAuthority:
         return self.root.build_ocsp_response(request, await self.clock.now(), {"good": core.Null()})
 
     def get_certificate_and_key(self, iin: str | None, bin_: str | None = None) -> CertificateWithKey:
-        """Return the certificate and key for an IIN. If a BIN is given, the person is certified as that organisation's
-        head.
+        """Return the certificate and key of the person with this IIN (personal identification number).
+
+        If a BIN (organisation number) is given, the certificate names the person as the head of that organisation.
         """
         number = iin or DEMO_APPLICANT.number
         if (number, bin_) not in self._holders:
@@ -65,9 +66,10 @@ class DemoCertificateAuthority:
 
 
 def build_signature_verifier(clock: Clock, secret: bytes) -> SignatureVerifier:
-    """Build the signature verifier. A demo trusts its own authority; other installations use the operator's trust file.
+    """Build the verifier of digital signatures.
 
-    Raises InvalidRegulation if that file is invalid.
+    A demo trusts its own certificate authority. Other installations trust the authorities listed in the operator's
+    trust file. Raises InvalidRegulation if that file is invalid.
     """
     demonstration = isinstance(clock, DemonstrationClock)
     return SignatureVerifier(

@@ -15,13 +15,19 @@ from shared.eds.streebog import compute_streebog_digest
 from shared.identity.digests import keyed_digest
 
 DEFAULT_CERTIFICATE_VALIDITY = datetime(2010, 1, 1, tzinfo=UTC), datetime(2049, 12, 31, tzinfo=UTC)
-"""Validity period that covers every year in which a demo's legal clock can be."""
+"""Default validity period of a demo certificate.
+
+It covers every year to which the demo's simulated clock can be set.
+"""
 SIGNER_KEY_USAGE = {"digital_signature", "non_repudiation"}
 CERTIFICATE_AUTHORITY_KEY_USAGE = {"key_cert_sign", "crl_sign"}
 
 
 class SigningKey(Protocol):
-    """A private key. `info` is its public key; `hashing` and `signing` identify its digest and signature algorithms."""
+    """A private key that can sign.
+
+    `public_key_info` is its public key; `hashing` and `signing` identify its digest and signature algorithms.
+    """
 
     hashing: str
     signing: str
@@ -88,7 +94,10 @@ class CertificateWithKey:
         )
 
     def sign(self, content: bytes, at: datetime) -> bytes:
-        """Return a detached CMS signature, as NCALayer does. The signed attributes include the digest and the time."""
+        """Return a detached CMS signature, as the national signing app NCALayer does.
+
+        The signed attributes include the digest and the time.
+        """
         signed_attributes = cms.CMSAttributes(
             [
                 {"type": "content_type", "values": ["data"]},
@@ -140,7 +149,10 @@ class CertificateWithKey:
 
 
 def create_root_certificate_authority(name: str, key: SigningKey, *marker_extensions: str) -> CertificateWithKey:
-    """Create a self-signed authority. `marker_extensions` are the OIDs of extensions that carry no value."""
+    """Create a self-signed certificate authority.
+
+    `marker_extensions` are the OIDs of certificate extensions to add without a value.
+    """
     subject = {"country_name": "KZ", "common_name": name}
     issuer_name = x509.Name.build(subject)
     return CertificateWithKey(

@@ -1,4 +1,4 @@
-"""State behind the demo API. It creates the demo data through the public REST API, as the operator."""
+"""In-memory state of the demo API. It creates the demo data by calling the public REST API as the operator."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable
@@ -29,7 +29,10 @@ def _get_ssl_context() -> SSLContext:
 
 @dataclass
 class DemoSession:
-    """The demo's playbacks and its one-time seeding. `token` returns the operator's access token."""
+    """State of the demo API: the example cases being played, and the one-time creation of demo data.
+
+    `token` returns the operator's access token.
+    """
 
     token: Callable[[], str]
     plays: CasePlaybackRegistry = field(default_factory=CasePlaybackRegistry)
@@ -45,7 +48,7 @@ class DemoSession:
             yield Client(http, self.token(), language)
 
     def start_seeding_demo_data(self, address: str, language: Language) -> None:
-        """Start creating the demo data in the background, while the visitor reads the list of users."""
+        """Start creating the demo data in the background, while the user is still reading the list of demo accounts."""
         if self._seeding_task is None:
             self._seeding_task = asyncio.create_task(self._seed_demo_data_ignoring_errors(address, language))
 
@@ -66,7 +69,10 @@ class DemoSession:
 
 
 async def _seed_demo_data(operator: Client, procedures: list[PublishedEdition]) -> None:
-    """Create accounts, bodies and budgets. A body shared by several procedures exists from the earliest one's start."""
+    """Create the demo accounts, commissions, councils and budgets.
+
+    If several procedures share a commission or council, it is created as of the earliest of their start dates.
+    """
     editions = [p.edition for p in procedures]
     providers = dict.fromkeys(place for e in editions for place in list_provider_codes(e))
     accounts = await create_accounts(operator, list(DEMO_USERS.values()), providers)

@@ -1,4 +1,8 @@
-"""Play a worked case: move the legal clock to each action, send its requests as the responsible user, and wait."""
+"""Play an example case through the API.
+
+For each action in the script: move the simulated clock, send the requests as the responsible user, and wait for the
+result.
+"""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -30,12 +34,14 @@ CaseStateCallback = Callable[[dict[str, Any]], None]
 
 @dataclass
 class ExampleCaseDriver:
-    """Plays one worked case through the API. The `seen` callback receives the cabinet's state after each action.
+    """Plays the script of one example case through the API. After each action, `seen` is called with the case's state
+    as the applicant sees it.
 
-    Each kind of scripted action has a method of the same name. It returns the `after` token of its last command, or an
-    empty string.
+    Each kind of action in the script has a method of the same name. The method returns the consistency token (`after`)
+    of its last command, or an empty string.
 
-    If `by_certificate` is true, officials sign with certificates. In a case filed online, everyone always does.
+    If `by_certificate` is true, officials sign with digital certificates. If the application is filed online, everyone
+    signs with certificates.
     """
 
     stage: DemoEnvironment
@@ -57,7 +63,9 @@ class ExampleCaseDriver:
         return self.worked.channel == "portal"
 
     async def play_all_actions(self) -> dict[str, Any]:
-        """Perform every scripted action and return the final state shown in the applicant's cabinet."""
+        """Perform every action in the example case's script and return the final state of the case, as the applicant
+        sees it.
+        """
         state: dict[str, Any] = {}
         for act in self.worked.acts:
             state = await self.perform_action(act)
@@ -65,7 +73,9 @@ class ExampleCaseDriver:
         return state
 
     async def perform_action(self, act: ScriptedCaseAction) -> dict[str, Any]:
-        """Perform one scripted action at its legal time and return the cabinet's state afterwards."""
+        """Move the simulated clock to the time of one scripted action, perform it, and return the case's state as the
+        applicant sees it.
+        """
         # The clock keeps running, so setting the same minute again would move it back.
         if act.at != self._last_action_time:
             await self.stage.move_clock(self.parse_local_time(act.at))
@@ -73,7 +83,10 @@ class ExampleCaseDriver:
         return await self.wait_for_automatic_steps(await self.get_action_method(act.do)(act))
 
     async def wait_for_automatic_steps(self, after: str) -> dict[str, Any]:
-        """Return the case's state once the system has finished its automatic steps, so that the clock can move on."""
+        """Wait until the system has finished the case's automatic steps, then return the case's state.
+
+        Only then is it safe to move the demo clock.
+        """
         deadline = asyncio.get_running_loop().time() + PATIENCE
         while True:
             state = await self.fetch_case_state(after)
@@ -87,9 +100,10 @@ class ExampleCaseDriver:
         return dict(await (await self.get_applicant_client()).get(path, **params))
 
     async def get_applicant_client(self) -> Client:
-        """Return the applicant's client.
+        """Return an API client that is logged in as the applicant.
 
-        It logs in with the code on the receipt, or by certificate for online filing.
+        It logs in with the one-time code printed on the application's receipt, or with a certificate if the application
+        was filed online.
         """
         if self._cabinet is None and self.is_filed_online:
             self._cabinet = await signing.log_in_with_certificate(self.stage.http, self.applicant.number)
@@ -106,7 +120,9 @@ class ExampleCaseDriver:
         return parse_local_time(text, self.stage.time_zone)
 
     def build_backdating_field(self, act: ScriptedCaseAction) -> dict[str, str]:
-        """Return the `at` field for a command that records an earlier action, or an empty dict."""
+        """Return `{"at": time}` if the scripted action is recorded later than it really happened, or else an empty
+        dict.
+        """
         return {"at": self.parse_local_time(act.stated).isoformat()} if act.stated else {}
 
     def get_action_method(self, kind: str) -> Callable[[ScriptedCaseAction], Awaitable[str]]:
@@ -115,7 +131,7 @@ class ExampleCaseDriver:
         return done
 
     async def overdue(self, act: ScriptedCaseAction) -> str:
-        """Wait until the deadline sweep has escalated every overdue open step."""
+        """Wait until the periodic deadline check has escalated every overdue open step of the case."""
         deadline, now = asyncio.get_running_loop().time() + PATIENCE, self.parse_local_time(act.at)
         while not are_overdue_steps_escalated(await self.fetch_case_state(""), now):
             if asyncio.get_running_loop().time() > deadline:
@@ -124,12 +140,15 @@ class ExampleCaseDriver:
         return ""
 
     async def send_command(self, handle: str, path: str, body: Any = None, **options: Any) -> str:
-        """Send a command as this demo user and return its `after` token, with which a read can wait for it."""
+        """Send a command as this demo user.
+
+        Return the consistency token (`after`), which lets a later read wait for the command's result.
+        """
         done = await (await self.stage.get_client(handle)).command(path, body, **options)
         return str(done["after"])
 
     async def send_signed_command(self, handle: str, path: str, body: dict[str, Any]) -> str:
-        """Send a command that needs a signature as this demo user, and return its `after` token."""
+        """Sign and send a command as this demo user, and return the command's consistency token (`after`)."""
         if self.by_certificate or self.is_filed_online:
             body = await signing.add_signature(
                 await self.stage.get_client(handle), DEMO_USERS[handle].number, path, body
@@ -147,9 +166,9 @@ class ExampleCaseDriver:
         return next(s for _, s in steps if s.kind == act.do and act.step in (None, s.code))
 
     def build_benefit_fields(self, act: ScriptedCaseAction) -> dict[str, Any]:
-        """Return the benefit that the action proposes or grants.
+        """Return the request fields for the benefit that a scripted action proposes or grants.
 
-        The default is the procedure's first benefit, in full.
+        If the script names no benefit, use the full amount of the procedure's first benefit.
         """
         gives = self.stage.published.edition.procedure.gives
         benefit = gives and gives.find_benefit(act.what or gives.what[0].code)
@@ -157,7 +176,7 @@ class ExampleCaseDriver:
         return {"what": benefit.code if benefit else act.what, "count": act.count or max_count}
 
     def find_username_for_step_kind(self, kind: str) -> str:
-        """Return the handle of the demo user whose role performs steps of this kind."""
+        """Return the username of the demo user whose role performs procedure steps of this kind."""
         steps = self.stage.published.edition.procedure.steps.values()
         return next(DEMO_USERNAME_BY_ROLE[step.role] for _, step in steps if step.kind == kind and not step.automatic)
 
@@ -238,7 +257,7 @@ class ExampleCaseDriver:
         return await self.send_command(DEMO_USERNAME_BY_ROLE[procedure.corrections.role], path, payload)
 
     async def correct_package(self, act: ScriptedCaseAction) -> str:
-        """Upload a new scan of the requested document in the applicant's cabinet."""
+        """Act as the applicant and upload a new scan of the document that must be corrected."""
         return await self._submit_documents("corrected-documents", self.applicant.documents[0][0])
 
     async def bring(self, act: ScriptedCaseAction) -> str:
@@ -271,7 +290,9 @@ class ExampleCaseDriver:
     # -- expertise
 
     async def examine(self, act: ScriptedCaseAction) -> str:
-        """Run the institute's expertise: appoint the experts, submit their opinions, and file the lead's conclusion."""
+        """Run the expert review of the application: appoint the experts, submit their opinions, and file the lead
+        expert's conclusion.
+        """
         path = f"/api/expertise/v1/expertises/{self.application}"
         experts = [self.stage.accounts[e] for e in EXPERT_USERNAMES]
         await self.send_command("institute-head", f"{path}/experts", {"experts": experts, "lead": experts[0]})
@@ -303,7 +324,10 @@ class ExampleCaseDriver:
         )
 
     async def compute_income(self, act: ScriptedCaseAction) -> str:
-        """Report the income of a household of two with one earner, clearly below or far above the act's threshold."""
+        """Report the income of a two-person household with one earner.
+
+        The income is clearly below or far above the legal threshold for the benefit.
+        """
         means = self.stage.published.edition.procedure.means
         assert means
         low_income = (
@@ -363,7 +387,10 @@ class ExampleCaseDriver:
         return after
 
     async def sign_or_record_absence(self, member: str, digest: str) -> str:
-        """Sign the protocol as an attendee or the secretary. For an absent member, record why they do not sign."""
+        """Sign the sitting's protocol (minutes) as an attending member or the secretary.
+
+        For an absent member, record why the signature is missing.
+        """
         handle = next(h for h, account in self.stage.accounts.items() if account == member)
         if handle in (*self.present, "secretary"):
             return await self.send_signed_command(

@@ -1,4 +1,5 @@
-"""Everything that a worked case needs: officials with accounts, a body with members, an applicant, the legal clock.
+"""Set up what an example case needs: officials' accounts, a commission or council with members, an applicant, and the
+simulated clock.
 
 All of it is created through the public REST API, as any other client would do.
 """
@@ -31,7 +32,7 @@ LOGIN_REUSE_SECONDS = 600.0
 
 @dataclass
 class DemoEnvironment:
-    """The demo users and the body for one procedure. `get_client` logs a user in on first use."""
+    """The demo users and the commission or council for one procedure. `get_client` logs a user in on first use."""
 
     http: httpx.AsyncClient
     operator: Client

@@ -1,4 +1,6 @@
-"""Demo of one evaluation through the public API, from importing a sample table to the approval."""
+"""Demo of the evaluation of one state body through the public API, from importing a sample spreadsheet to approving the
+scores.
+"""
 
 import asyncio
 import time
@@ -36,7 +38,7 @@ class ExpectedEvaluationRow(RegulationModel):
 
 
 class ExpectedEvaluationSheet(RegulationModel):
-    """The evaluation sheet expected from a sample table, calculated by hand."""
+    """The scores that a sample spreadsheet must produce on the evaluation sheet. They were calculated by hand."""
 
     period: int
     rows: dict[str, ExpectedEvaluationRow]
@@ -46,7 +48,7 @@ class ExpectedEvaluationSheet(RegulationModel):
 
 @dataclass(frozen=True)
 class SampleEvaluation:
-    """A sample table of facts for one part of the evaluation sheet, with the expected result."""
+    """A sample spreadsheet of reported data for one part of the evaluation sheet, together with the expected scores."""
 
     edition: ScoringRulesEdition
     part: str
@@ -59,7 +61,7 @@ class SampleEvaluation:
 
 
 def load_sample_evaluations() -> dict[str, SampleEvaluation]:
-    """Return all sample evaluations by code. Raises InvalidRegulation."""
+    """Return all sample evaluations, keyed by code. Raises InvalidRegulation if their files are invalid."""
     editions_by_act = {edition.evaluation.act.code: edition for edition in load_installed_editions()}
     tables = {
         table: code
@@ -83,7 +85,9 @@ def _load_expected_evaluation_sheet(table: Path) -> ExpectedEvaluationSheet:
 
 
 def compare_scores_with_expected(result: dict[str, Any], sample: SampleEvaluation) -> list[str]:
-    """Return the differences between the computed sheet and the one calculated by hand."""
+    """Return the differences between the computed evaluation sheet and the expected one, which was calculated by
+    hand.
+    """
     actual = {row["number"]: (row["outcome"], row["points"]) for row in result["sheet"]["rows"]}
     expected_rows = {number: (row.outcome, row.points) for number, row in sample.expect.rows.items()}
     rows = sorted(n for n in actual.keys() | expected_rows.keys() if actual.get(n) != expected_rows.get(n))
@@ -97,9 +101,10 @@ def compare_scores_with_expected(result: dict[str, Any], sample: SampleEvaluatio
 
 
 def find_sample_evaluation(code: str) -> SampleEvaluation | None:
-    """Return the sample evaluation with this code, or None if the code does not belong to an evaluation act.
+    """Return the sample evaluation with this code, or None if the code does not belong to a legal act on evaluating
+    state bodies.
 
-    Raises UnknownCase if the act has no sample for this part.
+    Raises UnknownExampleCase if the act has no sample for the requested part of the evaluation sheet.
     """
     found = load_sample_evaluations()
     acts = {sample.partition("/")[0] for sample in found}
@@ -113,7 +118,10 @@ def find_sample_evaluation(code: str) -> SampleEvaluation | None:
 async def run_sample_evaluation(
     url: str, token: str, sample: SampleEvaluation, on_progress: ProgressCallback
 ) -> dict[str, Any]:
-    """Run a sample evaluation at `url`, using the operator's token to create the demo data. Raises Answered."""
+    """Run a sample evaluation at `url`, using the operator's token to create the demo data.
+
+    Raises Answered if the API returns an error.
+    """
     started_at = time.monotonic()
     async with opened(url, 120) as http:
         story = EvaluationScenario(Client(http, token), sample, on_progress)
@@ -123,7 +131,7 @@ async def run_sample_evaluation(
 
 @dataclass
 class EvaluationScenario:
-    """Scenario that evaluates a fictional body from start to approval."""
+    """Demo scenario that evaluates a fictional state body, from the start of the evaluation to its approval."""
 
     operator: Client
     sample: SampleEvaluation
@@ -155,7 +163,10 @@ class EvaluationScenario:
         return await self._build_evaluation_result(authority, path, body)
 
     async def _create_evaluated_state_body(self) -> dict[str, Any]:
-        """Register a new body for each run, so that evaluations approved earlier are unaffected."""
+        """Register a new state body to evaluate.
+
+        Each run gets its own, so that evaluations approved in earlier runs are unaffected.
+        """
         number = make_valid_iin_or_bin(f"9{int(uuid4()) % 10**10:010d}")
         payload = {"bin": number, "name": DEMO_STATE_BODY_NAME, "kind": "local-executive-body"}
         return {

@@ -1,4 +1,4 @@
-"""File format of a worked case: a script of who does what and when, and the expected result."""
+"""File format of an example case: a script of who does what and when, and the expected result."""
 
 from datetime import datetime
 from typing import Annotated, Literal
@@ -11,11 +11,14 @@ from shared.procedure.format import Names
 from shared.procedure.kinds import STEP_KINDS
 
 OUTCOME_BY_OPTIONAL_ACTION = {"withdraw": "withdrawn", "decline": "declined", "close": "closed"}
-"""Actions outside the procedure's steps that the applicant or provider may take, with the outcome that each causes."""
+"""Maps each optional action to the outcome with which it ends the case, such as `withdraw` to `withdrawn`.
+
+The applicant or the service provider may take these actions, although they are not steps of the procedure.
+"""
 CORRECTION_ACTIONS = ("ask-for-corrections", "correct-package")
-"""The request for corrections and the applicant's reply to it."""
+"""The two script actions for correcting documents: the official's request and the applicant's reply."""
 WAIT_FOR_ESCALATION_ACTION = "overdue"
-"""Scripted action that only waits until the overdue steps have been escalated."""
+"""The action in an example case's script that only waits until the overdue steps have been escalated."""
 BACKDATABLE_ACTIONS = ("check", "draw-protocol", "approve-protocol")
 
 
@@ -41,12 +44,14 @@ LocalTime = Annotated[str, AfterValidator(_validate_local_time)]
 
 
 class ScriptedCaseAction(RegulationModel):
-    """One scripted action of a worked case. Times are in the act's time zone.
+    """One action in the script of an example case. Times are in the time zone of the legal act.
 
-    `do` is a step kind, or one of withdraw, decline, close, ask-for-corrections and correct-package; `overdue` waits
-    until the overdue steps have been escalated. `step` selects the step if several have that kind. `stated` is the real
-    time of an action that is recorded later. `counter` is the place of registration if there are several. `what` and
-    `count` are the benefit proposed or granted and its quantity.
+    `do` is a kind of procedure step, or one of withdraw, decline, close, ask-for-corrections and correct-package. It
+    can also be `overdue`, which waits until the overdue steps have been escalated.
+
+    `step` selects the step if several have that kind. `stated` is the real time of an action that is recorded later.
+    `counter` is the place of registration if there are several. `what` is the benefit proposed or granted, and `count`
+    is its quantity.
     """
 
     do: Annotated[str, AfterValidator(_validate_action_kind)]
@@ -76,7 +81,9 @@ class ExpectedAction(RegulationModel):
 
 
 class ExpectedEscalation(RegulationModel):
-    """An expected escalation of an overdue action to the head, or the withdrawal of such an escalation."""
+    """An escalation that an example case expects: an overdue action is reported to the head of the office, or that
+    report is withdrawn.
+    """
 
     event: Literal["ActionEscalated", "EscalationWithdrawn"]
     action: str
@@ -84,9 +91,10 @@ class ExpectedEscalation(RegulationModel):
 
 
 class ExpectedCaseResult(RegulationModel):
-    """Expected result of a worked case.
+    """The expected result of an example case.
 
-    `escalations` are listed in order, and omitted if the script does not wait for any.
+    `escalations` lists the expected escalations of overdue actions, in order. It is omitted if the script does not wait
+    for any.
     """
 
     outcome: str
@@ -95,7 +103,9 @@ class ExpectedCaseResult(RegulationModel):
 
 
 class ExampleCase(RegulationModel):
-    """An example case of a procedure: the scripted actions and the result worked out by hand from the act."""
+    """An example case of a procedure: a script of actions, and the expected result, calculated by hand from the legal
+    act.
+    """
 
     title: Names
     channel: Literal["paper", "portal"]

@@ -1,4 +1,5 @@
-"""Load worked cases: example cases whose results were worked out by hand, stored next to each procedure's data.
+"""Load example cases (worked cases). Their results were calculated by hand, and they are stored next to each
+procedure's data.
 
 Why: docs/decisions/0008-use-worked-cases-for-demo-and-tests.md
 """
@@ -24,11 +25,11 @@ from shared.procedure.format import Procedure
 
 
 class UnknownExampleCase(Exception):
-    """There is no such procedure, or it has no worked case of that name."""
+    """There is no such procedure, or it has no example case of that name."""
 
 
 def find_example_case_files(code: str) -> dict[str, Path]:
-    """Return the files of a procedure's worked cases, by case name."""
+    """Return the files of a procedure's example cases, by case name."""
     act, _, procedure = code.partition("/")
     return {
         p.stem: p
@@ -39,15 +40,17 @@ def find_example_case_files(code: str) -> dict[str, Path]:
 
 
 def list_example_case_files_in_folder(folder: Path, procedure: str) -> list[Path]:
-    """Return the worked case files of one procedure in this act folder."""
+    """Return the example case files of one procedure from the folder of a legal act."""
     return sorted((folder / "cases" / procedure).glob("*.yaml"))
 
 
 def load_example_case(code: str, name: str, channel: str = "paper") -> tuple[PublishedEdition, ExampleCase]:
-    """Return a procedure and one of its worked cases.
+    """Return a procedure and one of its example cases.
 
-    Look for the name with the channel as a prefix (portal-granted), then for the plain name, then for the first case
-    with that outcome (contract, extract, refused). Raises UnknownCase, which lists the choices, or InvalidRegulation.
+    First try the name with the filing channel as a prefix, such as `portal-granted`. Then try the plain name. Then take
+    the first case whose outcome equals the name, such as `contract`, `extract` or `refused`.
+
+    Raises UnknownExampleCase, which lists the available names, or InvalidRegulation.
     """
     published = load_all_editions()
     if code not in published:
@@ -66,10 +69,10 @@ def load_example_case(code: str, name: str, channel: str = "paper") -> tuple[Pub
 
 
 def read_example_case(path: Path, procedure: Procedure, in_force: InForce | None = None) -> ExampleCase:
-    """Read and validate a worked case file.
+    """Read and validate an example case file.
 
-    Raises InvalidRegulation if the file is invalid, does not fit the procedure, or is dated when the act is not in
-    force.
+    Raises InvalidRegulation if the file is invalid, does not fit the procedure, or has dates on which the legal act is
+    not in force.
     """
     worked_case = read_regulation_file(path, ExampleCase)
     text = path.read_text()
@@ -82,7 +85,7 @@ def read_example_case(path: Path, procedure: Procedure, in_force: InForce | None
 
 
 def validate_example_cases(folder: Path, editions: list[Edition]) -> None:
-    """Validate every worked case in this act folder. Raises InvalidRegulation with all faults found."""
+    """Validate every example case in the folder of a legal act. Raises InvalidRegulation with all errors found."""
     procedure_codes = {e.procedure.code for e in editions}
     orphans = [case_folder for case_folder in sorted(folder.glob("cases/*")) if case_folder.name not in procedure_codes]
     message = f"the act has no procedure of this name; there are: {', '.join(sorted(procedure_codes))}"

@@ -28,8 +28,9 @@ FALLBACK_FORM_ANSWERS = (
     LONG_TEXT_FORM_ANSWER * 9,
     *("1" * digits for digits in range(1, 21)),
 )
-"""Answers tried in order: text, amounts, dates, times, numbers, contacts, a bank account, a land plot, long text,
-digits.
+"""Sample values that are tried in order until one is valid for a form field.
+
+They cover text, amounts, dates, times, numbers, contacts, a bank account, a land plot, long text and digits.
 """
 
 
@@ -43,9 +44,9 @@ def fill_project_form(form: dict[str, Any]) -> dict[str, str]:
 
 
 def find_valid_answer(name: str, schema: dict[str, Any]) -> str | None:
-    """Return the first answer that is valid for the question's schema, or None.
+    """Return the first sample value that is valid for a form field's JSON Schema, or None.
 
-    The schema's own values are tried first.
+    Values listed in the schema itself are tried first.
     """
     validator = Draft202012Validator(schema, format_checker=Draft202012Validator.FORMAT_CHECKER)
     declared = [schema[word] for word in ("const", "default") if word in schema]

@@ -1,4 +1,6 @@
-"""Move a demo's legal clock forward by an hour, by a day, or to the next deadline or sitting."""
+"""Move the demo's simulated clock, which is used for legal deadlines, forward by an hour, by a day, or to the next
+deadline or sitting.
+"""
 
 from datetime import datetime, timedelta
 from typing import Any, Literal
@@ -15,13 +17,19 @@ CLOCK_INCREMENT_BY_NAME = {"hour": timedelta(hours=1), "day": timedelta(days=1)}
 
 
 class LegalTime(BaseModel):
-    """Current legal time of the demo. The clock keeps running from this value."""
+    """The current time on the demo's simulated clock, which is used for legal deadlines.
+
+    The clock keeps running from this value.
+    """
 
     now: LegalDatetime
 
 
 class Coming(BaseModel):
-    """The next deadline (with the case's `application` id and `number`) or the next sitting (with its `sitting` id)."""
+    """The next scheduled time in the demo: a case's deadline or a commission's sitting.
+
+    A deadline has the case's `application` id and `number`. A sitting has a `sitting` id.
+    """
 
     at: AwareDatetime
     title: str
@@ -31,7 +39,7 @@ class Coming(BaseModel):
 
 
 class Move(BaseModel):
-    """Request to move the legal clock forward by an hour, by a day, or to the next deadline or sitting."""
+    """Request to move the demo's simulated clock forward by an hour, by a day, or to the next deadline or sitting."""
 
     by: Literal["hour", "day", "next"]
 
@@ -60,7 +68,10 @@ async def _find_next_sitting(operator: Client, now: datetime, language: Language
 
 
 async def move_clock(operator: Client, by: Move, language: Language) -> LegalTime:
-    """Move the legal clock forward. A move to "next" does nothing if no deadline or sitting lies ahead."""
+    """Move the demo's simulated clock forward.
+
+    A move to "next" does nothing if there is no future deadline or sitting.
+    """
     now = datetime.fromisoformat((await operator.get(CLOCK_PATH))["now"])
     milestone = await find_next_deadline_or_sitting(operator, language) if by.by == "next" else None
     target = milestone.at if milestone else now + CLOCK_INCREMENT_BY_NAME.get(by.by, timedelta())
@@ -68,7 +79,7 @@ async def move_clock(operator: Client, by: Move, language: Language) -> LegalTim
 
 
 def are_overdue_steps_escalated(state: dict[str, Any], now: datetime) -> bool:
-    """Return True if at least one open step is overdue and every overdue step has been escalated to the head."""
+    """Return True if the case has overdue open steps and all of them have been escalated to the head of the office."""
 
     def is_overdue(step: dict[str, Any]) -> bool:
         return step["overdue"] or any(datetime.fromisoformat(o["due"]) < now for o in step["by_outcome"])

@@ -17,17 +17,26 @@ DEMO_USERNAME_BY_ROLE = {
     Role.FINANCIAL_AGENCY: "agency",
     Role.INSTITUTE_HEAD: "institute-head",
 }
-"""The demo user for each role that a single person performs."""
+"""The demo username for each role that only one demo user holds."""
 COMMISSION_MEMBER_USERNAMES = ("chair", "deputy", "member-1", "member-2", "member-3")
 VOTING_ORDER = ("member-1", "member-2", "member-3", "deputy", "chair")
-"""Order in which members vote. Votes in favour are assigned first, then votes against; the chair is last."""
+"""The order in which the demo commission members vote, with the chair last.
+
+The first members in this order cast the script's votes in favour, and the next ones cast the votes against.
+"""
 VILLAGE_OFFICE_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
-"""The only roles granted at settlement offices. Offices have no bodies, and a browser cannot store more roles."""
+"""The only roles that demo users get at the local offices of villages and other settlements.
+
+These offices have no commission or council. More roles would also make the access token too large for a browser to
+store.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class DemoUser:
-    """A fictional user of the demo: handle, IIN, name and roles."""
+    """A fictional user of the demo, with a username (`handle`), an IIN (personal identification number), a name and
+    roles.
+    """
 
     handle: str
     number: str
@@ -35,7 +44,10 @@ class DemoUser:
     roles: tuple[Role, ...]
 
     def build_role_grants(self, providers: Iterable[str]) -> list[dict[str, str]]:
-        """Return the user's role grants at these providers. Applicants and operators belong to no provider."""
+        """Return the user's role grants at these service providers (government offices).
+
+        Applicant and operator roles are not tied to an office.
+        """
         if self.roles in ((Role.APPLICANT,), (Role.OPERATOR,)):
             return [{"role": role} for role in self.roles]
         pairs = [(role, provider) for provider in providers for role in self.roles]
@@ -47,7 +59,10 @@ class DemoUser:
 
 
 def make_valid_iin_or_bin(first_eleven: str) -> str:
-    """Return a valid IIN or BIN: these eleven digits plus the check digit, or the next number that can be issued."""
+    """Return a valid identification number (IIN or BIN) by adding the check digit to these eleven digits.
+
+    If these digits have no valid check digit, count up until they do.
+    """
     digits = int(first_eleven)
     while (last := compute_check_digit(f"{digits:011d}")) is None:
         digits += 1
@@ -72,4 +87,4 @@ DEMO_OFFICIALS = (
 DEMO_APPLICANT = DemoUser("applicant", make_valid_iin_or_bin("90051440021"), "Алия Серікқызы", (Role.APPLICANT,))
 DEMO_OPERATOR = DemoUser("operator", make_valid_iin_or_bin("83112230022"), "Тимур Ахметов", (Role.OPERATOR,))
 DEMO_USERS = {person.handle: person for person in (DEMO_APPLICANT, *DEMO_OFFICIALS, DEMO_OPERATOR)}
-"""All demo users that a visitor can log in as, by handle."""
+"""All fictional users available for login in the demo, keyed by username."""

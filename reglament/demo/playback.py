@@ -1,4 +1,4 @@
-"""Background playback of worked cases, one action at a time, for visitors who watch on the demo page."""
+"""Play example cases in the background, one action at a time, so that users can watch them on the demo page."""
 
 import asyncio
 from contextlib import AbstractAsyncContextManager, suppress
@@ -18,7 +18,9 @@ from shared.telemetry.log import log_failure
 from shared.texts.languages import Language
 
 PAUSE_BETWEEN_ACTIONS_SECONDS = 1.0
-"""Pause before each action, and again while the action is shown as current."""
+"""How long the demo pauses before each action of an example case, and again while that action is highlighted as the
+current one.
+"""
 MAX_PLAYBACKS_KEPT = 20
 
 OperatorClientContextManager = AbstractAsyncContextManager[Client]
@@ -27,11 +29,16 @@ CasePlaybackState = Literal["playing", "ended", "stopped", "failed"]
 
 
 class CaseUnderWay(Refused):
-    """Another worked case is being played. Only one can run at a time, because both would move the same legal clock."""
+    """Another example case is already being played in the demo.
+
+    Only one can run at a time, because both would move the same simulated clock.
+    """
 
 
 class CasePlaybackDriver(ExampleCaseDriver):
-    """Case driver that always uses the demo applicant, so that a visitor can log in as that applicant."""
+    """Plays an example case with the standard demo applicant, so that a user who watches the demo can log in as that
+    applicant.
+    """
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -43,10 +50,10 @@ class CasePlaybackDriver(ExampleCaseDriver):
 
 @dataclass
 class CasePlayback:
-    """Playback of one worked case.
+    """One demo run of an example case.
 
-    `done` counts the completed actions. `problem` says why the next action failed, in the `language` of the visitor who
-    started the playback.
+    `done` counts the completed actions. If an action fails, `problem` says why, in the `language` of the user who
+    started the run.
     """
 
     published: PublishedEdition
@@ -67,7 +74,7 @@ class CasePlayback:
         self._task = asyncio.create_task(self._play_case(operator))
 
     def play_next_action(self) -> None:
-        """Perform the next action now, then pause until the next `step`."""
+        """Perform the example case's next action now, then pause until this method is called again."""
         self.autoplay = False
         if not self.is_performing:
             self._wake_up.set()
@@ -78,7 +85,7 @@ class CasePlayback:
             self._wake_up.set()
 
     async def stop(self) -> None:
-        """Stop the playback after the current action and leave the case as it is."""
+        """Stop playing the example case after the current action. The case stays in its current state."""
         if self.state == "playing" and self._task:
             self.state = "stopped"
             self._wake_up.set()
@@ -111,7 +118,7 @@ class CasePlayback:
         self.state = "ended"
 
     async def _wait_for_next_action(self) -> None:
-        """Wait until the pause is over or a visitor requests the next action."""
+        """Wait until the pause between actions is over or the user requests the next action."""
         with suppress(TimeoutError):
             async with asyncio.timeout(PAUSE_BETWEEN_ACTIONS_SECONDS if self.autoplay else None):
                 await self._wake_up.wait()
@@ -120,12 +127,12 @@ class CasePlayback:
 
 @dataclass
 class CasePlaybackRegistry:
-    """The most recent playbacks of this process, newest first."""
+    """The most recent demo runs of example cases in this process, newest first."""
 
     recent: list[CasePlayback] = field(default_factory=list)
 
     def start_playback(self, play: CasePlayback, operator: OperatorClientContextManager) -> CasePlayback:
-        """Register and start a playback. Raises CaseUnderWay if another one is running."""
+        """Register and start a demo run of an example case. Raises CaseUnderWay if another run is in progress."""
         if any(p.state == "playing" for p in self.recent):
             raise CaseUnderWay
         self.recent = [play, *self.recent][:MAX_PLAYBACKS_KEPT]
@@ -133,7 +140,7 @@ class CasePlaybackRegistry:
         return play
 
     def find_playback(self, play: UUID) -> CasePlayback:
-        """Return the playback with this id. Raises NotFound."""
+        """Return the demo run with this id. Raises NotFound if there is none."""
         if found := next((p for p in self.recent if p.id == play), None):
             return found
         raise NotFound

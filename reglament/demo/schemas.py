@@ -24,7 +24,10 @@ class RoleShown(BaseModel):
 
 
 class PersonShown(BaseModel):
-    """A demo user that a visitor can log in as. `number` is the fictional IIN, for forms that ask for it."""
+    """A fictional user available for login in the demo.
+
+    `number` is the user's IIN (personal identification number), for forms that ask for it.
+    """
 
     handle: str = Field(examples=["clerk"])
     name: str
@@ -45,7 +48,7 @@ class CaseShown(BaseModel):
 
 
 class CasesShown(BaseModel):
-    """The worked cases of one procedure."""
+    """The example cases that the demo can play for one procedure."""
 
     procedure: str = Field(examples=["karaganda-2019/new-business-ideas"])
     title: str
@@ -56,7 +59,7 @@ class CasesShown(BaseModel):
 
 @cache
 def list_example_cases(language: Language) -> list[CasesShown]:
-    """Return the worked cases of every procedure that has any."""
+    """Return the example cases of every procedure that has any."""
     found = ((published.edition, _load_case_titles(code)) for code, published in load_all_editions().items())
     return [
         CasesShown(
@@ -72,9 +75,9 @@ def list_example_cases(language: Language) -> list[CasesShown]:
 
 
 def _load_case_titles(procedure: str) -> dict[str, dict[str, str]]:
-    """Return the titles of a procedure's worked cases by name and language.
+    """Return the titles of a procedure's example cases, by case name and language.
 
-    A case is validated only when it is played.
+    The case files are not validated here, but only when a case is played.
     """
     return {
         name: yaml.load(path.read_text(), yaml.CSafeLoader)["title"]
@@ -89,9 +92,10 @@ class ActorShown(BaseModel):
 
 
 class ActShown(BaseModel):
-    """One scripted action of a playback.
+    """One action in the script of an example case that the demo is playing.
 
-    `at` is its legal time. `by` is empty if the action only lets a deadline pass.
+    `at` is its time on the simulated clock. `by` lists the users who perform it, and is empty if the action only waits
+    for a deadline to pass.
     """
 
     title: str
@@ -101,7 +105,10 @@ class ActShown(BaseModel):
 
 
 class PlayShown(BaseModel):
-    """A running or finished playback of a worked case. `application` is set once the application is registered."""
+    """A running or finished demo run of an example case.
+
+    `application` is set once the case's application is registered.
+    """
 
     id: UUID
     procedure: str

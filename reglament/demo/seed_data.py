@@ -1,4 +1,6 @@
-"""Seed data for a demo: accounts of the demo users, decision-making bodies, budgets and statutory figures."""
+"""Seed data for a demo: user accounts, commissions and councils, budgets, and legal reference amounts such as the
+subsistence minimum.
+"""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
@@ -18,9 +20,11 @@ COMMISSION_SEAT_BY_USERNAME = {"chair": "chair", "deputy": "deputy", "secretary"
 
 
 async def create_accounts(operator: Client, people: Sequence[DemoUser], providers: Iterable[str]) -> dict[str, str]:
-    """Create or update the users' accounts with their roles at these providers. Return the account ids by handle.
+    """Create or update the demo users' accounts, with their roles at these service providers. Return the account ids by
+    username.
 
-    If the last user can log in, passwords are left alone, because setting a password ends the user's current sessions.
+    If the last user in the list can already log in, no passwords are set, because setting a password ends the user's
+    current sessions.
     """
     password = {} if await _can_log_in(operator, people[-1]) else {"password": DEMO_PASSWORD}
     accounts, providers = {}, list(providers)
@@ -36,12 +40,15 @@ async def create_accounts(operator: Client, people: Sequence[DemoUser], provider
 
 
 def list_provider_codes(edition: Edition) -> list[str]:
-    """Return the codes of the provider and of all settlement offices, since a demo visitor may choose any of them."""
+    """Return the codes of the service provider (government office) and of all its village offices.
+
+    A demo user may apply at any of them.
+    """
     return [edition.procedure.provider.code, *edition.act.list_office_role_scopes()]
 
 
 async def ensure_budgets(operator: Client, edition: Edition, day: datetime) -> None:
-    """Set the provider's budget for the given year and the next, unless it is already set."""
+    """Set the service provider's budget for the given year and for the following year, unless it is already set."""
     if edition.procedure.gives is None or edition.procedure.gives.budget is None:
         return
     head = await operator.log_in(DEMO_USERS["head"].number, DEMO_PASSWORD)
@@ -56,7 +63,9 @@ async def ensure_budgets(operator: Client, edition: Edition, day: datetime) -> N
 
 
 async def ensure_subsistence_minimum(operator: Client, edition: Edition, day: datetime) -> None:
-    """Enter a made-up regional subsistence minimum if the procedure needs one and none is built in or entered."""
+    """Enter a fictional subsistence minimum for the region, if the procedure needs this amount and the installation
+    does not have it yet.
+    """
     means = edition.procedure.means
     if means is None or load_reference_amounts()[means.at_most.of].since:
         return
@@ -87,9 +96,10 @@ async def _can_log_in(operator: Client, person: DemoUser) -> bool:
 async def ensure_commission_or_council(
     operator: Client, accounts: dict[str, str], procedure: Procedure, day: datetime
 ) -> str:
-    """Return the id of a body whose members on that day are exactly the demo users, creating it if needed.
+    """Return the id of a commission or council whose members on that day are exactly the demo users. Create it if
+    needed.
 
-    Visitors may have formed other bodies for the same procedures.
+    The members are compared because users of the demo may have formed other commissions for the same procedures.
     """
     kind, provider, seats = procedure.deciding_body.kind, procedure.provider.code, _get_demo_commission_seats(accounts)
     candidates = [
@@ -110,7 +120,9 @@ async def ensure_commission_or_council(
 
 
 def _get_demo_commission_seats(accounts: dict[str, str]) -> dict[str, str]:
-    """Return the seat (chair, deputy, secretary or member) of each demo user in a body, by account id."""
+    """Return each demo user's position in a commission or council (chair, deputy, secretary or member), by account
+    id.
+    """
     return {
         accounts[handle]: COMMISSION_SEAT_BY_USERNAME.get(handle, "member")
         for handle in (*COMMISSION_MEMBER_USERNAMES, "secretary")
@@ -118,7 +130,7 @@ def _get_demo_commission_seats(accounts: dict[str, str]) -> dict[str, str]:
 
 
 def _get_commission_seats_on_day(body: dict[str, Any], day: str) -> set[tuple[str, str]]:
-    """Return the (account, seat) pairs of a body on the given day."""
+    """Return who held which position in a commission or council on the given day, as (account, seat) pairs."""
     return {
         (membership["account"], membership["seat"])
         for membership in body["seats"]

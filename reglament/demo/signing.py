@@ -1,4 +1,7 @@
-"""Certificate signing for demo users. It calls the NCALayer stand-in in the same way as the portal's JavaScript."""
+"""Digital signatures for demo users.
+
+Calls the simulated NCALayer (the national signing app) in the same way as the portal's JavaScript.
+"""
 
 import json
 from base64 import b64encode
@@ -14,7 +17,10 @@ SIGNING_PARAMS = {"decode": True, "encapsulate": False, "digested": False}
 
 
 async def request_signature(http: httpx.AsyncClient, text: str, **signer: str) -> str:
-    """Return a CMS signature of the text. `signer` gives the `iin`, the `bin` or both."""
+    """Return a CMS signature of the text.
+
+    `signer` identifies the signer by personal number (`iin`), organisation number (`bin`) or both.
+    """
     request = {
         "data": b64encode(text.encode()).decode(),
         "format": "cms",
@@ -39,7 +45,7 @@ async def log_in_with_certificate(http: httpx.AsyncClient, number: str) -> Clien
 
 
 async def add_signature(caller: Client, number: str, path: str, body: dict[str, Any]) -> dict[str, Any]:
-    """Return the command's body with a signature of its content added."""
+    """Return a command's request body with a digital signature of its content added."""
     request = await caller.to_sign(path, body)
     signer = {"iin": number} | ({"bin": request["bin"]} if "bin" in request else {})
     return {**body, "signature": await request_signature(caller.http, request["text"], **signer)}

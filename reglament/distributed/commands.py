@@ -45,7 +45,7 @@ def run_api_command(service: Annotated[UpstreamName, typer.Argument(help="Name o
 
 @app.command("worker")
 def run_worker_command(service: Annotated[Service, typer.Argument(help="Name of the service.")]) -> None:
-    """Run a service's background work: outbox relay, Kafka consumer, reactions and projections."""
+    """Run a service's background work: outbox relay, Kafka consumer, event handlers (reactions) and projections."""
     from reglament.distributed import processes
 
     _run_process(partial(processes.run_worker, service))

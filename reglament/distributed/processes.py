@@ -73,7 +73,10 @@ async def provision_databases(settings: Settings) -> None:
 
 
 async def create_kafka_topics(settings: Settings) -> None:
-    """Create the Kafka topics and access rights, as far as this administrator is allowed to. Raises RequirementsNotMet."""
+    """Create the Kafka topics and access rights that the configured Kafka administrator has permission to create.
+
+    Raises RequirementsNotMet.
+    """
     admin, granted = settings.kafka_cluster("admin"), load_agencies()
     passwords = {user: settings.require_secret(f"kafka-{user}") for user in (*SERVICES, *granted)}
     enforce_requirements([await kafka.check_connection(admin, CREATE_TOPICS_TIMEOUT_SECONDS)])
@@ -88,7 +91,10 @@ async def create_kafka_topics(settings: Settings) -> None:
 
 
 async def _wait_for_kafka_grants(admin: KafkaCluster, services: dict[str, KafkaCluster]) -> None:
-    """Wait until all brokers know the new access rights, which reach them one by one. Raises RequirementsNotMet."""
+    """Wait until all Kafka brokers know the new access rights, which reach the brokers one by one.
+
+    Raises RequirementsNotMet.
+    """
     found = await kafka.check_kafka_requirements(admin, services)
     for _ in range(MAX_KAFKA_READY_CHECKS):
         if all(need.met or not need.to_start for need in found):
@@ -112,7 +118,9 @@ async def run_api(service: str, settings: Settings) -> None:
 
 
 async def run_worker(service: str, settings: Settings) -> None:
-    """Run the background work of one service: outbox relay, Kafka consumer, reactions and projections."""
+    """Run the background work of one service: outbox relay, Kafka consumer, event handlers (reactions) and
+    projections.
+    """
     async with _open_service_node(service, settings) as node:
         cluster = settings.kafka_cluster(service)
         node.loops["bells"] = partial(exchange_commit_notifications, node.store)
@@ -130,7 +138,7 @@ async def run_worker(service: str, settings: Settings) -> None:
 
 
 async def run_gateway(settings: Settings) -> None:
-    """Serve all APIs at one address and, in a demo, the legal clock."""
+    """Serve all APIs at one address. In a demo, also serve the API of the simulated clock."""
     async with _open_clock(settings) as clock, ServiceProxies(read_upstream_urls()) as proxy:
         operator = partial(settings.require_secret, "demonstration-operator")
         own = dict.fromkeys(
@@ -149,10 +157,11 @@ async def run_portal(settings: Settings) -> None:
 
 
 async def find_readiness_problems(node: ServiceNode) -> dict[str, str]:
-    """Return the reasons why this process should not receive requests.
+    """Return the failing readiness checks that should keep requests away from this process.
 
-    Being restored behind other services is not such a reason: operators must be able to ask the service which events it
-    lacks. The service's own /ready reports that state.
+    One failure is ignored: the service was restored from an old backup and lacks events that other services have. It
+    must stay reachable, so that operators can ask it which events it lacks. The service's own /ready route still
+    reports that state.
     """
     return {
         component: reason

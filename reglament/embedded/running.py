@@ -56,7 +56,7 @@ EXPECTED_ERRORS = (
 RUN_MODES = ("embedded", "kafka")
 API_NAMES_EXCEPT_INTAKE = ("expertise", "commission", "notification", "cabinet", "scoring")
 DemoRunner = Callable[[str, InstallationHome], Awaitable[dict[str, Any]]]
-"""Function that runs a demo at a URL, for the installation in a data folder, and returns the report."""
+"""A function that runs a demo and returns its report. It takes the installation's URL and data folder."""
 DemoResultChecker = Callable[[dict[str, Any]], list[str]]
 
 
@@ -94,9 +94,9 @@ def run_embedded_installation(demonstration: bool, mode: str) -> int:
 
 
 def run_demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, url: str | None = None) -> int:
-    """Run one case or evaluation in its own data folder, or on the running installation at `url`.
+    """Run one example case or sample evaluation in a separate data folder, or on the running installation at `url`.
 
-    Return the exit code, which is 0 if the result matches the one worked out by hand.
+    Return the exit code, which is 0 if the result matches the expected result.
     """
     console = Console(stderr=as_json, quiet=as_json)
     try:
@@ -118,7 +118,10 @@ def run_demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, 
 
 
 def _select_demo(procedure: str, channel: str, case: str, console: Console) -> tuple[DemoRunner, DemoResultChecker]:
-    """Return the function that runs the chosen demo and the function that checks its result. Raises UnknownCase."""
+    """Return the function that runs the chosen demo and the function that checks its result.
+
+    Raises UnknownExampleCase.
+    """
     if sample := evaluation.find_sample_evaluation(procedure):
         return partial(_run_and_print_evaluation, sample, console), partial(
             evaluation.compare_scores_with_expected, sample=sample
@@ -183,10 +186,10 @@ def _startup_spinner(console: Console) -> Iterator[Callable[[], None]]:
 
 
 async def _play_initial_example_case(url: str, home: InstallationHome, console: Console) -> None:
-    """Play the sample case of a new demo.
+    """Play the example case that a new demo installation shows on its first start.
 
-    Visitors can move the clock or perform its actions meanwhile. The case then stops, but the installation keeps
-    running.
+    Meanwhile, users may move the demo clock or perform the case's actions themselves. If they do, the script stops, but
+    the installation keeps running.
     """
     try:
         await _run_and_print_example_case(
@@ -220,7 +223,9 @@ async def _run_and_print_example_case(
 
 
 def _print_welcome(console: Console, url: str, home: InstallationHome, first_operator_hint: str) -> None:
-    """Print the URL first, then the first-operator instructions, the demo users and the API documentation links."""
+    """Print the startup message: the URL, how to create the first operator, the demo users, and links to the API
+    documentation.
+    """
     console.print(f"Open [bold]{url}/[/]{first_operator_hint}", highlight=False)
     if home.demonstration:
         console.print(f"\nDemo users, all with the password [bold]{DEMO_PASSWORD}[/]:")

@@ -86,7 +86,10 @@ class EmbeddedSystem:
         return NODE_BUILDER_BY_SERVICE[service](store, vault, clock)
 
     async def _connect_services(self) -> None:
-        """Add the loops that carry events between services. This is the only difference between the two modes."""
+        """Add the background loops that deliver events between services, either directly or through Kafka.
+
+        This is the only difference between the `embedded` and `kafka` run modes.
+        """
         seal = DeadLetterCipher(self.home.secret)
         if self.cluster is None:
             for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:

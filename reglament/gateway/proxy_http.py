@@ -113,9 +113,9 @@ class ServiceProxy:
 
 
 def choose_timeouts(scope: Scope) -> dict[str, float]:
-    """Return the timeouts for a request. Two kinds of request get longer ones.
+    """Return the proxy's timeouts for a request. Consistency checks and spreadsheet imports get longer timeouts.
 
-    An operator's check may scan a whole event store, and an imported table may have 100,000 rows.
+    An operator's consistency check may scan a whole event store, and an imported spreadsheet may have 100,000 rows.
     """
     if scope["path"].endswith("/imports"):
         return TABLE_IMPORT_TIMEOUTS_SECONDS

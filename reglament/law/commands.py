@@ -1,6 +1,8 @@
-"""Offline commands for regulations: calculate a deadline, lint acts, show procedures, score an evaluation sheet.
+"""Offline commands for regulations: calculate a deadline, lint legal acts, show procedures, and score an evaluation
+sheet.
 
-They need no installation. Their code is imported on use, because importing takes longer than most commands do.
+They need no running installation. Each command imports its code only when it runs, because the imports take longer than
+most commands do.
 """
 
 import sys
@@ -60,12 +62,12 @@ def lint(
     ] = False,
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Check acts for errors and for contradictions in their texts.
+    """Check the data files of legal acts for errors, and the legal texts for contradictions.
 
-    Exit code 0: every contradiction found is declared in the data.
+    Exit code 0: every contradiction found is declared in the data files.
 
-    Exit code 1: a contradiction is undeclared, data cites a paragraph that does not exist, data copied from another act
-    has not been reviewed, or (with --coverage) a sub-item has no data.
+    Exit code 1: a contradiction is not declared, the data cites a paragraph that does not exist, data copied from
+    another act has not been reviewed, or (with --coverage) a sub-item of the legal text has no data.
 
     Exit code 2: the data cannot be read. The file and line are printed.
     """
@@ -84,7 +86,7 @@ def score_evaluation_sheet(
     lang: LanguageOption = "en",
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Calculate an evaluation sheet from a file of facts, and explain each score.
+    """Calculate the scores of an evaluation sheet from a file of reported facts, and explain each score.
 
     Exit code 0: the sheet is scored.
 
@@ -111,7 +113,9 @@ def show_procedure(
     lang: LanguageOption = "en",
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Show a procedure: its actions, time limits, paragraphs and portal steps, and how contradictions are resolved."""
+    """Show a procedure: its actions, time limits, legal paragraphs and portal steps, and how contradictions in the
+    legal text are resolved.
+    """
     from reglament.law.procedures import run
 
     run.print_procedure(code, lang, as_json)

@@ -1,4 +1,4 @@
-"""`reglament due`: read deadline questions from arguments or JSON lines, and format the answers."""
+"""`reglament due`: read requests to calculate a deadline from arguments or JSON lines, and format the results."""
 
 import json
 import re
@@ -12,7 +12,7 @@ from shared.calendar.reason import Locale
 
 TIME_UNIT_BY_SUFFIX = {"m": "minutes", "h": "hours", "wd": "working_days", "d": "days", "mo": "months"}
 DeadlineQuery = Mapping[str, Any] | str
-"""A parsed deadline question, or an error message if the input could not be parsed."""
+"""A parsed request to calculate a deadline, or an error message if the input could not be parsed."""
 
 
 def parse_arguments(moment: str, term: str | None, zone: str | None, provider: str | None) -> Iterator[DeadlineQuery]:
@@ -32,7 +32,10 @@ def parse_lines(lines: Iterable[str]) -> Iterator[DeadlineQuery]:
 
 
 def calculate_deadline_for_query(line_number: int, question: DeadlineQuery, locale: Locale) -> dict[str, Any]:
-    """Return the deadline (`due`) with its explanation (`because`), or an `error` with the line number and a fix."""
+    """Calculate one deadline. Return a dict with the deadline (`due`) and its explanation (`because`).
+
+    For invalid input, the dict has an `error` with the line number and a suggested fix.
+    """
     if isinstance(question, str):
         return {"error": f"line {line_number}: {question}"}
     try:
@@ -42,7 +45,10 @@ def calculate_deadline_for_query(line_number: int, question: DeadlineQuery, loca
 
 
 def _get_provider_calendar(provider: str) -> Calendar:
-    """Return the provider's working calendar. Raises ValueError if no act names it or acts disagree about its hours."""
+    """Return the working calendar of a service provider (government office).
+
+    Raises ValueError if no legal act names this provider, or if the acts give different working hours for it.
+    """
     found = _load_provider_calendars()
     if provider not in found:
         raise ValueError(f"no procedure has the provider {provider!r}; known: {', '.join(sorted(found))}")
@@ -55,7 +61,10 @@ def _get_provider_calendar(provider: str) -> Calendar:
 
 @cache
 def _load_provider_calendars() -> dict[str, list[Calendar]]:
-    """Return the distinct calendars of each provider. Acts are loaded only when a question names a provider."""
+    """Return the distinct working calendars that the legal acts define for each service provider.
+
+    This loads the acts, so it is called only when a deadline query names a provider.
+    """
     from shared.procedure.editions import InvalidRegulation, load_all_editions
 
     found: dict[str, list[Calendar]] = {}

@@ -80,7 +80,10 @@ def read_json(path: Path, model: type[ModelT]) -> ModelT:
 
 
 def raise_on_validation_errors(path: Path, found_faults: Iterable[RegulationFault]) -> None:
-    """Raise InvalidRegulation if a check beyond the file format found any faults."""
+    """Raise InvalidRegulation if `found_faults` is not empty.
+
+    These are errors found in a file's content after its format was validated.
+    """
     faults = [RegulationFileFault(path, None, ".".join(map(str, fault.loc)), fault.message) for fault in found_faults]
     if faults:
         raise InvalidRegulation(faults)

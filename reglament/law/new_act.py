@@ -1,4 +1,4 @@
-"""`reglament act new`: write a region's own act into a new folder, based on an existing act."""
+"""`reglament act new`: create the data files for a region's legal act in a new folder, by copying an existing act."""
 
 from pathlib import Path
 from typing import Any
@@ -15,7 +15,10 @@ from shared.texts.strict_yaml import YamlKeyPath
 
 
 def create_legal_act_from_existing(folder: Path, source: str, **answers: Any) -> None:
-    """Write a new act based on the procedure `source` and the region's `answers`. Exit with code 2 on an error."""
+    """Create the data files of a new legal act by copying the procedure `source` and filling in the user's `answers`.
+
+    Exit with code 2 on an error.
+    """
     load_input_or_exit(lambda: _copy_legal_act(folder, source, answers), as_json=False)
 
 

@@ -1,4 +1,6 @@
-"""`reglament score`: calculate an evaluation sheet from a file of facts, without an installation."""
+"""`reglament score`: calculate the scores of an evaluation sheet from a file of reported facts, without a running
+installation.
+"""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -24,7 +26,10 @@ EXIT_NOT_ENOUGH_DATA = 3
 
 
 class WhatIfFactChange(StrictData):
-    """A what-if change: a fact that replaces all reports of the same fact for one organisation."""
+    """A hypothetical value for one reported fact of one organisation.
+
+    In a what-if calculation, it replaces all values reported for that fact.
+    """
 
     organisation: ValidatedBusinessId
     fact: Fact
@@ -56,7 +61,9 @@ def _load_reported_facts_and_regulation(sheet: str, path: Path) -> tuple[Facts, 
 
 
 def _simulate_what_if_change(edition: ScoringRulesEdition, sheet: str, facts: Facts, path: Path) -> dict[str, Any]:
-    """Return the rows whose scores a what-if change would alter, and the new total."""
+    """Return the rows of the evaluation sheet whose scores would change with a hypothetical fact, and the new total
+    score.
+    """
     change = read_json(path, WhatIfFactChange)
     raise_on_validation_errors(path, validate_fact(change.fact, facts.period, "fact"))
     kind = edition.get_sheet_part(sheet).kind

@@ -20,7 +20,10 @@ REQUIRED_SCOPE_BY_ROLE = {
     "evaluated-body": ("@BODY", re.compile(f"@{UUID_PATTERN.pattern}")),
     "reporter": ("@BIN@BODY", re.compile(f"@[0-9]{{12}}@{UUID_PATTERN.pattern}")),
 }
-"""Roles that are useless without a body: the suffix shown in help, and the pattern that it must match."""
+"""Roles that must be granted for a specific evaluated state body.
+
+Each maps to the `--role` suffix shown in help, such as `@BODY`, and the pattern that the suffix must match.
+"""
 ONE_TIME_CODES_PATH = f"{ACCOUNTS_PATH}/codes"
 ACCOUNT_EXISTS_PROMPT = "This person already has an account. Add the roles, and set the name and any password?"
 
@@ -34,7 +37,9 @@ RolesOption = Annotated[
 
 @app.command("roles")
 def list_roles(as_json: JsonOutputOption = False) -> None:
-    """List the roles, and the provider or body that each must be granted for."""
+    """List the roles, and show whether each must be granted for a specific service provider, commission or state
+    body.
+    """
     from shared.texts.texts import get_display_name_for_code
 
     suffixes = _get_role_scope_suffixes()
@@ -77,7 +82,10 @@ def add_account(
 
 
 async def _create_account(client: "Client", payload: dict[str, Any]) -> dict[str, Any]:
-    """Create the account, with a one-time code if it has no password. In a terminal, ask before changing an existing one."""
+    """Create the account. If no password is given, also issue a one-time code for setting one.
+
+    If the account already exists and the command runs in a terminal, ask before changing it.
+    """
     from reglament.client.client import Answered
 
     await _check_commissions_and_state_bodies_exist(
@@ -133,7 +141,11 @@ def show_account(account: AccountArgument, as_json: JsonOutputOption = False) ->
 
 
 def _parse_role_grant(text: str) -> dict[str, str]:
-    """Parse a `--role` value. After `@`, a UUID is a body; anything else is a provider or a reporting organisation."""
+    """Parse a `--role` value such as `ROLE@SCOPE`.
+
+    A scope that is a UUID names a commission or state body. Any other scope names a service provider or a reporting
+    organisation.
+    """
     role, *scopes = text.split("@")
     if role not in (known := _list_grantable_roles()):
         raise typer.BadParameter(f"there is no role {role}; there are: {', '.join(known)}", param_hint="--role")
@@ -145,7 +157,7 @@ def _format_role_grant(grant: Mapping[str, str | None]) -> str:
 
 
 def _list_grantable_roles() -> list[str]:
-    """Return all roles except the system's own, which no account may hold."""
+    """Return the roles that can be granted to an account: all except the role reserved for the system itself."""
     from shared.identity.roles import Role
 
     return [role.value for role in Role if role is not Role.SYSTEM]

@@ -1,4 +1,4 @@
-"""`reglament act`: create a region's own act from an existing one, and publish it."""
+"""`reglament act`: create the data files for a region's legal act from an existing act, and publish them."""
 
 import re
 import sys
@@ -84,10 +84,10 @@ def create_legal_act(
     also: ExtraProceduresToCopyOption = None,
     unit: SettlementNamesOption = None,
 ) -> None:
-    """Create a region's own act by copying an existing one.
+    """Create the data files for your region's legal act by copying an existing act.
 
-    Prompts for the provider, number, dates and time zone. Everything else is copied, and marked where you must compare
-    it with your region's text.
+    Prompts for the service provider and the act's number, dates and time zone. Everything else is copied. Marks in the
+    files show what you must compare with your region's legal text.
     """
     from reglament.law.new_act import create_legal_act_from_existing
 

@@ -1,4 +1,6 @@
-"""`reglament provider` and `reglament body`: service providers and their decision-making bodies."""
+"""`reglament provider` and `reglament body`: list service providers (government offices) and manage their commissions
+and councils.
+"""
 
 from typing import Annotated, Any, Literal
 
@@ -20,7 +22,10 @@ CommissionSeatArgument = Annotated[
 
 @provider_app.command("list")
 def list_providers(as_json: JsonOutputOption = False) -> None:
-    """List every provider with its procedures. Providers are defined in the procedures' data."""
+    """List every service provider (government office) with its procedures.
+
+    Providers are defined in the procedures' data files.
+    """
     rows = call_api(lambda client: client.get("/api/intake/v1/procedures"))
     print_result(rows, as_json, lambda t: "\n".join(f"{p['provider']}  {p['code']}" for p in t))
 
@@ -31,7 +36,7 @@ def add_commission_or_council(
     provider_code: Annotated[str, typer.Argument(help="Provider code, as shown by `provider list`.")],
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Create a decision-making body for a provider, and print its id."""
+    """Create a commission or council for a service provider, and print its id."""
     payload = {"kind": kind, "provider": provider_code}
     print_result(
         call_api(lambda client: client.command(DECIDING_BODIES_API_PATH, payload)), as_json, lambda t: str(t["id"])
@@ -47,7 +52,7 @@ def appoint_commission_member(
     name: Annotated[str, typer.Argument(help="Full name, as shown with the protocol.")],
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Appoint a person as member, chair, deputy or secretary of a body from a given date."""
+    """Appoint a person as member, chair, deputy or secretary of a commission or council from a given date."""
     _send_membership_command(body_id, "appointments", as_json, account=account_id, seat=seat, since=since, name=name)
 
 
@@ -59,13 +64,13 @@ def end_member_appointment(
     until: Annotated[str, typer.Argument(help="First day without the seat, such as 2020-01-01.")],
     as_json: JsonOutputOption = False,
 ) -> None:
-    """End a person's appointment to a body on a given date."""
+    """End a person's appointment to a commission or council on a given date."""
     _send_membership_command(body_id, "reliefs", as_json, account=account_id, seat=seat, until=until)
 
 
 @app.command("list")
 def list_commissions_and_councils(as_json: JsonOutputOption = False) -> None:
-    """List all bodies with their id, kind and provider."""
+    """List all commissions and councils with their id, kind and service provider."""
     rows = call_api(lambda client: client.get(DECIDING_BODIES_API_PATH))
     print_result(
         rows,
@@ -76,7 +81,7 @@ def list_commissions_and_councils(as_json: JsonOutputOption = False) -> None:
 
 @app.command("show")
 def show_commission_or_council(body_id: DecidingBodyIdArgument, as_json: JsonOutputOption = False) -> None:
-    """Show a body's members, their seats and the dates of their appointments."""
+    """Show the members of a commission or council, with their positions and the dates of their appointments."""
     print_result(
         call_api(lambda client: client.get(f"{DECIDING_BODIES_API_PATH}/{body_id}")),
         as_json,

@@ -99,9 +99,10 @@ def _verify_document(file: Path, issuer: str | None) -> None:
 
 
 def _verify_embedded_signatures(content: bytes) -> None:
-    """Verify and print the signatures embedded in a PDF, with the digest of each authority's certificate.
+    """Verify and print the signatures embedded in a PDF, each with the digest of its certificate authority's
+    certificate.
 
-    Anyone can name an authority after the national one; only the digest tells them apart.
+    The digest matters because anyone can create an authority with the same name as the national one.
     """
     from shared.documents.embedded_signatures import verify_embedded_signatures
     from shared.refusal import Refused

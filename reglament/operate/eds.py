@@ -65,7 +65,10 @@ def check(
 async def _run_signature_setup_checks(
     path: Path, own_signature: tuple[bytes, bytes] | None
 ) -> AsyncIterator[tuple[str, bool, str]]:
-    """Yield (subject, passed, message) for each check. `own_signature` is a file and the operator's signature of it."""
+    """Check the digital signature setup, and yield (what was checked, passed, message) for each check.
+
+    `own_signature` is a file together with the operator's signature of it.
+    """
     from shared.eds.trust import read_trust_config_file
     from shared.procedure.editions import InvalidRegulation
 

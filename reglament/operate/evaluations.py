@@ -1,4 +1,4 @@
-"""`reglament evaluation`: list evaluations and import tables of facts."""
+"""`reglament evaluation`: list the evaluations of state bodies, and import spreadsheets of reported data."""
 
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
@@ -18,7 +18,9 @@ IMPORT_TIMEOUT_SECONDS = 3600.0
 
 @app.command("list")
 def list_evaluations(as_json: JsonOutputOption = False) -> None:
-    """List the evaluations that you may see: id, period, part, stage, and the body's BIN and name."""
+    """List the evaluations that you may see: id, period, part of the evaluation sheet, stage, and the evaluated state
+    body's BIN and name.
+    """
     print_result(
         call_api(fetch_all_evaluations),
         as_json,
@@ -41,7 +43,7 @@ def import_evaluation_table(
     table: Annotated[Path, typer.Argument(exists=True, dir_okay=False, help="XLSX or CSV in the template's format.")],
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Import a table of facts into an evaluation.
+    """Import a spreadsheet of reported data into an evaluation.
 
     If any cell is invalid, nothing is imported, the invalid cells are listed and the exit code is 2.
     """

@@ -23,8 +23,8 @@ def verify(
 ) -> None:
     """Check the consistency of all stored data. Exit code 1 if a difference is found.
 
-    Checks that event streams and documents are intact, that the services' copies of events agree, that each reaction
-    ran once, and that read models match their events.
+    Checks that event streams and documents are intact, that the services' copies of events agree, that each event
+    handler (reaction) ran once, and that read models match their events.
     """
     from reglament.client.verify import Verification
     from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS
@@ -44,8 +44,9 @@ def verify(
 
 @app.command()
 def stuck(as_json: JsonOutputOption = False) -> None:
-    """List work that waits for a delayed event, a dead letter or a lagging service, and show the oldest open
-    transaction.
+    """List processing that is stuck because of a delayed event, a dead letter or a lagging service.
+
+    Also show the oldest open database transaction.
     """
     from reglament.client import stuck as waiting
     from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS

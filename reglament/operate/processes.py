@@ -40,7 +40,9 @@ def stack(
 
 @app.command()
 def secrets(as_json: JsonOutputOption = False) -> None:
-    """Write the secret files that docker-compose.yml needs into REGLAMENT_HOME. They are for a demo unless DEMO=0."""
+    """Write the secret files that docker-compose.yml needs into REGLAMENT_HOME. By default they set up a demo; set
+    DEMO=0 for a real installation.
+    """
     from reglament.client.first_operator import told
     from reglament.stack import start as stacks
 

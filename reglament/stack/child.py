@@ -66,9 +66,9 @@ class SupervisedProcess:
         return self.phase is ProcessPhase.LEAVING and not self._should_restart
 
     def request_stop(self, now: float, *, restart: bool) -> None:
-        """Stop the process gracefully: drain its traffic, send SIGTERM, and finally SIGKILL.
+        """Stop the process gracefully: stop sending it requests, then send SIGTERM, and finally SIGKILL.
 
-        A restart requested while the process is stopping for good does not bring it back.
+        If the process is already stopping permanently, `restart` is ignored.
         """
         self._should_restart = restart and not self.is_stopping_permanently
         if self.process is None:

@@ -56,7 +56,9 @@ class StackState:
 
 
 def create_initial_stack_state(url: str) -> StackState:
-    """Return the state of the current process as a supervisor that has not started anything yet."""
+    """Return the initial stack state: the current process is the supervisor, and no child processes have started
+    yet.
+    """
     return StackState(os.getpid(), get_process_start_time(os.getpid()) or 0, url)
 
 
@@ -85,7 +87,10 @@ def write_stack_state(home: Path, state: StackState) -> None:
 
 
 def claim_data_folder(home: Path, state: StackState) -> bool:
-    """Write the state unless another supervisor is running in this data folder. Return True if it was written."""
+    """Claim the data folder for this supervisor by writing its state file.
+
+    Return False, without writing, if another supervisor is running there.
+    """
     try:
         read_stack_state(home)
     except StackNotRunning:

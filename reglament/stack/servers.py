@@ -23,7 +23,7 @@ BROKER_STOP_TIMEOUT_SECONDS = 8.0
 class LocalServers:
     """The local PostgreSQL and Kafka servers.
 
-    Use it from the main thread: the servers die with their starting thread.
+    Use this class only from the main thread, because the servers are killed when the thread that started them exits.
     """
 
     def __init__(self, home: Path, brokers: int, kafka_password: str) -> None:

@@ -60,7 +60,10 @@ def preload_service_code() -> Iterator[None]:
 
 
 def spawn_service_process(home: Path, name: str, service: ComposeService) -> ForkedProcess:
-    """Fork a process that logs to `home/logs/NAME.log` and dies with this one. Call it only from the main thread."""
+    """Fork a child process that logs to `home/logs/NAME.log` and is killed when its parent exits.
+
+    Call this only from the main thread.
+    """
     copy_selected_secrets(
         home / SECRETS_FOLDER, _list_secret_names(home / SECRETS_FOLDER, service), Path(service.environment["SECRETS"])
     )
@@ -112,9 +115,9 @@ def _run_process_command(command: tuple[str, ...]) -> int:
 
 
 def _list_secret_names(folder: Path, service: ComposeService) -> Iterator[str]:
-    """Yield the secrets listed for a service.
+    """Yield the names of the secrets that the Compose file lists for a service.
 
-    The process that creates Kafka users also gets the agencies' passwords.
+    The process that creates Kafka users also gets the Kafka passwords of external government agencies.
     """
     yield from service.secrets
     if "kafka-admin" in service.secrets:

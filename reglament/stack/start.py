@@ -81,7 +81,8 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
 def prepare_container_secrets() -> tuple[Path, InstallationHome]:
     """Write the secret files for containers, and record the URL at which the command line will find the installation.
 
-    Return the secrets folder and the home. Raises WrongInstallationKind, HomeUnusable or PortUnavailable.
+    Return the secrets folder and the data folder. Raises WrongInstallationKind, InstallationHomeUnusable or
+    PortUnavailable.
     """
     home = _open_data_folder()
     if EmbeddedPostgres(home.path).owner_pid is None:
@@ -128,9 +129,9 @@ def _start_stack(
 
 
 def build_compose_variables(home: InstallationHome) -> dict[str, str]:
-    """Return the variables for docker-compose.yml, except the server addresses.
+    """Return the values to substitute in docker-compose.yml, except the server addresses.
 
-    As in Compose, the environment counts.
+    Environment variables are included, as they are in Docker Compose.
     """
     upstreams = {f"{s.upper()}_API_URLS": f"file:{home.path / UPSTREAM_URL_FILES_FOLDER / s}" for s in UPSTREAM_NAMES}
     telemetry = os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT", "")

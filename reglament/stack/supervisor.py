@@ -139,7 +139,10 @@ class Supervisor:
                 replica.child.request_stop(now, restart=True)
 
     def _scale_service(self, definition: ComposeService, count: int) -> None:
-        """Start or stop processes to reach `count`. The highest numbers stop first, and free numbers are reused."""
+        """Start or stop a service's processes until `count` are running.
+
+        The processes are numbered. Those with the highest numbers stop first, and new ones reuse free numbers.
+        """
         matching = sorted((m for m in self._replicas if m.definition.name == definition.name), key=lambda m: m.number)
         staying = [m for m in matching if not m.child.is_stopping_permanently]
         for replica in staying[count:]:

@@ -1,7 +1,8 @@
 """Back up an installation: one dump per service, and the key vault in a separate folder.
 
-Writes to all event stores are blocked meanwhile, so no dump holds a copy of an event that its owner's dump lacks. Login
-sessions are left out, so a restore logs everyone out.
+Writes to all event stores are blocked during the backup. Otherwise one service's dump could hold a copy of an event
+that is missing from the dump of the service that published it. Login sessions are left out, so a restore logs everyone
+out.
 """
 
 import contextlib
@@ -94,7 +95,7 @@ def _dump_database(cluster: PostgresCluster, name: str, folder: Path) -> Path:
 
 
 def _list_demo_clock_databases(home: Path) -> list[str]:
-    """Return the name of the legal clock's database in a list if this is a demo, else an empty list."""
+    """Return the databases to back up for the simulated clock: one name in a demo, and an empty list otherwise."""
     return ["demonstration"] if json.loads((home / "installation.json").read_text())["demonstration"] else []
 
 

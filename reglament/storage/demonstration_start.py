@@ -1,4 +1,6 @@
-"""Initial time of a demo's legal clock: a working morning on which the procedures accept applications."""
+"""Choose the initial time of a demo's simulated clock: the morning of a working day on which the procedures accept
+applications.
+"""
 
 from datetime import datetime, time
 from statistics import mode
@@ -16,5 +18,8 @@ def get_demo_start_time(published: PublishedEdition) -> datetime:
 
 
 def choose_initial_clock_time() -> datetime:
-    """Return the demo start time that the most procedures share."""
+    """Return the initial time for the demo clock.
+
+    Each procedure has its own demo start time, and the most common one is chosen.
+    """
     return mode(get_demo_start_time(published) for published in load_all_editions().values())

@@ -38,7 +38,8 @@ class InstallationHome:
     def open(cls, path: Path | None, demonstration: bool | None = None) -> "InstallationHome":
         """Open the installation in `path` or in the default folder, creating it on first use.
 
-        If `demonstration` is None, either kind is accepted. Raises WrongInstallationKind or HomeUnusable.
+        If `demonstration` is None, both a demo and a real installation are accepted. Raises WrongInstallationKind or
+        InstallationHomeUnusable.
         """
         home_path = path.absolute() if path else find_data_folder()
         try:
@@ -57,9 +58,9 @@ class InstallationHome:
         return home
 
     def clear_demo_flag(self) -> None:
-        """Forget whether this is a demo, so that the next start can choose again.
+        """Delete the record of whether this installation is a demo, so that the next start can choose again.
 
-        Use it only if nothing has started yet.
+        Use it only if the installation has never started.
         """
         (self.path / "installation.json").unlink()
 
@@ -88,7 +89,10 @@ class InstallationHome:
 
     @property
     def portal_form_signing_key(self) -> str:
-        """Key with which the portal signs its forms. It is the same in both run modes and is used for nothing else."""
+        """The key with which the portal signs its forms, and nothing else.
+
+        It is the same in single-process and distributed mode.
+        """
         return keyed_digest(self.secret, "portal")
 
     def issue_operator_token(self, lifetime: timedelta = OPERATOR_TOKEN_LIFETIME) -> str:

@@ -14,10 +14,10 @@ class InstallationHomeUnusable(Exception):
 
 
 def find_data_folder() -> Path:
-    """Return the data folder. Raises HomeUnusable.
+    """Return the installation's data folder. Raises InstallationHomeUnusable.
 
-    Use REGLAMENT_HOME if set; else `.reglament` if it exists here or this is a source checkout; else the user's data
-    directory.
+    Use REGLAMENT_HOME if it is set. Otherwise use `.reglament` if it exists in the current directory or that directory
+    is a source checkout. Otherwise use the user's data directory.
     """
     if configured := os.environ.get("REGLAMENT_HOME"):
         return Path(configured).absolute()

@@ -22,9 +22,10 @@ PAGE_SIZE = 10_000
 
 
 async def record_missing_events(cluster: PostgresCluster) -> dict[str, int]:
-    """Record in each service's store which of its public events only other services have. Return the counts by service.
+    """Find the public events that a service lost in a restore but that other services still have copies of.
 
-    A service's own streams have no gaps, so single events are compared only where a copy's latest version is higher.
+    Record them in that service's database and return the counts by service. A service's own streams have no gaps. So
+    individual events are compared only in streams where a copy has a higher latest version.
     """
     return {service: await _record_missing_events_of_service(cluster, service) for service in SERVICES}
 

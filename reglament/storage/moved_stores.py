@@ -1,7 +1,7 @@
-"""Adopt an event store that was moved from another PostgreSQL cluster, whose transaction ids are meaningless here.
+"""Repair an event store that was moved from another PostgreSQL cluster, whose transaction ids are meaningless here.
 
-All ids are set to one past value. Copies, outbox relays and projections restart from the beginning; reactions continue
-where they stopped.
+All transaction ids are set to one value in the past. Event copying between services, outbox relays and projections
+restart from the beginning. Event handlers (reactions) continue where they stopped.
 """
 
 from deploy.postgres.provision import PostgresCluster, get_database_name, get_owner_role
@@ -26,10 +26,10 @@ ERASED_PERSONS_SQL = "select subject from events where type = $1"
 
 
 async def is_store_from_other_cluster(dsn: str) -> bool:
-    """Return True if the store has transaction ids from this server's future, as after `pg_dump` into a new server.
+    """Return True if the event store was copied from another PostgreSQL server, for example with `pg_dump`.
 
-    Subscribers of such a store would skip new events. A store restored from `reglament backup` is recognised by its
-    missing read model schema.
+    Such a store has transaction ids that this server has not reached yet, so its subscribers would skip new events. A
+    store restored from `reglament backup` is recognised by its missing read model schema.
     """
     async with open_session(dsn) as connection:
         return bool(await connection.fetchval(IS_STORE_FROM_OTHER_CLUSTER_SQL))
@@ -54,7 +54,10 @@ async def repair_store_from_other_cluster(dsn: str, role: str) -> None:
 
 
 async def reapply_personal_data_erasures(cluster: PostgresCluster) -> None:
-    """Delete the keys of all persons recorded as erased, in case the vault's backup is older than the event store's."""
+    """Delete again the encryption keys of all persons whose data was erased.
+
+    A restored key vault may still hold those keys if its backup is older than the event store's backup.
+    """
     async with (
         open_session(
             cluster.build_database_dsn(get_database_name("intake"), get_owner_role("intake"))

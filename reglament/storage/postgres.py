@@ -13,9 +13,10 @@ from reglament.storage.home_folder import InstallationHomeUnusable
 
 @contextmanager
 def open_postgres(home: Path, new: bool = False) -> Iterator[PostgresCluster]:
-    """Yield administrator access to PostgreSQL. Raises HomeUnusable, ConfigurationError or ServerStartFailed.
+    """Yield administrator access to PostgreSQL. Raises InstallationHomeUnusable, ConfigurationError or
+    ServerStartFailed.
 
-    The embedded server is started for the duration of the block if necessary, and is created if `new` is true.
+    If necessary, the embedded server is started for the duration of the `with` block. It is created if `new` is true.
     """
     if os.environ.get("POSTGRES_HOST"):
         yield Settings.from_environment({"SECRETS": str(home / "secrets"), **os.environ})

@@ -56,8 +56,9 @@ async def restore_full_backup(home: Path, folder: Path) -> list[str]:
 async def restore_service(home: Path, folder: Path, service: str) -> int:
     """Restore one service's database in a stopped installation. Raises CannotRestore.
 
-    Return how many of its public events other services have but the backup lacks. If there are any, the service refuses
-    commands. The old database is dropped only after the new one is complete.
+    Return the number of lost events: public events of this service that are missing from the backup, although other
+    services have copies. If there are any, the service refuses commands. The old database is dropped only after the new
+    one is complete.
     """
     if host := os.environ.get("POSTGRES_HOST"):
         raise CannotRestore(f"a single service can be restored only on the embedded PostgreSQL, not at {host}")

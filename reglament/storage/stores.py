@@ -39,9 +39,10 @@ async def create_databases(cluster: PostgresCluster, passwords: Mapping[str, str
 async def prepare_databases(
     cluster: PostgresCluster, demonstration: bool, passwords: Mapping[str, str] | None = None
 ) -> dict[str, int]:
-    """Create and migrate the databases, adopt moved event stores, and detect events lost in a restore.
+    """Create and migrate the databases, repair event stores moved from another server, and detect events lost in a
+    restore.
 
-    Running it again changes only the passwords. Return how many of its own public events each service lacks.
+    Running it again changes only the passwords. Return the number of lost public events for each service.
     """
     await create_databases(cluster, passwords)
     for service in SERVICES:
@@ -59,7 +60,9 @@ async def prepare_databases(
 
 
 async def _repair_stores_from_other_cluster(cluster: PostgresCluster) -> None:
-    """Make event stores that were moved here with PostgreSQL's own tools usable, as `restore` does."""
+    """Repair event stores that were copied to this server with PostgreSQL's own tools, in the same way as `reglament
+    restore` does.
+    """
     owners = {
         service: cluster.build_database_dsn(get_database_name(service), get_owner_role(service)) for service in SERVICES
     }
@@ -77,7 +80,10 @@ async def open_event_store(cluster: PostgresCluster, service: str) -> EventStore
 
 
 async def open_vault(cluster: PostgresCluster, service: str) -> KeyVault:
-    """Open the key vault with this service's database privileges. A service with none gets an empty vault."""
+    """Open the key vault with this service's database privileges.
+
+    A service without access to the vault gets an empty one.
+    """
     if service not in KEY_VAULT_PRIVILEGES_BY_SERVICE:
         return DisabledKeyVault()
     return KeyVault(await _open_small_connection_pool(cluster.build_database_dsn(get_database_name("vault"), service)))

@@ -15,7 +15,10 @@ COMMISSION_API_PREFIX = "/api/commission/v1"
 SITTING_PARTICIPANT_ROLES = (Role.MEMBER, Role.CHAIR, Role.SECRETARY)
 PROVIDER_OFFICIAL_ROLES = (Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY)
 SITTING_CONVENER_ROLES = (*PROVIDER_OFFICIAL_ROLES, Role.SECRETARY)
-"""The roles that arrange agendas in at least one procedure. A case's own step says which of them applies."""
+"""The roles that may arrange a sitting's agenda in at least one procedure.
+
+For a particular case, the step in its procedure names the one role that does so.
+"""
 SITTING_VIEWER_ROLES = (*PROVIDER_OFFICIAL_ROLES, *SITTING_PARTICIPANT_ROLES, Role.AUDITOR)
 
 OperatorOrAuditorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR, Role.AUDITOR))]

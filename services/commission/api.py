@@ -1,4 +1,4 @@
-"""The HTTP route that appoints a person to a seat. It changes both a body and its sittings."""
+"""The HTTP route that appoints a person to a commission or council. It also updates the upcoming sittings."""
 
 from uuid import UUID
 

@@ -44,7 +44,9 @@ async def offer_application_commands(work: UnitOfWork, case: Case, caller: Calle
 
 
 async def _offer_decision_and_benefit_commands(work: UnitOfWork, case: Case, language: Language) -> list[Offer]:
-    """Return the commands for an official's determination and for the entitlement that it granted."""
+    """Return the available commands for an official's decision on an application and for the benefit that it
+    granted.
+    """
     today, gives = case.calendar.to_local_date(work.now), case.procedure.gives
     offers = await offer_determination_commands(work, case, language)
     entitlement = await work.find(Entitlement, Entitlement.create_id(case.application)) if gives else None
@@ -56,9 +58,10 @@ async def _offer_decision_and_benefit_commands(work: UnitOfWork, case: Case, lan
 async def offer_sitting_commands(
     work: UnitOfWork, sitting: Sitting, caller: Caller, language: Language, selected_item: AgendaItem | None = None
 ) -> list[Offer]:
-    """Return the commands for a sitting and its current items, or for `selected_item` even if it is not current.
+    """Return the available commands for a sitting and for the agenda items now under consideration.
 
-    There are none once the sitting is over or its protocol is final.
+    If `selected_item` is given, use that agenda item instead. There are no commands once the sitting is over or its
+    protocol is final.
     """
     if sitting.end_reason or (sitting.protocol and sitting.protocol.is_final):
         return []

@@ -1,4 +1,4 @@
-"""The operator's available commands on deciding bodies: form a required body, appoint to a seat, relieve of a seat."""
+"""The operator's available commands for commissions and councils: create one, appoint a person, remove a person."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
@@ -18,14 +18,16 @@ ROLE_BY_SEAT = {
     Seat.SECRETARY: Role.SECRETARY,
     Seat.MEMBER: Role.MEMBER,
 }
-"""The role in which the holder of each seat acts."""
+"""The access role for each position in a commission or council."""
 PEOPLE_BY_ROLE_URL_TEMPLATE = "/api/intake/v1/people?role={role}&provider={provider}"
 
 
 def offer_create_deciding_body_commands(
     required: Mapping[tuple[str, str], DecidingBodyTitles], formed: Iterable[DecidingBody]
 ) -> Iterator[Offer]:
-    """Yield a "form-body" command for each required body that does not exist yet."""
+    """Yield a "form-body" command for each commission or council that a procedure requires but that does not exist
+    yet.
+    """
     existing = {(body.kind, body.provider) for body in formed}
     for (kind, provider), titles in required.items():
         if (kind, provider) not in existing:
@@ -42,7 +44,10 @@ def offer_create_deciding_body_commands(
 
 
 def offer_membership_commands(body: DecidingBody, today: date, sample_account: UUID) -> Iterator[Offer]:
-    """Yield the commands that appoint to and relieve of a body's seats. `sample_account` is used for the dry run."""
+    """Yield the commands that appoint people to a commission or council or remove them.
+
+    `sample_account` is used for the dry run.
+    """
     path_params, current_tenures = {"body": body.body}, [tenure for tenure in body.tenures if tenure.until is None]
     for seat, role in ROLE_BY_SEAT.items():
         if seat is Seat.MEMBER or not any(tenure.seat == seat for tenure in current_tenures):

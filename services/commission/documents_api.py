@@ -67,7 +67,9 @@ async def list_printable_documents(
 
 
 async def _list_protocol_documents(work: UnitOfWork, case: Case, caller: Caller) -> list[DocumentKindAndUrl]:
-    """Return the protocol and this application's annex, if they exist and the caller may read the sitting."""
+    """Return the sitting's protocol (minutes) and its annex on this application, if they exist and the caller may read
+    them.
+    """
     if drafted := case.get_latest_event(ProtocolDrawn):
         with suppress(Refused):
             sitting, _ = await load_sitting_for_reader(work, drafted.sitting, caller)
@@ -98,7 +100,10 @@ async def _list_contract_documents(
 
 
 def _iter_determination_documents(case: Case, caller: Caller, is_applicant: bool) -> Iterator[DocumentKindAndUrl]:
-    """Yield the decision or refusal, if the caller may read it. The provider's officials also get the pay list."""
+    """Yield the decision to grant or refuse, if the caller may read it.
+
+    The service provider's officials also get the table of payees for the bank.
+    """
     determination = case.get_latest_event(ApplicationDetermined)
     if determination is None or (is_applicant and not is_visible_to_applicant(case)):
         return

@@ -1,4 +1,4 @@
-"""The handler that appoints a person to a seat. It changes both the body and its upcoming sittings."""
+"""The handler that appoints a person to a commission or council. It also updates the upcoming sittings."""
 
 from uuid import UUID
 
@@ -14,7 +14,7 @@ from shared.web.commands import ActorContext
 
 
 async def appoint_to_deciding_body(work: UnitOfWork, acting: ActorContext, body_id: UUID, command: Appoint) -> str:
-    """Appoint a person to a seat and invite them to the body's upcoming sittings. Raises UnknownPerson."""
+    """Appoint a person to a commission or council and invite them to its upcoming sittings. Raises UnknownPerson."""
     body = await load_deciding_body(work, body_id)
     acting.require_current_version(body)
     await work.load_person_keys([command.account])

@@ -59,9 +59,9 @@ UNSIGNED_CONTRACTS_SQL = (
 
 @dataclass(frozen=True, slots=True)
 class DocketEntry:
-    """One case in the docket.
+    """One row of the docket, the commission service's read model of cases.
 
-    `summary` holds its display data and, under `steps`, its open commission steps by kind.
+    `summary` holds the case's display data and, under `steps`, its open commission steps by kind.
     """
 
     application: UUID
@@ -141,7 +141,10 @@ def get_scheduled_sitting(case: Case) -> UUID | None:
 
 
 def make_agenda_key(body: str, terms: SittingRules) -> str:
-    """Return a text that is equal for all cases that can share one agenda: the kind of body and its sitting terms."""
+    """Return a key that is equal for all cases that can share one sitting's agenda.
+
+    It consists of the kind of commission or council and the rules of its sittings.
+    """
     return canonical({"body": body, **terms.model_dump(mode="json")})
 
 
@@ -158,7 +161,9 @@ DOCKET_PROJECTION = Projection(
 
 
 async def query_docket_entries(store: EventStore, applications: Iterable[UUID]) -> dict[UUID, DocketEntry]:
-    """Return the docket entries of these applications by id, leaving out those not yet projected."""
+    """Return the rows of these applications in the docket (the read model of cases), by id, except those not yet
+    projected.
+    """
     rows = await store.pool.fetch(DOCKET_ROWS_BY_APPLICATION_SQL, [str(a) for a in applications])
     return {e.application: e for e in map(_parse_docket_entry, rows)}
 

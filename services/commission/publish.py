@@ -1,4 +1,7 @@
-"""Routes each domain event to the publisher of its aggregate. Changes to a body's membership are not published."""
+"""Routes each domain event to the publisher of its aggregate.
+
+Membership changes of a commission or council are not published.
+"""
 
 from collections.abc import Iterable
 from typing import Any

@@ -1,4 +1,4 @@
-"""The commission's reactions to incoming integration events."""
+"""The commission service's handlers (reactions) for incoming integration events."""
 
 from services.commission.people.granting import (
     when_recipient_batch_is_granted_then_grant_next,

@@ -1,4 +1,6 @@
-"""Builds the step data of the commission's integration events, including events that restate a completed step."""
+"""Builds the step data of the commission's integration events: which step an event completes, completes again or
+undoes.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -19,10 +21,10 @@ def build_new_or_repeated_step_completion(
     parts: dict[str, tuple[str, ...]] | None = None,
     pins: Sequence[str] = (),
 ) -> StepDone:
-    """Build the step data that completes the step of this kind, or one part of it.
+    """Build the step data for an event that completes the step of this kind, or one part of it.
 
-    If it is already complete, restate it with its original deadline and its current dependencies. Raises StepNotOpenYet
-    or BeforeItsGround.
+    If the step is already complete, the data repeats the completion with its original deadline and its current
+    dependencies. Raises StepNotOpenYet or BeforeItsGround.
     """
     step = case.get_current_step(kind).code
     previous = _find_completion_event(case, step, part)
@@ -41,7 +43,7 @@ def build_step_undo_data(case: Case, kind: str, at: datetime) -> StepDone:
 
 
 def _find_completion_event(case: Case, step: str, part: str | None) -> CaseEvent | None:
-    """Return the effective event that completed this step or part, if any."""
+    """Return the event that completed this step (or this part of the step) and is still in effect, if any."""
     candidates = [e for e in case.progress.effective_events if e.step and e.step.step == step and e.step.part == part]
     return next((e for e in candidates if e.step and not e.step.undone), None)
 

@@ -21,9 +21,10 @@ CallerWithReadAccess = Annotated[Caller, Depends(allow_roles(*SUPERVISOR_ROLES, 
 
 
 def require_expertise_access(caller: Caller, case: Case) -> None:
-    """Check that the caller is a supervising official of this provider, one of the case's experts, or the auditor.
+    """Check that the caller may read a case's expert examination.
 
-    Raises NotItsExpert or NotYourProvider.
+    Allowed are the supervising officials of the case's service provider (government office), the case's experts and the
+    auditor. Raises NotItsExpert or NotYourProvider.
     """
     provider = case.registered.provider
     if caller.has_role(Role.AUDITOR) or any(caller.has_role(role, provider=provider) for role in SUPERVISOR_ROLES):

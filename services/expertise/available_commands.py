@@ -45,7 +45,7 @@ def list_examination_commands(
 
 
 def _build_criteria_scoring_form(case: Case, language: Language) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Return the schema of the points that an expert gives for the procedure's criteria, and example values."""
+    """Return the JSON Schema of the form in which an expert scores each criterion, and example values for it."""
     criteria = case.procedure.expertise.criteria if case.procedure.expertise else ()
     points = {
         c.code: {"type": "integer", "minimum": 0, "maximum": c.most, "title": getattr(c.title, language)}

@@ -8,6 +8,8 @@ from shared.web.commands import BackdatableCommand, NonEmptyInputText, Signature
 
 
 class NameExperts(BackdatableCommand):
+    """Request to assign the experts who will examine an application, and their lead."""
+
     experts: tuple[UUID, ...] = Field(min_length=1, max_length=50)
     lead: UUID = Field(description="The expert who files the conclusion")
 
@@ -22,9 +24,9 @@ class ReplaceExpert(BackdatableCommand):
 
 
 class GiveFindings(BackdatableCommand):
-    """An expert's opinion or the conclusion.
+    """Request to submit an expert's opinion or the experts' joint conclusion.
 
-    `words` give the reasoning, for the commission and the applicant's case.
+    `words` is the written reasoning. It goes to the commission and into the applicant's case.
     """
 
     points: dict[str, int] = Field(default_factory=dict, max_length=100, examples=[{"novelty": 4, "feasibility": 3}])

@@ -17,16 +17,16 @@ class FrozenModel(BaseModel):
 
 
 class Scale(FrozenModel):
-    """The scale of one of the procedure's criteria: whole points from zero to `most`."""
+    """The scoring range of one criterion in an expert examination: whole points from zero to `most`."""
 
     criterion: str
     most: int
 
 
 class Findings(FrozenModel):
-    """The points, recommendation and reasoning of an opinion or conclusion.
+    """The points, recommendation and reasoning of an expert's opinion or of the experts' conclusion.
 
-    `words` are encrypted with the applicant's key.
+    `words` is the reasoning, encrypted with the applicant's key.
     """
 
     points: dict[str, int]
@@ -35,9 +35,9 @@ class Findings(FrozenModel):
 
 
 class Conclusion(FrozenModel):
-    """One filed version of the conclusion.
+    """One filed version of the experts' conclusion.
 
-    `corrects` is the previous version's digest, `reason` explains the correction.
+    `corrects` is the previous version's digest, and `reason` explains the correction.
     """
 
     number: int
@@ -48,7 +48,9 @@ class Conclusion(FrozenModel):
 
 
 def validate_points(points: Mapping[str, int], scales: tuple[Scale, ...]) -> None:
-    """Raise PointsNotInScale unless exactly the procedure's criteria are rated, each within its scale."""
+    """Raise PointsNotInScale unless every criterion of the procedure, and no other, has points within its allowed
+    range.
+    """
     scales_by_criterion = {s.criterion: s for s in scales}
     if points.keys() != scales_by_criterion.keys() or any(
         not 0 <= p <= scales_by_criterion[c].most for c, p in points.items()

@@ -28,7 +28,7 @@ from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 EXAMINATION_STEP_KIND = "examine"
-"""The kind of procedure step that an examination carries out."""
+"""The kind of procedure step in which experts examine an application."""
 
 
 class Examination(Aggregate):
@@ -117,7 +117,10 @@ class Examination(Aggregate):
         self._apply_conflict_declared(expert, reason, at)
 
     def replace_expert(self, expert: UUID, replacement: UUID, reason: Personal, at: datetime) -> None:
-        """Replace an expert with another one, who also takes over the lead if the replaced expert had it."""
+        """Replace an expert with another one.
+
+        If the replaced expert was the lead expert, the new one becomes the lead.
+        """
         if expert not in self.experts and replacement in self.experts:
             return
         self._require_expert(expert)
@@ -137,9 +140,9 @@ class Examination(Aggregate):
             self._apply_opinion_given(expert, findings, at)
 
     def file_conclusion(self, by: UUID, findings: Findings, at: datetime) -> None:
-        """File the conclusion once every expert has given an opinion.
+        """File the experts' conclusion once every expert has given an opinion.
 
-        It is then frozen; filing the same again changes nothing.
+        A filed conclusion cannot be edited. Filing the same conclusion again changes nothing.
         """
         self._require_lead_expert(by)
         validate_points(findings.points, self.scales)
@@ -166,7 +169,7 @@ class Examination(Aggregate):
     # -- reading
 
     def get_earliest_legal_time(self, *, after_all_activity: bool) -> datetime:
-        """Return the earliest legal time that a command may state.
+        """Return the earliest time to which a command on this examination may be backdated.
 
         Normally this is when the experts last changed. With `after_all_activity`, or once a conclusion is filed, it is
         the time of the latest activity.

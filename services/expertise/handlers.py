@@ -69,7 +69,10 @@ async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID
 async def file_conclusion(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: FileConclusion, issuer: DocumentIssuer
 ) -> str:
-    """File the experts' conclusion. This completes the examination, and the case goes to the deciding body."""
+    """File the experts' conclusion.
+
+    This completes the examination, and the case goes to the deciding commission or council.
+    """
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command, after_all_activity=True
     )
@@ -80,9 +83,10 @@ async def file_conclusion(
 async def correct_conclusion(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectConclusion, issuer: DocumentIssuer
 ) -> str:
-    """File a corrected conclusion. This is possible until the case ends, whichever service has custody.
+    """File a corrected expert conclusion.
 
-    An earlier decision keeps referring to the version that it saw.
+    This is possible until the case ends, even if another service is now responsible for the case. An earlier decision
+    still refers to the version of the conclusion that it was based on.
     """
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command
@@ -93,7 +97,10 @@ async def correct_conclusion(
 
 
 async def load_examination(work: UnitOfWork, case: Case) -> Examination:
-    """Load the examination of the case's current examine step. Raises NoSuchStep or NotUnderExpertise."""
+    """Load the expert examination that belongs to the case's current `examine` step.
+
+    Raises NoSuchStep or NotUnderExpertise.
+    """
     step = case.get_current_step(EXAMINATION_STEP_KIND).code
     examination = await work.find(Examination, Examination.create_id(case.application, step))
     if examination is None:
@@ -110,11 +117,12 @@ async def _check_command_and_load_examination(
     *,
     after_all_activity: bool = False,
 ) -> tuple[datetime, Case, Examination]:
-    """Check a command and return its legal time, the case and the examination.
+    """Check a command on an examination. Return the time at which it legally takes effect, the case and the
+    examination.
 
-    The caller must hold the role at the case's provider, and the case must not have ended. The legal time must not be
-    before the materials arrived or before the activity that the command builds on. Whether the step is open is checked
-    only when it is completed.
+    The caller must hold the role at the case's service provider (government office), and the case must not have ended.
+    The time must not be before the materials arrived, or before the activity that the command builds on. Whether the
+    procedure step is open is checked later, when the step is completed.
     """
     at, case = command.resolve_action_time(work), await load_case(work, application)
     acting.caller.require_provider_role(role, provider=case.registered.provider)
@@ -137,9 +145,10 @@ def _build_findings(case: Case, command: GiveFindings) -> Findings:
 
 
 async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequence[UUID]) -> None:
-    """Check that these accounts exist (each has a key) and neither are parties to the case nor will vote on it.
+    """Check that these accounts may act as experts on the case.
 
-    Raises NoSuchExpert, PartyToTheCase or DecidesTheCase.
+    Each account must exist (it has an encryption key). It must not belong to the applicant, a representative, or a
+    person who will vote on the case. Raises NoSuchExpert, PartyToTheCase or DecidesTheCase.
     """
     if get_applicant_and_representative_accounts(case) & set(accounts):
         raise PartyToTheCase

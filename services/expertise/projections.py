@@ -1,8 +1,9 @@
 """The read models of the expertise service. They hold no personal data.
 
-One lists every application that the institute examines or has examined. Two more show who will decide: the body before
-which an application was last scheduled, by provider and procedure, and the members invited to that body's last sitting.
-The members are unknown here before the body's first sitting.
+One lists every application that the institute examines or has examined. Two more show who will decide on an
+application. The first stores, by service provider and procedure, the commission or council that last had an application
+on its agenda. The second stores the members invited to its last sitting (meeting). The members are unknown here before
+its first sitting.
 """
 
 from collections.abc import Sequence
@@ -60,8 +61,9 @@ DECIDING_BODY_MEMBERS_SQL = (
 async def query_expert_examinations(
     pool: DbPool, providers: list[str] | None, expert: UUID, state: str | None, cursor: str | None, limit: int
 ) -> Page[Line]:
-    """Return a page of examinations, newest first: those of these providers (None for all) and those assigned to
-    `expert`.
+    """Return a page of expert examinations, newest first.
+
+    It includes the examinations of these service providers (None for all), and those assigned to `expert`.
     """
     after = decode_cursor(cursor, tuple[AwareDatetime, str]) if cursor else (None, None)
     rows = await pool.fetch(LIST_EXAMINATIONS_SQL, providers, expert, state, *after, limit + 1)
@@ -105,8 +107,9 @@ def get_examination_state(case: Case, experts_named: ExpertsNamed | None, *, con
 
 
 def _get_time_limit_start(case: Case, open_step: OpenStep | None, done: list[StepCompletion]) -> datetime:
-    """Return the start of the latest examination's time limit, from the open step or else from the latest
-    conclusion.
+    """Return when the time limit of the case's latest expert examination started.
+
+    The time comes from the open procedure step. If no step is open, it comes from the latest conclusion.
     """
     if open_step:
         return open_step.since or max(e.at for e in open_step.dependencies)
@@ -118,7 +121,9 @@ def _get_time_limit_start(case: Case, open_step: OpenStep | None, done: list[Ste
 
 
 async def filter_deciding_body_members(pool: DbPool, registered: AnyRegistered, accounts: Sequence[UUID]) -> list[UUID]:
-    """Return those of the accounts that are members of the body that decides on such applications."""
+    """Return the given accounts that belong to members of the commission or council that decides on such
+    applications.
+    """
     members = await pool.fetchval(DECIDING_BODY_MEMBERS_SQL, registered.provider, registered.procedure) or []
     return [account for account in accounts if account in members]
 
@@ -128,7 +133,10 @@ def is_agenda_scheduling_event(row: EventRow) -> bool:
 
 
 def build_deciding_body_read_model_row(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
-    """Return the row that links an application to its deciding body, or no row until it has been on an agenda."""
+    """Return the read model row that links an application to the commission or council that decides on it.
+
+    There is no row until the application has been on an agenda.
+    """
     registered = next((r for r in rows if r.type == AnyRegistered.name()), None)
     scheduled = [r for r in rows if r.type == ApplicationScheduled.name()]
     if registered is None or not scheduled:
@@ -145,7 +153,10 @@ def is_sitting_scheduled(row: EventRow) -> bool:
 
 
 def build_invited_members_read_model_row(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
-    """Return the row of a sitting's invited members. Other events of the sitting, such as sent letters, are ignored."""
+    """Return the read model row with the members invited to a sitting (meeting).
+
+    Other events of the sitting, such as sent letters, are ignored.
+    """
     newest = SittingScheduled.model_validate_json(max(filter(is_sitting_scheduled, rows), key=lambda r: r.version).data)
     return [{"subject": subject, **newest.model_dump(include={"body", "starts_at", "members"})}]
 

@@ -1,6 +1,6 @@
-"""Translates domain events into integration events: experts, conclusions and reports.
+"""Translates domain events about experts, conclusions and reports into integration events.
 
-Opinions and conflicts stay private.
+Individual opinions and conflicts of interest are not published to other services.
 """
 
 from collections.abc import Iterable

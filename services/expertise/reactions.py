@@ -1,4 +1,4 @@
-"""The expertise service's reactions to incoming integration events."""
+"""The expertise service's event handlers (reactions) for incoming integration events."""
 
 from services.expertise.conclusion import Scale
 from services.expertise.domain import EXAMINATION_STEP_KIND, Examination
@@ -17,14 +17,20 @@ from shared.kernel.subscriptions.reactions import Reaction
 async def when_a_case_event_arrives_then_open_examinations_and_answer_withdrawal(
     work: UnitOfWork, row: EventRow
 ) -> None:
-    """React to every event of a case, because only the procedure knows which event opens an examination."""
+    """Open the expert examinations that a case now needs, and respond to a request to withdraw the application.
+
+    This runs for every event of a case, because each procedure defines which event starts an examination.
+    """
     case = await load_case(work, row.subject or "")
     await _open_examinations(work, case)
     await answer_withdrawal_requests(work, case)
 
 
 async def _open_examinations(work: UnitOfWork, case: Case) -> None:
-    """Create an examination for each open examine step that has none. Several can be open at once."""
+    """Create an expert examination for each open `examine` step of the case that has none yet.
+
+    Several such steps can be open at once.
+    """
     for open_step in [o for o in case.progress.open_steps if o.step.kind == EXAMINATION_STEP_KIND]:
         if await work.find(Examination, Examination.create_id(case.application, open_step.step.code)) is None:
             at = max((e.at for e in open_step.dependencies), default=work.now)
@@ -40,8 +46,10 @@ async def _open_examinations(work: UnitOfWork, case: Case) -> None:
 
 
 def get_material_digests(case: Case) -> tuple[str, ...]:
-    """Return the digests of the documents to examine: the materials sent or, if none were sent separately, the
-    package.
+    """Return the digests of the documents that the experts must examine.
+
+    These are the materials sent for examination. If none were sent separately, they are the documents submitted with
+    the application.
     """
     sent = case.get_latest_event(MaterialsSent)
     if sent:

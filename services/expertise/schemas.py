@@ -19,10 +19,10 @@ PersonalText = str | None
 
 
 class Line(BaseModel):
-    """One row of the list of examinations.
+    """One item in the list of expert examinations.
 
-    `state` is to-name, under-way, concluded, or the way the case ended without a conclusion. `since` is the start of
-    the examination's time limit.
+    `state` is `to-name` (no experts assigned yet), `under-way` or `concluded`. If the case ended without a conclusion,
+    it says how the case ended. `since` is the start of the examination's time limit.
     """
 
     id: UUID
@@ -53,7 +53,7 @@ class OpinionShown(FindingsShown):
 
 
 class ConclusionShown(FindingsShown):
-    """One filed version of the conclusion.
+    """One filed version of the experts' conclusion.
 
     `text` is exactly what was hashed. `intact` is false once personal data in it was erased.
     """
@@ -97,7 +97,10 @@ class ExpertiseShown(BaseModel):
 def build_examination_response(
     examination: Examination, case: Case, caller: Caller, evidence_by_digest: Mapping[str, Evidence | None]
 ) -> ExpertiseShown:
-    """Build the response for one examination. `evidence_by_digest` holds the signature proof of each conclusion."""
+    """Build the response for one expert examination.
+
+    `evidence_by_digest` holds the proof of each conclusion's digital signature, keyed by the conclusion's digest.
+    """
     open_step = case.progress.get_open_step(examination.step)
     due = case.calculate_deadline(open_step) if open_step else None
     return ExpertiseShown(

@@ -14,7 +14,10 @@ INTAKE_API_PREFIX = "/api/intake/v1"
 AnyCaller = Annotated[Caller, Depends(allow_roles(*Role))]
 OfficeHeadCaller = Annotated[Caller, Depends(allow_roles(Role.HEAD))]
 OfficialCaller = Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES))]
-"""A caller who holds any official role. The procedure's step decides which role a command requires."""
+"""An authenticated user who holds any official role.
+
+The exact role that a command requires is checked later, against the step of the procedure.
+"""
 OperatorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR))]
 OperatorOrAuditorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR, Role.AUDITOR))]
 AnyCallerCommandRequest = Annotated[CommandRequest, command_request_without_dry_run(*Role)]

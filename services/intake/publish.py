@@ -1,7 +1,7 @@
-"""Translate intake's domain events into integration events.
+"""Translate the intake service's domain events into integration events.
 
-Events of applications, lists and absences are published. For an account, only the contact details are published. Packages stay
-private.
+Events about applications, lists of benefit recipients and absences are published. For an account, only the contact
+details are published. Events that track duplicate sets of documents are not published.
 """
 
 from collections.abc import Iterable
@@ -23,9 +23,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 def translate_to_integration_events(
     event: DomainEvent, aggregate: Any, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
-    """Yield the integration events for a domain event that is being saved, each with its subject.
+    """Yield the integration events for a domain event that is being saved.
 
-    The application's case, or the account's events, must already be loaded in the unit of work.
+    Each comes with its subject (the id of the application, account or other thing that it is about). The application's
+    case, or the account's events, must already be loaded in the unit of work.
     """
     if isinstance(aggregate, Application):
         subject = str(aggregate.application)

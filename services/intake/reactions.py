@@ -1,4 +1,4 @@
-"""Intake's reactions to events from other services."""
+"""The intake service's event handlers (reactions) for events from other services."""
 
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, get_withdrawal_trigger_event_names
@@ -8,7 +8,10 @@ from shared.kernel.subscriptions.reactions import Reaction
 
 
 async def when_a_case_comes_back_then_answer_withdrawal(work: UnitOfWork, row: EventRow) -> None:
-    """Answer any open withdrawal request that was made while another service had custody of the case."""
+    """Answer any pending request to withdraw the application, now that the case has returned to the intake service.
+
+    The request was made while another service was responsible for the case.
+    """
     await answer_withdrawal_requests(work, await load_case(work, row.subject or ""))
 
 

@@ -1,4 +1,4 @@
-"""The notification service's automatic reactions to events about an application."""
+"""The notification service's event handlers (reactions) for events about an application."""
 
 from services.notification.deadline.domain import find_escalations_to_withdraw
 from services.notification.notice.handlers import send_automatic_notices
@@ -13,9 +13,10 @@ from shared.kernel.subscriptions.reactions import Reaction
 
 
 async def when_case_changes_then_notify_and_withdraw_wrong_escalations(work: UnitOfWork, row: EventRow) -> None:
-    """Send automatic notices and withdraw wrong escalations.
+    """Send automatic notices to the applicant, and withdraw escalations that turned out to be wrong.
 
-    This runs for every case event, because only the whole case shows which step an event opens.
+    This runs for every event of a case. One event alone does not show which step becomes open, so the whole case is
+    examined.
     """
     case = await load_case(work, row.subject or "")
     await send_automatic_notices(work, case)

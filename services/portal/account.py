@@ -1,4 +1,4 @@
-"""The account page, where visitors change their e-mail address and password and end their sessions."""
+"""The account page, where users change their e-mail address and password and end their sessions."""
 
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Any

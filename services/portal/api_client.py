@@ -1,4 +1,4 @@
-"""The portal's client for the public API. It makes every request as the visitor."""
+"""The portal's client for the public API. It makes every request on behalf of the logged-in user."""
 
 import base64
 import json
@@ -19,7 +19,7 @@ ALL_SERVICES = (*CASE_HANDLING_SERVICES, "scoring")
 class ApiError(Exception):
     """An API request failed.
 
-    `details` is the problem response in the visitor's language, or empty if there was none.
+    `details` is the problem response in the user's language, or empty if there was none.
     """
 
     def __init__(self, status: int, details: Mapping[str, Any]) -> None:
@@ -37,7 +37,10 @@ class ApiError(Exception):
         return self.details.get("code") == "key-reused"
 
     def attached_to_form_field(self, field: str, label: str) -> "ApiError":
-        """Return this error attached to a form field, with `label` naming the item that it concerns."""
+        """Return this API error attached to a form field.
+
+        `label` names the entry in that field that is wrong, such as one document.
+        """
         how = " ".join(filter(None, map(self.details.get, ("detail", "fix"))))
         error = {
             "pointer": field,
@@ -48,7 +51,7 @@ class ApiError(Exception):
         return ApiError(self.status, {**self.details, "errors": [error]})
 
     def with_field_paths_under_group(self, group: str) -> "ApiError":
-        """Return this error with its field pointers moved into a group of the form."""
+        """Return this API error with the name of a form group put in front of the path of each invalid field."""
         errors = [{**e, "pointer": f"{group}{e['pointer']}"} for e in self.details["errors"]]
         return ApiError(self.status, {**self.details, "errors": errors})
 
@@ -64,7 +67,7 @@ def read_token_claims(token: str | None) -> dict[str, Any]:
 
 
 async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> ResultT | None:
-    """Await an API call. Return None if the visitor may not see the resource (403 or 404)."""
+    """Await an API call. Return None if the user may not see the resource (403 or 404)."""
     try:
         return await api_call
     except ApiError as problem:
@@ -75,10 +78,10 @@ async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> Result
 
 @dataclass
 class ApiClient:
-    """Calls the public API on behalf of one visitor.
+    """Calls the public API on behalf of one portal user.
 
-    `browser` is the visitor's User-Agent, shown in their list of sessions. `now` is the legal time from the latest
-    response that stated it.
+    `browser` is the user's User-Agent, shown in their list of sessions. `now` is the server's current time for legal
+    deadlines, taken from the latest response that stated it.
     """
 
     http: httpx.AsyncClient

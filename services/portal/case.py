@@ -11,7 +11,7 @@ from services.portal.visit import PortalVisit
 
 
 async def case_page(visit: PortalVisit) -> Response:
-    """Show an application with its current step, the visitor's available commands and all steps of the procedure."""
+    """Show an application with its current step, the user's available commands and all steps of the procedure."""
     application, after = visit.request.path_params["application"], visit.request.query_params.get("after")
     state, commands, opinions, papers = await asyncio.gather(
         fetch_case_state(visit, application, after),
@@ -43,10 +43,10 @@ async def _fetch_signed_contract(visit: PortalVisit, state: dict[str, Any]) -> A
 
 
 async def fetch_case_state(visit: PortalVisit, application: str, after: str | None = None) -> dict[str, Any]:
-    """Fetch an application's state from the cabinet API (applicants) or the notification API (the provider's
-    officials).
+    """Fetch an application's state from the API that this user may read.
 
-    Fall back to intake, where members of a body and experts may read it.
+    Applicants use the cabinet (personal account) API, and the service provider's officials use the notification API.
+    The fallback is the intake API, which commission members and experts may read.
     """
     apis = [p for p, is_allowed in (("cabinet", visit.is_applicant), ("notification", visit.is_official)) if is_allowed]
     for api in apis:
@@ -71,7 +71,7 @@ async def fetch_case_commands(visit: PortalVisit, application: str, after: str |
 
 
 async def fetch_case_documents(visit: PortalVisit, application: str) -> list[dict[str, Any]]:
-    """Collect the documents that this visitor may print, from all services."""
+    """Collect the documents that this user may print, from all services."""
 
     async def fetch_documents_from_service(api: str) -> Any:
         return await _none_if_unavailable(visit.api.get(f"/api/{api}/v1/applications/{application}/papers"))
@@ -85,9 +85,7 @@ async def fetch_case_documents(visit: PortalVisit, application: str) -> list[dic
 
 
 async def _none_if_unavailable(api_call: Awaitable[Any]) -> Any:
-    """Await an API call. Return None if the service does not know the application yet or has nothing for this
-    visitor.
-    """
+    """Await an API call. Return None if the service does not know the application yet or has nothing for this user."""
     try:
         return await api_call
     except ApiError as problem:
@@ -123,8 +121,10 @@ async def download_attachment(visit: PortalVisit) -> Response:
 
 
 async def beneficiaries_page(visit: PortalVisit) -> Response:
-    """Show one page of a beneficiary list: everyone, one settlement, the removed people, or the duplicates in the
-    table.
+    """Show one page of an application's list of benefit recipients.
+
+    The page shows all recipients, those of one village or town, those removed from the list, or the duplicates in the
+    uploaded spreadsheet.
     """
     application, query = visit.request.path_params["application"], visit.request.query_params
     subset, unit = next((name for name in ("struck", "repeated") if name in query), ""), query.get("unit")
@@ -138,7 +138,7 @@ async def beneficiaries_page(visit: PortalVisit) -> Response:
 
 
 async def download_beneficiary_letters(visit: PortalVisit) -> Response:
-    """Return the letters to the people on one page of a beneficiary list."""
+    """Return the letters addressed to the people on one page of a list of benefit recipients."""
     return await visit.proxy_file(
         f"{INTAKE_API_PATH}/applications/{visit.request.path_params['application']}/people/letters?{visit.build_query_string_with()}"
     )

@@ -8,7 +8,11 @@ from services.portal.visit import PortalVisit
 
 
 async def catalogue_page(visit: PortalVisit) -> Response:
-    """List the public services. Expired ones are collapsed, because every installation includes all built-in acts."""
+    """List the public services.
+
+    Services whose legal act has expired are collapsed, because every installation includes all built-in acts, even old
+    ones.
+    """
     procedures = await visit.api.get(f"{INTAKE_API_PATH}/procedures")
     formatter = PageFormatter(visit.language, visit.api.now, {})
     expired = (

@@ -1,7 +1,7 @@
 """Pages that accept a one-time code.
 
-A receipt's code opens the personal cabinet. A code from the operator sets a new password. The installation code creates
-the first operator.
+The code on an application's receipt opens the applicant's cabinet (personal account page). A code from the operator
+sets a new password. The installation code creates the first operator.
 """
 
 from collections.abc import Mapping
@@ -33,7 +33,10 @@ async def create_first_operator_page(visit: PortalVisit) -> Response:
 
 
 async def is_new_installation(visit: PortalVisit) -> bool:
-    """Return True if the installation has no staff yet. Once it has, the answer is cached."""
+    """Return True if the installation has no staff accounts yet.
+
+    After the first one exists, the result False is cached.
+    """
     app_state = visit.request.app.state
     if not getattr(app_state, "staffed", False):
         app_state.staffed = (await visit.api.get(INSTALLATION_PATH))["staffed"]
@@ -41,7 +44,7 @@ async def is_new_installation(visit: PortalVisit) -> bool:
 
 
 async def _handle_one_time_code_form(visit: PortalVisit, path: str, title: str, fields: Mapping[str, str]) -> Response:
-    """Show or submit a form with `fields` and a new password. On success, log the visitor in."""
+    """Show or submit a form with `fields` and a new password. On success, log the user in."""
     if visit.request.method != "POST":
         return visit.render_page("with_code.html", title=title, lines=fields, given={})
     values = await _read_one_time_code_form(visit)
@@ -69,9 +72,9 @@ async def issue_password_code(visit: PortalVisit) -> Response:
 
 
 async def _read_one_time_code_form(visit: PortalVisit) -> dict[str, str]:
-    """Read the submitted form and strip whitespace.
+    """Read the submitted one-time code form and strip whitespace around the values.
 
-    Remove all spaces from the number, but keep the password unchanged.
+    All spaces are removed from the identification number. The password is kept unchanged.
     """
     form = await visit.read_form()
     special_cases = {"password": form.get("password", ""), "number": "".join(form.get("number", "").split())}

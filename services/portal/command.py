@@ -1,4 +1,7 @@
-"""Shows a command's form and submits the command. It runs only once, however often the button is pressed."""
+"""Show a command's form and submit the command.
+
+The command runs only once, even if the user presses the button several times.
+"""
 
 import asyncio
 from collections.abc import Mapping
@@ -76,7 +79,7 @@ async def download_document_to_sign(visit: PortalVisit) -> Response:
 
 
 async def download_table_template(visit: PortalVisit) -> Response:
-    """Return the empty spreadsheet that the visitor fills in and uploads with a command."""
+    """Return the empty spreadsheet that the user fills in and uploads with a command."""
     offer = await _find_available_command(visit)
     url = offer and _find_field_url(offer, "empty")
     if not url:
@@ -85,12 +88,14 @@ async def download_table_template(visit: PortalVisit) -> Response:
 
 
 def _find_field_url(offer: Mapping[str, Any], key: str) -> str | None:
-    """Return the URL that one of the command's fields has under this key, if any."""
+    """Return the URL stored under `key` in the schema of one of the command's form fields, or None if no field has
+    it.
+    """
     return next((field[key] for field in offer["form"]["properties"].values() if key in field), None)
 
 
 async def _find_available_command(visit: PortalVisit) -> dict[str, Any] | None:
-    """Return the command that the request's URL names, or None if it is not available to the visitor."""
+    """Return the command that the request's URL names, or None if it is not available to the user."""
     params = visit.request.path_params
     if "application" in params:
         commands = await fetch_case_commands(visit, params["application"])
@@ -149,7 +154,7 @@ async def render_command_form(
 
 
 async def _fetch_import_progress(visit: PortalVisit, offer: Mapping[str, Any]) -> Any:
-    """Return the progress of earlier table uploads, or None if the command takes no table."""
+    """Return the progress of earlier spreadsheet uploads, or None if the command does not accept a spreadsheet."""
     url = _find_field_url(offer, "progress")
     return await visit.api.get(url) if url else None
 
@@ -220,7 +225,7 @@ def _build_success_message(visit: PortalVisit, offer: Mapping[str, Any], result:
 async def _handle_rejected_command(
     visit: PortalVisit, offer: dict[str, Any], submitted: dict[str, list[Any]], back: str, problem: ApiError
 ) -> Response:
-    """Show the form again with the visitor's input and the error."""
+    """Show the form again with the user's input and the error."""
     if problem.status == 401:
         return await session.render_login(visit, 401, to=back, kept=submitted)
     # Another device changed the draft first.
@@ -236,7 +241,10 @@ async def _handle_rejected_command(
 
 
 async def _fetch_no_choices(_: str) -> list[Any]:
-    """Return no options. Parsing submitted values does not need the lists of choices."""
+    """Return an empty list of drop-down choices.
+
+    It replaces the real fetch when a submitted form is parsed, because parsing does not need the choices.
+    """
     return []
 
 
@@ -252,11 +260,12 @@ def _build_request_arguments(offer: dict[str, Any], body: dict[str, Any]) -> dic
 
 
 async def _upload_scan(visit: PortalVisit, submitted: dict[str, list[Any]], scan: Any, url: str) -> str:
-    """Upload a scan for the applicant and return its digest. Without an application, the form's number identifies the
-    applicant.
+    """Upload a scanned document for the applicant and return its digest.
+
+    If there is no application yet, the applicant is identified by the identification number typed in the form.
 
     Each upload gets a new idempotency key, because the same file may be sent under another name or for another person.
-    The API stores it only once.
+    The API stores the file only once.
     """
     number = submitted.get("applicant.number")
     file = {"file": (scan.filename, await scan.read(), scan.content_type)}

@@ -1,6 +1,6 @@
-"""The demonstration page: log in as any role with one click, move the legal clock, and play example cases.
+"""The demo page: log in as any role with one click, move the simulated clock, and play example cases.
 
-The API behind it exists only in a demonstration installation.
+The API behind it exists only in a demo installation.
 """
 
 import asyncio
@@ -47,7 +47,10 @@ async def demonstration_page(visit: PortalVisit) -> Response:
 
 
 async def _run_demo_page_action(visit: PortalVisit, form: Mapping[str, str]) -> str:
-    """Move the clock or control a playback, and return the id of the page section that shows the result."""
+    """Handle a button on the demo page: move the clock, or control the demo run of an example case.
+
+    Return the id of the page section that shows the result.
+    """
     if "by" in form:
         await visit.api.send_request("POST", f"{DEMONSTRATION_API}/clock/moves", json={"by": form["by"]})
         return "clock"

@@ -1,4 +1,4 @@
-"""Pages for an application draft. The applicant fills in its parts in any order, then reviews and signs it."""
+"""Pages for a draft application. The applicant fills in its sections in any order, then reviews and signs it."""
 
 import asyncio
 

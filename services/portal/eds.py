@@ -1,4 +1,7 @@
-"""Responses for signing with NCALayer, the visitor's local signing program: the text to sign and whose key to use."""
+"""JSON responses that tell the page's script which text to sign and with whose key.
+
+The script passes this to NCALayer, the user's local signing app.
+"""
 
 from collections.abc import Mapping
 from typing import Any
@@ -10,9 +13,15 @@ from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.visit import PortalVisit
 
 ORGANISATION_NUMBER_FIFTH_DIGITS = "456"
-"""The possible fifth digits of an organisation's number (BIN). In a person's IIN that digit starts the day of birth."""
+"""The possible fifth digits of an organisation's identification number (BIN).
+
+They tell a BIN from a person's number (IIN), whose fifth digit is the first digit of the day of birth.
+"""
 HTTP_STATUS_OVERRIDE_BY_ERROR_CODE = {"revocation-unknown": 424}
-"""Replacement HTTP statuses for refusals that the page's script would otherwise mistake for a lost connection."""
+"""Replacement HTTP statuses for some API error codes.
+
+With the original status, the page's script would mistake the error for a lost connection.
+"""
 
 
 async def signing_request_for_command(visit: PortalVisit, refusal: Mapping[str, Any]) -> Response:
@@ -27,7 +36,7 @@ async def signing_request_for_command(visit: PortalVisit, refusal: Mapping[str, 
 async def signing_request_for_login(visit: PortalVisit, number: str) -> Response:
     """Return the signing request for a login challenge.
 
-    `number` is the account's IIN or BIN, if the visitor typed it.
+    `number` is the account's IIN or BIN, if the user typed it.
     """
     try:
         text = (await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/challenges")).json()["text"]

@@ -1,4 +1,4 @@
-"""Formats dates, amounts and texts for the portal's templates, in the visitor's language."""
+"""Formats dates, amounts and texts for the portal's templates, in the user's language."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -17,7 +17,7 @@ from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import get_display_name_for_code
 
 DEFAULT_TIME_ZONE = ZoneInfo("Asia/Almaty")
-"""The time zone for timestamps that do not come with an act's offset."""
+"""The time zone for displaying timestamps that are not already in the local time of a legal act."""
 DATE_WITH_YEAR_FORMATS = {"kk": "y 'ж.' d MMMM", "ru": "d MMMM y 'г.'", "en": "d MMMM y"}
 
 
@@ -29,9 +29,10 @@ def preferred_language(request: Request) -> str:
 
 @dataclass(frozen=True)
 class PageFormatter:
-    """Formats values for one page. Templates call it as `say`.
+    """Formats values for one page. Templates access it through the variable `say`.
 
-    `now` is the legal time. Without it, dates are never shown as "today" or "tomorrow".
+    `now` is the current time of the clock used for legal deadlines. If it is not set, dates are never shown as "today"
+    or "tomorrow".
     """
 
     language: Language
@@ -66,7 +67,7 @@ class PageFormatter:
         return f"{self.format_relative_date(text)}, {text[11:16]}"
 
     def format_day_and_time_capitalised(self, text: str) -> str:
-        """Format a date and time for the start of a line."""
+        """Format a date and time with a capital first letter, for use at the start of a line."""
         return self.capitalise_first_letter(self.format_day_and_time(text))
 
     def capitalise_first_letter(self, text: str) -> str:
@@ -95,7 +96,10 @@ class PageFormatter:
 
     @staticmethod
     def earliest_deadline(task: Mapping[str, Any]) -> str | None:
-        """Return the earliest deadline of a task, including the deadlines of single outcomes."""
+        """Return the earliest deadline of a task.
+
+        Some possible outcomes of a task have their own deadlines, and these count too.
+        """
         due = [task["due"], *(o["due"] for o in task.get("by_outcome", ()))]
         return min(filter(None, due), key=datetime.fromisoformat, default=None)
 
@@ -109,7 +113,10 @@ class PageFormatter:
         return format_decimal(value, "#,##0.##", locale=BABEL_LOCALES[self.language])
 
     def localise(self, names: Any) -> str:
-        """Return the visitor's language from a name in three languages. A plain string is returned unchanged."""
+        """Given a name in three languages, return the version in the user's language.
+
+        A plain string is returned unchanged.
+        """
         return str(names[self.language]) if isinstance(names, dict) else str(names)
 
     def role_name(self, code: str) -> str:
@@ -130,6 +137,6 @@ class PageFormatter:
         return uuid4().hex
 
     def _today(self, text: str) -> date | None:
-        """Return the current legal date in the time zone of this timestamp."""
+        """Return today's date, by the clock used for legal deadlines, in the time zone of the given timestamp."""
         zone = datetime.fromisoformat(text).tzinfo
         return datetime.fromisoformat(self.now).astimezone(zone).date() if self.now else None

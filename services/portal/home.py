@@ -79,7 +79,7 @@ async def _render_work_queue(visit: PortalVisit) -> Response:
 
 
 async def _fetch_own_applications(visit: PortalVisit) -> dict[str, Any]:
-    """Fetch one page of the visitor's own applications."""
+    """Fetch one page of the user's own applications."""
     if not visit.is_applicant:
         return {"items": [], "next": None}
     cursor = None if visit.is_official else visit.request.query_params.get("from")
@@ -87,9 +87,9 @@ async def _fetch_own_applications(visit: PortalVisit) -> dict[str, Any]:
 
 
 def group_sitting_tasks_by_tab(visit: PortalVisit, waiting: Iterable[WorkQueueRow]) -> dict[str, list[WorkQueueRow]]:
-    """Group the visitor's tasks at sittings by work queue tab.
+    """Group the user's tasks at commission sittings by the tab of the work queue on which they appear.
 
-    Contract tasks are left out, because the queue has them.
+    Contract tasks are left out, because the work queue already lists them.
     """
     formatter = PageFormatter(visit.language, visit.api.now, {})
     with_urgency = [

@@ -11,7 +11,10 @@ from starlette.responses import Response, StreamingResponse
 from services.portal.visit import PAGE_RESPONSE_HEADERS, PageRoute, PortalVisit
 
 FrameFingerprintFunction = Callable[[str], object]
-"""A function that returns a value that changes with a WebSocket frame's content, or None for a heartbeat."""
+"""A function that returns a fingerprint of a WebSocket frame, used to detect changed data.
+
+It returns None for a heartbeat frame.
+"""
 
 
 async def stream_case_changes(visit: PortalVisit) -> Response:

@@ -55,9 +55,9 @@ async def _authenticate(visit: PortalVisit, credentials: Mapping[str, str]) -> h
 async def _restore_interrupted_form(
     visit: PortalVisit, saved_input: Mapping[str, list[Any]], back: str
 ) -> Response | None:
-    """Show the form that the visitor was filling in when their session expired.
+    """After a new login, show again the form that the user was filling in when their session expired.
 
-    Return None if it was another account's.
+    Return None if that form belongs to a different account.
     """
     try:
         return (

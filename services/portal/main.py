@@ -169,7 +169,7 @@ def _content_length(request: Request) -> int:
 
 
 def _is_cross_site(request: Request) -> bool:
-    """Return True if the browser says that the form came from another site.
+    """Return True if the request's Sec-Fetch-Site or Origin header shows that the form came from another site.
 
     A browser that sends neither header is still protected by the SameSite session cookie.
     """

@@ -53,7 +53,10 @@ async def download_document_by_code(visit: PortalVisit) -> Response:
 
 
 async def _fetch_from_issuing_service(code: str, fetch: Callable[[str], Awaitable[ResultT]]) -> ResultT:
-    """Try each issuing service in turn, because the code does not say which one issued the document. Raise ApiError."""
+    """Fetch a document by its verification code.
+
+    Try each service in turn, because the code does not say which service issued it. Raises ApiError.
+    """
     last_error = ApiError(404, {})
     for service in DOCUMENT_ISSUING_SERVICES:
         try:

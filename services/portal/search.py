@@ -16,9 +16,7 @@ APPLICATIONS_PATH = f"{INTAKE_API_PATH}/applications"
 ROWS_PER_PAGE = 20
 APPLICATION_FILTER_NAMES = ("state", "procedure", "executor", "sort")
 STATUSES_HIDDEN_FROM_OUTCOME_FILTER = ("in-progress", "contract-issued", "erased")
-"""Statuses that are not offered as "how the case ended", because they are shown elsewhere or do not apply to
-applications.
-"""
+"""Statuses left out of the filter for how a case ended. They are shown elsewhere or do not apply to applications."""
 SEARCH_COOKIE = "sought"
 """The search text may name a person, so it is kept in an HttpOnly cookie and never in a URL."""
 
@@ -71,7 +69,10 @@ async def _fetch_applications(visit: PortalVisit, search_text: str, filters: Map
 
 
 async def _fetch_tab_counts(visit: PortalVisit, search_text: str, filters: Mapping[str, str]) -> Any:
-    """Fetch the counts for the register's tabs. Search results have no tabs, so return None for a search."""
+    """Fetch the number of applications for each tab of the application list.
+
+    Return None during a search, because search results have no tabs.
+    """
     if search_text:
         return None
     return await visit.api.get(
@@ -100,7 +101,9 @@ async def _open_by_number(visit: PortalVisit, number: str) -> Response:
 
 
 async def _fetch_executor_choices(visit: PortalVisit) -> list[DropDownChoice]:
-    """Return the executors of the visitor's providers, sorted by name."""
+    """Return the executors (officials who process cases) at the user's service providers as drop-down choices, sorted
+    by name.
+    """
     paths = [f"{INTAKE_API_PATH}/people?role=executor&provider={quote(provider)}" for provider in visit.provider_codes]
     responses = await asyncio.gather(*(none_if_forbidden_or_not_found(visit.api.get(path)) for path in paths))
     name_by_account = {item["const"]: item["title"] for people in responses for item in people or ()}
@@ -108,9 +111,9 @@ async def _fetch_executor_choices(visit: PortalVisit) -> list[DropDownChoice]:
 
 
 def _procedure_choices(procedures: list[dict[str, Any]], language: Language) -> list[DropDownChoice]:
-    """Return the procedures as choices.
+    """Return the procedures as drop-down choices.
 
-    With several providers, add the provider's name, because titles repeat across regions.
+    If they belong to several service providers, add the provider's name to each, because titles repeat across regions.
     """
     has_several_providers = len({p["provider"] for p in procedures}) > 1
     label_keys = ("short", "provider_title") if has_several_providers else ("short",)

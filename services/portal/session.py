@@ -1,4 +1,4 @@
-"""The visitor's API session. Its tokens are kept in HttpOnly cookies and refreshed before they expire."""
+"""The user's API session. Its tokens are kept in HttpOnly cookies and refreshed before they expire."""
 
 import time
 from typing import Any
@@ -23,7 +23,7 @@ async def render_login(visit: PortalVisit, status: int = 200, **values: Any) -> 
 
 
 async def start_session(visit: PortalVisit, session: dict[str, Any]) -> None:
-    """Log the visitor in with this API session, and store their name in a cookie."""
+    """Log the user in with this API session, and store their name in a cookie."""
     _store_tokens(visit, session)
     name = (await visit.api.get(f"{INTAKE_API_PATH}/accounts/me"))["name"]
     visit.cookies["name"] = (quote(name or ""), _cookie_max_age(visit))

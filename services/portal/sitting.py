@@ -1,4 +1,4 @@
-"""The page of a sitting in progress: the current agenda item, the visitor's commands and the votes cast."""
+"""The page of a sitting in progress: the current agenda item, the user's commands and the votes cast."""
 
 import asyncio
 from typing import Any
@@ -10,7 +10,7 @@ from services.portal.visit import PortalVisit
 
 
 async def sitting_page(visit: PortalVisit) -> Response:
-    """Show a sitting with its current agenda item, the visitor's available commands, and who has voted."""
+    """Show a sitting with its current agenda item, the user's available commands, and who has voted."""
     path = f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
     items = [i for i in details["items"] if not i["off"]]
@@ -32,7 +32,7 @@ async def sitting_page(visit: PortalVisit) -> Response:
 
 
 async def download_sitting_protocol(visit: PortalVisit) -> Response:
-    """Return the sitting's protocol as PDF."""
+    """Return the protocol (minutes) of a commission's sitting as PDF."""
     return await visit.proxy_file(f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/protocol/paper")
 
 

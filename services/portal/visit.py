@@ -1,4 +1,4 @@
-"""The Visit class: one browser request with its visitor and language, and helpers that build the response."""
+"""One browser request to the portal, with its user and language, and helpers that build the response."""
 
 import base64
 import re
@@ -33,7 +33,9 @@ EVALUATION_ROLES = ("evaluator", "evaluated-body", "reporter")
 ROLES_WITHOUT_WORK_QUEUE = (*APPLICANT_ROLES, *EVALUATION_ROLES, "operator", "auditor")
 """The roles that have no work queue."""
 CASE_HANDLER_ROLES = ("chancellery", "executor", "head", "secretary")
-"""The roles that handle a provider's cases and can search all of them."""
+"""The roles of officials who handle the cases of a service provider (government office) and can search all of its
+cases.
+"""
 SECONDS_PER_YEAR = 365 * 86_400
 FIELD_LABEL_KEYS = {
     **{name: name for name in ("number", "password", "email")},
@@ -66,7 +68,7 @@ def _csp_hash(text: str) -> str:
 
 
 NCALAYER_URL = "wss://127.0.0.1:13579"
-"""The address of NCALayer, the signing program on the visitor's own machine. A demonstration simulates it."""
+"""The address of NCALayer, the signing program on the user's own machine. A demonstration simulates it."""
 PAGE_RESPONSE_HEADERS = {
     "Content-Security-Policy": f"default-src 'none'; style-src {_csp_hash(INLINE_CSS)}; script-src {_csp_hash(INLINE_JAVASCRIPT)};"
     f" img-src data:; connect-src 'self' {NCALAYER_URL}; frame-src 'self'; form-action 'self'; base-uri 'none';"
@@ -80,9 +82,9 @@ FILE_RESPONSE_HEADERS = PAGE_RESPONSE_HEADERS | {"Content-Security-Policy": "fra
 
 @dataclass
 class PortalVisit:
-    """One browser request to the portal.
+    """One browser request to the portal, with its user and language.
 
-    `api` calls the public API as this visitor. `cookies` holds the cookies to set, as (value, lifetime in seconds). A
+    `api` calls the public API as this user. `cookies` holds the cookies to set, as (value, lifetime in seconds). A
     lifetime of None makes a session cookie, and an entry of None deletes the cookie.
     """
 
@@ -132,12 +134,12 @@ class PortalVisit:
 
     @property
     def has_work_queue(self) -> bool:
-        """True if the visitor has a role to which case steps can be assigned."""
+        """True if the user has a role to which case steps can be assigned."""
         return any(role not in ROLES_WITHOUT_WORK_QUEUE for role in self.roles)
 
     @property
     def start_page(self) -> str:
-        """The name of the visitor's start page."""
+        """The name of the user's start page."""
         if self.has_work_queue or not self.roles:
             return "my-work"
         page_by_role = {"operator": "system", "auditor": "audit", **dict.fromkeys(EVALUATION_ROLES, "evaluations")}
@@ -149,23 +151,25 @@ class PortalVisit:
 
     @property
     def can_see_evaluations(self) -> bool:
-        """True if the visitor takes part in evaluations or audits them."""
+        """True if the user takes part in evaluations or audits them."""
         return any(role in (*EVALUATION_ROLES, "auditor") for role in self.roles)
 
     @property
     def can_audit(self) -> bool:
-        """True if the visitor is an operator or an auditor."""
+        """True if the user is an operator or an auditor."""
         return any(role in ("operator", "auditor") for role in self.roles)
 
     @property
     def provider_codes(self) -> list[str]:
-        """The providers whose cases the visitor handles."""
+        """The codes of the service providers (government offices) whose cases the user handles."""
         grants = [g for g in self.token_claims.get("grants", ()) if g["role"] in CASE_HANDLER_ROLES]
         return list(dict.fromkeys(g["provider"] for g in grants if "provider" in g))
 
     @property
     def handles_cases(self) -> bool:
-        """True if the visitor is an official who registers, processes or decides a provider's cases."""
+        """True if the user is an official who registers, processes or decides cases at a service provider (government
+        office).
+        """
         return any(role in CASE_HANDLER_ROLES for role in self.roles)
 
     @property
@@ -179,9 +183,9 @@ class PortalVisit:
 
     @property
     def flash_message(self) -> str | None:
-        """The confirmation of the previous page's action.
+        """The confirmation message for the action that the user took on the previous page.
 
-        It is signed, so that a crafted link cannot display its own text.
+        The message is passed in the URL and signed, so that a crafted link cannot display its own text.
         """
         try:
             return str(self.signer.verify(self.account_id, self.request.query_params.get("done", "")))
@@ -221,7 +225,7 @@ class PortalVisit:
     def describe_error(self, problem: ApiError) -> Mapping[str, Any]:
         """Return the texts to show for an API error, with a general text if the API gave none.
 
-        A reused idempotency key gets the portal's own text, because visitors do not know about keys.
+        A reused idempotency key gets the portal's own text, because users do not know about keys.
         """
         if problem.is_idempotency_key_reused:
             return self.build_portal_error("sent-before")

@@ -31,16 +31,20 @@ def can_see_all_state_bodies(caller: Caller) -> bool:
 
 
 def get_visible_state_body_ids(caller: Caller) -> list[UUID] | None:
-    """Return the ids of the bodies that the caller represents or reports to, or None if the caller may see all."""
+    """Return the ids of the state bodies that the caller represents or reports to.
+
+    Return None if the caller may see all state bodies.
+    """
     if can_see_all_state_bodies(caller):
         return None
     return [g.body for g in caller.grants if g.role in (Role.EVALUATED_BODY, Role.REPORTER) and g.body]
 
 
 def get_visible_organisations(caller: Caller, body: UUID) -> list[str] | None:
-    """Return the BINs of the body's organisations that the caller may see, or None for all. Raises UnknownEvaluation.
+    """Return the business ids (BINs) of the state body's organisations that the caller may see, or None for all.
 
-    A reporter's grant holds the body, and the reporting organisation's BIN as its provider.
+    A reporter's role grant names the state body, and its `provider` field holds the BIN of the reporting organisation.
+    Raises UnknownEvaluation.
     """
     if has_state_body_access(caller, body):
         return None
@@ -51,9 +55,9 @@ def get_visible_organisations(caller: Caller, body: UUID) -> list[str] | None:
 
 
 def find_reporting_grant(caller: Caller, body: UUID, organisation: str | None = None) -> Grant:
-    """Return the caller's widest grant for reporting to this body, and for this organisation if one is given.
+    """Return the caller's broadest role grant that allows reporting facts to this state body.
 
-    Raises UnknownEvaluation or NotYourOrganisation.
+    If an organisation is given, the grant must cover it. Raises UnknownEvaluation or NotYourOrganisation.
     """
     for grant in _list_reporting_grants(caller, body):
         if grant.role is not Role.REPORTER or organisation in (None, grant.provider):
@@ -62,13 +66,19 @@ def find_reporting_grant(caller: Caller, body: UUID, organisation: str | None = 
 
 
 def get_reportable_organisations(caller: Caller, body: UUID) -> tuple[str, ...] | None:
-    """Return the BINs that the caller may report for, or None for all of the body's. Raises UnknownEvaluation."""
+    """Return the business ids (BINs) of the organisations that the caller may report facts about.
+
+    None means all organisations of the state body. Raises UnknownEvaluation.
+    """
     widest, *others = _list_reporting_grants(caller, body)
     return tuple(g.provider for g in (widest, *others) if g.provider) if widest.role is Role.REPORTER else None
 
 
 def _list_reporting_grants(caller: Caller, body: UUID) -> list[Grant]:
-    """Return the caller's grants that allow reporting, widest first. Raises UnknownEvaluation if there is none."""
+    """Return the caller's role grants that allow reporting facts, broadest first.
+
+    Raises UnknownEvaluation if there is none.
+    """
     grants = [
         g
         for role in FACT_REPORTING_ROLES
@@ -81,20 +91,24 @@ def _list_reporting_grants(caller: Caller, body: UUID) -> list[Grant]:
 
 
 def has_state_body_access(caller: Caller, body: UUID) -> bool:
-    """Return True if the caller may see all of a body's evaluation: an evaluator, an auditor or the body itself."""
+    """Return True if the caller may see a state body's whole evaluation.
+
+    Evaluators, auditors and the evaluated state body itself may do so.
+    """
     return can_see_all_state_bodies(caller) or caller.has_role(Role.EVALUATED_BODY, body=body)
 
 
 def require_state_body_access(caller: Caller, body: UUID) -> None:
-    """Raise NotYourBody unless the caller may see all of this body's evaluations."""
+    """Raise NotYourBody unless the caller has full access to this state body's evaluations."""
     if not has_state_body_access(caller, body):
         raise NotYourBody(role=Role.EVALUATED_BODY)
 
 
 def require_visible_evaluation(caller: Caller, body: UUID) -> None:
-    """Raise UnknownEvaluation unless the caller has access to the body.
+    """Raise UnknownEvaluation unless the caller has access to the evaluated state body.
 
-    An evaluation's id is derived from the body's id, so any other error would reveal that the body is being evaluated.
+    An evaluation's id is derived from the state body's id, so any other error would reveal that the state body is being
+    evaluated.
     """
     if not has_state_body_access(caller, body):
         raise UnknownEvaluation

@@ -1,4 +1,7 @@
-"""Available commands for evaluations: opening them, and the commands of each stage, most common first."""
+"""Lists the commands that a user can run on evaluations, with the most common first.
+
+It covers opening an evaluation and the commands of each later stage.
+"""
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
@@ -23,7 +26,7 @@ from shared.web.available_commands.offer import Offer
 from shared.web.available_commands.step import StepShown
 
 EvaluationKey = tuple[int, UUID, str]
-"""Period, body and part of an evaluation."""
+"""The key of an evaluation: year, id of the evaluated state body, and code of the evaluation sheet's part."""
 
 
 def list_commands_to_open_evaluations(
@@ -77,9 +80,9 @@ def list_evaluation_commands(
     now: datetime,
     language: Language,
 ) -> Iterator[Offer]:
-    """Yield the commands of the evaluation's current stage, then the others.
+    """Yield the available commands of an evaluation, starting with those of its current stage.
 
-    `own_bins` are the organisations of a reporter, or None for all.
+    `own_bins` are the business ids (BINs) of the organisations that the caller reports for, or None for all.
     """
     path_params = {"evaluation": evaluation.evaluation}
     stage_commands = [*_list_sheet_review_commands(evaluation, edition, language)]
@@ -142,7 +145,9 @@ def _list_answer_objection_commands(evaluation: Evaluation, language: Language) 
 def _list_sheet_review_commands(
     evaluation: Evaluation, edition: ScoringRulesEdition, language: Language
 ) -> Iterator[Offer]:
-    """Yield the commands for answering objections, approving, agreeing and objecting."""
+    """Yield the commands for reviewing an evaluation sheet: answer objections, approve it, agree to it, object to
+    it.
+    """
     yield from _list_answer_objection_commands(evaluation, language)
     if evaluation.stage is not Stage.SENT:
         return

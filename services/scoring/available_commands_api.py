@@ -85,7 +85,10 @@ async def get_organisation_commands(
 async def _label_commands_with_evaluation(
     work: UnitOfWork, aggregate: Evaluation, edition: ScoringRulesEdition, offers: Iterable[Offer], **more: object
 ) -> list[Offer]:
-    """Label each command with its body, year and part, because the forms look the same for all evaluations."""
+    """Label each available command with the state body, year and sheet part of its evaluation.
+
+    Without the labels, the forms of all evaluations look the same.
+    """
     name, part = (await load_state_body(work, aggregate.body)).name, edition.get_sheet_part(aggregate.part).title
     labels = {"evaluated": name, "evaluation": (part, aggregate.period), **more}
     return [replace(offer, summary_values={**labels, **offer.summary_values}) for offer in offers]

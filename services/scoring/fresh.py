@@ -1,6 +1,7 @@
 """The `?fresh=true` query option, which makes a read wait for the projections to catch up.
 
-Other services use `?after=` for this, but few scoring commands publish an event that it could refer to.
+Other services use `?after=` with the position of a published event. Scoring cannot rely on that, because few of its
+commands publish an event.
 """
 
 import asyncio

@@ -13,7 +13,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 def publish(event: DomainEvent, aggregate: Any, _: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
-    """Yield the integration event, with its subject, for a domain event that is being saved. Most events have none."""
+    """Yield the integration event for a domain event that is being saved, with the key of the entity that it is about.
+
+    Most domain events have no integration event.
+    """
     if isinstance(event, Evaluation.SentForObjections):
         yield str(aggregate.evaluation), build_sheet_sent_event(event, aggregate)
     if isinstance(event, Evaluation.Approved):
@@ -49,7 +52,10 @@ def build_evaluation_approved_event(event: Evaluation.Approved, evaluation: Eval
 
 
 def _build_common_fields(sheet: SignedSheet, evaluation: Evaluation) -> dict[str, Any]:
-    """Return the fields that both integration events share: version number, body, period, part and edition."""
+    """Return the fields that SheetSent and EvaluationApproved share.
+
+    They are the version number, state body, year, evaluation sheet part and edition of the scoring rules.
+    """
     return {
         "number": sheet.number,
         "body": evaluation.body,

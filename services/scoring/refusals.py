@@ -4,7 +4,7 @@ from shared.refusal import Forbidden, NotFound, Refused
 
 
 class NotYourOrganisation(Forbidden):
-    """A reporter may see and report only the organisations named in their grants."""
+    """A user with the reporter role may see and report on only the organisations named in their role grants."""
 
     param_names = ("organisation",)
 
@@ -35,7 +35,7 @@ class UnknownEvaluation(NotFound):
 
 
 class UnknownRow(Refused):
-    """The part of the sheet has no such scored row."""
+    """This part of the evaluation sheet has no row with this number that awards points."""
 
     status = 422
     param_names = ("rows",)
@@ -48,13 +48,16 @@ class UnknownOrganisation(NotFound):
 
 
 class CantBeCounted(Refused):
-    """Reports of these organisations failed to be processed and will not be counted until an operator intervenes."""
+    """The facts reported for these organisations could not be processed.
+
+    They are left out of the scores until an operator fixes the problem.
+    """
 
     param_names = ("organisations",)
 
 
 class ViewBehind(Refused):
-    """Some reported facts are not counted yet. The read model catches up by itself, so retry shortly."""
+    """Some reported facts are not in the read model yet. It catches up by itself, so retry shortly."""
 
     param_names = ("organisations",)
     default_retry_after = 1

@@ -9,12 +9,12 @@ from typing import Protocol
 
 class Clock(Protocol):
     async def now(self) -> datetime:
-        """Return the current legal time as an aware datetime in UTC."""
+        """Return the current time on the clock used for legal deadlines, as an aware datetime in UTC."""
         ...
 
 
 class SystemClock:
-    """The clock of a production installation, where legal time equals system time."""
+    """The clock of a production installation, where legal deadlines are counted in the machine's real time."""
 
     async def now(self) -> datetime:
         return datetime.now(UTC)

@@ -21,9 +21,10 @@ class UnsupportedCalendarYear(ValueError):
 
 @dataclass(frozen=True)
 class CalendarYear:
-    """The special days of one year, each with its reason.
+    """The days off and extra working days of one year, each with its reason.
 
-    `extra_working_days` are days that are working days only because of a transfer or a correction.
+    `extra_working_days` are normally free days that became working days, because a day off was moved or the calendar
+    was corrected.
     """
 
     days_off: dict[date, Reason]
@@ -71,9 +72,9 @@ def _build_weekend_reason(day: date) -> Reason:
 
 
 def _build_holiday_reason(day: date, names: list[str], rules: CalendarRules) -> Reason:
-    """Build the reason for a day off from its names in the library.
+    """Build the explanation of a day off from its names in the `holidays` library.
 
-    Prefer a holiday to a day off moved to the same date.
+    If a holiday and a moved day off fall on the same date, name the holiday.
     """
     name = min(names, key=lambda name: (name not in rules.holidays, name))
     if match := TRANSFERRED_DAY_OFF_PATTERN.search(name):

@@ -1,6 +1,6 @@
-"""Calculates a deadline from a starting moment and a time limit, with an explanation.
+"""Calculates a deadline from a start time and a time limit, with an explanation.
 
-The acts do not define the counting rules, so the rules here are assumptions.
+The legal acts do not define the counting rules, so the rules here are assumptions.
 """
 
 from calendar import monthrange
@@ -26,7 +26,10 @@ from shared.calendar.term import Term
 
 ONE_DAY = timedelta(days=1)
 _DeadlineWithExplanation = tuple[datetime, tuple[Reason, ...], bool]
-"""The deadline, its reasons (without the reason for the start of counting), and whether it is provisional."""
+"""A tuple of the deadline, its explanation, and whether the deadline is provisional.
+
+The explanation does not yet say when counting started.
+"""
 
 
 class Pause(BaseModel):
@@ -61,8 +64,8 @@ class Due(BaseModel):
 
 
 class _TimeLimitCountResult(NamedTuple):
-    """The result of counting a time limit: the deadline, the days examined, and the reasons that the counting rule
-    adds.
+    """The result of counting a time limit: the deadline, the days examined, and extra lines for the deadline's
+    explanation.
     """
 
     at: datetime
@@ -116,8 +119,9 @@ def _compute_time_limit_end(
 
 
 def compute_deadline_for_fixed_day(day: date, calendar: Calendar) -> Due:
-    """Return the deadline for an act that names a fixed day: the end of work on that day or the last working day before
-    it.
+    """Return the deadline when a legal act names a fixed due day.
+
+    The deadline is the end of work on that day. If that is a day off, it is the end of the last working day before it.
     """
     last = next(d for d in (day - n * ONE_DAY for n in range(366)) if calendar.is_working_day(d))
     at, provisional = _end_of_working_day(last, calendar), not calendar.is_period_officially_confirmed(last, day)
@@ -204,7 +208,11 @@ def _count_working_days(
 def _count_calendar_days(
     start: datetime, days: int, calendar: Calendar, pauses: Sequence[Pause]
 ) -> _TimeLimitCountResult:
-    """Count calendar days from the day after the start, add the paused days, then move to the next working day."""
+    """Find the deadline of a time limit in calendar days.
+
+    Count from the day after the start and add the paused days. If the result is a day off, move to the next working
+    day.
+    """
     first = calendar.to_local_date(start)
     last = _extend_by_paused_days(first, first + days * ONE_DAY, calendar, pauses)
     day = next(day for day in _iter_days_from(last) if calendar.is_working_day(day))
@@ -213,7 +221,11 @@ def _count_calendar_days(
 
 
 def _count_months(start: datetime, months: int, calendar: Calendar, pauses: Sequence[Pause]) -> _TimeLimitCountResult:
-    """Count months to the same day of the month (or its last day), add the paused days, then move to a working day."""
+    """Find the deadline of a time limit in months.
+
+    Go to the same day of the target month (or its last day) and add the paused days. If the result is a day off, move
+    to the next working day.
+    """
     first = calendar.to_local_date(start)
     same = add_months(first, months)
     last = _extend_by_paused_days(first, same, calendar, pauses)

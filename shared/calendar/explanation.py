@@ -24,7 +24,7 @@ TRANSLATION_KEY_BY_TIME_UNIT: dict[TimeLimitUnit, str] = {
 
 
 def format_utc(at: datetime) -> str:
-    """Format an instant as RFC 3339 in UTC, the form in which reasons store it."""
+    """Format an instant as RFC 3339 in UTC, the form in which deadline explanations store it."""
     return at.astimezone(UTC).isoformat().replace("+00:00", "Z")
 
 
@@ -61,9 +61,9 @@ def _classify_non_working_start_time(moment: datetime, calendar: Calendar) -> De
 
 
 def explain_days_off(days: Iterable[date], calendar: Calendar) -> tuple[Reason, ...]:
-    """Return reasons for the non-working days among `days`, and for days off that were made working days.
+    """Explain the non-working days among `days`, and the days off that were made working days.
 
-    Consecutive days of one holiday become one reason, and all weekend days become one reason.
+    Consecutive days of one holiday share one line of the explanation. All weekend days share one line too.
     """
     unique_days = sorted(set(days))
     days_off = [reason for day in unique_days if (reason := calendar.get_day_off_reason(day))]
@@ -83,7 +83,7 @@ def _merge_weekend_reasons(weekends: Sequence[Reason]) -> Iterator[Reason]:
 
 
 def _merge_consecutive_days(days_off: Iterable[Reason]) -> Iterator[Reason]:
-    """Merge consecutive days off for the same holiday into one reason."""
+    """Merge consecutive days off for the same holiday into one line of a deadline's explanation."""
     run: Reason | None = None
     for reason in days_off:
         if run and _is_next_day_of_same_holiday(run, reason):
@@ -113,7 +113,10 @@ def _get_last_day_of_range(reason: Reason) -> date:
 
 
 def explain_time_limit_end(first: date, at: datetime, calendar: Calendar, provisional: bool) -> Iterator[Reason]:
-    """Yield the reasons that state the deadline and the calendar used. `first` is the day on which counting began."""
+    """Yield the last lines of a deadline's explanation: the deadline itself and the calendar used.
+
+    `first` is the day on which counting began.
+    """
     last = calendar.to_local_date(at)
     yield Reason(code="due", params={"at": format_utc(at)})
     paragraph = calendar.rules.working_time.paragraph
@@ -132,7 +135,7 @@ def explain_time_limit_end(first: date, at: datetime, calendar: Calendar, provis
 
 
 def build_working_hours_params(calendar: Calendar) -> dict[str, str]:
-    """Return the calendar's working hours and break as parameters of a reason."""
+    """Return the calendar's working hours and break as template parameters for a deadline's explanation."""
     working_time = calendar.rules.working_time
     spans = {"hours": working_time.hours, "break": working_time.pause or ()}
     return {name: "/".join(f"{end:%H:%M}" for end in span) for name, span in spans.items()}

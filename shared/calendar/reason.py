@@ -71,7 +71,7 @@ class Reason(BaseModel):
     params: dict[str, str] = {}
 
     def render(self, locale: Locale, zone: ZoneInfo) -> str:
-        """Render the reason as a sentence, with instants in the local time of `zone`.
+        """Render this line of a deadline's explanation as a sentence, with instants in the local time of `zone`.
 
         Raise KeyError if a parameter is missing.
         """
@@ -82,8 +82,9 @@ class Reason(BaseModel):
 def _render_deadline_reason(
     code: DeadlineReasonCode, params: tuple[tuple[str, str], ...], locale: Locale, zone: ZoneInfo
 ) -> str:
-    """Render a reason. The result is cached, because a case shows the same reason in several places and after every
-    change.
+    """Render one line of a deadline's explanation.
+
+    The result is cached, because a case shows the same line in several places and after every change.
     """
     return _DeadlineExplanationFormatter(locale, zone).format(
         load_deadline_explanation_texts()["sentences"][code][locale], **dict(params)
@@ -98,7 +99,7 @@ def format_day(value: date, locale: Locale) -> str:
 
 @cache
 def load_deadline_explanation_texts() -> dict[str, Any]:
-    """Load the translations for reasons: sentences, units and holiday names."""
+    """Load the translations for deadline explanations: sentences, units and holiday names."""
     loaded: dict[str, Any] = yaml.safe_load(Path(__file__).with_name("reasons.yaml").read_text("utf-8"))
     return loaded
 
@@ -112,7 +113,10 @@ def format_quantity(value: str, unit: str, locale: Locale) -> str:
 
 
 class _DeadlineExplanationFormatter(Formatter):
-    """Fills in the placeholders of a reason. In `{moment:instant}`, the part after the colon selects the format."""
+    """Fills in the placeholders in a deadline's explanation.
+
+    In `{moment:instant}`, the text after the colon selects the format.
+    """
 
     def __init__(self, locale: Locale, zone: ZoneInfo) -> None:
         self.locale, self.zone = locale, zone

@@ -117,7 +117,10 @@ class CalendarDayCorrection(CalendarBaseModel):
 
 
 class CalendarRevision(CalendarBaseModel):
-    """One revision of confirmed years and corrected days. If a day is corrected twice, the later correction applies."""
+    """One revision of the calendar data: years checked against the official calendar, and corrected days.
+
+    If a day is corrected twice, the later correction applies.
+    """
 
     revision: int
     confirmed: dict[int, CalendarYearConfirmation] = Field(default_factory=dict)
@@ -141,9 +144,10 @@ class CalendarRules(CalendarRevision):
 
 
 class CalendarOverlay(CalendarRevision):
-    """An operator's additions to a calendar.
+    """An operator's additions to a working-day calendar.
 
-    Its revision must be higher than the built-in one, and the years that it confirms get that revision.
+    The revision number must be higher than that of the built-in calendar. The years that the operator confirms are
+    marked with this revision number.
     """
 
     def apply_to_calendar_rules(self, rules: CalendarRules) -> CalendarRules:

@@ -1,6 +1,6 @@
 """Shortens the explanation of a deadline to the start, the time limit, the days off and the legal paragraph.
 
-The full explanation, which includes the calendar's release, is not changed.
+The full explanation, which includes the version of the calendar data, is not changed.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -26,7 +26,7 @@ SHORT_EXPLANATION_REASON_CODES: tuple[DeadlineReasonCode, ...] = (
     "extended",
     "provisional",
 )
-"""The reasons that the short explanation includes unchanged, in this order."""
+"""The codes of the lines that a deadline's short explanation copies unchanged from the full one, in this order."""
 DAYS_OFF_REASON_CODES: tuple[DeadlineReasonCode, ...] = (
     "holiday",
     "holiday-moved",
@@ -50,13 +50,18 @@ def shorten_deadline_explanation(reasons: Sequence[Reason], paragraph: str | Non
 
 
 def _explain_start_time(reasons: Iterable[Reason]) -> Iterator[Reason]:
-    """Yield the starting moment, unless the time limit is counted in whole days from the next day."""
+    """Yield the explanation line that says when a time limit started.
+
+    Yield nothing if the time limit is counted in whole days from the next day.
+    """
     if not any(r.code == "first-day-not-counted" for r in reasons):
         yield from (r for r in reasons if r.code == "counted-from")
 
 
 def _summarise_days_off(reasons: Iterable[Reason]) -> Iterator[Reason]:
-    """Yield one reason with the total number of days off within the time limit and the names of the holidays."""
+    """Yield one explanation line with the total number of days off within the time limit and the names of the
+    holidays.
+    """
     weekends = sum(int(r.params["count"]) for r in reasons if r.code == "weekend")
     others = [r for r in reasons if r.code in DAYS_OFF_REASON_CODES]
     count = str(weekends + sum(_count_days_in_range(r.params["days"]) for r in others))

@@ -1,4 +1,4 @@
-"""The current day in a default time zone, for lists of due tasks that span procedures of several acts."""
+"""The current day in a default time zone, for task lists that mix cases under several legal acts."""
 
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo

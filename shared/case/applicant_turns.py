@@ -19,7 +19,7 @@ class StartedApplicantStep(NamedTuple):
 
 
 def iter_started_applicant_steps(case: Case) -> Iterator[StartedApplicantStep]:
-    """Yield each of the applicant's steps that has started, including those that are over."""
+    """Yield each started step in which the applicant must bring documents, including steps that are over."""
     for step in case.get_steps_of_kind(BRING_DOCUMENTS_STEP_KIND):
         prerequisites = [
             (after, case.progress.get_step_completion_or_skip(after.step)) for after in (*step.after, *step.only)

@@ -57,7 +57,10 @@ def get_assigned_experts(case: Case) -> tuple[UUID, ...]:
 
 
 async def is_allowed_by_assignment(work: UnitOfWork, account: UUID, case: Case, role: Role, at: datetime) -> bool:
-    """Return whether the head's assignment allows this account to do a step of this role at the given time."""
+    """Return whether this account may do a step of this role at the given time.
+
+    The answer depends on which executor the head of the office assigned to the case.
+    """
     assigned = _get_assignee_for_role(case, role)
     return assigned in (None, account) or account in await _load_deputies(work, assigned, case, at)
 

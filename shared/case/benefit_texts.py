@@ -1,4 +1,6 @@
-"""Texts that describe a granted benefit: its name, its amount and calculation, or how long a right is valid."""
+"""Texts that describe a granted benefit: its name, and its amount and calculation or, for a non-cash right, its
+validity.
+"""
 
 from collections.abc import Mapping
 from datetime import date
@@ -28,9 +30,10 @@ def get_benefit_definition(procedure: Procedure, proposed: Proposed) -> What:
 def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByLanguage]:
     """Return the texts that describe a granted benefit, by key and then by language.
 
-    Every benefit has `what`, its name. Money has `sum` and `limit`, which explains why the sum is not higher. It also
-    has `reckoning` if the act calculates by a yearly figure, and `months` if the payment recurs. A right has `last`,
-    its last valid day, and `renew`, the first day on which the holder can apply again.
+    Every benefit has the key `what` (its name). A money benefit has `sum` and `limit` (why the sum is not higher). It
+    also has `reckoning` (the calculation) if the act uses a yearly reference amount, and `months` if the payment
+    recurs. A non-cash right has `last` (its last valid day) and `renew` (the first day on which the holder can apply
+    again).
     """
     definition = get_benefit_definition(procedure, benefit)
     title = {"what": definition.title.text_by_language}
@@ -74,7 +77,10 @@ def calculate_max_payment(definition: What, benefit: Giving) -> str:
 
 
 def describe_benefit_proposal(title: Mapping[str, str], unit: str, count: str) -> dict[Language, str]:
-    """Return the text of a proposed benefit on which a body votes, by language. `unit` is "mci", "tenge" or "right"."""
+    """Return, by language, the text of a proposed benefit on which a commission or council votes.
+
+    `unit` is "mci" (monthly calculation index), "tenge" or "right" (a non-cash benefit).
+    """
     return {
         language: _format_benefit_text(unit, language, what=title[language], count=_format_quantity(count, unit))
         for language in LANGUAGES

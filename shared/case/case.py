@@ -83,14 +83,17 @@ class Case:
 
     @property
     def has_custody(self) -> bool:
-        """Whether this service has custody of the case, that is, the sole right to end or suspend it."""
+        """Whether this service is currently responsible for the case (has custody).
+
+        Only that service may end or suspend it.
+        """
         return self.progress.custodian == self.service
 
     @property
     def handover_dependency_ids(self) -> tuple[UUID, ...]:
-        """The id of the handover event that gave this service custody, if any.
+        """The id of the handover event that made this service responsible for the case, if any.
 
-        An event with which this service ends the case lists that id as its dependency.
+        When this service ends the case, the ending event lists that id as its dependency.
         """
         handover = self.progress.handover
         return (handover.id,) if handover else ()
@@ -109,9 +112,10 @@ class Case:
         return [step for _, step in self.procedure.steps.values() if step.kind == kind]
 
     def get_current_step(self, kind: str) -> Step:
-        """Return the open step of this kind, else the next incomplete one, else the last one.
+        """Return the case's current step of this kind.
 
-        Raises NoSuchStep if the procedure has no step of this kind.
+        That is the open step, if there is one. Otherwise it is the next incomplete step or, if all are complete, the
+        last step. Raises NoSuchStep if the procedure has no step of this kind.
         """
         steps = self.get_steps_of_kind(kind)
         if not steps:
@@ -122,17 +126,19 @@ class Case:
         )
 
     def get_step_office(self, step: Step) -> str:
-        """Return the organisation in which an official must hold the step's role.
+        """Return the organisation whose officials do this step.
 
-        It is an office that the act names, the office that registered the application, or the provider.
+        It is an office that the act names, the office that registered the application, or the service provider. An
+        official must hold the step's role there.
         """
         if step.fixed_office_code:
             return self.edition.act.get_office_role_scope(step.fixed_office_code, self.registered.unit)
         return (self.registered.received_by if step.office else None) or self.registered.provider
 
     def get_step_performer(self, step: Step) -> str:
-        """Return the code of the step's performer, for display: the office if one does the step, else the step's
-        role.
+        """Return a display code that says who does the step.
+
+        It is the office's code if an office does the step, otherwise the code of the step's role.
         """
         office = self.get_step_office(step)
         return step.role if office == self.registered.provider else office.partition("/")[0]
@@ -141,7 +147,7 @@ class Case:
         return self.procedure.steps[step][0]
 
     def get_latest_event(self, event_type: type[CaseEventBodyT]) -> CaseEventBodyT | None:
-        """Return the body of the latest event of this type, or None if the case has no such event."""
+        """Return the payload of the latest event of this type, or None if the case has no such event."""
         candidates = [(e.version, e.body) for e in self.events.values() if isinstance(e.body, event_type)]
         return max(candidates, key=itemgetter(0), default=(0, None))[1]
 
@@ -150,9 +156,11 @@ class Case:
     def require_open_step(
         self, step: str, caller: Caller | None, at: datetime, now: datetime, part: str | None = None
     ) -> OpenStep:
-        """Return the open step if the caller may do it at legal time `at`. Otherwise raise a refusal that says why.
+        """Return the open step if the caller may do it at the legally effective time `at`. Otherwise raise an error
+        that says why.
 
-        A `caller` of None means the system. A `part` of None accepts any part that is still missing.
+        A `caller` of None means the system. Some steps have several parts, such as one per signer. A `part` of None
+        accepts any part that is still missing.
         """
         open_step = self.progress.get_open_step(step)
         action, definition = self.procedure.steps[step]
@@ -170,7 +178,7 @@ class Case:
             raise refusals.CaseEnded(outcome=ended.status, ended_at=self.format_local_time(ended.at))
 
     def check_stated_step_time(self, at: datetime, now: datetime, step: str) -> None:
-        """Check the legal time `at` that a command states for a step.
+        """Check `at`, the time at which a command says that a step was legally done.
 
         It must not be in the future or before the steps that this step depends on. If the step is open, it must not be
         before the step's time limit starts.
@@ -189,7 +197,10 @@ class Case:
         self.require_time_not_before(earliest, at, action)
 
     def require_time_not_before(self, earliest: datetime, at: datetime, action: Action) -> None:
-        """Raise BeforeItsGround if `at` is before `earliest`. The events of a case never go back in legal time."""
+        """Raise BeforeItsGround if `at` is before `earliest`.
+
+        An event of a case cannot take legal effect earlier than the events that it follows.
+        """
         if at < earliest:
             raise refusals.BeforeItsGround(
                 stated=self.format_local_time(at), ground=self.format_local_time(earliest), paragraph=action.paragraph
@@ -286,7 +297,9 @@ class Case:
         return deadline
 
     def calculate_outcome_deadlines(self, open_step: OpenStep) -> dict[str, Due]:
-        """Return the open step's deadline for each outcome to which the act gives a separate time limit."""
+        """Return the open step's deadlines by outcome (such as refusal), for outcomes that have their own time limit in
+        the act.
+        """
         conditions = [*(o.outcome for o in open_step.action.other_terms), *filter(None, [open_step.action.term_for])]
         outcomes = [a.outcome for a in conditions if a.step == open_step.step.code and a.outcome]
         default_deadline = self.calculate_deadline(open_step)
@@ -307,10 +320,11 @@ class Case:
         return done.events[-1].step.due if done and done.events[-1].step else None
 
     def get_time_limit(self, action: Action, pending_outcomes: Mapping[str, str] = MappingProxyType({})) -> Term | None:
-        """Return the action's current time limit: the extended one, else the one for a reached outcome, else its own.
+        """Return the time limit that currently applies to an action of the procedure.
 
-        A time limit for one particular outcome applies only once that outcome is reached. `pending_outcomes` holds the
-        outcomes of the steps that are being completed.
+        An extended time limit has priority. Next comes the time limit for a particular outcome (such as refusal), once
+        the case has reached that outcome. Otherwise the action's normal time limit applies. `pending_outcomes` holds
+        the outcomes of the steps that are being completed.
         """
         outcome_limit = next(
             (o.term for o in action.other_terms if self._is_outcome_reached(o.outcome, pending_outcomes)), None

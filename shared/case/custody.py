@@ -1,8 +1,9 @@
-"""Custody: which service is in charge of a case. One service has it at a time, determined by handover events.
+"""Works out which service is currently responsible for a case (has custody of it).
 
-A service hands a case over when it completes its last step before a step of another service. If that next step waits
-for several steps, the last of them is the handover. A service may write an event after its handover, without depending
-on an event that gave custody back. Such an event is reported as late and does not count, even if it ends the case.
+Only one service is responsible at a time. It hands the case over when it completes its last step before a step of
+another service. If that next step waits for several steps, the last of them is the handover. After its handover, a
+service may write again only once the case was handed back, and its event must depend on that handover. Any other event
+from it is reported as late and is ignored, even if it ends the case.
 """
 
 from collections.abc import Mapping
@@ -71,16 +72,16 @@ def _was_prerequisite_completed(
 
 
 def find_case_handover_events(procedure: Procedure, events: CaseEventSet) -> dict[CaseEvent, str]:
-    """Return the events that hand the case over, each mapped to the service that receives it."""
+    """Return the events that hand the case over to another service, each mapped to the receiving service."""
     return {e: service for e in events.ordered if (service := get_handover_target(procedure, events, e))}
 
 
 def find_events_written_after_handover(
     events: CaseEventSet, handovers: Mapping[CaseEvent, str]
 ) -> frozenset[CaseEvent]:
-    """Return the events that a service wrote after it had handed the case over.
+    """Return the events that a service wrote after it had handed the case over to another service.
 
-    Events of the notification service are never late, because that service needs no custody.
+    Events of the notification service are never included, because it may write without being responsible for the case.
     """
     late_events: set[CaseEvent] = set()
     for handover in handovers:
@@ -100,8 +101,9 @@ def find_service_responsible_for_case(
     handovers: Mapping[CaseEvent, str],
     effective_events: frozenset[CaseEvent],
 ) -> tuple[str, CaseEvent | None]:
-    """Return the service that has custody now and the handover event that gave it custody (None for the first
-    service).
+    """Return the service that is now responsible for the case, and the event that handed the case to it.
+
+    The event is None for the first service.
     """
     first = procedure.actions[0].steps[0]
     holder = get_service_responsible_for_step_kind(first.kind) or "intake"

@@ -1,6 +1,6 @@
 """Suspending a case, resuming it and extending a time limit.
 
-Only the service that has custody does this, and only if the procedure allows it.
+Only the service currently responsible for the case does this, and only if the procedure allows it.
 """
 
 from datetime import datetime

@@ -1,4 +1,7 @@
-"""The reaction that removes an erased person's documents. Every service that stores applicants' documents uses it."""
+"""The event handler that removes a person's documents after their personal data is erased.
+
+Every service that stores applicants' documents uses it.
+"""
 
 from uuid import UUID
 

@@ -9,8 +9,8 @@ from shared.contracts.common import CaseFact
 
 
 class CaseEvent:
-    """One integration event of an application, with its position (`source`, `version`), step data and legal time
-    (`at`).
+    """One integration event of an application, with its position (`source`, `version`), step data and time of legal
+    effect (`at`).
 
     A projection reads these attributes hundreds of times, so they are computed once. Instances compare by identity.
     """
@@ -25,7 +25,7 @@ class CaseEvent:
 
 
 def get_event_time_sort_key(event: CaseEvent) -> tuple[datetime, tuple[str, int]]:
-    """Return a sort key that orders events by legal time, then by their position in the event store."""
+    """Return a sort key that orders events by their time of legal effect, then by their position in the event store."""
     return event.at, event.position
 
 

@@ -1,6 +1,6 @@
-"""Figures that the operator enters for an act, such as the yearly monthly calculation index (MCI).
+"""Reference amounts that the operator enters for a legal act, such as the yearly monthly calculation index (MCI).
 
-They belong to no edition, so they also apply to cases that are already running.
+They are stored apart from the editions of the regulation, so they also apply to cases that are already running.
 """
 
 from datetime import date
@@ -15,7 +15,10 @@ def make_reference_amounts_subject(act: str) -> str:
 
 
 async def load_entered_reference_amounts(work: UnitOfWork, act: str) -> OperatorEnteredReferenceAmounts:
-    """Return the figures entered for the act, by figure code and by the date from which each value applies."""
+    """Return the reference amounts (such as the monthly calculation index) that the operator entered for a legal act.
+
+    They are keyed by code, then by the date from which each value applies.
+    """
     figures: dict[str, dict[date, ReferenceAmount]] = {}
     for row in sorted(await work.load_events(make_reference_amounts_subject(act)), key=lambda row: row.version):
         entry = work.parse_event(FigureSet, row)

@@ -1,4 +1,6 @@
-"""Loads cases from a service's event store: parses rows into events and combines them with their edition."""
+"""Loads cases from a service's event store: parses rows into events and adds the edition of the regulation that
+applies.
+"""
 
 from collections.abc import Iterable, Mapping, Set
 from datetime import datetime
@@ -36,7 +38,10 @@ def parse_case_event(row: EventRow, keys: KeyRing | None) -> CaseEvent | None:
 def build_case(
     service: str, subject: str, rows: Iterable[EventRow], keys: KeyRing | None, editions: Mapping[str, PublishedEdition]
 ) -> Case:
-    """Build a case from stored rows. Raises DependencyMissing if its registration or its edition has not arrived yet."""
+    """Build a case from stored event rows.
+
+    Raises DependencyMissing if its registration event or its edition of the regulation has not arrived yet.
+    """
     return _build_case_from_events(service, subject, _parse_case_events(rows, keys), editions)
 
 
@@ -56,12 +61,16 @@ def _build_case_from_events(
 
 
 async def load_editions_for_rows(store: EventStore, rows: Iterable[EventRow]) -> dict[str, PublishedEdition]:
-    """Return the editions that the registration events in these rows refer to, leaving out those not yet received."""
+    """Return the editions of regulations that the registration events in these rows refer to, except those not yet
+    received.
+    """
     return await load_editions(store, {_get_edition_digest(row) for row in rows if row.type == AnyRegistered.name()})
 
 
 async def load_editions(store: EventStore, digests: Set[str]) -> dict[str, PublishedEdition]:
-    """Return the editions with these digests, leaving out those not yet received."""
+    """Return the editions of regulations that have these digests, except those that this service has not received
+    yet.
+    """
     if missing := digests - _regulation_edition_text_cache.keys():
         for row in await store.read_integration_events_about(missing):
             published = parse_edition(EditionPublished.model_validate_json(row.data).edition)

@@ -12,7 +12,7 @@ UNKNOWN_NAME_PLACEHOLDER = "–"
 
 
 class Official(BaseModel):
-    """An official who works on a case for its provider."""
+    """An official who works on a case for the service provider (government office)."""
 
     account: UUID
     name: str = Field(description="A dash if the name was erased", examples=["Ерлан Сағатов"])
@@ -30,7 +30,10 @@ async def load_officials(work: UnitOfWork, accounts: Collection[UUID]) -> dict[U
 
 
 async def load_official_name(work: UnitOfWork, account: UUID | None) -> str | None:
-    """Return the official's name, or `UNKNOWN_NAME` if it was erased or never published. Return None for no account."""
+    """Return the official's name, or `UNKNOWN_NAME_PLACEHOLDER` if it was erased or never published.
+
+    Return None if no account is given.
+    """
     if account is None:
         return None
     rows = [row for row in await work.load_events(str(account)) if row.type == OfficialNamed.name()]

@@ -7,9 +7,10 @@ from shared.case.progress import OpenStep
 
 
 def was_completed_on_time(case: Case, open_step: OpenStep, due: datetime, part: str | None = None) -> bool:
-    """Return whether a reopened step was completed on time earlier, under a time limit with the same start.
+    """Return whether a step that is open again was completed on time before it was reopened.
 
-    Such a step is not overdue. For a step with parts, check `part` if it is given, else every missing part.
+    The earlier time limit must have had the same start. Such a step is not overdue. If the step has several parts (such
+    as one per signer), check `part` if it is given, otherwise every missing part.
     """
     earlier_completions = [e.step for e in case.events.values() if e.step and e not in case.progress.late_events]
     timely_parts = {
@@ -31,9 +32,10 @@ def get_overdue_time(case: Case, open_step: OpenStep, part: str | None = None) -
 
 
 def get_earliest_deadline(case: Case, open_step: OpenStep, part: str | None = None) -> datetime | None:
-    """Return the step's earliest deadline over all outcomes.
+    """Return the earliest of the step's deadlines.
 
-    An outcome can have a shorter time limit, or the only one.
+    One outcome, such as refusal, can have a shorter time limit than the others, or be the only outcome with a time
+    limit.
     """
     due, outcome_deadlines = (
         get_overdue_time(case, open_step, part),

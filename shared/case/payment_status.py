@@ -29,7 +29,9 @@ def list_payment_months(gives: Giving) -> list[date]:
 
 
 def get_granted_benefit(case: Case) -> Giving | None:
-    """Return the benefit granted to the applicant personally (not through a list), once the case has ended."""
+    """Return the benefit granted to the applicant personally (not through a list of recipients), once the case has
+    ended.
+    """
     determination = case.get_latest_event(ApplicationDetermined)
     return determination.gives if determination and case.progress.ended and not case.procedure.people else None
 
@@ -72,12 +74,14 @@ def calculate_debt(gives: Giving, status: Standing, paid_months: Iterable[date])
 
 
 def get_latest_changes_by_list_recipient(rows: Iterable[EventRow]) -> dict[UUID, ShareChanged]:
-    """Return the latest `ShareChanged` event of each person on a list whose share was changed individually."""
+    """Return the latest `ShareChanged` event of each person on a list of benefit recipients whose own payment was
+    changed.
+    """
     changes = sorted((row for row in rows if row.type == ShareChanged.name()), key=lambda row: row.version)
     return {change.person: change for change in (ShareChanged.model_validate_json(row.data) for row in changes)}
 
 
 def get_benefit_stop_reason_titles(case: Case, language: str) -> dict[str, str]:
-    """Return the titles of the grounds for stopping the procedure's benefit, by ground code."""
+    """Return the titles of the legal reasons to stop the procedure's benefit (such as death), by reason code."""
     gives = case.procedure.gives
     return {stop.code: getattr(stop.title, language) for stop in gives.stops} if gives else {}

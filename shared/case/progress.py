@@ -1,9 +1,10 @@
 """Calculates the progress of a case as a pure function of the application's integration events.
 
-An event that completes or undoes a step is effective only while it is the latest one for its step and part. All its
-dependencies must also have arrived, be effective, and not undo a step. A step with parts is complete when every part is
-done. The effective events determine which steps are open, how the case ended and which service has custody. The
-calculation reads no clock and does not depend on the order of arrival.
+An event that completes or undoes a step is effective (still counts) only while it is the latest one for that step or
+part of a step. All its dependencies must also have arrived and be effective, and none of them may undo a step. A step
+with several parts is complete when every part is done. The effective events determine which steps are open, how the
+case ended and which service is responsible for it. The calculation reads no clock and does not depend on the order of
+arrival.
 """
 
 from collections.abc import Iterable, Iterator
@@ -71,19 +72,24 @@ class CaseEnd:
 
     @property
     def status(self) -> str:
-        """The status code of the ended case. A contract that was only issued, not concluded, has its own status."""
+        """The status code of the ended case.
+
+        It is the case's outcome, except that it is "contract-issued" if the case ended by issuing a contract rather
+        than concluding it.
+        """
         issued = self.outcome == "contract" and self.ending_event.name == "ResultIssued"
         return "contract-issued" if issued else self.outcome
 
 
 @dataclass(frozen=True, slots=True)
 class CaseProgress:
-    """The state of a case: completed and open steps, end, custody and changes to time limits.
+    """The state of a case: its completed and open steps, its end, the responsible service and changes to time limits.
 
     `skipped`: steps that do not apply to this case. `reopened`: steps that were complete once and are not now.
-    `handover`: the event that gave the custodian the case, if any. `late_events`: events written after their service's
-    handover. `missing_dependencies`: ids of events that have not arrived, by the event that waits for them. `pauses`:
-    periods in which no time limit ran. `extensions`: the latest extension of each action.
+    `handover`: the event that gave the case to the responsible service, if any. `late_events`: events that a service
+    wrote after handing the case over. `missing_dependencies`: ids of events that have not arrived, by the event that
+    waits for them. `pauses`: periods in which no time limit ran. `extensions`: the latest time limit extension of each
+    action.
     """
 
     done: tuple[StepCompletion, ...]
@@ -175,14 +181,16 @@ def _is_step_undo_event(event: CaseEvent) -> bool:
 
 
 class _StepEvaluator:
-    """Derives the state of each step from the effective events, during one progress calculation."""
+    """Derives the state of each step from the events that are still in effect, during one calculation of a case's
+    progress.
+    """
 
     def __init__(self, procedure: Procedure, events: CaseEventSet, effective_events: frozenset[CaseEvent]) -> None:
         self.procedure, self.events, self.effective_events = procedure, events, effective_events
         self._completions: dict[str, StepCompletion | None] = {}
 
     def get_effective_events(self, code: str) -> list[CaseEvent]:
-        """Return the effective events of this step, without those that undo it."""
+        """Return this step's events that are still in effect, except events that undo the step."""
         return [
             e
             for e in self.events.get_events_for_step(code)
@@ -190,7 +198,10 @@ class _StepEvaluator:
         ]
 
     def get_step_parts(self, step: Step) -> tuple[str, ...] | None:
-        """Return the step's parts: empty if it has none, None while the event that lists them has not arrived."""
+        """Return the parts into which the step is divided, such as one per signer.
+
+        The result is empty for an undivided step. It is None until the event that lists the parts has arrived.
+        """
         if step.parts_from is None:
             return step.parts
         opening = self.get_effective_events(step.parts_from)
@@ -216,9 +227,10 @@ class _StepEvaluator:
         return StepCompletion(step, action, tuple(events), _combine_step_outcomes(events)) if events else None
 
     def _compute_skipped_step_completion(self, action: Action, step: Step) -> StepCompletion | None:
-        """Return the step as skipped once all its prerequisites are complete.
+        """Return a completion marked as skipped for a step that does not apply, once all its prerequisites are
+        complete.
 
-        Later steps then depend on their events.
+        Later steps then depend on the events of those prerequisites.
         """
         if not self.are_prerequisites_met(step) or not all(self.get_step_completion(a.step) for a in step.only):
             return None
@@ -263,7 +275,7 @@ class _StepEvaluator:
         return rounds[0] if rounds else None
 
     def iter_prerequisite_times(self, code: str) -> Iterator[datetime]:
-        """Yield the completion time of each step of another action that this step waited for."""
+        """Yield the completion times of this step's prerequisites, except those in the same action of the procedure."""
         action, step = self.procedure.steps[code]
         for after in step.after:
             if self.procedure.steps[after.step][0] is action:
@@ -297,7 +309,9 @@ class _StepEvaluator:
         return completed
 
     def find_explicit_case_end(self, late_events: frozenset[CaseEvent]) -> CaseEnd | None:
-        """Return the end of the case that the custodian recorded explicitly: withdrawn, declined or closed."""
+        """Return the end of the case if the responsible service recorded it explicitly: withdrawn, declined or
+        closed.
+        """
         ends = [e for e in self.events.ordered if e.body.ends and e not in late_events]
         first = min(ends, key=get_event_time_sort_key, default=None)
         return CaseEnd(first.body.ends, first) if first and first.body.ends else None

@@ -14,7 +14,7 @@ from shared.procedure.editions import PublishedEdition
 
 @dataclass(frozen=True, slots=True)
 class ProjectionContext:
-    """The decryption keys and editions that a projection of cases needs.
+    """The decryption keys and editions of regulations that a projection of cases needs.
 
     It builds each case once for all projections that are updated together.
     """
@@ -24,7 +24,10 @@ class ProjectionContext:
     _cases: dict[str, Case] = field(default_factory=dict)
 
     def get_case(self, service: str, subject: str, rows: Sequence[EventRow]) -> Case:
-        """Return the case built from these rows. Raises DependencyMissing if its registration or edition has not arrived yet."""
+        """Return the case built from these event rows.
+
+        Raises DependencyMissing if its registration event or its edition of the regulation has not arrived yet.
+        """
         if subject not in self._cases:
             self._cases[subject] = build_case(service, subject, rows, self.keys, self.editions)
         return self._cases[subject]
@@ -43,5 +46,5 @@ async def load_projection_context(store: EventStore, vault: KeyVault, rows: Sequ
 async def load_context_without_decryption_keys(
     store: EventStore, _: KeyVault, rows: Sequence[EventRow]
 ) -> Mapping[str, PublishedEdition]:
-    """Load the editions but no decryption keys, for a projection whose rows hold no personal data."""
+    """Load the editions of regulations but no decryption keys, for a projection whose rows hold no personal data."""
     return await load_editions_for_rows(store, rows)

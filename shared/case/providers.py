@@ -1,4 +1,6 @@
-"""Looks up providers, offices and their deciding bodies in the published procedures."""
+"""Looks up service providers, other government offices and their commissions or councils in the published
+procedures.
+"""
 
 from shared.case.loading import load_edition_contents
 from shared.kernel.store.event_store import EventStore
@@ -14,7 +16,7 @@ class UnknownProvider(Refused):
 
 
 class UnknownKindOfBody(Refused):
-    """No procedure of this provider is decided by a body of this kind."""
+    """No procedure of this service provider is decided by a commission or council of this kind."""
 
     status = 422
     field = "/kind"
@@ -22,9 +24,10 @@ class UnknownKindOfBody(Refused):
 
 
 async def load_deciding_body_kinds(store: EventStore, provider: str) -> set[str]:
-    """Return the kinds of bodies that decide in the provider's procedures. An office has none.
+    """Return the kinds of commissions and councils that decide in a service provider's procedures.
 
-    Raises UnknownProvider, or NotOpenYet if no procedure has been published yet.
+    The result is empty for an office that is not a provider. Raises UnknownProvider, or NotOpenYet if no procedure has
+    been published yet.
     """
     editions = await load_edition_contents(store)
     procedures, offices = (

@@ -1,7 +1,7 @@
-"""Read access to an application.
+"""Checks who may read an application.
 
-It is open to its applicant, officials of its provider and of the offices involved so far, members of the body that
-considers it, the institute that examines it, and the auditor.
+The readers are its applicant, officials of its service provider and of the offices involved so far, members of the
+commission or council that considers it, the expert institute that examines it, and the auditor.
 """
 
 from datetime import datetime
@@ -58,7 +58,10 @@ def is_involved_official(case: Case, caller: Caller) -> bool:
 
 
 def _is_from_examining_institute(case: Case, caller: Caller) -> bool:
-    """Return whether the caller is an assigned expert, or the institute's head once the materials have been sent."""
+    """Return whether the caller is an expert assigned to the case, or the head of the expert institute.
+
+    The head counts only after the case's materials have been sent to the institute.
+    """
     provider = case.registered.provider
     if caller.has_role(Role.INSTITUTE_HEAD, provider=provider) and case.get_latest_event(MaterialsSent):
         return True

@@ -42,13 +42,13 @@ class NotBegunYet(Refused):
 
 
 class NotInCustody(Refused):
-    """Another service has custody of the case, and only that service can decide this."""
+    """Another service is currently responsible for the case, and only that service can decide this."""
 
     param_names = ("custodian",)
 
 
 class AssignedToAnother(Refused):
-    """The head assigned this application to another executor."""
+    """The head of the office assigned this application to another executor (case officer)."""
 
     status = 403
 
@@ -127,7 +127,7 @@ class TermOver(Refused):
 
 
 class UnknownGround(Refused):
-    """The procedure has no such ground of refusal."""
+    """The procedure has no legal ground for refusal with this code."""
 
     status = 422
     field = "/ground"

@@ -22,7 +22,7 @@ class NotToBeSigned(Forbidden):
 def list_representatives(case: Case) -> list[Representative | None]:
     """Return all representatives that the applicant has had, oldest first.
 
-    None marks a time without a representative.
+    A None in the list marks a period without a representative.
     """
     events = sorted(case.events.values(), key=lambda e: e.version)
     replacements = [e.body.representative for e in events if isinstance(e.body, RepresentativeNamed)]
@@ -34,7 +34,10 @@ def get_representative(case: Case) -> Representative | None:
 
 
 def get_representative_name(case: Case, representative: Representative) -> str | None:
-    """Return the representative's name. For the one named at registration, later corrections apply."""
+    """Return the name of the applicant's representative.
+
+    If the representative was named when the application was registered, later corrections of the name are applied.
+    """
     is_original = representative == case.registered.representative
     return (
         case.corrected_fields.get("representative.name", representative.name.text)
@@ -44,9 +47,9 @@ def get_representative_name(case: Case, representative: Representative) -> str |
 
 
 def is_filed_by_representative(case: Case) -> bool:
-    """Return whether the receipt went to a representative who may act online.
+    """Return whether the application's receipt was given to a representative who may act online.
 
-    The first-login code on such a receipt would open the applicant's account.
+    This matters because a first-login code printed on that receipt would open the applicant's own account.
     """
     representative = case.registered.representative
     return bool(representative and representative.until)

@@ -22,7 +22,10 @@ TimelineActionState = Literal["done", "now", "ahead"]
 
 @published_as("shared__case__way__Stop")
 class Stop(BaseModel):
-    """An action on the case's timeline. `at`: when it was done; `due`: its deadline; `term`: the act's time limit."""
+    """One entry on a case's timeline: an action that the legal act prescribes.
+
+    `at`: when it was done; `due`: its deadline; `term`: its time limit in the act.
+    """
 
     action: str
     title: str = Field(examples=["Checking the documents"])
@@ -35,7 +38,7 @@ class Stop(BaseModel):
 
 
 class Paper(BaseModel):
-    """A document in the application's current package: either a scan or a number of paper sheets."""
+    """One of the documents currently filed with an application: either a scan or a number of paper sheets."""
 
     code: str = Field(examples=["business-plan"])
     title: str = Field(examples=["Business plan"])
@@ -47,7 +50,7 @@ class Paper(BaseModel):
 
 
 DisplayNameResolver = Callable[[str, str], Any]
-"""A function that takes the kind and code of an item and returns the value to use as its name."""
+"""A function that returns a display name, given a kind of thing (such as "action") and its code."""
 TITLE_LOOKUP_BY_KIND: Mapping[str, Callable[[Edition, str], Any]] = {
     "action": lambda edition, code: _get_action(edition, code).title.text_by_language,
     "term": lambda edition, code: (
@@ -58,7 +61,9 @@ TITLE_LOOKUP_BY_KIND: Mapping[str, Callable[[Edition, str], Any]] = {
         word.title.text_by_language if (word := get_display_names(edition).documents.get(code)) else code
     ),
 }
-"""For each kind of item, a function that returns the item's title in the three languages."""
+"""For each kind of thing that a timeline names (such as "action"), a function that returns its title in three
+languages.
+"""
 
 
 def build_action_timeline(case: Case, resolve_name: DisplayNameResolver | None = None) -> list[dict[str, Any]]:
@@ -76,9 +81,9 @@ def build_action_timeline(case: Case, resolve_name: DisplayNameResolver | None =
 
 
 def list_package_documents(case: Case, resolve_name: DisplayNameResolver | None = None) -> list[dict[str, Any]]:
-    """Return the package's documents as `Paper` dicts, with names resolved as in the timeline.
+    """Return the application's documents as `Paper` dicts, with display names from `resolve_name`, as in the timeline.
 
-    A document filed on paper gets a scan once the materials have been sent. Documents added later come last.
+    A document filed on paper gets a scan once the case's materials have been sent on. Documents added later come last.
     """
     sent, resolve_name = case.get_latest_event(MaterialsSent), resolve_name or _make_title_resolver(case)
     with_scans = zip_longest(documents := get_current_application_documents(case), sent.digests if sent else ())

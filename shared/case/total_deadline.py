@@ -17,7 +17,10 @@ BRING_DOCUMENTS_STEP_KIND = "bring"
 
 
 def calculate_total_deadline(case: Case, receipt: datetime, pauses: Sequence[Pause] = ()) -> Due | None:
-    """Return the deadline of the whole service, or None if the act has no total time limit that runs from receipt."""
+    """Return the deadline of the whole public service.
+
+    Return None unless the act sets a total time limit that starts when the application is received.
+    """
     total = case.procedure.total
     if total is None or total.runs_from != Moment(moment="receipt"):
         return None

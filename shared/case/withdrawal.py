@@ -1,7 +1,7 @@
 """Answers an applicant's request to withdraw an application.
 
-The service that has custody accepts the request until a step named in the procedure closes withdrawal. After that it
-declines and states both times: that of the request and that of the closing step.
+The procedure names a cutoff step after which withdrawal is impossible. Before that step, the service responsible for
+the case accepts the request. After it, the service declines and states the times of the request and of the cutoff step.
 """
 
 from collections.abc import Awaitable, Callable
@@ -20,20 +20,21 @@ WithdrawalHook = Callable[[UnitOfWork, Case], Awaitable[None]]
 
 
 def get_withdrawal_trigger_event_names(service: str) -> set[str]:
-    """Return the names of the events that may give this service custody of a case or bring a withdrawal request.
+    """Return the names of the events that may bring a withdrawal request or make this service responsible for a case.
 
-    Only the procedure knows which event is a handover, so all case events of the other custodians are included.
+    Only the procedure knows which event hands a case over. So all case events of the other services that can be
+    responsible are included.
     """
     foreign_types = [t.fact for t in TOPICS if t.owner not in (service, NOTIFICATION_SERVICE_NAME)]
     return {event.name() for event in foreign_types if issubclass(event, CaseFact)}
 
 
 async def answer_withdrawal_requests(work: UnitOfWork, case: Case, on_withdrawal: WithdrawalHook | None = None) -> None:
-    """Answer all unanswered withdrawal requests, if this service has custody.
+    """Answer all unanswered requests to withdraw the application, if this service is responsible for the case.
 
-    A request is also answered if the case has since ended with the step that closed withdrawal. A request that arrives
-    before custody is answered when custody arrives. `on_withdrawal` does the service's own cleanup for an accepted
-    request.
+    A request is also answered if the case has ended with the step that made withdrawal impossible. A request that
+    arrives early is answered when the case is handed to this service. `on_withdrawal` does the service's own cleanup
+    for an accepted request.
     """
     for request in list_unanswered_withdrawals(case):
         if case.has_custody and (find_withdrawal_cutoff(case) or not case.progress.ended):
@@ -52,7 +53,9 @@ def list_unanswered_withdrawals(case: Case) -> list[CaseEvent]:
 
 
 def find_withdrawal_cutoff(case: Case) -> CaseEvent | None:
-    """Return the first effective event after which the application can no longer be withdrawn, if any."""
+    """Return the event that made it too late to withdraw the application, if any: the first such event still in
+    effect.
+    """
     cutoffs = [
         event
         for after in case.procedure.withdrawal.until
@@ -63,9 +66,10 @@ def find_withdrawal_cutoff(case: Case) -> CaseEvent | None:
 
 
 def decide_withdrawal(case: Case, request: CaseEvent, now: datetime) -> ApplicationWithdrawn | WithdrawalDeclined:
-    """Return the event that accepts or declines a withdrawal request.
+    """Return the event that accepts or declines a request to withdraw an application.
 
-    The order of events in the custodian's own event store decides, not the time at which the request was made.
+    The answer depends on the order of events in the responsible service's event store, not on when the request was
+    made.
     """
     cutoff = find_withdrawal_cutoff(case)
     if cutoff is None:
@@ -87,6 +91,9 @@ def decide_withdrawal(case: Case, request: CaseEvent, now: datetime) -> Applicat
 
 
 def _case_can_lead_to_contract(case: Case, cutoff: CaseEvent) -> bool:
-    """Return whether a contract, which the applicant could decline, exists or can still follow the cutoff event."""
+    """Return whether the case has a contract or can still get one, after the event that made withdrawal impossible.
+
+    The applicant could then decline the contract instead of withdrawing.
+    """
     refused = cutoff.step is not None and cutoff.step.outcome == "refused"
     return not refused and not case.progress.ended and bool(case.get_steps_of_kind("sign-contract"))

@@ -12,6 +12,7 @@ from shared.contracts.watermark import WATERMARKS, Watermark
 
 SCHEMA_FORMAT = "application/schema+json;version=2020-12"
 TEXT = {"type": "string"}
+"""The JSON Schema of a string header."""
 HEADERS = {
     "ce_specversion": {**TEXT, "const": "1.0"},
     "ce_id": {**TEXT, "format": "uuid", "description": "The event's id. A redelivered event has the same id."},
@@ -32,6 +33,7 @@ HEADERS = {
     "traceparent": {**TEXT, "description": "W3C trace context, if the event has one."},
     "reglament_meta": {**TEXT, "description": "JSON with the actor, the cause, and the event's hash in its stream."},
 }
+"""The JSON Schemas of the Kafka message headers, by header name."""
 
 
 def asyncapi() -> dict[str, Any]:

@@ -1,6 +1,6 @@
-"""Integration events published by the service that currently has custody of a case.
+"""Integration events published by the service that is currently responsible for a case.
 
-Each event has one schema and a separate topic for each service that can have custody.
+Each event has one schema, and a separate topic for each service that can be responsible for a case.
 """
 
 from uuid import UUID
@@ -23,8 +23,8 @@ class WithdrawalDeclined(CaseFact):
     """The applicant's request to withdraw the application was declined because it came too late.
 
     `asked_at` is the time of the request. `shut_at` is when withdrawal stopped being possible, and `shut_by` is the
-    step that caused this. `contract_can_be_declined` tells an applicant who asked before the vote closed that they can
-    still decline the contract.
+    step that caused this. `contract_can_be_declined` is for an applicant who asked before the commission's vote closed:
+    they can still decline the contract.
     """
 
     request: UUID
@@ -35,18 +35,18 @@ class WithdrawalDeclined(CaseFact):
 
 
 class CaseSuspended(StopsClock):
-    """The service that has custody of the case suspended it, for the stated reason."""
+    """The service currently responsible for the case suspended it, for the stated reason."""
 
     reason: Personal
 
 
 class CaseResumed(StartsClock):
-    """The service that has custody of a suspended case resumed it before the planned end of the suspension."""
+    """The service currently responsible for a suspended case resumed it before the planned end of the suspension."""
 
     reason: Personal
 
 
 class TermExtended(ExtendsTerm):
-    """The service that has custody of the case extended the time limit of an action, for the stated reason."""
+    """The service currently responsible for the case extended the time limit of an action, for the stated reason."""
 
     reason: Personal

@@ -14,7 +14,7 @@ from shared.contracts.personal import PaperCodes, Personal
 
 
 class SittingScheduled(PublicFact):
-    """A sitting was scheduled or rescheduled. The event's subject is the sitting."""
+    """A sitting of a commission or council was scheduled or rescheduled. The event's `subject` is the sitting's id."""
 
     body: UUID
     starts_at: Instant
@@ -24,7 +24,7 @@ class SittingScheduled(PublicFact):
 
 
 class SittingCancelled(PublicFact):
-    """A scheduled sitting was cancelled. The event's subject is the sitting."""
+    """A scheduled sitting of a commission or council was cancelled. The event's `subject` is the sitting's id."""
 
     reason: str
 
@@ -49,7 +49,7 @@ class ApplicationUnscheduled(CaseFact):
 
 
 class SittingHeld(CaseFact):
-    """The sitting had its quorum and discussed this application."""
+    """The commission or council met with a quorum and discussed this application."""
 
     sitting: UUID
     members: int
@@ -81,9 +81,10 @@ class Proposed(Contract):
 class Giving(Proposed):
     """The benefit that a decision grants, and how its amount was calculated.
 
-    `sum` is the amount in tenge: either a fixed sum, or `count` times the reference `figure` valid on that day. It is
-    paid once, or in `payments` instalments that start in the month of `first` and repeat at the interval `every`. For a
-    list of beneficiaries, `people` is the number of people who each receive it.
+    `sum` is the amount in tenge. It is either fixed, or `count` times the reference amount (`figure`, such as the
+    monthly calculation index) valid on that day. It is paid once, or in `payments` instalments that start in the month
+    of `first` and repeat at the interval `every`. For a list of benefit recipients, `people` is the number of people
+    who each receive it.
 
     A non-monetary right has no payments and is valid until the day `last`. The applicant can apply for it again from
     the day `renew`. `renews` is the number of the earlier application whose right this one continues.
@@ -103,9 +104,9 @@ class Giving(Proposed):
 
 
 class ApplicationDecided(CaseFact):
-    """The decision-making body closed its vote on this application.
+    """The commission or council closed its vote on this application.
 
-    `step.outcome` is `granted` or `refused`. `gives` is the benefit that the body found necessary.
+    `step.outcome` is `granted` or `refused`. `gives` is the benefit that the members found necessary.
     """
 
     sitting: UUID
@@ -117,9 +118,9 @@ class ApplicationDecided(CaseFact):
 class ApplicationDetermined(CaseFact):
     """A single official decided on this application.
 
-    `step.outcome` is `granted` or `refused`. `ground` is the refusal ground. `gives` is the monetary benefit that was
-    granted, and `in_kind` describes the goods provided for it. If this decision replaces an earlier one, `correction`
-    gives the reason.
+    `step.outcome` is `granted` or `refused`. `ground` is the legal ground for refusal. `gives` is the monetary benefit
+    that was granted, and `in_kind` describes the goods provided for it. If this decision replaces an earlier one,
+    `correction` gives the reason.
     """
 
     ground: str | None = None
@@ -149,9 +150,9 @@ class PaymentSentBack(CaseFact):
 
 
 class GrantStopped(CaseFact):
-    """A granted benefit was stopped: from the day `since`, nothing is paid and no right is valid.
+    """A granted benefit was stopped: from the day `since`, no money is paid and a granted right is no longer valid.
 
-    `ground` is the code of a ground defined in the procedure. `owed` is the overpaid amount.
+    `ground` is the code of the legal reason for stopping, as defined in the procedure. `owed` is the overpaid amount.
     """
 
     ground: str
@@ -196,7 +197,7 @@ class ProtocolSigned(CaseFact):
 
 
 class ProtocolApproved(CaseFact):
-    """The chair approved the protocol of the sitting. If the application was refused, `reasons` says why."""
+    """The chair approved the protocol (minutes) of the sitting. If the application was refused, `reasons` says why."""
 
     sitting: UUID
     number: str
@@ -219,7 +220,7 @@ class ContractPartySigned(CaseFact):
 
 
 class ContractSigned(CaseFact):
-    """The last party (`step.part`) signed: the contract is in force."""
+    """The last contract party (`step.part`) signed, so the contract is now in force."""
 
     parties: tuple[str, ...]
     digest: Digest
@@ -234,6 +235,6 @@ class ContractDeclined(Decision):
 
 
 class CaseClosed(Decision):
-    """The provider's head closed the case because its contract was still unsigned at the deadline."""
+    """The head of the service provider closed the case because its contract was still unsigned at the deadline."""
 
     reason: Personal

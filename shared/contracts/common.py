@@ -22,6 +22,8 @@ def instant(at: datetime) -> str:
 
 
 class Contract(BaseModel):
+    """Base class of the models in messages between services. The name means a data contract, not a legal one."""
+
     model_config = ConfigDict(frozen=True, extra="ignore")
 
 
@@ -35,11 +37,12 @@ class Because(Contract):
 
 
 class StepDone(Contract):
-    """Records that a step of the procedure (or one part of it) was completed or undone, with its deadline at that time.
+    """Records that a step of the procedure was completed or undone, with its deadline at that time.
 
-    `parts` lists, by step, the participants who must respond in later steps, such as the signers of a protocol.
-    `rests_on` lists the ids of the events that this completion depends on. `pins` lists the digests of the materials
-    that the actors saw. Timestamps are in legal time.
+    If several participants must act in the step, the record may cover only one of them. `parts` lists, by step, the
+    participants who must respond in later steps, such as the signers of a protocol. `rests_on` lists the ids of the
+    events that this completion depends on. `pins` lists the digests of the materials that the actors saw. Timestamps
+    come from the clock used for legal deadlines.
     """
 
     step: str
@@ -61,7 +64,7 @@ class StepDone(Contract):
 class PublicFact(Contract):
     """Base class of integration events, which other services may consume.
 
-    `happened_at` is in legal time. Subclasses add all other data.
+    `happened_at` comes from the clock used for legal deadlines. Subclasses add all other data.
     """
 
     version: ClassVar[int] = 1
@@ -74,10 +77,11 @@ class PublicFact(Contract):
 
 
 class CaseFact(PublicFact):
-    """Base class of integration events about one application. The event's subject is the application's id.
+    """Base class of integration events about one application. The event's `subject` is the application's id.
 
-    `moments` holds the timestamps that this event establishes and that time limits run from (`receipt`, `call-close`).
-    `ends` is set if a person chose to end the case, and says how (`withdrawn`, `declined`, `closed`).
+    `moments` holds the starting points of time limits that this event sets: `receipt` (the application was received)
+    and `call-close` (the call for applications closes). `ends` is set if a person chose to end the case, and says how
+    (`withdrawn`, `declined`, `closed`).
     """
 
     step: StepDone | None = None
@@ -91,9 +95,10 @@ class CaseFact(PublicFact):
 
 
 class Decision(CaseFact):
-    """Base class of decisions that the service with custody of a case makes outside the procedure's steps.
+    """Base class of decisions made outside the procedure's steps, such as suspending a case.
 
-    `rests_on` holds the id of the event that handed the case over to that service, if there was one.
+    Only the service currently responsible for the case makes them. `rests_on` holds the id of the event that handed the
+    case over to that service, if there was one.
     """
 
     rests_on: tuple[UUID, ...] = ()
@@ -106,7 +111,7 @@ class Decision(CaseFact):
 class StopsClock(Decision):
     """Base class of events that pause all time limits of a case.
 
-    The pause lasts until the time `until`, or until an earlier event restarts the clock.
+    The pause lasts until the time `until`, unless another event ends it earlier.
     """
 
     until: Instant
@@ -122,9 +127,9 @@ class StartsClock(Decision):
 
 
 class ExtendsTerm(Decision):
-    """Base class of events that give an action a longer time limit, counted from the same starting moment.
+    """Base class of events that give an action a longer time limit, counted from the same starting point.
 
-    `term` is the new limit as a unit and a number, in the regulation format. `was_due` is the previous deadline.
+    `term` is the new time limit as a unit and a number, in the regulation format. `was_due` is the previous deadline.
     """
 
     action: str

@@ -31,8 +31,8 @@ class PapersPassedOn(CaseFact):
 class Income(Contract):
     """A household's income compared with the eligibility limit.
 
-    `per_head` is the monthly income per person. `at_most` is the limit: `percent` per cent of the reference figure
-    named by `of`.
+    `per_head` is the monthly income per person. `at_most` is the limit. It equals `percent` per cent of the reference
+    amount (such as the subsistence minimum) that `of` names.
     """
 
     members: int
@@ -56,7 +56,10 @@ class ReportFiled(CaseFact):
 
 
 class ReportCorrected(CaseFact):
-    """A report filed in the step `report` was corrected, for the stated reason. No step is reopened."""
+    """An official's report on the case was corrected, for the stated reason.
+
+    `report` names the step in which it was filed. No step is reopened.
+    """
 
     report: str
     outcome: Literal["positive", "negative"]

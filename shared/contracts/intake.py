@@ -1,4 +1,8 @@
-"""Integration events of the intake service: registration, checks, hand-over, withdrawal, editions and erasure."""
+"""Integration events of the intake service.
+
+They cover registering, checking, forwarding and withdrawing applications, publishing regulations, and erasing personal
+data.
+"""
 
 from datetime import date
 from typing import ClassVar, Literal
@@ -25,9 +29,9 @@ Language = Literal["kk", "ru", "en"]
 class AnyApplicant(Contract):
     """The applicant: a citizen, an entrepreneur or a legal entity.
 
-    `account` is the account that can open the personal cabinet. `person` identifies the key that encrypts the personal
-    fields. `mark` is a pseudonym that is the same for this person in every application. It is set where earlier
-    benefits must be checked.
+    `account` is the account that can open the applicant's cabinet (personal account page). `person` identifies the key
+    that encrypts the personal fields. `mark` is a pseudonym that is the same for this person in every application. It
+    is set if the person's earlier benefits must be checked.
     """
 
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
@@ -44,8 +48,8 @@ class AnyApplicant(Contract):
 class Applicant(AnyApplicant):
     """The applicant: an entrepreneur or a legal entity.
 
-    `account` is the account that can open the personal cabinet. `person` identifies the key that encrypts the personal
-    fields.
+    `account` is the account that can open the applicant's cabinet (personal account page). `person` identifies the key
+    that encrypts the personal fields.
     """
 
     kind: Literal["entrepreneur", "legal-entity"]
@@ -54,9 +58,10 @@ class Applicant(AnyApplicant):
 class Representative(Contract):
     """A person who acts for the applicant under a power of attorney.
 
-    `power_of_attorney` is that document's code in the application package. `account` is set if the representative had
-    an account at registration. `until` is the last valid day: the representative cannot act in the system after it, or
-    if it is missing. `signs` says whether they may sign or decline the contract.
+    `power_of_attorney` is that document's code among the application's documents. `account` is set if the
+    representative had an account at registration. `until` is the last day on which the representative can act in the
+    system. If `until` is missing, they cannot act in the system at all. `signs` says whether they may sign or decline
+    the contract.
     """
 
     name: Personal
@@ -116,9 +121,9 @@ class Document(Contract):
 
 
 class EditionPublished(PublicFact):
-    """An edition of a procedure was published.
+    """An edition (a version) of a procedure was published.
 
-    `edition` is its canonical JSON text. The event's subject is the digest of that text.
+    `edition` is its canonical JSON text. The event's `subject` is the digest of that text.
     """
 
     procedure: str
@@ -126,10 +131,11 @@ class EditionPublished(PublicFact):
 
 
 class ActPapersPublished(PublicFact):
-    """New document templates and provider details were published for an act. They replace the previous ones.
+    """New document templates and service provider details were published for a legal act. They replace the previous
+    ones.
 
-    The event's subject is `act:` followed by the act's code. `templates` holds the act's own templates by their path in
-    its archive. `requisites` holds each provider's signatory and bank account as JSON.
+    The event's `subject` is `act:` followed by the act's code. `templates` holds the act's own templates by their path
+    in its archive. `requisites` holds each provider's official details (signatory and bank account) as JSON.
     """
 
     templates: dict[str, str]
@@ -137,10 +143,10 @@ class ActPapersPublished(PublicFact):
 
 
 class FigureSet(PublicFact):
-    """The value of a reference figure used by an act, such as the monthly calculation index, was set from a given day.
+    """A reference amount that a legal act uses, such as the monthly calculation index, got a value from a given day.
 
-    The event's subject is `figures:` followed by the act's code. If two events set a value for the same day, the later
-    one applies. `source` cites the legal source of the value.
+    The event's `subject` is `figures:` followed by the act's code. If two events set a value for the same day, the
+    later one applies. `source` cites the legal source of the value.
     """
 
     figure: str
@@ -168,9 +174,9 @@ class AnyRegistered(CaseFact):
     """An application was received and registered. The event states the time of receipt and the overall deadline.
 
     This is version 2 of the event: the applicant may be a citizen, and need not request money. `received_by` is the
-    office that accepted the application, if it was not the provider. `unit` is the settlement whose offices handle the
-    case. `household` lists the people who live with the applicant. For a list of beneficiaries, `what` is the benefit
-    requested for each of them.
+    office that accepted the application, if it was not the service provider. `unit` is the settlement whose offices
+    handle the case. `household` lists the people who live with the applicant. For a list of benefit recipients, `what`
+    is the benefit requested for each of them.
     """
 
     version: ClassVar[int] = 2
@@ -244,15 +250,15 @@ class PapersBrought(CaseFact):
 
 
 class ExecutorAssigned(CaseFact):
-    """The provider's head assigned the executor, the official responsible for the case."""
+    """The head of the service provider assigned the executor, the official responsible for the case."""
 
     executor: UUID
 
 
 class Absence(Contract):
-    """An executor's absence, during which the deputy acts for them.
+    """An absence of an executor (an official who handles cases), during which a deputy acts for them.
 
-    `since` is the first day away and `until` is the first day back, as local dates of the provider.
+    `since` is the first day away and `until` is the first day back, as local dates of the service provider.
     """
 
     deputy: UUID
@@ -261,9 +267,9 @@ class Absence(Contract):
 
 
 class AbsencesRecorded(PublicFact):
-    """The absences and deputies of one of the provider's executors changed.
+    """The absences and deputies of an executor (an official who handles cases) changed at one service provider.
 
-    `absences` is the full current list. The event's subject is the executor.
+    `absences` is the full current list. The event's `subject` identifies the executor.
     """
 
     provider: str
@@ -280,7 +286,10 @@ class ApplicationAdmitted(CaseFact):
 
 
 class ApplicationRefused(CaseFact):
-    """The executor refused the application. `ground` is the code of a refusal ground defined in the procedure."""
+    """The executor (the official responsible for the case) refused the application.
+
+    `ground` is the code of a legal ground for refusal, as defined in the procedure.
+    """
 
     ground: str
     reasons: Personal
@@ -288,15 +297,18 @@ class ApplicationRefused(CaseFact):
 
 
 class MaterialsSent(CaseFact):
-    """The application materials were sent to the national institute. `digests` identifies them."""
+    """The application materials were sent to the national institute for expert review.
+
+    `digests` identifies the materials.
+    """
 
     digests: tuple[Digest, ...]
 
 
 class WithdrawalRequested(CaseFact):
-    """The applicant asked to withdraw the application, at the counter or in the personal cabinet.
+    """The applicant asked to withdraw the application, in person or on their personal account page.
 
-    The service that has custody of the case accepts or declines the request.
+    The service currently responsible for the case accepts or declines the request.
     """
 
     asked_through: Literal["cabinet", "chancellery"]
@@ -322,7 +334,7 @@ class PasswordCodeGiven(CaseFact):
 class ContactGiven(PublicFact):
     """An account holder gave a new e-mail address and language, which replace the previous ones.
 
-    The event's subject is the account.
+    The event's `subject` is the account's id.
     """
 
     email: Personal
@@ -330,16 +342,18 @@ class ContactGiven(PublicFact):
 
 
 class Office(Contract):
-    """A role that an official holds at a provider, or at another office that takes part in its cases."""
+    """A role that an official holds at a service provider (government office), or at another office involved in its
+    cases.
+    """
 
     role: str
     provider: str
 
 
 class OfficialNamed(PublicFact):
-    """The name of an official or of a member of a body was recorded, as it is printed in documents.
+    """The name of an official or of a commission or council member was recorded, as it is printed in documents.
 
-    The event's subject is the account. `offices`, if present, lists all roles that the person now holds.
+    The event's `subject` is the account's id. `offices`, if present, lists all roles that the person now holds.
     """
 
     called: Personal
@@ -349,5 +363,5 @@ class OfficialNamed(PublicFact):
 class ApplicantErased(PublicFact):
     """A person's data was erased by deleting their encryption key.
 
-    The event's subject is the person. Read models delete that person's rows.
+    The event's `subject` is the person's id. Read models delete that person's rows.
     """

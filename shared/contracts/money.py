@@ -26,11 +26,12 @@ class GrantResumed(CaseFact):
 
 
 class ShareChanged(PublicFact):
-    """One person's benefit now differs from the rest of their beneficiary list: it was stopped, or the bank returned
-    it.
+    """The benefit of one person on a list of benefit recipients changed: it was stopped, or the bank returned the
+    payment.
 
-    The event's subject is the part of the list that contains the person. Only the newest event for a person applies.
-    `entitlement` is the id under which this person's benefit is paid, stopped and repaid from now on.
+    The event's `subject` identifies the batch of the list that contains the person. Only the newest event for a person
+    applies. `entitlement` is the id under which this person's benefit is paid, stopped and repaid from now on,
+    separately from the list.
     """
 
     application: UUID

@@ -15,9 +15,9 @@ class ApplicantNotified(CaseFact):
 
 
 class ActionEscalated(CaseFact):
-    """An overdue action was escalated to the provider's head. Each overdue action is escalated once.
+    """An overdue action was escalated to the head of the service provider. Each overdue action is escalated once.
 
-    `outcome` is set if only the time limit for that outcome has expired.
+    `outcome` is set if the expired time limit applies to only one outcome, such as a refusal.
     """
 
     action: str
@@ -51,7 +51,7 @@ class ActionDueSoon(CaseFact):
 
 
 class NoticeDelivered(CaseFact):
-    """The mail server accepted the e-mail copy of a personal cabinet message.
+    """The mail server accepted the e-mail copy of a message on the applicant's personal account page.
 
     `message` is the id of the event that the message reports. `attempts` is the number of delivery attempts.
     """
@@ -61,9 +61,9 @@ class NoticeDelivered(CaseFact):
 
 
 class NoticeNotDelivered(CaseFact):
-    """A personal cabinet message could not be e-mailed and will not be retried.
+    """A message to the applicant could not be e-mailed and will not be retried.
 
-    The message stays in the cabinet. `reason` is an error code.
+    The message stays in the applicant's cabinet (personal account page). `reason` is an error code.
     """
 
     message: UUID
@@ -72,9 +72,10 @@ class NoticeNotDelivered(CaseFact):
 
 
 class ConvocationDelivered(PublicFact):
-    """The mail server accepted an e-mail to a member about a sitting.
+    """The mail server accepted an e-mail to a commission or council member about a sitting.
 
-    The e-mail is an invitation, a change of schedule, a reminder or a cancellation. The event's subject is the sitting.
+    The e-mail is an invitation, a change of schedule, a reminder or a cancellation. The event's `subject` is the
+    sitting's id.
     """
 
     letter: UUID
@@ -83,9 +84,9 @@ class ConvocationDelivered(PublicFact):
 
 
 class ConvocationNotDelivered(PublicFact):
-    """An e-mail to a member about a sitting could not be delivered and will not be retried.
+    """An e-mail to a commission or council member about a sitting could not be delivered and will not be retried.
 
-    The letter stays in the member's messages. The event's subject is the sitting. `reason` is an error code.
+    The letter stays in the member's messages. The event's `subject` is the sitting's id. `reason` is an error code.
     """
 
     letter: UUID

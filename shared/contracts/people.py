@@ -1,6 +1,7 @@
-"""Integration events about the people on a beneficiary list that an organisation submits.
+"""Integration events about the people on a list of benefit recipients that an organisation submits.
 
-The subject of these events is the application, or one part of its list (see `part_of`).
+A list is published in batches, called parts. The `subject` of each event identifies the application, or one batch of
+its list (see `part_of`).
 """
 
 from datetime import date
@@ -12,13 +13,17 @@ from shared.contracts.personal import Personal
 
 
 def part_of(application: UUID, part: int) -> str:
-    """Return the event subject for one part of an application's beneficiary list. Parts are numbered from 1."""
+    """Return the event subject (grouping key) for one batch of an application's list of benefit recipients.
+
+    Batches are numbered from 1.
+    """
     return f"{application}:{part}"
 
 
 class PeopleProposed(CaseFact):
-    """The application comes with a list of `people` beneficiaries, which is published in `parts` PeopleListed
-    events.
+    """The application comes with a list of benefit recipients.
+
+    `people` is the number of recipients. `parts` is the number of PeopleListed events in which the list is published.
     """
 
     people: int
@@ -26,9 +31,9 @@ class PeopleProposed(CaseFact):
 
 
 class PersonStruck(CaseFact):
-    """A person was removed from the beneficiary list and receives nothing.
+    """A person was removed from the list of benefit recipients and receives nothing.
 
-    `ground` is the code of a ground defined in the procedure.
+    `ground` is the code of the legal reason, as defined in the procedure.
     """
 
     person: UUID
@@ -51,7 +56,7 @@ class ListedPerson(Contract):
 
 
 class PeopleListed(PublicFact):
-    """The people in one part of a beneficiary list, in the order of the uploaded table."""
+    """One batch of the people on a list of benefit recipients, in the order of the uploaded table."""
 
     application: UUID
     part: int
@@ -59,10 +64,10 @@ class PeopleListed(PublicFact):
 
 
 class PeopleGranted(PublicFact):
-    """The approved benefit was granted to the people in one part of a beneficiary list.
+    """The approved benefit was granted to one batch of the people on a list of benefit recipients.
 
     `doubled` maps each person who already has this benefit from another list to that list's application number.
-    `so_far` is the number of people granted the benefit so far, including this part.
+    `so_far` is the number of people granted the benefit so far, including this batch.
     """
 
     application: UUID

@@ -34,9 +34,10 @@ class NoKeys(Exception):
 
 
 class Personal(BaseModel):
-    """A personal value, such as a name, an IIN or a contact.
+    """A personal value, such as a name, an individual identification number (IIN) or a contact.
 
-    `text` is None if the reader has no key, either because access is not allowed or because the person was erased.
+    `text` is None if the reader has no decryption key, either because access is not allowed or because the person's
+    data was erased.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -82,5 +83,7 @@ PaperCodes = Annotated[
 
 
 def known_codes(codes: Mapping[str, Personal | None]) -> dict[str, Personal]:
-    """Return only the document codes that exist and can be decrypted (their owner has not been erased)."""
+    """Return only the document lookup codes that exist and can be decrypted (their owner's data has not been
+    erased).
+    """
     return {kind: code for kind, code in codes.items() if code and code.text}

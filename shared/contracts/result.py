@@ -34,7 +34,9 @@ class ResultRegistered(CaseFact):
 
 
 class ResultIssued(CaseFact):
-    """The result was issued to the applicant: on paper (at the counter or by post), or in the personal cabinet."""
+    """The result documents were issued to the applicant: on paper (in person or by post), or on their personal account
+    page.
+    """
 
     channel: Literal["paper", "cabinet"]
     papers: dict[str, Digest]

@@ -14,6 +14,7 @@ SCHEMAS = HERE / "schemas"
 EXAMPLES = HERE / "examples"
 DIALECT = "https://json-schema.org/draft/2020-12/schema"
 FACTS: tuple[type[PublicFact], ...] = tuple(dict.fromkeys(topic.fact for topic in TOPICS))
+"""All integration event classes."""
 
 
 def file_name(fact: type[PublicFact]) -> str:

@@ -14,11 +14,11 @@ class Named(Contract):
 
 
 class CriterionScored(Contract):
-    """One row of the evaluation sheet (order 47 of 2022-06-20, annex 2).
+    """The score for one criterion: one row of a state body's evaluation sheet (order 47 of 2022-06-20, annex 2).
 
     `paragraph` refers to the scoring scale in annex 1. `organisations` is the number of organisations that determined
-    the outcome. `assumed` is the number of organisations for which a value was assumed, with a reason, because none was
-    available.
+    the outcome. `assumed` is the number of organisations that had no value, so a value was assumed and the reason
+    recorded.
     """
 
     number: str
@@ -33,7 +33,7 @@ class CriterionScored(Contract):
 
 
 class Ground(Contract):
-    """A ground on which a state body may object to its evaluation sheet."""
+    """A permitted reason for an evaluated state body to object to its evaluation sheet."""
 
     code: str
     title: Named
@@ -52,11 +52,11 @@ class OfSheet(PublicFact):
 
 
 class SheetSent(OfSheet):
-    """The evaluating authority sent a state body its evaluation sheet.
+    """The evaluating authority sent an evaluated state body its evaluation sheet.
 
-    The event carries no scores, because they are not approved yet. The body may object until `due`, on one of the
-    `grounds`. The act states neither, so both are assumptions. `digest` identifies the sheet that is to be signed, and
-    `number` is the version that it would become.
+    The event carries no scores, because they are not approved yet. The state body may object until `due`, for one of
+    the reasons in `grounds`. The legal act states no deadline and no reasons, so both are assumptions. `digest`
+    identifies the evaluation sheet that is to be signed, and `number` is the version that it would become.
     """
 
     digest: Digest
@@ -65,11 +65,12 @@ class SheetSent(OfSheet):
 
 
 class EvaluationApproved(OfSheet):
-    """The evaluating authority approved a state body's evaluation sheet for one calendar year and one part.
+    """The evaluating authority approved a state body's evaluation sheet for one calendar year and one part of the
+    evaluation.
 
-    `digest` is the signed value. It covers the sheet and `facts`, which is the digest of the data reported about the
-    organisations. An approved sheet never changes: a correction has the next `number`, names the digest that it
-    `corrects`, and gives a `reason`. `edition` identifies the scoring scale.
+    `digest` is the signed value. It covers the evaluation sheet and `facts`, which is the digest of the data reported
+    about the organisations. An approved sheet never changes: a correction has the next `number`, names the digest that
+    it `corrects`, and gives a `reason`. `edition` identifies the version of the scoring scale.
     """
 
     organisations: int

@@ -87,7 +87,9 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
     ),
     "scoring": (scoring.SheetSent, scoring.EvaluationApproved),
 }
+"""The integration events that have exactly one publisher, by publishing service."""
 CUSTODIANS = ("intake", "expertise", "commission")
+"""The services that can be responsible for a case."""
 BY_CUSTODIAN: dict[type[PublicFact], tuple[str, ...]] = {
     case.ApplicationWithdrawn: CUSTODIANS,
     case.WithdrawalDeclined: CUSTODIANS,
@@ -95,6 +97,7 @@ BY_CUSTODIAN: dict[type[PublicFact], tuple[str, ...]] = {
     case.CaseResumed: CUSTODIANS,
     case.TermExtended: CUSTODIANS,
 }
+"""The events that whichever service is responsible for the case publishes, each with its possible publishers."""
 READERS: dict[str, tuple[str, ...]] = {
     "intake": ("expertise", "commission", "notification"),
     "expertise": ("intake", "commission", "notification"),
@@ -112,7 +115,10 @@ restored from an older backup.
 
 @dataclass(frozen=True, slots=True)
 class Topic:
-    """A Kafka topic. It carries one event type from one publisher, keyed by the event's subject."""
+    """A Kafka topic. It carries one event type from one publisher.
+
+    The message key is the event's `subject`: the id of the application, sitting or account that the event is about.
+    """
 
     name: str
     fact: type[PublicFact]
@@ -133,6 +139,7 @@ TOPICS: tuple[Topic, ...] = tuple(
     + [_build_kafka_topic(event, owner) for event, owners in BY_CUSTODIAN.items() for owner in owners]
 )
 BY_NAME = {topic.name: topic for topic in TOPICS}
+"""All event topics, by Kafka topic name."""
 BY_TYPE = {(topic.owner, topic.fact.name()): topic for topic in reversed(TOPICS)}
 """Topics by publisher and event name. If an event has several versions, this holds the topic of the first one."""
 LATER = {(t.owner, t.fact.name(), t.fact.version): t for t in TOPICS if t.fact.version > 1}

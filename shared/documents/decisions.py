@@ -21,7 +21,10 @@ from shared.texts.amounts import format_money
 def build_refusal_document(
     case: Case, kind: str, ground: str, reasons: str | None, official: str | None, at: datetime, specimen: bool
 ) -> PdfDocument:
-    """Build a reasoned refusal. `kind` is the kind of the refusing step, and `official` refuses at the time `at`."""
+    """Build the document that refuses an application and states the reasons.
+
+    `kind` is the kind of the step in which `official` refused, and `at` is the time of the refusal.
+    """
     grounds = {ground.code: ground.title for ground in case.procedure.refusal_grounds}
     values = {
         **_build_common_template_values(case, kind, reasons, official, at),
@@ -39,7 +42,10 @@ def build_grant_decision_document(
     at: datetime,
     specimen: bool,
 ) -> PdfDocument:
-    """Build a decision to grant. `in_kind` describes the goods that are provided instead of the money."""
+    """Build the document that states a decision to grant.
+
+    `in_kind` describes goods that are provided instead of money.
+    """
     values = {
         **_build_common_template_values(case, "determine", reasons, official, at),
         "project": case.corrected_fields.get("project.title") or case.registered.project.title,

@@ -18,10 +18,10 @@ PDF_END_MARKER = b"%%EOF"
 
 
 class EmbeddedSignatures(NamedTuple):
-    """The signatures in a PDF, each with the time at which the certificate authority confirmed the certificate.
+    """The digital signatures in a PDF, each with the time at which the certificate authority confirmed the certificate.
 
-    `covers_pages` is true if the signed text contains the digest of the pages before the signature sheet. Texts signed
-    before PDFs were stored do not.
+    `covers_pages` is true if the signed text contains the digest of the document's pages (without the appended list of
+    signers). It is false for old documents, which were signed before the system stored PDFs.
     """
 
     signatures: list[tuple[VerifiedSignature, datetime]]

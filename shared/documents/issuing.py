@@ -35,7 +35,11 @@ class Replaced(Refused):
 
 
 def build_document_location(*parts: object, version: int = 1) -> str:
-    """Build the location that a document's lookup code points to. Each new version has its own location and code."""
+    """Build the path that identifies a document, such as `contract/<application>`. Its printed lookup code points
+    there.
+
+    Each new version of the document has its own path and code.
+    """
     return "/".join(map(str, parts)) + (f"#{version}" if version > 1 else "")
 
 
@@ -54,16 +58,17 @@ class StoredDocument(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class DocumentIssuer:
-    """Renders, stores and signs the documents of a command, before the command writes anything.
+    """Renders, stores and signs the documents that a command issues, before the command writes anything.
 
-    `pen` verifies and records the command's signature. `specimens` is true in a demonstration.
+    `pen` verifies and records the digital signature sent with the command. `specimens` is true in a demonstration,
+    where documents are marked as samples.
     """
 
     pen: CommandSigner
     specimens: bool = False
 
     async def render_document(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
-        """Render the PDF exactly as `store` would store it now."""
+        """Render the PDF exactly as `store_document` would store it now."""
         published, code = (
             await load_document_settings(work, document.edition.act.code),
             derive_document_lookup_code(self.pen.secret, location),
@@ -94,8 +99,8 @@ class DocumentIssuer:
     ) -> StoredDocument:
         """Store and sign a document for the applicant that one official issues in a single command.
 
-        With a certificate signature, the PDF omits the signing time. It is then the same file when the text to sign is
-        requested and when the signature arrives.
+        If the official signs with a certificate, the PDF omits the signing time. This keeps the file identical between
+        two requests: the one that fetches the text to sign, and the one that sends the signature.
         """
         if self.pen.requires_certificate_signature(signature):
             document = replace(document, values={**document.values, "signed": ()})
@@ -106,11 +111,12 @@ class DocumentIssuer:
     async def verify_and_record_signature(
         self, work: UnitOfWork, case: Case, signature: str | None, *texts: str
     ) -> None:
-        """Verify and record the current actor's certificate signature over `texts`. Raise an error if it is not
+        """Verify and record the current user's certificate signature over `texts`. Raise an error if it is not
         acceptable.
 
-        An official's signature is stored under the provider's key, so it survives the official's erasure. The head and
-        the financial agency must sign for the organisation named in the requisites.
+        An official's signature is encrypted with the service provider's key, so it survives the erasure of the
+        official's data. The provider's head and the financial agency must sign for the organisation named in their
+        official details (requisites).
         """
         if not self.pen.requires_certificate_signature(signature):
             return
@@ -124,7 +130,7 @@ class DocumentIssuer:
 
 
 def _build_text_to_sign(location: str, file_digest: str) -> str:
-    """Return the text to sign for a document that has no signed text of its own: its location and file digest."""
+    """Return the default text to sign for a document: JSON with the document's location and the digest of its file."""
     return canonical({"paper": location, "file": file_digest})
 
 
@@ -138,12 +144,16 @@ async def add_signature_proofs(work: UnitOfWork, document: PdfDocument, issued: 
 
 
 def copy_without_signatures(document: PdfDocument) -> PdfDocument:
-    """Return the document as it looks before signing, if people sign a separate text with the same content."""
+    """Return a copy of the document without its signature lines, as it looks before signing.
+
+    This applies only if people sign a separate text with the same content (`signed_text`). Other documents are returned
+    unchanged.
+    """
     return replace(document, values={**document.values, "signed": ()}) if document.signed_text else document
 
 
 def append_signature_sheet(file: bytes, document: PdfDocument) -> bytes:
-    """Append a sheet that lists the signers and embeds the signed text, if anyone has signed.
+    """Append a page that lists the signers and embeds the signed text, if anyone has signed the document.
 
     Older signed texts do not contain the PDF's digest.
     """

@@ -1,6 +1,6 @@
-"""Appends a signature sheet to a signed PDF without changing the bytes that were signed.
+"""Appends a signature page to a signed PDF without changing the bytes that were signed.
 
-The sheet's structure tree is merged into the document's (ISO 32000-1, 14.7), so that screen readers read both.
+The page's structure tree is merged into the document's (ISO 32000-1, 14.7), so that screen readers read both.
 """
 
 import re
@@ -13,14 +13,16 @@ from pypdf.generic import NameObject, NumberObject
 from shared.documents.revisions import build_pdf_incremental_update
 
 TABLE_HEADER_ID_PATTERN = re.compile(rb"\(U(\d+x\d+y\d+)\)")
-"""Matches the ids that link table cells to their headers.
+"""Matches the ids that link table cells to their headers in a PDF.
 
-Both PDFs number them from the start, so the sheet's are renamed.
+The document and the appended signature page use the same ids, so the ids in the signature page are renamed.
 """
 
 
 def append_pdf_pages(document: bytes, sheet: bytes) -> bytes:
-    """Return a PDF that starts with the exact bytes of `document`, followed by the pages and attachments of `sheet`."""
+    """Return a PDF that starts with the exact bytes of `document`, followed by the pages and attachments of the PDF
+    `sheet`.
+    """
     writer = PdfWriter(_NamedBytesIO(document), incremental=True)
     root: Any = writer.root_object
     added: Any = PdfReader(BytesIO(TABLE_HEADER_ID_PATTERN.sub(rb"(V\1)", sheet))).root_object.clone(writer)
@@ -35,7 +37,10 @@ def append_pdf_pages(document: bytes, sheet: bytes) -> bytes:
 
 
 def _merge_pdf_page_trees(root: Any, added: Any, first: int) -> None:
-    """Append the sheet's pages. `first` is the first free key in the merged structure's parent tree."""
+    """Add the signature pages to the PDF's page tree.
+
+    `first` is the first free key in the merged structure's parent tree.
+    """
     pages = root["/Pages"]
     for page in added["/Pages"]["/Kids"]:
         page.get_object()[NameObject("/Parent")] = root.raw_get("/Pages")

@@ -1,4 +1,4 @@
-"""Reads the document templates and requisites that were published with an act."""
+"""Reads the document templates and official details (address, bank) that were published with a legal act."""
 
 from collections.abc import Mapping
 from typing import NamedTuple
@@ -14,19 +14,26 @@ PARTY_DETAILS_TYPE_ADAPTER = TypeAdapter(dict[Code, PartyOfficialDetails])
 
 
 class ActDocumentSettings(NamedTuple):
-    """An act's templates by their path in its archive, and its requisites by provider."""
+    """A legal act's document templates, by path in the act's archive, and its service providers' official details
+    (address, bank).
+    """
 
     templates: Mapping[str, str] = {}
     requisites: Mapping[str, OfficialDetailsByContractParty] = {}
 
 
 def build_act_event_subject(act: str) -> str:
-    """Return the subject of the events that publish this act's templates and requisites."""
+    """Return the event subject (grouping key) under which a legal act's templates and official details are
+    published.
+    """
     return f"act:{act}"
 
 
 async def load_document_settings(work: UnitOfWork, act: str) -> ActDocumentSettings:
-    """Return the act's latest published templates and requisites. Both are empty if none were published."""
+    """Return the latest document templates and official details (address, bank) published for a legal act.
+
+    Both are empty if none were published.
+    """
     rows = [
         row for row in await work.load_events(build_act_event_subject(act)) if row.type == ActPapersPublished.name()
     ]
@@ -40,5 +47,5 @@ async def load_document_settings(work: UnitOfWork, act: str) -> ActDocumentSetti
 
 
 def parse_party_details(json_by_provider: Mapping[str, str]) -> dict[str, OfficialDetailsByContractParty]:
-    """Parse each provider's requisites from JSON."""
+    """Parse each service provider's official details (address, bank) from JSON."""
     return {provider: PARTY_DETAILS_TYPE_ADAPTER.validate_json(text) for provider, text in json_by_provider.items()}

@@ -33,9 +33,10 @@ TYPST_ERROR_POSITION_PATTERN = re.compile(r"┌─ \S+\.typ:(\d+):(\d+)")
 class PdfDocument:
     """The data needed to render one document of a case.
 
-    `kind` selects the template, and `values` fills it. `issued_on` is the legal date. `specimen` marks every page as a
-    demonstration. `code` is the lookup code. `signed_text` is the text that people sign, if it refers to this document.
-    `templates` holds the templates published with the act, by path.
+    `kind` selects the template, and `values` fills it. `issued_on` is the official date of issue. `specimen` marks
+    every page as a demonstration. `code` is the printed code for looking the document up online. `signed_text` is the
+    text that people sign, if that text refers to this document. `templates` holds the templates published with the
+    legal act, by path.
     """
 
     kind: str
@@ -49,7 +50,7 @@ class PdfDocument:
 
     @property
     def number(self) -> str | None:
-        """The document's number. An annex of a protocol has the protocol's number."""
+        """The document's number. An annex to a sitting's protocol (minutes) has the same number as the protocol."""
         number: str | None = self.values["number"]
         return number
 
@@ -77,7 +78,7 @@ def render_pdf(document: PdfDocument, template: DocumentTemplate | None = None) 
 
 
 def _convert_typst_error(path: Path, error: TypstError) -> RegulationFileFault:
-    """Convert a Typst error to a FileFault. Typst's messages are in English only."""
+    """Convert a Typst error to a RegulationFileFault. Typst's messages are in English only."""
     position = TYPST_ERROR_POSITION_PATTERN.search(error.diagnostic)
     return RegulationFileFault(
         path,

@@ -23,7 +23,7 @@ TextLine = Annotated[str, StringConstraints(min_length=1, max_length=200)]
 
 
 class PartyOfficialDetails(RegulationModel):
-    """The official details of one party.
+    """The official details (requisites) of one organisation that signs documents.
 
     `signatory` is the signer's name. `account` is the bank and the account number.
     """
@@ -39,7 +39,9 @@ OfficialDetailsByContractParty = Mapping[Code, PartyOfficialDetails]
 
 
 class PartyDetailsFile(RegulationModel):
-    """The content of a requisites file, keyed by provider and then by party."""
+    """The content of a file of official details (address, bank), keyed by service provider and then by contract
+    party.
+    """
 
     providers: dict[Code, dict[Code, PartyOfficialDetails]] = Field(default_factory=dict)
 
@@ -47,9 +49,9 @@ class PartyDetailsFile(RegulationModel):
 def find_party_official_details(
     edition: Edition, party: str, published: Mapping[str, OfficialDetailsByContractParty]
 ) -> PartyOfficialDetails:
-    """Return the requisites of one party for this procedure's provider.
+    """Return the official details (address, bank) of one contract party, for this procedure's service provider.
 
-    Look first in those published with the act, then in the act's folder, then in the operator's file. Raise
+    Look first in the details published with the legal act, then in the act's folder, then in the operator's file. Raise
     InvalidRegulation if a file is invalid.
     """
     provider = edition.procedure.provider.code
@@ -73,13 +75,19 @@ def _iter_party_details_sources(
 
 
 def read_party_details_from_act_folder(folder: Path) -> PartyDetailsFile:
-    """Read the requisites in an act's folder, if it has any. Raise InvalidRegulation if the file is invalid."""
+    """Read the contract parties' official details (address, bank) from a legal act's folder, if it has any.
+
+    Raise InvalidRegulation if the file is invalid.
+    """
     path = folder / ACT_PARTY_DETAILS_FILE
     return read_regulation_file(path, PartyDetailsFile) if path.is_file() else PartyDetailsFile()
 
 
 def read_party_details_from_operator_file() -> PartyDetailsFile:
-    """Read the requisites file named by REGLAMENT_REQUISITES. Raise InvalidRegulation if it is invalid."""
+    """Read the contract parties' official details (address, bank) from the file named by REGLAMENT_REQUISITES.
+
+    Raise InvalidRegulation if the file is invalid.
+    """
     return _read_party_details_file(os.environ.get("REGLAMENT_REQUISITES", ""))
 
 

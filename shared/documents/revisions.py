@@ -15,14 +15,16 @@ class UnrecognisedPdfTrailer(Exception):
 
 
 def get_next_pdf_object_number(pdf: bytes) -> int:
-    """Return the first unused object number of the PDF. Raise UnrecognisedTrailer for a foreign file."""
+    """Return the first unused object number of the PDF. Raise UnrecognisedPdfTrailer if another program wrote the
+    file.
+    """
     return int(_find_pdf_trailer(pdf)[1])
 
 
 def build_pdf_incremental_update(pdf: bytes, objects: Mapping[int, bytes]) -> bytes:
-    """Return the bytes of an incremental update that adds or replaces these objects, given by number.
+    """Return the bytes of an incremental PDF update that adds or replaces these objects, given by number.
 
-    Raise UnrecognisedTrailer for a foreign file.
+    Raise UnrecognisedPdfTrailer if another program wrote the file.
     """
     trailer = _find_pdf_trailer(pdf)
     body, table = b"\n", b"xref\n0 1\n0000000000 65535 f\r\n"

@@ -34,13 +34,13 @@ from shared.texts.sentences import translate_message
 
 SAMPLE_DATE = date(2019, 12, 19)
 SAMPLE_NUMBER_PREFIX = "KRG"
-"""The prefix of the numbers in the sample data. It is replaced with the provider's own prefix."""
+"""The prefix of the registration numbers in sample documents. It is replaced with the service provider's own prefix."""
 STEP_KIND_BY_REPORT_DOCUMENT = {"report": "report", "income": "compute-income"}
 """Maps each kind of report document to the kind of step that produces it."""
 
 
 def build_sample_document(edition: Edition, kind: str) -> PdfDocument:
-    """Build a sample document of this kind, adapted to the edition's procedure."""
+    """Build a sample document of this kind, adapted to the procedure in this edition of the regulation."""
     values, overrides = _load_sample_values()[kind], _build_procedure_template_values(edition, kind)
     prefix = edition.procedure.provider.number_prefix
     numbers = {
@@ -91,7 +91,7 @@ def _build_procedure_template_values(edition: Edition, kind: str) -> dict[str, A
 
 
 def _build_sample_benefit_grant(benefit: What) -> Giving:
-    """Build a sample grant of the benefit's maximum amount. A right gets arbitrary dates."""
+    """Build a sample grant of the benefit's maximum amount. A non-monetary benefit gets arbitrary validity dates."""
     mci_value = get_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, SAMPLE_DATE).tenge if benefit.mci else None
     payment, payments = benefit.max_amount * (mci_value or 1), benefit.times or 1
     return Giving(
@@ -109,9 +109,9 @@ def _build_sample_benefit_grant(benefit: What) -> Giving:
 
 
 def check_templates_render(editions: Iterable[Edition]) -> None:
-    """Render a sample with every custom template.
+    """Render a sample document with every custom template.
 
-    Raise InvalidRegulation if a template or a requisites file is invalid.
+    Raise InvalidRegulation if a template or a file of official details (address, bank) is invalid.
     """
     all_editions = list(editions)
     read_party_details_from_operator_file()
@@ -125,7 +125,7 @@ def check_templates_render(editions: Iterable[Edition]) -> None:
 
 
 def check_act_document_settings(act: Path, editions: Iterable[Edition]) -> Iterator[RegulationFileFault]:
-    """Yield the errors in the requisites and templates of an act's folder.
+    """Yield the errors in the document templates and official details (address, bank) in a legal act's folder.
 
     Each template is rendered with sample data.
     """

@@ -25,7 +25,9 @@ PDF_SEAL_PATTERN = re.compile(
 
 
 class PdfSealMissing(Exception):
-    """The PDF has no seal: no installation issued it, or another program rewrote it."""
+    """The PDF has no seal (the system's digital signature): Reglament did not issue it, or another program rewrote
+    it.
+    """
 
 
 class PdfSealBroken(Exception):
@@ -41,15 +43,18 @@ def derive_pdf_seal_public_key(secret: bytes) -> str:
 
 
 def add_pdf_seal(pdf: bytes, secret: bytes) -> bytes:
-    """Append the installation's seal to a rendered PDF. The same PDF always gets the same seal."""
+    """Append this installation's seal (a digital signature) to a rendered PDF. The same PDF always gets the same
+    seal.
+    """
     return pdf + _build_pdf_update_with_seal(
         pdf, derive_pdf_seal_public_key(secret), _derive_private_key(secret).sign(pdf).hex()
     )
 
 
 def verify_pdf_seal(file: bytes) -> str:
-    """Verify the seal and return the public key of the installation that issued the PDF. Raise SealMissing or
-    SealBroken.
+    """Verify the PDF's seal (a digital signature) and return the public key of the installation that issued the PDF.
+
+    Raise PdfSealMissing or PdfSealBroken.
     """
     match = next(iter(PDF_SEAL_PATTERN.finditer(file, max(len(file) - PDF_TRAILER_SEARCH_BYTES, 0))), None)
     if match is None:
@@ -69,7 +74,7 @@ def _derive_private_key(secret: bytes) -> Ed25519PrivateKey:
 
 
 def _build_pdf_update_with_seal(pdf: bytes, key: str, signature: str) -> bytes:
-    """Build the PDF revision that holds the seal, as an object to which nothing refers."""
+    """Build the incremental PDF update that holds the seal (a digital signature) in an unreferenced PDF object."""
     seal_object = f"<</Type/ReglamentSeal/Key<{key}>/Signature<{signature}>>>"
     try:
         return build_pdf_incremental_update(pdf, {get_next_pdf_object_number(pdf): seal_object.encode()})

@@ -42,9 +42,10 @@ def spell_amount(amount: str, language: DocumentLanguage) -> str:
 
 
 def spell_number(number: int, language: DocumentLanguage) -> str:
-    """Spell out a whole number.
+    """Write a whole number in words.
 
-    In Kazakh, 100 is «бір жүз» (one hundred), so that no word can be inserted before it.
+    In Kazakh, 100 is written «бір жүз» (one hundred) instead of «жүз» (hundred), so that nobody can insert another word
+    before it.
     """
     if not 0 <= number <= MAX_SPELLED_NUMBER:
         raise ValueError(f"{number} cannot be spelled out in words")

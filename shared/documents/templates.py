@@ -28,10 +28,10 @@ class DocumentTemplate(NamedTuple):
 
 
 def find_document_template(edition: Edition, kind: str, day: date, published: Mapping[str, str]) -> DocumentTemplate:
-    """Return the template that is valid on this day.
+    """Return the document template that is valid on this day.
 
-    Templates published with the act come first, then the act's folder, then the built-in ones. A procedure's own
-    template wins over the act's general one.
+    Look first in the templates published with the legal act, then in the act's folder, then in the built-in ones. A
+    procedure's own template wins over the act's general one.
     """
     subfolders, act_folder = (
         (ACT_TEMPLATES_DIR / edition.procedure.code, ACT_TEMPLATES_DIR),

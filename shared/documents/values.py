@@ -62,9 +62,10 @@ def build_signature_line_values(
     dissent: str | None = None,
     account: UUID | None = None,
 ) -> dict[str, Any]:
-    """Return the template values of one signature.
+    """Return the template values for one signature line of a document.
 
-    `role` is the signer's role, or the code of their seat in a body. Pass `account` if several people sign.
+    `role` is the signer's role, or the code of their seat in a commission or council. Pass `account` if several people
+    sign.
     """
     values = {
         "name": name or UNKNOWN_NAME_PLACEHOLDER,

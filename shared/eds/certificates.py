@@ -48,7 +48,7 @@ class CertificateHolder(NamedTuple):
 
 @dataclass(frozen=True)
 class Certificate:
-    """An X.509 certificate in DER form. It is parsed lazily, so any member may raise one of `PARSE_ERRORS`."""
+    """An X.509 certificate in DER form. It is parsed lazily, so any member may raise one of `ASN1_PARSE_ERRORS`."""
 
     der: bytes
 

@@ -33,7 +33,9 @@ class CommandSigner:
     use: SigningMode = "earnest"
 
     def requires_certificate_signature(self, signature: str | None) -> bool:
-        """Return whether a command with this signature, or without one, must be signed with a certificate."""
+        """Return whether the command must be signed with a digital certificate, given the signature sent with it (if
+        any).
+        """
         required = self.use == "text" or self.notary.trust.signatures == "eds"
         return self.use != "trial" and (required or signature is not None)
 
@@ -49,8 +51,9 @@ class CommandSigner:
     ) -> None:
         """Verify the signature of these texts and store the evidence, encrypted with the owner's key.
 
-        Do nothing if the user signs with their account alone. Call this after all other rules, because its refusal
-        reveals the text to sign. `organisation` is the BIN they must sign for, if known. `received_at` defaults to now.
+        Do nothing if the user confirms the action only by being logged in, without a certificate. Call this after all
+        other checks, because its error reveals the text to sign. `organisation` is the BIN that the user must sign for,
+        if known. `received_at` defaults to now.
 
         Raise SignatureNeeded or a refusal about the signature.
         """

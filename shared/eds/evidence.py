@@ -23,9 +23,9 @@ MAX_OCSP_WAIT = timedelta(days=1)
 
 
 def build_combined_text_to_sign(texts: Sequence[str], dissent: str | None) -> str | None:
-    """Return one text to sign that lists the digests of several texts and of a dissenting opinion.
+    """Return one combined text, so that a single signature can cover several texts and a dissenting opinion.
 
-    Return None for a single text without a dissent, which is signed directly.
+    It lists the digest of each. Return None for a single text without a dissent, which is signed directly.
     """
     if len(texts) == 1 and not dissent:
         return None
@@ -35,7 +35,7 @@ def build_combined_text_to_sign(texts: Sequence[str], dissent: str | None) -> st
 class Evidence(BaseModel):
     """A signature, its issuer's certificate and the OCSP response (`answer`), each as base64 DER.
 
-    `text` is the signed cover text, if one signature covers several texts.
+    If one signature covers several texts, `text` is the signed text that lists their digests.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -46,7 +46,9 @@ class Evidence(BaseModel):
     text: str | None = None
 
     def as_files(self) -> Iterator[tuple[str, bytes]]:
-        """Yield each part of the evidence with the file extension that other programs expect."""
+        """Yield the signature and its supporting data as separate files, each with the extension that other programs
+        expect.
+        """
         yield "p7s", b64decode(self.signature)
         yield "cer", b64decode(self.issuer)
         yield "ocsp", b64decode(self.answer)

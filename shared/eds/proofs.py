@@ -1,7 +1,7 @@
-"""Store the certificate signatures of any text.
+"""Store the digital signatures that were made with certificates, for any kind of signed text.
 
-They are written to their own stream, in the same commit as the signed step, so that business rules never have to load
-their kilobytes.
+They are written to their own event stream, in the same commit as the signed step. Business rules therefore never have
+to load this large data.
 """
 
 from datetime import datetime

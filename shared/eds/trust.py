@@ -28,8 +28,10 @@ from shared.procedure.editions import InvalidRegulation, RegulationFileFault, re
 from shared.tls import allow_self_made_certificate_authority
 
 SignaturePolicy = Literal["recorded", "either", "eds"]
-"""How steps are signed: "recorded" by the logged-in account, "eds" with a certificate, or "either" as the user
-prefers.
+"""The policy for signing steps.
+
+"recorded" only records the logged-in account. "eds" requires a digital signature with a certificate. "either" lets the
+user choose.
 """
 OcspClient = Callable[[bytes], Awaitable[bytes]]
 """Sends an OCSP request to a certification authority and returns the response. Raises RevocationUnknown on failure."""
@@ -61,9 +63,9 @@ class SignatureTrustFile(RegulationModel):
 
 @dataclass(frozen=True)
 class TrustConfig:
-    """The signature policy and the trusted authorities.
+    """The signature policy and the trusted certification authorities.
 
-    Users' certificates must come from `issuers`, whom `roots` certify.
+    A user's certificate must be issued by one of `issuers`. Each issuer must be certified by one of `roots`.
     """
 
     signatures: SignaturePolicy

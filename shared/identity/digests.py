@@ -17,16 +17,18 @@ FIRST_OPERATOR_ID = UUID("5c0b6f0e-3f0a-4f5e-9c39-0a6f3d1f7b52")
 
 
 def keyed_digest(secret: bytes, *parts: str) -> str:
-    """Return the hex HMAC-SHA256 of the parts.
+    """Return the hex HMAC-SHA256 of the given values.
 
-    Each part is length-prefixed, so different lists never give the same input.
+    Each value is prefixed with its length, so different lists of values never give the same input.
     """
     framed = b"".join(len(part.encode()).to_bytes(8, "big") + part.encode() for part in parts)
     return hmac.new(secret, framed, sha256).hexdigest()
 
 
 def compute_iin_or_bin_digest(secret: bytes, number: str) -> str:
-    """Return the keyed digest that replaces an IIN or BIN wherever the number must not be readable."""
+    """Return the keyed hash that replaces a person's or company's id number (IIN or BIN) wherever it must not be
+    readable.
+    """
     return keyed_digest(secret, "holder", number)
 
 

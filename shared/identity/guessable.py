@@ -15,7 +15,7 @@ CHARACTER_SEQUENCES = (
     "абвгдежзийклмнопрстуфхцчшщ",
     "йцукенгшщзхъфывапролджэячсмитьбю",
 )
-"""Alphabets and common paths across a keyboard."""
+"""Character sequences that make a password easy to guess: alphabets, and common paths across a keyboard."""
 ADJACENT_CHARACTER_PAIRS = {pair for run in CHARACTER_SEQUENCES for way in (run, run[::-1]) for pair in pairwise(way)}
 COMMON_WORD_PATTERN = re.compile(
     r"p[a@]ssw[o0]rd|пароль|құпиясөз|reglament|регламент|admin(istrator)?|operator|оператор|welcome|iloveyou"
@@ -25,7 +25,10 @@ REPETITION_PATTERN = re.compile(r"(.+?)\1+")
 NUMBER_ONLY_PATTERN = re.compile(r"[\d\s+().-]+")
 """Matches an IIN, a phone number or a date of birth, which other people may know."""
 MIN_PASSWORD_INDEPENDENT_PARTS = 5
-"""A password needs this many parts. A character sequence, a common word, a year and a repetition each count as one."""
+"""A password must consist of at least this many independent pieces.
+
+A sequence such as `qwerty`, a common word, a year and a repetition each count as only one piece.
+"""
 
 
 class PasswordGuessable(Refused):

@@ -34,11 +34,17 @@ class WrongCheckDigit(InvalidNumber):
 
 
 class NeverIssued(InvalidNumber):
-    """No IIN or BIN starts with these eleven digits, because both weighted sums leave a remainder of 10."""
+    """The identification number (IIN or BIN) cannot exist: no check digit is possible for its first eleven digits.
+
+    Both weighted sums of the checksum leave a remainder of 10.
+    """
 
 
 class NumberWarning(StrEnum):
-    """A warning about a valid IIN or BIN whose fifth digit suggests another kind of holder."""
+    """A warning that a valid identification number (IIN or BIN) may belong to another kind of applicant.
+
+    Its fifth digit shows, for example, whether it belongs to a person or to a company.
+    """
 
     NOT_OF_A_CITIZEN = "not-of-a-citizen"
     NOT_OF_AN_ENTREPRENEUR = "not-of-an-entrepreneur"
@@ -67,7 +73,10 @@ def compute_check_digit(first_eleven: str) -> int | None:
 def find_iin_or_bin_warning(
     number: str, kind: Literal["citizen", "entrepreneur", "legal-entity"]
 ) -> NumberWarning | None:
-    """Return a warning if the number seems to belong to another kind of applicant. It is never a ground for refusal."""
+    """Return a warning if the identification number (IIN or BIN) seems to belong to another kind of applicant.
+
+    The warning is never a legal reason to refuse the application.
+    """
     if number[4] in _ID_FIFTH_DIGITS_BY_APPLICANT_KIND[kind]:
         return None
     return NumberWarning(f"not-of-{'an' if kind == 'entrepreneur' else 'a'}-{kind}")

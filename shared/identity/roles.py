@@ -1,4 +1,4 @@
-"""The roles that regulations assign, and grants of a role for a provider or a body."""
+"""User roles, and grants that give an account a role in a government office, commission or council."""
 
 from enum import StrEnum
 from uuid import UUID
@@ -7,7 +7,9 @@ from pydantic import BaseModel, ConfigDict
 
 
 class Role(StrEnum):
-    """The roles of the regulations' actors, of the people who run the installation, and of the system itself."""
+    """User roles: those that the regulations name, those of the people who run the installation, and the system
+    itself.
+    """
 
     APPLICANT = "applicant"
     REPRESENTATIVE = "representative"
@@ -32,13 +34,14 @@ class Role(StrEnum):
 
 
 OFFICIAL_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
-"""The roles that act in a case for its provider. Each step of a procedure names one of them."""
+"""The roles of the officials who process a case in a government office. Each step of a procedure names one of them."""
 
 
 class Grant(BaseModel):
-    """One role of an account, optionally limited to a provider (by code), a body (by id) or both.
+    """One role of an account, optionally limited to a government office, to a commission or council, or to both.
 
-    For a reporter, `body` is the evaluated state body and `provider` is the BIN of the reporting organisation.
+    `provider` is the office's code, and `body` is the id of the commission or council. For the reporter role, `body` is
+    the evaluated state body and `provider` is the business id number (BIN) of the reporting organisation.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")

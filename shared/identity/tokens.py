@@ -52,13 +52,13 @@ class TokenInvalid(Unauthenticated):
 
 
 class NotYourProvider(Forbidden):
-    """The caller doesn't hold this role for the provider of the case."""
+    """The caller does not have this role in the government office (service provider) that handles the case."""
 
     param_names = ("role",)
 
 
 class NotYourBody(Forbidden):
-    """The caller does not have this role in the body that is considering the case."""
+    """The caller does not have this role in the commission or council that is considering the case."""
 
     param_names = ("role",)
 
@@ -80,8 +80,10 @@ class Caller(BaseModel):
     holder: str | None = None
 
     def has_role(self, role: Role, provider: str | None = None, body: UUID | None = None) -> bool:
-        """Return True if one of the caller's grants gives this role, for the provider and the body if they are
-        specified.
+        """Return True if the caller has this role.
+
+        If `provider` (a government office) or `body` (such as a commission or council) is given, the role must apply
+        there.
         """
         return any(
             grant.role == role and provider in (None, grant.provider) and body in (None, grant.body)
@@ -89,12 +91,12 @@ class Caller(BaseModel):
         )
 
     def require_provider_role(self, role: Role, *, provider: str) -> None:
-        """Raise NotYourProvider unless the caller has the role for this provider."""
+        """Raise NotYourProvider unless the caller has the role at this service provider (government office)."""
         if not self.has_role(role, provider=provider):
             raise NotYourProvider(role=role)
 
     def require_body_role(self, role: Role, *, body: UUID) -> None:
-        """Raise NotYourBody unless the caller has the role in this body."""
+        """Raise NotYourBody unless the caller has the role in this commission, council or other state body."""
         if not self.has_role(role, body=body):
             raise NotYourBody(role=role)
 

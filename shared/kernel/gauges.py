@@ -42,7 +42,10 @@ class OldestTransactionTracker:
     since: float = 0.0
 
     async def update_gauge(self) -> None:
-        """Set the gauge to how long this transaction has been hiding later commits, or to 0 if it hides none."""
+        """Set the metric to how long the oldest open transaction has kept subscriptions from seeing later commits.
+
+        Set it to 0 if no commit is hidden.
+        """
         [row], now = await self.store.pool.fetch(SELECT_OLDEST_TRANSACTION_SQL), monotonic()
         if not row["open"] or row["oldest"] != self.transaction_id:
             self.transaction_id, self.since = row["oldest"], now
@@ -84,7 +87,7 @@ async def _update_source_service_lag_gauge(store: EventStore) -> None:
 
 
 async def _update_subscription_lag(source: EventStore) -> None:
-    """Update the lag of this process's subscriptions to the store, including any that is restarting."""
+    """Update the lag metrics of this process's event store subscriptions, including those that are restarting."""
     for (service, kind), (target, name, event_filter) in list(source.subscriptions.items()):
         [lag] = await source.pool.fetch(
             SELECT_SUBSCRIPTION_LAG_SQL % event_filter, *(await find_checkpoint(target, name) or START_POSITION)

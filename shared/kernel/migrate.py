@@ -27,7 +27,10 @@ DATABASE_ROLE_PLACEHOLDER_PATTERN = re.compile(r"(?<!:):service\b")
 RECORD_MIGRATION_SQL = "insert into migrations(name, digest) values($1, $2)"
 NO_TRANSACTION_MARKER = "-- statement by statement\n"
 INVALIDATE_READ_MODELS_SQL = "delete from views"
-"""Forces a rebuild of all read models. One that was built under another collation may have missed events."""
+"""SQL that forces a rebuild of all read models.
+
+A read model built under another text collation may have missed events.
+"""
 
 
 class MigrationChanged(Exception):

@@ -1,4 +1,4 @@
-"""Models of a legal act and of an edition (one published procedure together with its act)."""
+"""Models of a legal act and of a regulation edition (one published procedure together with its legal act)."""
 
 from datetime import date, datetime
 from functools import cached_property
@@ -16,14 +16,14 @@ from shared.texts.sentences import translate_message
 
 
 class Registered(RegulationModel):
-    """The date and number of the act's official registration."""
+    """The date and number under which a legal act was officially registered."""
 
     day: date
     number: str
 
 
 class InForce(RegulationModel):
-    """The period in which an act is in force.
+    """The period in which a legal act is in force.
 
     `since` is the first day in force, and `until` is the first day no longer in force. Set `assumed` if the act's text
     states neither date.
@@ -48,15 +48,18 @@ class InForce(RegulationModel):
 
 
 class ProviderHours(WorkingTime, Sourced):
-    """The working hours of one provider or office, either stated in a paragraph of the act or assumed."""
+    """The working hours of a service provider (government office) or of another office.
+
+    They are either stated in a paragraph of the legal act or assumed.
+    """
 
     paragraph: Paragraph | None = None
 
 
 class Office(Sourced):
-    """An organisation other than the provider whose officials take part in the provider's cases.
+    """An organisation that takes part in cases but is not the service provider, such as the fire service.
 
-    With `per_unit`, every settlement has its own office, and the application names the settlement.
+    With `per_unit`, every settlement (town or village) has its own office, and the application names the settlement.
     """
 
     title: Names
@@ -76,11 +79,11 @@ def _validate_calendar_name(name: str) -> str:
 class Act(RegulationModel):
     """The legal act that defines one or more procedures.
 
-    `working_time` gives the hours of providers and offices that differ from the calendar's. `offices` lists, by code,
-    other organisations that take part in cases. `units` lists the settlements, if some offices exist once per
-    settlement. `paragraphs` gives the number of paragraphs in each part of the act. `sections` lists the paragraphs
-    that have sub-items, as counted in the text. `unnamed_part` is the part whose paragraphs are cited without a part
-    name.
+    `working_time` gives the working hours of service providers and offices whose hours differ from the calendar's.
+    `offices` lists, by code, other organisations that take part in cases. `units` lists the settlements, if some
+    offices exist once per settlement. `paragraphs` gives the number of paragraphs in each part of the act (main text or
+    annex). `sections` lists the paragraphs that have sub-items, as counted in the legal text. `unnamed_part` is the
+    part of the act whose paragraphs are cited by number alone.
     """
 
     code: Code
@@ -105,13 +108,18 @@ class Act(RegulationModel):
         return until is not None and until <= now.astimezone(get_time_zone(self.zone)).date()
 
     def get_office_role_scope(self, code: str, unit: str | None) -> str:
-        """Return the scope in which roles of this office are held: its code, or `code/unit` for a per-settlement
-        office.
+        """Return the scope string that ties an official's role to this office.
+
+        It is the office's code, such as `fire`. If each settlement has its own office, it is `code/unit`, such as
+        `akim/taukent`.
         """
         return f"{code}/{unit}" if self.offices[code].per_unit else code
 
     def list_office_role_scopes(self, *, office_code: str | None = None) -> list[str]:
-        """Return the role scopes of all offices of the act, or only those of the office `office_code`."""
+        """Return the scope strings, such as `akim/taukent`, that tie officials' roles to the offices of this legal act.
+
+        With `office_code`, return only the scopes of that office.
+        """
         units_by_office = {code: self.units if office.per_unit else [None] for code, office in self.offices.items()}
         return [
             self.get_office_role_scope(code, unit)
@@ -122,10 +130,11 @@ class Act(RegulationModel):
 
 
 class Edition(RegulationModel):
-    """A published version of one procedure together with its act. Every case runs on one edition.
+    """An edition of a regulation: a published version of one procedure with its legal act. Every case runs on one
+    edition.
 
-    `words` holds the act's display names if the act was uploaded as an archive. An act in a folder keeps them in that
-    folder.
+    `words` holds the act's display names if the act was uploaded as an archive. An act that is loaded from a folder
+    keeps its display names in that folder.
     """
 
     act: Act
@@ -138,7 +147,7 @@ class Edition(RegulationModel):
 
     @cached_property
     def provider_calendar(self) -> Calendar:
-        """The working-day calendar in which the provider's time limits are counted."""
+        """The working-day calendar in which the time limits of the service provider (government office) are counted."""
         return get_calendar(self.act.zone, self.act.calendar, self.act.working_time.get(self.procedure.provider.code))
 
     def calendar_for_office(self, office_scope: str) -> Calendar:

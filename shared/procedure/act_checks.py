@@ -19,7 +19,7 @@ OFFICE_STEP_KINDS = ("register", "pass-on", "report", "determine", "notify")
 
 
 def check_provider_codes(act: Act, procedures: Sequence[Procedure]) -> Iterator[RegulationFault]:
-    """Report working hours of an unknown provider, and offices that use a provider's code."""
+    """Report working hours given for an unknown service provider, and offices that reuse a service provider's code."""
     providers = sorted({p.provider.code for p in procedures})
     for code in act.working_time.keys() - {*providers, *act.offices}:
         message = "no procedure of the act has this provider; there are: {known}"
@@ -31,7 +31,10 @@ def check_provider_codes(act: Act, procedures: Sequence[Procedure]) -> Iterator[
 
 
 def check_actors_are_known(act: Act, procedure: Procedure) -> Iterator[RegulationFault]:
-    """Report actors that are neither a role, a collective body nor an office of the act."""
+    """Report each actor named in the procedure that is unknown.
+
+    A known actor is a role, a collective actor (such as a commission) or an office listed in the legal act.
+    """
     other_actors = (*get_args(CollectiveActor), *act.offices)
     for loc, actor in _iter_procedure_actors(procedure):
         if actor and actor not in {*Role, *other_actors}:
@@ -47,7 +50,10 @@ def _iter_procedure_actors(procedure: Procedure) -> Iterator[tuple[YamlKeyPath, 
 
 
 def check_step_offices(act: Act, procedure: Procedure) -> Iterator[RegulationFault]:
-    """Report steps assigned to an unknown office, and office steps of a kind that only the provider can perform."""
+    """Report steps that are assigned to the wrong office.
+
+    Either the office is unknown, or only the service provider itself may perform that kind of step.
+    """
     has_several_counters = any(isinstance(step.office, tuple) for _, _, step in procedure.steps_with_key_paths)
     for loc, _, step in procedure.steps_with_key_paths:
         lists_counters = isinstance(step.office, tuple)
@@ -75,7 +81,7 @@ def check_step_offices(act: Act, procedure: Procedure) -> Iterator[RegulationFau
 
 
 def check_settlement_offices(act: Act) -> Iterator[RegulationFault]:
-    """Report per-settlement offices in an act without settlements, and settlements without any such office."""
+    """Check that a legal act lists settlements (towns or villages) exactly when it has an office in each settlement."""
     if act.units and not any(office.per_unit for office in act.offices.values()):
         yield RegulationFault(
             ("units",), translate_message("no office is marked as one per unit; mark one, or leave the units out")
@@ -86,7 +92,10 @@ def check_settlement_offices(act: Act) -> Iterator[RegulationFault]:
 
 
 def check_document_submission_steps(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that each `bring` step names known documents and has a time limit after which it counts as missed."""
+    """Check the steps of kind `bring`, in which the applicant submits further documents.
+
+    Each must name known documents. It must also have a time limit, after which the documents count as not submitted.
+    """
     document_codes = [d.code for d in procedure.documents]
     for loc, action, step in procedure.steps_with_key_paths:
         if unknown := [code for code in step.documents if code not in document_codes]:

@@ -1,4 +1,5 @@
-"""Basic types of the regulation format: codes, paragraphs, names, conditions and moments.
+"""Basic types of the regulation file format: codes, paragraphs, names, preconditions and starting points of time
+limits.
 
 See docs/decisions/0002-time-limits-name-their-start.md.
 """
@@ -36,7 +37,7 @@ class Names(RegulationModel):
 
     @cached_property
     def text_by_language(self) -> dict[str, str]:
-        """The names as a dictionary for JSON output. The dictionary is cached, so do not modify it."""
+        """The Kazakh, Russian and English names as a dictionary for JSON output. It is cached, so do not modify it."""
         return self.model_dump()
 
 
@@ -76,11 +77,12 @@ class After(RegulationModel):
 
 
 class Moment(RegulationModel):
-    """The moment from which a time limit runs. Set exactly one field.
+    """The starting point of a time limit. Set exactly one field.
 
-    `moment` is `receipt`, `call-close`, `day` (the day of a beneficiary list) or `ready` (when everything that the
-    action waits for is complete). `first` names a step and means its first completion. `latest` means its latest
-    completion, such as the last sitting.
+    `moment` is one of: `receipt` (the application is received), `call-close` (the call for applications closes), `day`
+    (the fixed day for which a list of benefit recipients is made) or `ready` (all steps that the action waits for are
+    complete). `first` names a step and means its first completion. `latest` names a step and means its latest
+    completion, such as the commission's last sitting.
     """
 
     moment: Literal["receipt", "call-close", "ready", "day"] | None = None

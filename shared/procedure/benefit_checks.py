@@ -1,4 +1,7 @@
-"""Consistency checks of a procedure's benefits: an official decides on them, and every figure and date is known."""
+"""Consistency checks of the benefits that a procedure can grant.
+
+An official must decide on them. Every reference amount (such as the MCI) and every date that they use must be known.
+"""
 
 from collections.abc import Iterator
 
@@ -58,7 +61,10 @@ def check_benefit_definitions(procedure: Procedure) -> Iterator[RegulationFault]
 
 
 def _check_start_dates_are_available(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that every day from which something is counted is available in the application."""
+    """Check that the application supplies each date that a time limit is counted from.
+
+    For example, if a benefit must be claimed soon after an event, the form must ask for the date of that event.
+    """
     for loc, moment in iter_time_limit_start_points(procedure):
         if moment and moment.moment == "day" and not procedure.people:
             yield RegulationFault(

@@ -1,7 +1,7 @@
-"""Models of the benefits that a decision can grant, and of the grounds for stopping them.
+"""Models of the benefits that a decision can grant, and of the legal grounds for stopping them.
 
-A benefit is either money (paid once or periodically, often counted in a reference figure) or a right that is valid for
-a time.
+A benefit is either money or a right that is valid for a time. Money is paid once or periodically, often as a multiple
+of a reference amount such as the monthly calculation index (MCI).
 """
 
 from calendar import monthrange
@@ -21,13 +21,16 @@ NON_LEAP_YEAR = 2015
 MONTHLY_CALCULATION_INDEX_CODE = "mci"
 """The code of the monthly calculation index (MCI), the unit in which acts state amounts."""
 EVENT_DATE_FIELD = "happened_on"
-"""The form field with the date from which a benefit's `within` limit is counted, written as 15.11.2015."""
+"""The form field for the date of the life event that a benefit is claimed for, written as 15.11.2015.
+
+The time limit for applying (`within`) is counted from this date.
+"""
 PAYMENT_INTERVAL_MONTHS = {"month": 1, "quarter": 3, "half-year": 6}
-"""The number of months between two payments, by the value of `every`."""
+"""The number of months between two payments of a benefit, for each value of the benefit's `every` field."""
 
 
 class Threshold(RegulationModel):
-    """An income limit, as a percentage of a reference figure."""
+    """An income limit, as a percentage of a reference amount set by law, such as the subsistence minimum."""
 
     percent: int = Field(ge=1, le=1000)
     of: Code
@@ -42,7 +45,7 @@ class Means(Sourced):
 
 @published_as("shared__procedure__gives__Stop")
 class Stop(Sourced):
-    """A ground for stopping a periodic benefit early.
+    """A legal ground for stopping a periodic benefit early.
 
     `for_good` marks a permanent ground, such as death. It stops all of the person's benefits, including those applied
     for later.
@@ -54,13 +57,13 @@ class Stop(Sourced):
 
 
 class What(Sourced):
-    """One benefit that can be granted: an amount in MCI or tenge, or a right that is `valid` for a time.
+    """One benefit that can be granted: an amount of money, or a right that is `valid` for a time.
 
-    With `up_to`, the amount is a maximum and the decision sets the actual amount. With `every`, the payment repeats
-    `times` times, or until the end of the budget year. With `family`, the benefit goes to the household as a whole.
-    `within` is how soon after the event the applicant must apply. `day` is the month and day for which everyone on a
-    beneficiary list receives it. `renew` is the number of days before a right expires in which the applicant can apply
-    again.
+    The amount is in tenge or in monthly calculation indices (MCI). With `up_to`, the amount is a maximum and the
+    decision sets the actual amount. With `every`, the payment repeats `times` times, or until the end of the budget
+    year. With `family`, the benefit goes to the household as a whole. `within` is how soon after the life event the
+    applicant must apply. `day` is the month and day for which everyone on a list of benefit recipients receives the
+    benefit. `renew` is the number of days before a right expires in which the applicant can apply again.
     """
 
     code: Code
@@ -123,14 +126,17 @@ class Gives(RegulationModel):
         return next((stop for stop in self.stops if stop.code == code), None)
 
     def get_benefit(self, code: str) -> What:
-        """Return a benefit that is known to exist, because it was proposed or granted under this same edition."""
+        """Return the benefit with this code, which must exist.
+
+        Use this for a benefit that was proposed or granted under this same edition of the regulation.
+        """
         benefit = self.find_benefit(code)
         assert benefit, f"{code} is not a benefit of this procedure"
         return benefit
 
 
 def parse_event_date(text: str, zone: ZoneInfo) -> datetime | None:
-    """Parse the form's `happened_on` value. Return None if it is not a valid date."""
+    """Parse the date of the life event from the form field `happened_on`. Return None if it is not a valid date."""
     try:
         return datetime.strptime(text, "%d.%m.%Y").replace(tzinfo=zone)
     except ValueError:

@@ -1,4 +1,4 @@
-"""Models of a procedure's decision-making body: its voting rules and the signers of its protocol."""
+"""Models of a procedure's commission or council: its voting rules and who signs its protocol (minutes)."""
 
 from decimal import Decimal
 from typing import Any, Literal
@@ -9,13 +9,16 @@ from shared.procedure.basics import Names, RegulationModel, Sourced
 
 
 class Quorum(RegulationModel):
-    """The quorum rule: more than this share of the members on the day of the sitting must be present."""
+    """The quorum rule of a commission or council: more than this share of its members must be present.
+
+    The membership is taken as of the day of the sitting.
+    """
 
     more_than: Decimal = Field(ge=0, lt=1)
 
 
 class BodyRules(Sourced):
-    """The quorum and voting rules of a decision-making body."""
+    """The quorum and voting rules of a commission or council."""
 
     quorum: Quorum
     recused_count_for_quorum: bool
@@ -26,14 +29,19 @@ class BodyRules(Sourced):
 
 
 class Signers(Sourced):
-    """Which members sign the protocol: all members on the day of the sitting, or only those present."""
+    """Which commission members sign the protocol (minutes): all members as of the sitting's day, or only those
+    present.
+    """
 
     who: Literal["all", "present"]
 
     @model_validator(mode="before")
     @classmethod
     def convert_legacy_signers_format(cls, value: Any) -> Any:
-        """Accept the format of older editions, which list two readings of the act and name the one in use."""
+        """Accept the signers rule in the format of older regulation editions.
+
+        That format lists two interpretations of the legal act and names the one in use.
+        """
         if not (isinstance(value, dict) and "in_use" in value):
             return value
         reading = next(r for r in value["readings"] if r["value"] == value["in_use"])
@@ -45,10 +53,10 @@ class Signers(Sourced):
 
 
 class Body(RegulationModel):
-    """The decision-making body of a procedure: its kind, title, voting rules and protocol signers.
+    """The commission or council that decides in a procedure: its kind, title, voting rules and protocol signers.
 
-    Set `secretary_signs` if the secretary also signs the protocol. If the procedure has no approval step, everyone
-    signs and nobody approves.
+    Set `secretary_signs` if the secretary also signs the protocol (minutes). If the procedure has no approval step,
+    everyone signs and nobody approves.
     """
 
     kind: Literal["competition-commission", "regional-coordination-council", "special-commission"]

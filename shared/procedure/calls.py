@@ -35,9 +35,9 @@ class Call(RegulationModel):
 
 
 class Calls(Sourced):
-    """The calls of a procedure that accepts applications only during a call.
+    """The calls for applications of a procedure that accepts applications only in announced periods.
 
-    Empty until the first call is announced.
+    Empty until the first period is announced.
     """
 
     announced: tuple[Call, ...]
@@ -51,21 +51,21 @@ class Calls(Sourced):
         return self
 
     def find_open_application_period(self, moment: datetime, zone: str) -> Call | None:
-        """Return the call that is open at this instant, if any."""
+        """Return the call for applications that is open at this instant, if any."""
         return self.find_application_period_at_local_time(_to_local_time(moment, zone))
 
     def find_application_period_at_local_time(self, local: datetime) -> Call | None:
-        """Return the call that is open at this local time in the act's time zone, if any."""
+        """Return the call for applications that is open at this local time in the legal act's time zone, if any."""
         return next((c for c in self.announced if c.opens <= local < c.closes), None)
 
     def find_next_application_period(self, moment: datetime, zone: str) -> Call | None:
-        """Return the first call that opens after this instant, if any."""
+        """Return the first call for applications that opens after this instant, if any."""
         local = _to_local_time(moment, zone)
         return next((c for c in self.announced if c.opens > local), None)
 
 
 def local_time_to_instant(local: datetime, zone: str) -> datetime:
-    """Attach the act's time zone to a call's local opening or closing time."""
+    """Attach the legal act's time zone to the local time at which a call for applications opens or closes."""
     return local.replace(tzinfo=ZoneInfo(zone))
 
 

@@ -1,7 +1,7 @@
 """Consistency checks of a procedure, beyond the validation of single fields.
 
-Every step must be reachable, every outcome must lead somewhere, every starting moment must occur and every party must
-be known. A procedure that fails these checks is never loaded.
+Every step must be reachable, and every outcome must lead to another step or an end. The starting point of every time
+limit must occur, and every contract party must be known. A procedure that fails these checks is never loaded.
 """
 
 from collections import Counter
@@ -22,7 +22,10 @@ from shared.texts.sentences import translate_message
 
 DECISION_STEP_KINDS = ("decide", "determine")
 FINAL_PROTOCOL_STEP_KINDS = ("sign-protocol", "approve-protocol")
-"""The kinds of steps that complete a body's protocol. After them, an official may decide on the body's conclusion."""
+"""The kinds of steps that complete the protocol (minutes) of a commission or council.
+
+After such a step, an official may decide on the basis of the commission's conclusion.
+"""
 DECIDING_BODY_STEP_KINDS = {
     "convene",
     "sit",
@@ -32,7 +35,7 @@ DECIDING_BODY_STEP_KINDS = {
     "approve-protocol",
     "sign-contract",
 }
-"""The kinds of steps that a decision-making body performs, or that depend on its decision."""
+"""The kinds of steps that a commission or council performs, or that depend on its decision."""
 
 
 class RegulationFault(NamedTuple):
@@ -66,7 +69,8 @@ def check_procedure_consistency(procedure: Procedure) -> list[RegulationFault]:
 def get_possible_step_outcomes(procedure: Procedure, step: Step) -> set[str]:
     """Return the outcomes that a step can have in this procedure.
 
-    A notice, or a step that follows a decision, has the same outcome as the step before it.
+    Some steps repeat the outcome of the step before them: a notice to the applicant, and a step that follows a
+    decision.
     """
     declared = set(step.outcomes)
     if step.kind in DECISION_STEP_KINDS:
@@ -83,7 +87,10 @@ def get_possible_step_outcomes(procedure: Procedure, step: Step) -> set[str]:
 
 
 def _get_required_decision_outcomes(procedure: Procedure, step: Step) -> set[str]:
-    """Return the decision outcomes that this step or an earlier one waits for. An empty set means any decision."""
+    """Return the decision outcomes (`granted`, `refused`) that this step or an earlier step requires.
+
+    An empty set means that the step can follow any decision.
+    """
     earlier = [step, *(procedure.steps[code][1] for code in _find_preceding_step_codes(procedure, step.code))]
     ends = {code: s.outcomes for code, (_, s) in procedure.steps.items()}
     awaited = [a.outcome for s in earlier for a in s.after if set(DECISION_OUTCOMES) <= set(ends[a.step])]
@@ -133,9 +140,9 @@ def _can_precondition_be_met(procedure: Procedure, after: After, reached: set[st
 
 
 def _check_no_dead_end_outcomes(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Report outcomes that neither open a step nor end the case, because the case would be stuck.
+    """Report dead ends: step outcomes after which the case can neither continue nor end.
 
-    Only a notice may lead nowhere.
+    Only a step that notifies the applicant may have nothing after it.
     """
     awaited = [a for _, s in procedure.steps.values() for a in s.after] + [a for e in procedure.ends for a in e.after]
     for loc, _, step in procedure.steps_with_key_paths:
@@ -181,9 +188,9 @@ def _check_time_limit_start_points(procedure: Procedure) -> Iterator[RegulationF
 
 
 def iter_time_limit_start_points(procedure: Procedure) -> Iterator[tuple[tuple[str | int, ...], Moment | None]]:
-    """Yield every moment that the procedure's time limits refer to, with its key path.
+    """Yield the starting point of every time limit in the procedure, with its key path in the YAML file.
 
-    This includes moments from other paragraphs that describe the same action.
+    This includes starting points stated in other paragraphs that describe the same action.
     """
     for i, action in enumerate(procedure.actions):
         yield ("actions", i, "from"), action.runs_from
@@ -238,7 +245,10 @@ def _check_notices_follow_decisions(procedure: Procedure) -> Iterator[Regulation
 
 
 def _check_step_roles(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that each step's role is allowed for its kind. Automatic steps, and only those, have the system role."""
+    """Check that each step has a role that its kind allows.
+
+    An automatic step must have the system role. Other steps must not have it.
+    """
     for loc, _, step in procedure.steps_with_key_paths:
         allowed_roles = [r for r in STEP_KINDS[step.kind].roles if (r == Role.SYSTEM) == step.automatic]
         if step.role not in allowed_roles:
@@ -262,7 +272,10 @@ def _check_single_registration_step(procedure: Procedure) -> Iterator[Regulation
 
 
 def _check_result_step_order(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that a result is decided before it is prepared, and prepared before it is signed, registered or issued."""
+    """Check the order of the steps that produce the result documents.
+
+    The decision comes first, then the preparation of the documents. Signing, registering and issuing come after that.
+    """
     for loc, _, step in procedure.steps_with_key_paths:
         before = {procedure.steps[code][1].kind for code in _find_preceding_step_codes(procedure, step.code)}
         if step.kind in ("sign-result", "register-result", "issue") and "prepare-result" not in before:
@@ -274,9 +287,9 @@ def _check_result_step_order(procedure: Procedure) -> Iterator[RegulationFault]:
 
 
 def _check_parallel_steps_share_service(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that steps which open in parallel belong to one service, because only one service has custody at a time.
+    """Check that steps which open in parallel belong to one service.
 
-    Notices are exempt.
+    Only one service at a time is responsible for a case. Steps that notify the applicant are exempt.
     """
     for loc, _, step in procedure.steps_with_key_paths:
         for outcome in sorted(get_possible_step_outcomes(procedure, step)):
@@ -339,7 +352,11 @@ def _check_portal_steps(procedure: Procedure) -> Iterator[RegulationFault]:
 
 
 def _check_deciding_body_steps(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that sitting steps have a body, and that with a body an official decides only after its protocol."""
+    """Check the steps that involve a commission or council.
+
+    A procedure with sitting steps must define a commission or council. If it defines one, an official may decide only
+    after the protocol (minutes) is complete.
+    """
     kinds = {step.kind: (loc, step) for loc, _, step in procedure.steps_with_key_paths}
     if procedure.body is None and (body_kinds := kinds.keys() & DECIDING_BODY_STEP_KINDS):
         loc, step = kinds[min(body_kinds)]
@@ -361,9 +378,10 @@ def _check_custom_message_texts(procedure: Procedure) -> Iterator[RegulationFaul
 
 
 def _check_corrections_and_extensions(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that corrections are requested during a `check` step, and that extensions are valid.
+    """Check the procedure's rules for document corrections and time limit extensions.
 
-    An extension must lengthen an existing time limit and use the same unit.
+    Corrections must be requested during a `check` step. An extension must lengthen an existing time limit and use the
+    same unit.
     """
     if corrections := procedure.corrections:
         step = procedure.steps.get(corrections.during)

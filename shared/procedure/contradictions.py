@@ -1,4 +1,4 @@
-"""Models of contradictions in a legal text: the possible readings, and the reading that the system uses."""
+"""Models of contradictions in a legal text: the possible interpretations, and the one that the system uses."""
 
 from typing import Self
 
@@ -16,7 +16,8 @@ class Reading(Sourced):
 
 
 class Contradiction(RegulationModel):
-    """A contradiction in the act's text: its possible readings, the reading in use, and the reason for that choice.
+    """A contradiction in a legal act's text: its possible interpretations, the one in use, and the reason for that
+    choice.
 
     `shows` lists the `reglament lint` findings that this entry explains, as `rule:subject`, or `rule:subject=numbers`
     if numbers are compared. It is empty if only a human reader can find the contradiction.

@@ -1,6 +1,7 @@
 """Display names of a procedure, its documents, form fields and participants.
 
-They come from the act's wording file if it has them, and otherwise from the act itself.
+A name comes from the legal act's file of display names (`words.yaml`) if it is listed there, and otherwise from the act
+itself.
 """
 
 import os
@@ -23,8 +24,8 @@ from shared.texts.texts import get_display_name_for_code, load_display_names
 class DisplayNames(NamedTuple):
     """The display names of one procedure.
 
-    `service` is the public service's name in the act. `documents` has every document by code. `fields` has only the
-    form fields that are named in the wording.
+    `service` is the public service's name in the legal act. `documents` has every document by code. `fields` has only
+    the form fields that are named in the act's file of display names.
     """
 
     short: Names
@@ -35,16 +36,20 @@ class DisplayNames(NamedTuple):
 
 
 def compute_display_names_digest() -> str:
-    """Return a digest of all acts' wordings. When it changes, data that contains display names must be rebuilt."""
+    """Return a digest of the display names of all legal acts.
+
+    When it changes, data that contains them must be rebuilt.
+    """
     return digest_of(
         "\n".join(f"{act} {wording.model_dump_json()}" for act, wording in sorted(_get_display_names_by_act().items()))
     )
 
 
 def get_display_names(edition: Edition) -> DisplayNames:
-    """Return the display names of an edition.
+    """Return the display names for an edition of a regulation.
 
-    Use the edition's own wording, else the wording in the act's folder at startup, else the official names.
+    Prefer the names stored in the edition. Next, try the names that were in the legal act's folder at startup. Finally,
+    use the official names.
     """
     wording = _get_custom_display_names(edition)
     procedure = edition.procedure
@@ -59,8 +64,10 @@ def get_display_names(edition: Edition) -> DisplayNames:
 
 
 def get_form_field_title(edition: Edition, name: str) -> Names:
-    """Return the title of a form field: from the act's wording, else the built-in title, else derived from the field's
-    name.
+    """Return the title of a form field.
+
+    Prefer the legal act's own display name, then the built-in title. If there is neither, derive a title from the
+    field's name.
     """
     if label := get_display_names(edition).fields.get(name):
         return label.title
@@ -80,12 +87,18 @@ def _get_display_names_by_act() -> dict[str, Wording]:
 
 @cache
 def _load_display_name_files(_regulations_setting: str) -> dict[str, Wording]:
-    """Load the wording of every act. The argument is only a cache key: the value of `REGLAMENT_REGULATIONS`."""
+    """Load the display names of every legal act.
+
+    The argument is only a cache key: the value of `REGLAMENT_REGULATIONS`.
+    """
     return {read_act_code(folder): load_act_display_names(folder) for folder in find_all_act_folders()}
 
 
 def get_participant_title(edition: Edition, participant: str) -> Names:
-    """Return the display name of a role, office, body or provider: the act's name for it, or else the built-in one."""
+    """Return the display name of a participant: a role, an office, a commission or a service provider.
+
+    Prefer the name from the legal act to the built-in name.
+    """
     if participant in ("commission", "council") and edition.procedure.body:
         return edition.procedure.body.title
     if office := edition.act.offices.get(participant):

@@ -1,7 +1,7 @@
-"""Loads and publishes editions. An edition is a procedure with its act as canonical JSON, identified by its SHA-256
-digest.
+"""Loads and publishes editions of regulations.
 
-Folders are only a source for importing editions. Cases run on the published text.
+An edition is a procedure with its legal act as canonical JSON, identified by its SHA-256 digest. Folders of YAML files
+are only a source for importing editions. Cases run on the published JSON.
 """
 
 import os
@@ -57,19 +57,21 @@ class InvalidRegulation(Exception):
 
 @dataclass(frozen=True, slots=True)
 class PublishedEdition:
-    """An edition together with its canonical text and the digest that identifies it."""
+    """An edition of a regulation, with its canonical JSON text and the digest that identifies it."""
 
     digest: str
     text: str
     edition: Edition
 
     def __reduce__(self) -> tuple[Callable[[str], "PublishedEdition"], tuple[str]]:
-        """Pickle only the text. The receiving process parses it again."""
+        """Pickle only the edition's JSON text. The receiving process parses it again."""
         return parse_edition, (self.text,)
 
 
 def to_published_edition(edition: Edition) -> PublishedEdition:
-    """Serialise an edition as canonical JSON (sorted keys, unset defaults omitted) and return it with its digest."""
+    """Serialise a regulation edition as canonical JSON (sorted keys, unset defaults omitted) and return it with its
+    digest.
+    """
     data = edition.model_dump(mode="json", by_alias=True, exclude_unset=True)
     text = canonical(data)
     return parse_edition(text)
@@ -77,7 +79,9 @@ def to_published_edition(edition: Edition) -> PublishedEdition:
 
 @lru_cache(maxsize=256)
 def parse_edition(text: str) -> PublishedEdition:
-    """Parse an edition from its canonical text. The digest is calculated from the text, not from the model."""
+    """Parse a regulation edition from its canonical JSON. The digest is calculated from that text, not from the
+    model.
+    """
     return PublishedEdition(digest_of(text), text, Edition.model_validate_json(text))
 
 
@@ -92,7 +96,7 @@ def find_all_act_folders() -> list[Path]:
 
 
 def find_act_folders(root: Path) -> list[Path]:
-    """Return `root` if it holds an act, and its subfolders that do.
+    """Return the folders that hold a legal act (an act.yaml file), among `root` and its subfolders.
 
     Raise InvalidRegulation if there is no act, or if a subfolder has YAML files but no act.yaml.
     """
@@ -122,7 +126,10 @@ def read_act_code(folder: Path) -> str:
 
 
 def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
-    """Load every procedure of the act in this folder as an edition. Raise InvalidRegulation if any file is invalid."""
+    """Load a legal act's folder and return one regulation edition per procedure.
+
+    Raise InvalidRegulation if a file is invalid.
+    """
     if yml_files := sorted(folder.glob("*.yml")):
         raise InvalidRegulation(
             [
@@ -170,7 +177,7 @@ def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
 
 
 def _find_misplaced_files(folder: Path) -> Iterator[RegulationFileFault]:
-    """Report files that are not procedures but would be loaded as procedures because of where they are."""
+    """Report files that lie next to act.yaml by mistake, where they would be loaded as procedures."""
     for name, place in CORRECT_PATH_BY_MISPLACED_FILE.items():
         path = folder / name
         if path.is_file() and b"actions:" not in path.read_bytes():
@@ -189,7 +196,7 @@ def load_act_display_names(folder: Path) -> wording.Wording:
 
 
 def list_procedure_files(folder: Path) -> list[Path]:
-    """Return the paths of the act's procedure files, in the order in which `load_act` returns the editions."""
+    """Return the paths of a legal act's procedure files, in the order that `load_editions_from_act_folder` uses."""
     return sorted(p for p in folder.glob("*.yaml") if p.name != "act.yaml")
 
 
@@ -236,7 +243,10 @@ def load_all_editions() -> dict[str, PublishedEdition]:
 
 
 def check_codes_and_prefixes_are_unique(editions: Iterable[tuple[Path, Edition]]) -> None:
-    """Raise InvalidRegulation if two procedures or acts share a code, or two providers share a number prefix."""
+    """Raise InvalidRegulation if two procedures or legal acts share a code.
+
+    Also raise it if two service providers use the same prefix for application numbers.
+    """
     codes, folder_by_act, prefixes, errors = (
         set[str](),
         dict[str, Path](),
@@ -263,7 +273,7 @@ def check_codes_and_prefixes_are_unique(editions: Iterable[tuple[Path, Edition]]
 
 
 def build_duplicate_number_prefix_message(prefix: str, provider: str) -> TranslatedMessage:
-    """Return the error message for a number prefix that another provider already uses."""
+    """Return the error message for an application number prefix that another service provider already uses."""
     return translate_message(
         "the prefix {prefix} is already used by {provider}; choose another", prefix=prefix, provider=provider
     )
@@ -323,10 +333,10 @@ def _parse_and_validate_yaml(path: Path, text: str, model: type[RegulationModel]
 
 
 def add_line_number_to_fault(path: Path, fault: checks.RegulationFault) -> RegulationFileFault:
-    """Convert a fault to a FileFault by finding its line in this file."""
+    """Convert a RegulationFault to a RegulationFileFault by finding the line of the error in this file."""
     return build_regulation_file_fault(path, path.read_text(), fault.loc, fault.message)
 
 
 def build_regulation_file_fault(path: Path, text: str, loc: YamlKeyPath, message: str) -> RegulationFileFault:
-    """Build a FileFault for the key path `loc`, with the line number taken from the file's text."""
+    """Build the error record for the YAML key path `loc`, with the line number taken from the file's text."""
     return RegulationFileFault(path, strict_yaml.find_line_of_key_path(text, loc), ".".join(map(str, loc)), message)

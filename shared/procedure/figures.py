@@ -1,7 +1,7 @@
-"""Reference figures: amounts set by law for a period, such as the monthly calculation index (MCI).
+"""Reference amounts ("figures") that the law sets for a period, such as the monthly calculation index (MCI).
 
-Amounts are exact decimals in tenge, never floats. An event stores the figure that it was calculated with, so a new
-figure does not change past decisions.
+Amounts are exact decimals in tenge, never floats. An event stores the reference amount that it was calculated with, so
+a new value does not change past decisions.
 """
 
 import os
@@ -24,12 +24,16 @@ ONE_TIYN_IN_TENGE = Decimal("0.01")
 
 
 def _expand_to_all_languages(value: object) -> object:
-    """Use a plain string for all languages, because an operator may write the source in only one."""
+    """Use one plain string for all three languages, because an operator may cite the legal source in only one
+    language.
+    """
     return dict.fromkeys(LANGUAGES, value) if isinstance(value, str) else value
 
 
 class ReferenceAmount(RegulationModel):
-    """One value of a reference figure, in tenge, with its legal source."""
+    """One value of a reference amount set by law (such as the monthly calculation index), in tenge, with its legal
+    source.
+    """
 
     tenge: Decimal = Field(gt=0, decimal_places=2)
     source: Annotated[Names, BeforeValidator(_expand_to_all_languages)]
@@ -37,10 +41,11 @@ class ReferenceAmount(RegulationModel):
 
 
 class ReferenceAmountHistory(RegulationModel):
-    """All values of one reference figure, keyed by the first day on which each applies.
+    """All values of one reference amount (such as the monthly calculation index), keyed by the first day on which each
+    applies.
 
-    With `yearly`, a value expires at the end of its year. For a regional figure, `elsewhere` names the figure to use
-    instead when another region adopts the act.
+    With `yearly`, a value expires at the end of its year. For a regional amount, `elsewhere` names the amount to use
+    instead when another region adopts the legal act.
     """
 
     title: Names
@@ -50,24 +55,27 @@ class ReferenceAmountHistory(RegulationModel):
 
 
 OperatorEnteredReferenceAmounts = Mapping[str, Mapping[date, ReferenceAmount]]
-"""The values that the operator has entered for an act, by figure code and first day."""
+"""The reference amounts (such as the MCI) that the operator entered for a legal act, by code and first valid day."""
 
 
 class MissingFigure(Refused):
-    """The value of a reference figure has not been entered for that day yet."""
+    """A reference amount, such as the monthly calculation index, has no value entered for that day yet."""
 
     is_temporary = True
     param_names = ("figure", "day")
 
 
 class InvalidReferenceAmountsFile(ValueError):
-    """A figures file cannot be read. The message names the file and the problem."""
+    """A file of reference amounts (such as the MCI) cannot be read. The message names the file and the problem."""
 
 
 def get_reference_amount(
     code: str, day: date, entered: OperatorEnteredReferenceAmounts | None = None
 ) -> ReferenceAmount:
-    """Return the value that a reference figure had on this day. Raise MissingFigure if there is none."""
+    """Return the value that a reference amount, such as the MCI, had on this day.
+
+    Raise MissingFigure if there is none.
+    """
     if (history := load_reference_amounts().get(code)) is None:
         raise MissingFigure(figure=code, day=day)
     values = {**history.since, **(entered or {}).get(code, {})}
@@ -78,14 +86,17 @@ def get_reference_amount(
 
 
 def get_reference_amount_title(code: str) -> Names:
-    """Return the figure's title, or its code if the operator's file that defined it no longer exists."""
+    """Return the title of a reference amount such as the MCI.
+
+    Return its code if the operator's file that defined it no longer exists.
+    """
     return (
         load_reference_amounts()[code].title if code in load_reference_amounts() else Names(kk=code, ru=code, en=code)
     )
 
 
 def translate_reference_amount_source(code: str, english_source: str) -> Names:
-    """Return the source of a figure in all languages, given the English name that events store."""
+    """Return the legal source of a reference amount in all languages, given the English name that events store."""
     values = load_reference_amounts()[code].since.values() if code in load_reference_amounts() else ()
     return next(
         (value.source for value in values if value.source.en == english_source),
@@ -94,9 +105,9 @@ def translate_reference_amount_source(code: str, english_source: str) -> Names:
 
 
 def load_reference_amounts() -> dict[str, ReferenceAmountHistory]:
-    """Return all reference figures by code, built-in and from the operator's file.
+    """Return all reference amounts (such as the MCI) by code, built-in and from the operator's file.
 
-    Raise InvalidFigures if a file is invalid.
+    Raise InvalidReferenceAmountsFile if a file is invalid.
     """
     return _load_merged_reference_amounts(os.environ.get("REGLAMENT_FIGURES", ""))
 

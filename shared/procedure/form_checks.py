@@ -10,10 +10,10 @@ FORM_SCHEMA_KEY_PATH = ("form", "project")
 
 
 def check_application_form_schema(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that the form is valid JSON Schema, has the required fields, and has only string fields.
+    """Check that the application form is valid JSON Schema, has the required fields, and has only string fields.
 
-    Every form must require a title. It must also require an amount if a body decides on it and the procedure defines no
-    benefits.
+    Every form must require a title. It must also require an amount if a commission or council decides and the procedure
+    defines no benefits.
     """
     from jsonschema import Draft202012Validator, SchemaError  # Slow to import and rarely needed.
 

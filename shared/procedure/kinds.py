@@ -66,9 +66,9 @@ PARTICIPANT_ROLES = tuple(
 
 
 def get_service_responsible_for_step_kind(kind: str) -> str | None:
-    """Return the service that has custody of a case while a step of this kind is next.
+    """Return the service that is responsible for a case while a step of this kind is next.
 
-    Return None for notices, because the notification service never has custody.
+    Return None for steps that notify the applicant, because the notification service never takes over a case.
     """
     service = STEP_KINDS[kind].service
     return None if service == NOTIFICATION_SERVICE_NAME else service

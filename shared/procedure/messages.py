@@ -1,4 +1,4 @@
-"""Templates of the messages to applicants and members of a body, in three languages.
+"""Templates of the messages to applicants and to commission or council members, in three languages.
 
 Every message has a built-in text, which a procedure may override. A placeholder is written as `{number}`, a timestamp
 as `{due:instant}`, and only its date as `{due:day}`. The built-in text lists the placeholders of each message.
@@ -45,7 +45,10 @@ def load_built_in_messages() -> dict[str, BuiltInMessageText]:
 
 
 def check_message_text(code: str, override: MessageText) -> Iterator[tuple[tuple[str, ...], str]]:
-    """Yield the key path and the error message of each problem in a procedure's own text for a message."""
+    """Check a message text with which a procedure overrides the built-in one.
+
+    Yield each error with its YAML key path.
+    """
     if code not in load_built_in_messages():
         yield (
             (),

@@ -1,8 +1,8 @@
-"""Walks every path through a procedure and checks that it ends, and that its end matches the decision.
+"""Walks every possible sequence of steps in a procedure, and checks that the case ends in line with the decision.
 
-It is not enough that each outcome leads somewhere. A step may wait for a step that was skipped, or for two outcomes of
-which only one occurred. The linter and publishing reject such a procedure. An act without benefits that is loaded from
-an installation's folder still starts.
+It is not enough that each outcome has a next step. A step may wait for a step that was skipped, or for two outcomes of
+which only one occurred. The linter and publishing reject such a procedure. However, the services still start with it if
+its legal act defines no benefits and is loaded from an installation's folder.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -14,15 +14,18 @@ from shared.procedure.kinds import DECISION_OUTCOMES
 from shared.texts.sentences import translate_message
 
 OutcomesByStepCode = Mapping[str, str | None]
-"""The outcome of each step so far, in order. None means that the step was skipped."""
+"""One path through a procedure: the outcome of each step so far, in order. None means that the step was skipped."""
 MAX_PROCEDURE_PATHS_TO_CHECK = 4096
-"""The maximum number of paths to check. Each parallel approval doubles the number, so this allows twelve."""
+"""The maximum number of paths through a procedure to check.
+
+Each parallel approval doubles the number of paths, so this limit allows twelve parallel approvals.
+"""
 
 
 def check_all_procedure_paths(procedure: Procedure) -> list[RegulationFault]:
-    """Check all paths through a procedure that has passed the basic checks.
+    """Check every possible sequence of steps in a procedure that has passed the basic checks.
 
-    Each key path is reported once, for the first path that fails there.
+    Each place in the YAML file is reported once, for the first sequence that fails there.
     """
     fault_by_loc: dict[object, RegulationFault] = {}
     for path, end in islice(_walk_procedure_paths(procedure, {}), MAX_PROCEDURE_PATHS_TO_CHECK):
@@ -38,8 +41,8 @@ def check_all_procedure_paths(procedure: Procedure) -> list[RegulationFault]:
 def _check_single_official_decision(procedure: Procedure) -> Iterator[RegulationFault]:
     """Check a procedure in which a single official decides.
 
-    There must be one `determine` step, a refusal ground, and a predecessor for every step but the registration. Without
-    a body, the result must be a decision or assistance.
+    It must have one `determine` step and a legal ground for refusal. Every step except the registration must follow
+    another step. If there is no commission or council, the procedure's `result` must be `decision` or `assistance`.
     """
     if not any(step.kind == "determine" for _, _, step in procedure.steps_with_key_paths):
         return
@@ -74,7 +77,10 @@ def _check_documents_brought_later_are_optional(procedure: Procedure) -> Iterato
 def _walk_procedure_paths(
     procedure: Procedure, path: OutcomesByStepCode
 ) -> Iterator[tuple[OutcomesByStepCode, End | None]]:
-    """Yield every continuation of this path with its end. The end is None if the case gets stuck."""
+    """Yield every way in which a case can continue from these step outcomes, each with the ending that it reaches.
+
+    The ending is None if the case gets stuck.
+    """
     end = next((end for end in procedure.ends if _are_preconditions_met(path, end.after)), None)
     step = next(
         (
@@ -98,9 +104,10 @@ def _are_preconditions_met(path: OutcomesByStepCode, awaited: Iterable[After]) -
 
 
 def _get_step_outcomes_on_path(procedure: Procedure, path: OutcomesByStepCode, step: Step) -> Iterable[str | None]:
-    """Return the outcomes that the step can have on this path.
+    """Return the outcomes that the step can have, given the outcomes of the earlier steps.
 
-    A notice has the outcome of the step that it reports. The steps after a decision have the decision's outcome.
+    A notice to the applicant has the outcome of the step that it reports. The steps after a decision have the
+    decision's outcome.
     """
     if step.parts or step.parts_from:
         return ["done"]
@@ -112,7 +119,7 @@ def _get_step_outcomes_on_path(procedure: Procedure, path: OutcomesByStepCode, s
 
 
 def _get_outcomes_of_step_kinds(procedure: Procedure, path: OutcomesByStepCode, *kinds: str) -> list[str]:
-    """Return the outcomes that the steps of these kinds had on this path."""
+    """Return the outcomes that steps of these kinds had on this path through the procedure."""
     return [outcome for code, outcome in path.items() if outcome and procedure.steps[code][1].kind in kinds]
 
 
@@ -130,9 +137,10 @@ def _check_procedure_path(procedure: Procedure, path: OutcomesByStepCode, end: E
 def _check_case_ending_matches_decision(
     procedure: Procedure, path: OutcomesByStepCode, end: End, forks: list[str]
 ) -> Iterator[RegulationFault]:
-    """Check that the path ends as the official decided, with the applicant notified and withdrawal no longer possible.
+    """Check that a case on this path ends as the official decided.
 
-    A granted benefit is due from the end of the case, so the end must not contradict the decision.
+    By then, the applicant must have been notified and withdrawal must be impossible. A granted benefit is due from the
+    end of the case, so the ending must not contradict the decision.
     """
     loc, decided = (
         ("ends", procedure.ends.index(end)),

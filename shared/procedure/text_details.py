@@ -14,9 +14,9 @@ from shared.procedure.basics import After, Code, Moment, Paragraph, RegulationMo
 
 CollectiveActor = Literal["provider", "commission", "council", "national-institute"]
 Actor = Annotated[Role | CollectiveActor | str, BeforeValidator(str)]
-"""The actor named in the legal text: a person's role, a collective body, or an office.
+"""The actor named in the legal text: a person's role, a collective actor (such as a commission), or an office.
 
-Office codes can be validated only against the act.
+Office codes can be validated only against the legal act.
 """
 ActOrAnnexName = Annotated[str, StringConstraints(pattern=r"^(act|annex \d+)$")]
 
@@ -25,7 +25,7 @@ class OtherTerm(RegulationModel):
     """A different time limit that applies to an action once a step has a certain outcome, such as a shorter one for a
     refusal.
 
-    Set `from` if it also runs from a different moment.
+    Set `from` if this time limit also has a different starting point.
     """
 
     outcome: After = Field(alias="for")
@@ -34,8 +34,8 @@ class OtherTerm(RegulationModel):
 
 
 class Place(RegulationModel):
-    """Another paragraph that describes the same action, with the time limits, actor and starting moment stated
-    there.
+    """Another paragraph of the legal act that describes the same action, with the actor, time limits and starting point
+    it states.
     """
 
     paragraph: Paragraph
@@ -46,9 +46,9 @@ class Place(RegulationModel):
 
 
 class ActionResult(RegulationModel):
-    """The paragraph that states an action's result.
+    """The paragraph of the legal act that states an action's result.
 
-    `starts` names the action or parallel actions that this result starts.
+    `starts` names the action that follows this result, or several actions that follow in parallel.
     """
 
     paragraph: Paragraph
@@ -60,7 +60,7 @@ class ActionResult(RegulationModel):
 
 
 class Participants(RegulationModel):
-    """The paragraph that lists the participants of the procedure, and those participants in the order of the text."""
+    """The participants of a procedure in the order of the legal text, and the paragraph that lists them."""
 
     paragraph: Paragraph
     listed: tuple[Actor, ...] = Field(min_length=1)
@@ -75,7 +75,10 @@ class Given(Sourced):
 
 @published_as("shared__procedure__text__Section")
 class Section(RegulationModel):
-    """A paragraph that lists items, and the number of items. Unnumbered items are counted in order of appearance."""
+    """A paragraph of the legal act that contains a list, and the number of entries in that list.
+
+    Unnumbered entries are counted in order of appearance.
+    """
 
     procedure: Code
     about: Literal["actions", "results", "participants", "portal", "documents", "grounds", "gives", "stops"]

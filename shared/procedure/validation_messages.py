@@ -90,5 +90,5 @@ def _describe_validation_error(e: ErrorDetails) -> TranslatedMessage:
 
 
 def _extract_allowed_values(context: dict[str, object]) -> dict[str, object]:
-    """Extract the allowed values from pydantic's English list, as a message parameter."""
+    """Extract the allowed values from pydantic's English error text, for use in a translated error message."""
     return {"expected": str(context["expected"]).replace(" or ", ", ")} if "expected" in context else {}

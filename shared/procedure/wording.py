@@ -1,7 +1,8 @@
-"""Models of an act's wording file: short display names for its services, documents and form fields.
+"""Models of a legal act's file of display names (`words.yaml`): short names for its services, documents and form
+fields.
 
-The file is not part of an edition, so improving a name changes no digest. If the act is uploaded as an archive, its
-editions include their wording.
+The file is not part of a regulation edition, so improving a name does not change the edition's digest. The exception is
+an act that is uploaded as an archive: its editions include their display names.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -15,7 +16,7 @@ from shared.texts.sentences import translate_message
 from shared.texts.texts import load_display_names
 
 DISPLAY_NAMES_FILE = "words/words.yaml"
-"""The path of the wording file in an act's folder.
+"""The path of the file of display names in a legal act's folder.
 
 It is in a subfolder, because files next to act.yaml are procedures.
 """
@@ -44,7 +45,9 @@ class Wording(RegulationModel):
 
 
 def select_used_display_names(wording: Wording, *procedures: Procedure) -> Wording:
-    """Return only the wording that these procedures use, so that unrelated names do not change an edition."""
+    """Return only the display names that these procedures use, so that unrelated names do not change a regulation
+    edition.
+    """
     selected = {
         part: {code: entry for code, entry in getattr(wording, part).items() if code in codes}
         for part, codes in _get_valid_codes_by_section(procedures).items()
@@ -53,7 +56,7 @@ def select_used_display_names(wording: Wording, *procedures: Procedure) -> Wordi
 
 
 def check_display_name_codes(wording: Wording, procedures: Sequence[Procedure]) -> Iterator[RegulationFault]:
-    """Report names given for codes that the act does not have.
+    """Report display names given for codes that the legal act does not have.
 
     Otherwise a misspelled code would be silently ignored.
     """
@@ -65,7 +68,7 @@ def check_display_name_codes(wording: Wording, procedures: Sequence[Procedure]) 
 
 
 def _get_valid_codes_by_section(procedures: Sequence[Procedure]) -> dict[str, Collection[str]]:
-    """Return the codes that can be given a name, by section of the wording file."""
+    """Return the codes that can be given a display name, by section of the file `words.yaml`."""
     return {
         "procedures": [p.code for p in procedures],
         "services": [p.code for p in procedures],

@@ -14,11 +14,14 @@ from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, MAX_ROWS
 MEGABYTE = 1_000_000
 MAX_UNPACKED_BYTES = 600 * MEGABYTE
 MAX_IN_MEMORY_ZIP_ENTRY_BYTES = 80 * MEGABYTE
-"""The size limit for each part that is not a sheet, because those parts are read into memory."""
+"""The size limit for each file inside an XLSX archive, except worksheets. These files are read into memory whole."""
 MAX_XLSX_ZIP_ENTRIES = 500
 
 MAX_TAGS_PER_XML_TREE = 100_000
-"""The tag limit for a part that is parsed as a tree, such as styles. It is ten times what thousands of formats need."""
+"""The most XML tags allowed in an XLSX file's entry that is parsed into a tree in memory, such as the styles.
+
+This is ten times what a workbook with thousands of cell formats needs.
+"""
 MAX_XML_TAG_BYTES = 1 << 20
 """The size limit for one XML tag or comment. A streaming parser rescans an unfinished tag with every new chunk."""
 _SHEET_PATH_PATTERN = re.compile(r"xl/worksheets/[^/]+\.xml")
@@ -35,8 +38,8 @@ _HIDDEN_ROW_PATTERN = re.compile(
 
 
 class SheetLayout(NamedTuple):
-    """A sheet's number of rows, its merged ranges (at most `MAX_PROBLEMS`) and the rows hidden by hand or by a
-    filter.
+    """A worksheet's number of rows, its merged ranges (at most `MAX_REPORTED_TABLE_ERRORS`) and the rows hidden by hand
+    or by a filter.
     """
 
     rows: int
@@ -86,7 +89,10 @@ def scan_sheet_layout(file: Path, part: str) -> SheetLayout:
 
 
 def _exceeds_size_limits(parts: list[ZipInfo]) -> bool:
-    """Return whether the declared sizes exceed the limits. No more than the declared size is ever unpacked."""
+    """Return whether the file sizes declared in the ZIP archive exceed the limits.
+
+    The declared sizes can be trusted, because no more than the declared size is ever unpacked.
+    """
     others = [part.file_size for part in parts if not _SHEET_PATH_PATTERN.fullmatch(part.filename)]
     return (
         len(parts) > MAX_XLSX_ZIP_ENTRIES
@@ -130,7 +136,9 @@ def _unsafe_workbook_error() -> UnsafeWorkbook:
 
 
 def _iter_overlapping_chunks(file: Path, part: str) -> Iterator[bytes]:
-    """Yield a part's bytes in overlapping chunks, so that a tag on a chunk boundary is seen whole."""
+    """Yield the bytes of a file inside the XLSX archive in overlapping chunks, so that an XML tag on a chunk boundary
+    is seen whole.
+    """
     with ZipFile(file) as archive, archive.open(part) as stream:
         overlap = b""
         while chunk := stream.read(_CHUNK_BYTES):

@@ -21,7 +21,10 @@ _FLOAT_ARTIFACT_PATTERN = re.compile(r"-?(?=[0-9.]{17})[0-9]+\.[0-9]{3,}")
 
 
 def validate_cell(cell: CellValue) -> CellValue:
-    """Return the cell if a person could have typed it. Raise CellTooLong or ControlCharacter otherwise."""
+    """Return the cell's value unchanged.
+
+    Raise CellTooLong if it is too long, or ControlCharacter if it contains one.
+    """
     if isinstance(cell, str) and len(cell) > MAX_CELL_LENGTH:
         raise refusals.CellTooLong(characters=MAX_CELL_LENGTH)
     if isinstance(cell, str) and _CONTROL_CHARACTER_PATTERN.search(cell):

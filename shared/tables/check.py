@@ -79,9 +79,9 @@ def validate_table_file(
 ) -> TableValidationResult:
     """Validate an XLSX or CSV file and return its errors. Invalid content never raises an exception.
 
-    `parse_row` returns a model for each row or records errors on its cells. A row for which it does neither is skipped.
+    `parse_row` returns a model for each row or records errors on its cells. If it does neither, the row is skipped.
 
-    The valid rows are written to `output_path` for `read_checked_rows`, and that file is deleted if there is any error.
+    The valid rows are written to `output_path` for `read_validated_rows`. That file is deleted if there is any error.
     It is compressed, because temporary files may be stored in memory.
     """
     checker = _TableChecker(table, parse_row, progress)
@@ -99,7 +99,7 @@ def validate_table_file(
 
 
 def read_validated_rows(path: Path, model: type[RowModelT]) -> Iterator[RowModelT]:
-    """Yield the rows that `check_table` wrote to this file, in the table's order."""
+    """Yield the rows that `validate_table_file` wrote to this file, in the table's order."""
     with gzip.open(path, "rt", encoding="utf-8") as stream:
         for line in stream:
             yield model.model_validate_json(line)
@@ -137,9 +137,9 @@ class _TableChecker(Generic[RowModelT]):
             self._record_table_error(None, None, self.table.no_rows() if has_headings else self.table.no_headings())
 
     def _find_headings(self, sheet: TableSheet) -> SheetHeadings | None:
-        """Find a sheet's header row.
+        """Find a worksheet's header row.
 
-        Report a sheet that has content but no headings, unless it is the template's help.
+        Record an error if the worksheet has content but no header row. The template's help sheet is exempt.
         """
         has_content = False
         for row in sheet.rows:

@@ -1,4 +1,4 @@
-"""The definition of a kind of table: its columns, their headings and their cell readers."""
+"""Classes that define the format of an importable spreadsheet: its columns, their headings and their cell parsers."""
 
 import re
 from collections.abc import Callable, Mapping
@@ -19,13 +19,14 @@ _HEADING_SEPARATOR_PATTERNS = r"[/\n]", r"[/\n()]"
 
 
 class ColumnDefinition(RegulationModel):
-    """The definition of one column of a table.
+    """The definition of one column of an importable spreadsheet.
 
-    `reads` names its cell reader, or is empty if the column is ignored. `required` means that every row must fill it
+    `reads` names its cell parser, or is empty if the column is ignored. `required` means that every row must fill it
     in. `field` is its name in the row's model, if that differs from `code`.
 
-    `also` lists alternative headings, which may then be combined, as in `ЖСН / ИИН`. `part_of` names the column that
-    this one and its siblings replace. `offered` means that it appears in the template.
+    `also` lists alternative headings, which may then be combined, as in `ЖСН / ИИН`. `part_of` is set if this column
+    holds one piece of another column, as a surname is a piece of a full name. `offered` means that the column appears
+    in the template.
     """
 
     code: Code
@@ -53,7 +54,9 @@ class TableDefinition:
 
     @cached_property
     def columns_by_heading(self) -> Mapping[str, ColumnDefinition]:
-        """The columns by every accepted heading, normalised with `normalize_heading`."""
+        """A mapping from each accepted column heading, normalised with `normalize_heading`, to its column
+        definition.
+        """
         return {
             normalize_heading(name): c
             for c in self.columns

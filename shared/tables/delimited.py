@@ -31,8 +31,9 @@ _PDF_SIGNATURE = b"%PDF"
 MAX_LINE_LENGTH = MAX_COLUMNS * MAX_CELL_LENGTH
 _CHUNK_SIZE = 1 << 20
 _UTF8_CYRILLIC_PATTERN = re.compile(rb"(?:[\xd0-\xd3][\x80-\xbf](?:[\x00-\x7f]|\xc2[\xab\xbb]){0,9}){6}")
-"""Matches six Cyrillic letters in a run of valid UTF-8. In KZ-1048, each would be a capital followed by a Kazakh
-letter.
+"""Matches six Cyrillic letters in valid UTF-8 bytes, to detect UTF-8 text inside a file.
+
+These bytes are unlikely in the KZ-1048 encoding, where each pair would be a capital followed by a Kazakh letter.
 """
 _CHUNK_OVERLAP_BYTES = 200
 _WELL_QUOTED_CELL_PATTERN = r'(?:"(?:[^"]++|"")*+"[ \t]*|(?!")[^{0}\r\n]*)(?:{0}|\r?\n?\Z)'

@@ -11,7 +11,7 @@ from shared.tables.columns import ColumnDefinition, TableDefinition, normalize_h
 from shared.tables.sheets import MAX_COLUMNS, TableRow, is_blank
 
 MAX_ROWS_TO_SEARCH_FOR_HEADER = 20
-"""The header row must be among this many first rows. A title may be above it."""
+"""How many rows at the top of a worksheet are searched for the header row. A title may be above the header row."""
 
 
 @dataclass(frozen=True)
@@ -26,7 +26,7 @@ class SheetHeadings:
     def required_columns(self) -> list[ColumnDefinition]:
         """The columns that every row must fill in.
 
-        If a column is present as separate parts, the parts are required instead.
+        If a required column is split into several columns (such as surname and first name), those are required instead.
         """
         split = {column.part_of for column in self.columns.values()}
         return [
@@ -78,8 +78,9 @@ class SheetHeadings:
 
 
 def match_headings(row: TableRow, table: TableDefinition) -> dict[int, ColumnDefinition]:
-    """Return the columns that a row's cells name, by position, or nothing if the table's key column is not among
-    them.
+    """Treat a row as a header row, and return the columns that it names, keyed by position.
+
+    Return nothing if the row lacks the heading of the table's key column.
     """
     candidates = (
         (position, table.find_column(cell)) for position, cell in enumerate(row.cells) if isinstance(cell, str)
@@ -89,9 +90,10 @@ def match_headings(row: TableRow, table: TableDefinition) -> dict[int, ColumnDef
 
 
 def is_template_help_row(row: TableRow, table: TableDefinition) -> bool:
-    """Return whether a row belongs to the template's help, whose rows start with a heading in quotation marks.
+    """Return whether a row is part of the help text in the spreadsheet template.
 
-    The rest of the row is ignored, so that files made from older templates are still accepted.
+    Such a row starts with a column heading in quotation marks. The rest of the row is ignored, so that files made from
+    older templates are still accepted.
     """
     first = row.cells[0] if row.cells else None
     return (

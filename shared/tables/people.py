@@ -1,4 +1,7 @@
-"""Tables with one person per row: their columns, and a cell reader for each `reads` value in people.yaml."""
+"""Spreadsheets with one person per row: their column definitions and cell parsers.
+
+The `reads` key of each column in people.yaml names one of the parsers here.
+"""
 
 import re
 from functools import cache
@@ -120,7 +123,10 @@ def is_person_row(row: TableRowReader) -> bool:
 
 
 def _has_only_row_or_column_numbers(row: TableRowReader) -> bool:
-    """Return whether a row has only a row number, or only numbers the columns, as forms do below their headings."""
+    """Return whether a row contains only its own row number, or only column numbers (1, 2, 3 and so on).
+
+    Official forms often have such a row of column numbers below their headings.
+    """
     if row.cells.keys() <= {"position"}:
         number = row.cells.get("position")
         return not isinstance(number, str) or bool(_ROW_NUMBER_PATTERN.fullmatch(number))

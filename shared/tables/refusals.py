@@ -66,13 +66,16 @@ class RepeatedHeading(Unimportable):
 
 
 class AlsoInParts(Unimportable):
-    """The table has both a whole column and the columns for its parts, so it is unclear which to use."""
+    """The spreadsheet has the same data both in one column and split into several, such as a full name and a surname.
+
+    It is unclear which columns to use.
+    """
 
     param_names = ("other",)
 
 
 class MissingColumns(Unimportable):
-    """Columns are missing that every row needs."""
+    """The spreadsheet lacks some required columns."""
 
     param_names = ("columns",)
 
@@ -82,11 +85,11 @@ class MergedCells(Unimportable):
 
 
 class CellWithoutHeading(Unimportable):
-    """A value stands in a column that has no heading."""
+    """A cell has a value, but its column has no heading."""
 
 
 class TooManyColumns(Unimportable):
-    """A value is beyond the last column that a table may have."""
+    """A row has values in more columns than the import allows."""
 
     param_names = ("columns",)
 

@@ -98,7 +98,10 @@ class TableRowReader:
         return ()
 
     def _add_validation_error(self, error: ErrorDetails, columns: Sequence[ColumnDefinition]) -> None:
-        """Attach a pydantic error to the cell of its field. An error for an absent field goes to an empty cell."""
+        """Record a pydantic validation error on the cell that holds the invalid field.
+
+        If the field is missing, the error is recorded on an empty cell.
+        """
         column = next(
             (c for c in columns if {c.field or c.code, c.code} & set(error["loc"]) and c.code in self.cells), None
         )

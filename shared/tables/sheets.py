@@ -40,7 +40,8 @@ class TableRow(NamedTuple):
 class TableSheet(NamedTuple):
     """A sheet of a table. A CSV file has one sheet without a name.
 
-    `length` is the estimated number of rows. `merged` holds the first `MAX_PROBLEMS` merged ranges, such as `B7:B9`.
+    `length` is the estimated number of rows. `merged` holds the first `MAX_REPORTED_TABLE_ERRORS` merged ranges, such
+    as `B7:B9`.
     """
 
     name: str | None

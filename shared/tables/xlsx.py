@@ -63,9 +63,9 @@ def write_row(sheet: Worksheet, row: int, values: Sequence[str | int], bold: boo
 
 
 def _count_wrapped_lines(sheet: Worksheet, column: int, text: str) -> int:
-    """Return how many lines the text needs in its column.
+    """Return how many lines the wrapped text needs in its spreadsheet column, so that the row height can be set.
 
-    LibreOffice does not calculate this and would show only one.
+    LibreOffice does not adjust the height itself and would show only one line.
     """
     width = int(sheet.column_dimensions[get_column_letter(column)].width * LETTERS_PER_COLUMN_WIDTH_UNIT)
     return sum(len(wrap(part, width)) or 1 for part in text.split("\n"))

@@ -31,7 +31,9 @@ SPANS_PER_BATCH = 512
 
 
 class _PrivateCaHttpAdapter(HTTPAdapter):
-    """Lets `requests` trust a collector whose certificate comes from a home-made authority."""
+    """Lets `requests` trust an OpenTelemetry collector whose TLS certificate comes from a private certificate
+    authority.
+    """
 
     def __init__(self) -> None:
         super().__init__()

@@ -15,10 +15,10 @@ ICAL_QUOTED_VALUE_ESCAPES = str.maketrans({**CONTROL_CHARACTERS_TO_SPACES, '"': 
 
 @dataclass(frozen=True, slots=True)
 class CalendarMeeting:
-    """The data of a calendar entry.
+    """The data of an iCalendar entry for a commission's sitting.
 
-    `sequence` must increase with each change, whichever service creates the file. There is no end time, because no act
-    says how long a sitting lasts.
+    `sequence` must increase with each change, whichever service creates the file. There is no end time, because no
+    legal act says how long a sitting lasts.
     """
 
     id: UUID

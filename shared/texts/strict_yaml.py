@@ -60,7 +60,10 @@ def load_yaml(text: str) -> Any:
 
 
 def _find_child_node(node: yaml.Node | None, step: str | int) -> tuple[yaml.Node, yaml.Node] | None:
-    """Return the node where the child with this key or index starts, and the node of its value."""
+    """Find a child of a YAML node by key or list index.
+
+    Return the node where that entry starts, and the node of its value.
+    """
     if isinstance(node, yaml.MappingNode):
         return next(((key, value) for key, value in node.value if key.value == str(step)), None)
     if isinstance(node, yaml.SequenceNode) and isinstance(step, int) and step < len(node.value):

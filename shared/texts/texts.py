@@ -41,7 +41,7 @@ class TrilingualText(_StrictModel):
 
 
 class ProblemText(_StrictModel):
-    """The texts of an API problem: its title, the details of this occurrence, and how to fix it."""
+    """The texts of an API error response: its title, the details of this occurrence, and how to fix it."""
 
     title: TrilingualText
     detail: TrilingualText | None = None
@@ -57,7 +57,7 @@ class FieldErrorText(_StrictModel):
 
 
 class RenderedProblem(NamedTuple):
-    """The texts of an API problem, rendered in the caller's language."""
+    """The texts of an API error response, rendered in the caller's language."""
 
     title: str
     detail: str | None
@@ -65,7 +65,7 @@ class RenderedProblem(NamedTuple):
 
 
 def render_problem_text(code: str, language: Language, params: Mapping[str, object]) -> RenderedProblem:
-    """Render the texts of a problem code.
+    """Render the texts of an API error response for this error code.
 
     Raise KeyError for an unknown code or a missing parameter; tests prevent both.
     """
@@ -84,13 +84,16 @@ def render_field_error_text(error_type: str, language: Language, params: Mapping
 
 
 def get_display_name_for_code(kind: str, code: str, language: Language) -> str:
-    """Return the display name of a code of one kind, such as `roles`. Raise KeyError for an unknown code."""
+    """Return the display name of a code in the category `kind`, such as `roles`. Raise KeyError for an unknown code."""
     return load_display_names(kind)[code].render(language, {})
 
 
 @cache
 def load_problem_texts() -> dict[str, ProblemText]:
-    """Load the problem texts of all areas, by code. Raise ValueError if two areas define the same code."""
+    """Load the texts of API error responses from all files, by error code.
+
+    Raise ValueError if two files define the same code.
+    """
     merged: dict[str, ProblemText] = {}
     for file in sorted((_TEXTS_DIR / "problems").glob("*.yaml")):
         area = TypeAdapter(dict[str, ProblemText]).validate_python(_read_yaml(file))
@@ -108,7 +111,7 @@ def load_field_error_texts() -> dict[str, FieldErrorText]:
 
 @cache
 def load_display_names(kind: str) -> dict[str, TrilingualText]:
-    """Load the display names of all codes of one kind from `names/<kind>.yaml`."""
+    """Load the display names of all codes in one category, such as `roles`, from `names/<kind>.yaml`."""
     return TypeAdapter(dict[str, TrilingualText]).validate_python(_read_yaml(_TEXTS_DIR / "names" / f"{kind}.yaml"))
 
 

@@ -1,4 +1,6 @@
-"""Create FastStream brokers for the relay and the receiver."""
+"""Create the FastStream Kafka brokers for the outbox relay, which sends events, and for the receiver, which consumes
+them.
+"""
 
 from typing import Any
 

@@ -43,10 +43,10 @@ CLUSTER_NOT_READY_ERRORS = (
     RequestTimedOutError,
     KafkaConnectionError,
 )
-"""Errors that are worth retrying while the cluster's membership settles.
+"""Kafka errors that are worth retrying while brokers are joining or leaving the cluster.
 
-A broker that is starting, or was briefly silent, is not counted yet. A broker that just died is still counted and may
-be the one that is asked; a new client may pick another.
+The cluster does not yet count a broker that is starting or was briefly unreachable. It still counts a broker that has
+just died, and a request may go to that one; a new client may pick another.
 """
 
 
@@ -114,10 +114,10 @@ async def wait_until_cluster_replaced(cluster: KafkaCluster, known_id: str) -> N
 
 
 async def _wait_for_connection_change(admin: AIOKafkaAdminClient) -> None:
-    """Wait until the client's connections change, or at most CLUSTER_RECHECK_SECONDS.
+    """Wait until the Kafka client opens or loses a connection, or at most CLUSTER_RECHECK_SECONDS.
 
-    An open connection leads to the same broker and so to the same cluster. A proxy may keep it open across brokers,
-    hence the limit.
+    While a connection stays open, it normally leads to the same cluster. The time limit is needed because a proxy may
+    keep a connection open while the broker behind it changes.
     """
     connections, deadline = get_open_kafka_connections(admin), time.monotonic() + CLUSTER_RECHECK_SECONDS
     initial_connections = dict(connections)

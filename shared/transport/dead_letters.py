@@ -55,9 +55,9 @@ class RejectedRecord(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class DeadLetter:
-    """A dead letter as the operator sees it.
+    """A received Kafka record that could not be stored as an event, as the operator sees it.
 
-    If `has_content` is False, its bytes exist only at the original location.
+    If `has_content` is False, the record's bytes were not saved and exist only at its original location.
     """
 
     location: RecordLocation

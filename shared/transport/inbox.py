@@ -1,4 +1,7 @@
-"""The inbox: store a batch of Kafka records as events, dead-letter the invalid ones and pass on the watermarks."""
+"""The inbox: store a batch of Kafka records as events, and dead-letter the invalid ones.
+
+Watermarks (the time up to which a sender has sent all its events) are passed to the watermark tracker.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -39,7 +42,9 @@ class Inbox:
 
     @cached_property
     def sources_by_watermark_topic(self) -> dict[str, str]:
-        """The services whose events this service reads, keyed by their watermark topic."""
+        """The services whose events this service reads, keyed by the Kafka topic that carries their watermarks
+        (progress timestamps).
+        """
         return watermarks_read_by(self.store.service)
 
     @property
@@ -47,9 +52,9 @@ class Inbox:
         return [self.prefix + name for name in read_by(self.store.service)]
 
     async def store_records(self, records: Iterable[ConsumerRecord]) -> None:
-        """Store the whole batch or raise, so that it is delivered again.
+        """Store a whole batch of Kafka records, or raise an error so that the batch is delivered again.
 
-        An offset never moves past a record that is neither stored nor dead-lettered.
+        The consumer offset moves past a record only after the record is stored or dead-lettered.
         """
         received_events: list[tuple[ConsumerRecord, NewEventRow]] = []
         rejected: list[RejectedRecord] = []

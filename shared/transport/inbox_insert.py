@@ -16,13 +16,19 @@ SELECT_CONFLICTING_EVENTS_SQL = (
     " where not exists (select from events e where (e.stream, e.version, e.id) = (n.stream, n.version, n.id))"
 )
 LOCK_EVENT_COPYING_SQL = "select pg_advisory_xact_lock(7162002)"
-"""Taken before the first insert, so that two workers that copy the same rows cannot mix up their order."""
+"""SQL that takes a lock before event copies are inserted, so that two workers with the same events cannot mix up their
+order.
+"""
 POISON_RECORD_ERRORS = (asyncpg.DataError, asyncpg.IntegrityConstraintViolationError)
 """Errors caused by the record's content. A retry would fail again."""
 
 
 class HistoryDiverged(Exception):
-    """Two histories conflict: a stream version holds a different event, or the same event has a different version."""
+    """A received event conflicts with the stored ones.
+
+    Either its stream already has a different event at that version, or the same event is stored with a different
+    version.
+    """
 
 
 async def insert_valid_events(connection: DbConnection, rows: Sequence[NewEventRow]) -> dict[int, str]:
@@ -43,7 +49,7 @@ async def insert_valid_events(connection: DbConnection, rows: Sequence[NewEventR
 
 
 async def insert_event_copies(connection: DbConnection, rows: Sequence[NewEventRow]) -> None:
-    """Insert other services' events verbatim, skipping duplicates.
+    """Insert other services' events unchanged, skipping duplicates.
 
     Raises HistoryDiverged if they conflict with stored events.
     """

@@ -29,7 +29,10 @@ OFFSET_CHECK_INTERVAL_SECONDS = 1.0
 
 
 class OffsetMismatch(Exception):
-    """The stored offsets are not what this process expects: the database went back, or another process changed them."""
+    """The Kafka offsets in the database are not what this process expects.
+
+    Either the database was restored to an earlier state, or another process changed them.
+    """
 
 
 @dataclass
@@ -109,7 +112,10 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
         self._seek_requested.set()
 
     async def run(self, consumer: AIOKafkaConsumer, on_error: Callable[[Exception], Awaitable[None]]) -> None:
-        """Seek whenever it is necessary, even if no records arrive. Runs until cancelled."""
+        """Move the Kafka consumer to the stored offsets whenever necessary, even if no records arrive.
+
+        Runs until cancelled.
+        """
         while True:
             self._seek_requested.clear()
             try:
@@ -124,9 +130,10 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
 
     @asynccontextmanager
     async def check_batch(self, consumer: AIOKafkaConsumer) -> AsyncIterator[bool]:
-        """Yield whether the batch that was just polled continues from the stored offsets. No seek happens inside the block.
+        """Yield True if the Kafka batch that was just polled starts at the stored offsets.
 
-        Enter the block before any other `await`. Discard the batch on False: records that are still needed arrive again.
+        The consumer does not seek while the `with` block runs. Enter the block before any other `await`. On False,
+        discard the batch; the records that are still needed will be delivered again.
         """
         seek_count_at_poll = self._seek_count
         async with self._lock:
@@ -149,7 +156,10 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
     async def _load_offsets(
         self, consumer: AIOKafkaConsumer, partitions: Collection[TopicPartition]
     ) -> dict[TopicPartition, int]:
-        """Return the stored offsets. A partition without one starts where an earlier release committed to Kafka, or at 0."""
+        """Return the Kafka offsets stored in the database for these partitions.
+
+        For a partition without a stored offset, use the offset that an earlier release committed to Kafka, or else 0.
+        """
         stored = await self._offsets.load_all_offsets()
         if missing := [partition for partition in partitions if partition not in stored]:
             committed = await asyncio.gather(*map(consumer.committed, missing))

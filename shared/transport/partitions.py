@@ -1,4 +1,6 @@
-"""Choose the Kafka partition for a subject's events, in the same way as other Kafka clients."""
+"""Choose the Kafka partition for an event from its key (such as an application id), in the same way as other Kafka
+clients.
+"""
 
 from functools import lru_cache
 from typing import Any
@@ -10,9 +12,10 @@ _PARTITION_CACHE_SIZE = 20_000
 
 @lru_cache(maxsize=_PARTITION_CACHE_SIZE)
 def _compute_partition(key: bytes, partition_count: int) -> int:
-    """Hash a key to a partition index.
+    """Hash a Kafka record key to a partition index.
 
-    The result is cached: in Python the hash takes as long as all other work on a record, and a subject has many events.
+    The result is cached, because many events share a key, and in Python the hash takes as long as all other work on a
+    record.
     """
     return int(DefaultPartitioner()(key, range(partition_count), ()))
 

@@ -109,7 +109,10 @@ class _KafkaEventReceiver:
         await asyncio.sleep(RETRY_DELAY_SECONDS)
 
     def _on_error(self, error: Exception) -> None:
-        """Report the error and go back to the stored offsets. A failed poll or batch has moved the consumer past them."""
+        """Report the error, and move the Kafka consumer back to the stored offsets.
+
+        After a failed poll or batch, the consumer is ahead of those offsets and would skip records.
+        """
         self._seeker.invalidate_consumer_position()
         log_failure("receiving-failed", error, service=self._service)
         BACKGROUND_LOOP_FAILURES_COUNTER.labels(self._service, "receiver").inc()
@@ -130,5 +133,8 @@ class _ErrorLogger:
 
 
 async def _get_raw_kafka_records(message: StreamMessage[ConsumerRecordBatch]) -> ConsumerRecordBatch:
-    """Decode nothing: the handler needs each record's original bytes, headers and offset."""
+    """Return the Kafka records without decoding them.
+
+    The handler needs each record's original bytes, headers and offset.
+    """
     return message.raw_message

@@ -48,9 +48,9 @@ async def run_outbox_relay(
 
 
 async def _relay_with_new_producer(store: EventStore, cluster: KafkaCluster, ack_timeout_seconds: float) -> None:
-    """Relay events with one producer.
+    """Send the service's events to Kafka with a new producer.
 
-    The checkpoint is named after the cluster id, so a new cluster receives all events.
+    The checkpoint is named after the Kafka cluster id, so a new cluster receives all events from the beginning.
     """
     current_cluster_id = await cluster_id(cluster)
     checkpoint_name = f"kafka:{current_cluster_id}"

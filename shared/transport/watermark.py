@@ -1,6 +1,6 @@
-"""Watermarks: the time up to which all of a source's events have arrived.
+"""Watermarks: the time up to which all events from another service have arrived.
 
-A service can conclude that an event did not happen only up to that time.
+A service may conclude that an event did not happen only for times before the watermark.
 """
 
 from collections.abc import Mapping
@@ -11,7 +11,10 @@ from shared.kernel.store.event_store import OWN_INTEGRATION_EVENTS_FILTER, Event
 from shared.kernel.subscriptions.subscription import find_checkpoint
 
 WATERMARK_SAFETY_MARGIN = timedelta(seconds=1)
-"""An event's timestamp is taken shortly before its commit, so a watermark stays this far in the past."""
+"""How far a watermark (the time up to which all events have arrived) stays in the past.
+
+The margin is needed because an event's timestamp is taken shortly before its commit.
+"""
 WATERMARK_INTERVAL_SECONDS = 1.0
 SAVE_WATERMARKS_SQL = (
     "insert into watermarks(source, at) select * from unnest($1::text[], $2::timestamptz[])"

@@ -23,9 +23,11 @@ WATERMARK_BATCHING_DELAY_SECONDS = 0.05
 
 @dataclass
 class WatermarkTracker:
-    """Holds back each source service's watermark until the stored offsets reach the end offsets of that service's topics.
+    """Stores a watermark (the time up to which a service has sent all its events) only after those events were
+    consumed.
 
-    `received` has the newest watermark of each source. `pending` has the watermark that is waiting, with its end offsets.
+    They are consumed when the stored offsets reach the end offsets of that service's topics. `received` has the newest
+    watermark of each service. `pending` has the watermark that is waiting, with its end offsets.
     """
 
     offsets: ConsumerOffsets
@@ -35,7 +37,9 @@ class WatermarkTracker:
     batch_stored: asyncio.Event = field(default_factory=asyncio.Event)
 
     def on_batch_stored(self, watermarks: Mapping[str, datetime]) -> None:
-        """Remember the watermarks that the batch contained, by source service, and check the pending ones again."""
+        """Remember the watermarks (progress timestamps) in a stored Kafka batch, by sending service, and recheck the
+        waiting ones.
+        """
         self.received.update(watermarks)
         self.batch_stored.set()
 

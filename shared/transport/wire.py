@@ -21,9 +21,9 @@ from shared.kernel.store.size_limit import MAX_EVENT_BYTES
 
 EVENT_METADATA_HEADER = "reglament_meta"
 SORTABLE_VERSION_HEADER = "ce_reglamentorder"
-"""Repeats the version as zero-padded text.
+"""The Kafka header that repeats the event's stream version as zero-padded text.
 
-CloudEvents expects a sequence to sort as text; our older `ce_sequence` does not.
+CloudEvents expects a sequence to sort as text; our older `ce_sequence` header does not.
 """
 REQUIRED_HEADERS = (
     "ce_specversion",

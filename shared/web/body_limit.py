@@ -63,10 +63,10 @@ def _is_multipart_form(scope: Scope) -> bool:
 
 
 async def _read_request_body(receive: Receive, limit: int) -> bytes | None:
-    """Return the whole body, or None if it exceeds the limit.
+    """Return the whole request body, or None if it exceeds the size limit.
 
-    The excess is read and discarded, up to DRAIN_FACTOR times the limit. A client that is still sending would not see
-    the error.
+    An oversized body is still read and discarded, up to OVERSIZED_BODY_READ_MULTIPLIER times the limit. Otherwise a
+    client that is still sending would not see the error.
     """
     chunks: list[bytes] = []
     length, has_more = 0, True
@@ -83,9 +83,9 @@ async def _read_request_body(receive: Receive, limit: int) -> bytes | None:
 
 
 def _build_receive_for_stored_body(state: dict[str, Any], receive: Receive) -> Receive:
-    """Return a `receive` function that delivers the body from `state`.
+    """Return an ASGI `receive` function that delivers the request body stored in `state`.
 
-    Only `state` refers to it, so a route can free it.
+    Only `state` refers to the body, so a route can free its memory.
     """
     was_delivered = False
 

@@ -28,9 +28,10 @@ class Accepted(BaseModel):
 def build_event_actor(
     caller: Caller, *roles: Role, provider: str | None = None, on_behalf: UUID | None = None
 ) -> EventActor:
-    """Return the caller as an actor in the first of these roles that they have, for the provider if one is given.
+    """Build the actor that is recorded with a command's events, using the first of these roles that the caller has.
 
-    Raises WrongRole, or NotYourProvider if the caller has the role only for another provider.
+    If `provider` (a government office) is given, the caller must have the role in that office. Raises WrongRole, or
+    NotYourProvider if the caller has the role only in another office.
     """
     matching_grants = [(role, grant) for role in roles for grant in caller.grants if grant.role == role]
     if not matching_grants:
@@ -50,6 +51,6 @@ def get_service_node(request: Request) -> ServiceNode:
 async def execute_command(
     request: Request, key: IdempotencyKey, actor: EventActor, command: CommandFunction
 ) -> Accepted:
-    """Run a command once per idempotency key and return the response. The command's refusals are passed on."""
+    """Run a command once per idempotency key and return the response. Errors that the command raises are not caught."""
     result = await get_service_node(request).execute(command, actor, key)
     return Accepted(id=result.result, after=result.token)

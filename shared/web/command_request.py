@@ -45,9 +45,9 @@ class CommandRequest:
 
     @property
     def idempotency_key(self) -> IdempotencyKey:
-        """The idempotency key, for a route that does more than call `execute` and so has no dry run.
+        """The request's idempotency key, for routes that do more than call `execute`.
 
-        Raises NotToBeTried.
+        Such routes do not support dry runs, so this raises NotToBeTried for a dry run.
         """
         if self.optional_key is None:
             raise NotToBeTried
@@ -72,8 +72,8 @@ class CommandRequest:
 
     @property
     def document_issuer(self) -> DocumentIssuer:
-        """The object that renders the documents to be signed with this command and accepts the signature that it
-        brings.
+        """The object that renders the documents which the user signs with this command, and accepts the user's
+        signature.
         """
         state, wants_text = (
             self.request.app.state,
@@ -87,18 +87,24 @@ class CommandRequest:
 
     @property
     def event_actor(self) -> EventActor:
-        """The caller as an actor, in the first of the route's roles that they have. Raises WrongRole."""
+        """The actor to record with this command's events: the caller, in the first of the route's roles that they have.
+
+        Raises WrongRole.
+        """
         return build_event_actor(self.actor_context.caller, *self.roles)
 
     def with_role(self, role: Role | None) -> "CommandRequest":
-        """Return a copy that is restricted to this role. With None, any of the route's roles is still allowed."""
+        """Return a copy of this command request that allows only the given role.
+
+        If `role` is None, return the request unchanged.
+        """
         return replace(self, roles=(role,)) if role else self
 
 
 def command_request_for_roles(*roles: Role) -> Any:
-    """Return the dependency of a command route for these roles.
+    """Return the FastAPI dependency that builds a CommandRequest and allows only callers with these roles.
 
-    Use it as `Annotated[CommandRequest, command_from(Role.SECRETARY)]`.
+    Use it as `Annotated[CommandRequest, command_request_for_roles(Role.SECRETARY)]`.
     """
 
     async def build_command_request(
@@ -113,7 +119,9 @@ def command_request_for_roles(*roles: Role) -> Any:
 
 
 def command_request_without_dry_run(*roles: Role) -> Any:
-    """Return the dependency of a command route for these roles that supports neither dry runs nor If-Match."""
+    """Return the FastAPI dependency that builds a CommandRequest for these roles, without support for dry runs or
+    If-Match.
+    """
 
     async def build_command_request(
         request: Request,

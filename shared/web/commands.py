@@ -24,7 +24,7 @@ STORABLE_TEXT_PATTERN = r"^[^\x00]*$"
 LegalDatetime = Annotated[
     AwareDatetime, Field(ge=datetime(2000, 1, 1, tzinfo=UTC), lt=datetime(2099, 1, 1, tzinfo=UTC))
 ]
-"""A point in legal time, as a caller sends it.
+"""A date and time that a caller sends in a command, on the clock used for legal deadlines.
 
 It needs a UTC offset and a year for which deadlines can be calculated.
 """
@@ -48,7 +48,7 @@ Signature = Annotated[
         json_schema_extra={"format": "signature"},
     ),
 ]
-"""An electronic signature of the text that the command asks its sender to sign."""
+"""The user's electronic signature over the text that must be signed for this command."""
 
 
 def _reject_thousands_separators(value: object) -> object:
@@ -66,14 +66,17 @@ class Command(BaseModel):
 
 
 class BackdatableCommand(Command):
-    """A command that may state an earlier legal time, for something that was first done on paper."""
+    """A command that may be dated in the past, to record an action that was first done on paper."""
 
     at: LegalDatetime | None = Field(
         None, description="When it legally happened. Defaults to now; must not be in the future"
     )
 
     def resolve_action_time(self, work: UnitOfWork) -> datetime:
-        """Return the stated time, or the current legal time if none was stated. Raises InTheFuture."""
+        """Return the time given in the command, or else the current time on the clock used for legal deadlines.
+
+        Raises InTheFuture if the given time has not come yet.
+        """
         if self.at is not None and self.at > work.now:
             raise InTheFuture(stated=self.at.isoformat(), now=work.now.isoformat())
         return self.at or work.now
@@ -81,7 +84,7 @@ class BackdatableCommand(Command):
 
 @dataclass(frozen=True, slots=True)
 class ActorContext:
-    """The caller of a command, and the versions that the caller expects (If-Match), if any."""
+    """The user who sent a command, and the resource versions that the user expects (If-Match), if any."""
 
     caller: Caller
     expected_versions: ETagVersions | None = None
@@ -95,9 +98,10 @@ class ActorContext:
         require_expected_version(self.expected_versions, aggregate.version)
 
     async def set_actor_for_step(self, work: UnitOfWork, case: Case, step: Step, at: datetime) -> None:
-        """Record the following events under this step's role, possibly on behalf of an absent executor.
+        """Make the caller the recorded actor of the next events, in the role that this procedure step requires.
 
-        A step that another office carries out has no named executor. Raises AssignedToAnother.
+        The caller may act on behalf of the absent official assigned to the case (the executor). A step that another
+        office carries out has no assigned executor. Raises AssignedToAnother.
         """
         is_other_office = case.get_step_office(step) != case.registered.provider
         absent_executor = (
@@ -108,6 +112,9 @@ class ActorContext:
         self.set_actor_role(work, step.role, provider=case.get_step_office(step), on_behalf=absent_executor)
 
     def set_actor_role(self, work: UnitOfWork, *roles: Role, provider: str, on_behalf: UUID | None = None) -> None:
-        """Record the following events under the first of these roles that the caller has for this provider."""
+        """Make the caller the recorded actor of the next events.
+
+        The recorded role is the first of `roles` that the caller has at this service provider (government office).
+        """
         held_role = next((role for role in roles if self.caller.has_role(role, provider=provider)), work.actor.role)
         work.actor = EventActor(self.account, held_role, provider, on_behalf)

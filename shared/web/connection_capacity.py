@@ -8,7 +8,7 @@ from starlette.responses import Response
 RESERVED_FILE_DESCRIPTORS_DIVISOR = 4
 """One quarter of all file descriptors is reserved for requests, database connections and files."""
 RECONNECT_DELAY_SECONDS = 15
-"""How long a page waits before it requests its change stream again."""
+"""How long a browser page waits before it reconnects to its stream of live updates."""
 
 
 def raise_open_file_limit() -> None:

@@ -1,4 +1,6 @@
-"""HTTP responses for documents: list an application's documents, serve each as PDF and verify a PDF's seal."""
+"""HTTP responses for documents: list an application's documents, serve each as PDF and verify a PDF's electronic
+seal.
+"""
 
 import asyncio
 from dataclasses import replace
@@ -32,7 +34,7 @@ PDF_ROUTE_OPTIONS: dict[str, Any] = {"response_class": Response, "responses": de
 
 
 class PaperListed(BaseModel):
-    """A document that the caller may read and print."""
+    """An entry in a list of the documents that the caller may read and print."""
 
     kind: str = Field(examples=["contract"])
     title: str = Field(examples=["шарт"])

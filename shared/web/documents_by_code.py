@@ -25,15 +25,16 @@ from shared.web.language import RequestLanguage
 
 ANONYMOUS_ACCOUNT = UUID(int=0)
 DocumentFinder = Callable[..., Awaitable[PdfDocument]]
-"""A function that returns the current state of a document. It may raise NotFound, NotCompleteYet or Replaced.
+"""A function that loads the current state of a document. It may raise NotFound, NotCompleteYet or Replaced.
 
-Its arguments are the request, a unit of work, the number of the rendering, and the parts of the document's location.
-The number is None for a document from before files were stored, which means the current rendering.
+Its arguments are the request, a unit of work, the document's version number, and the segments of the path that
+identifies the document. The version number is None for an old document from before files were stored; the current
+version is then used.
 """
 
 
 class NotCompleteYet(Refused):
-    """The document was drawn up, but it has not been signed by everybody or has not been issued."""
+    """The document has been prepared, but it still lacks a signature or has not been issued yet."""
 
 
 class NeverCompleted(Refused):
@@ -63,7 +64,8 @@ class PaperShown(BaseModel):
 def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFinder]) -> APIRouter:
     """Build the routes that look up documents by verification code.
 
-    `finders` is keyed by the first part of a document's location; each finder receives the remaining parts.
+    A code leads to a path that identifies the document. The path's first segment selects a function from `finders`,
+    which receives the remaining segments.
     """
     router = APIRouter(prefix=f"{prefix}/papers/codes/{{code}}", tags=["papers"], dependencies=[Depends(allow_anyone)])
 

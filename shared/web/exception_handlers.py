@@ -28,7 +28,7 @@ from shared.web.route_inspection import list_allowed_methods
 # Values that PostgreSQL cannot store, such as NUL in a text. They are client errors.
 UNSTORABLE_VALUE_ERRORS = (asyncpg.DataError,)
 INVALID_REQUEST_STATUSES = (400, 422)
-"""An unauthenticated caller gets 401 instead of these statuses, before any complaint about the request's content."""
+"""HTTP statuses for an invalid request. A caller who is not logged in gets 401 instead of them."""
 
 
 def add_exception_handlers(app: FastAPI) -> None:

@@ -55,9 +55,10 @@ def _translate_error(item: Mapping[str, Any], body: object, language: Language) 
 
 
 def _strip_union_tags(path: Sequence[str | int], body: object, *, missing: bool) -> list[str | int]:
-    """Return the error's path without the union member names that pydantic adds, which are not part of the body.
+    """Return a validation error's field path without the union member names that pydantic adds.
 
-    If `missing` is True, the last element is kept although the body lacks it.
+    Those names do not appear in the request body. If `missing` is True, the last element is kept although the request
+    body lacks it.
     """
     steps: list[str | int] = []
     for index, step in enumerate(path):
@@ -84,7 +85,9 @@ value.
 
 
 def list_field_errors_of_refusal(refused: Refused, language: Language) -> list[FieldProblem]:
-    """Return the field errors of a refusal, including those of the refusals that were raised together with it."""
+    """Return the per-field errors of a `Refused` exception, and of the other such exceptions that were raised together
+    with it.
+    """
     schema_problems = [_translate_schema_error(*schema_error, language) for schema_error in refused.schema_violations]
     if refused.field:
         text = render_problem_text(refused.code(), language, refused.params)
@@ -104,9 +107,9 @@ def _translate_schema_error(pointer: str, rule: str, allowed: object, language: 
 
 
 def _get_error_texts(kind: str, field: str, language: Language, params: Mapping[str, Any]) -> tuple[str, str]:
-    """Return the error text and the fix text.
+    """Return two messages for an invalid field: what is wrong, and how to fix it.
 
-    A field with a pattern uses its own hint, because users cannot read a regex.
+    A field with a regex pattern uses its own hint, because users cannot read a regex.
     """
     custom_text = get_invalid_format_message(field, language) if kind == "string_pattern_mismatch" else None
     return (custom_text, custom_text) if custom_text else render_field_error_text(kind, language, params)

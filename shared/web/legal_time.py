@@ -1,4 +1,4 @@
-"""Add the current legal time to every response.
+"""Add to every response the current time on the clock used for legal deadlines.
 
 Pages use it for "today", because a demo installation has its own clock.
 """
@@ -15,7 +15,7 @@ LEGAL_TIME_HEADER = "Reglament-Now"
 
 
 class LegalTimeMiddleware:
-    """Adds the Reglament-Now header.
+    """Adds the Reglament-Now header, which has the current time on the clock used for legal deadlines.
 
     Health and metrics routes are skipped, because they must work while the database is down.
     """
@@ -34,7 +34,10 @@ class LegalTimeMiddleware:
 
 
 async def _read_legal_time(scope: Scope) -> datetime | None:
-    """Return the legal time, or None if the clock cannot be read. That failure must not block the response."""
+    """Return the current time on the clock used for legal deadlines, or None if that clock cannot be read.
+
+    That failure must not block the response.
+    """
     node = getattr(scope["app"].state, "node", None)
     try:
         return await node.clock.now() if node else None

@@ -76,10 +76,13 @@ class ClientTooSlow(Exception):
 
 
 class LiveStateSource(Protocol):
-    """The source of the state that one WebSocket client watches."""
+    """Provides the data that is pushed to one WebSocket client whenever it changes."""
 
     async def authorize(self, caller: Caller) -> None:
-        """Raise a refusal if this caller may not watch. It is called on connection and for each new token."""
+        """Raise `Refused` if this caller may not receive these live updates.
+
+        It is called on connection and for each new token.
+        """
 
     async def poll_sitting_update(self) -> str | None:
         """Return the complete current state as JSON, or None if it has not changed since the last call."""
@@ -185,9 +188,9 @@ class LiveSocket:
     async def _receive_token_renewals(
         self, caller: Caller, expiry: asyncio.Timeout, authorize: Callable[[Caller], Awaitable[object]]
     ) -> None:
-        """Accept new tokens until the client disconnects.
+        """Accept new access tokens from the WebSocket client until it disconnects.
 
-        A bad token raises the same refusal as in the first message.
+        A bad token raises the same error as it would in the client's first message.
         """
         while (message := await self.websocket.receive())["type"] != "websocket.disconnect":
             try:
@@ -254,7 +257,7 @@ async def _send_frames(
 
 
 def get_websocket_close_status(refused: Refused) -> tuple[int, str]:
-    """Return the WebSocket close code and reason for a refusal."""
+    """Return the WebSocket close code and reason that correspond to a `Refused` exception."""
     return 4000 + refused.status, refused.code()
 
 

@@ -31,9 +31,9 @@ from shared.web.problem import build_problem_response
 MAX_ACTIVE_REQUESTS = 64
 MAX_TOTAL_REQUESTS = 512
 QUEUE_TIMEOUT_SECONDS = 1.0
-"""How long a request waits for a slot."""
+"""How long a queued request waits for its turn to run before it is rejected with 503."""
 REQUEST_BODY_GRACE_SECONDS = 0.05
-"""How long a slot stays reserved for a request whose body has not arrived."""
+"""How long a request whose body has not arrived yet still counts towards the limit on concurrent requests."""
 HEALTH_AND_METRICS_PATHS = ("/health", "/ready", "/metrics")
 LOG_INTERVAL_SECONDS = 1.0
 """The minimum time between two log lines that count rejected requests."""
@@ -138,7 +138,7 @@ class LoadSheddingMiddleware:
             self._admit_queued_requests()
 
     def _admit_queued_requests(self) -> None:
-        """Give free slots to the queued requests, oldest first."""
+        """Start queued requests, oldest first, as far as the limit on concurrent requests allows."""
         while self.queue and self._has_free_request_slot:
             ticket, admission = self.queue.popitem(last=False)
             if not admission.done():  # otherwise it has just timed out or disconnected
@@ -171,17 +171,20 @@ def _is_health_or_metrics_request(scope: Scope) -> bool:
 
 
 class ConcurrencyLimit:
-    """A FastAPI dependency that limits how many requests run slow off-loop work at once, across the routes that share
-    it.
+    """A FastAPI dependency that limits how many requests do slow work outside the event loop at the same time.
 
-    A rejected client is told to retry after `retry_after_seconds`.
+    The limit is shared by all routes that use the same instance. A rejected client is told to retry after
+    `retry_after_seconds`.
     """
 
     def __init__(self, max_active: int, retry_after_seconds: int = 1) -> None:
         self.max_active, self.retry_after_seconds, self.active_count = max_active, retry_after_seconds, 0
 
     async def __call__(self, request: Request) -> AsyncIterator[None]:
-        """Hold a slot during the request, or raise Overloaded. A dry run needs no slot."""
+        """Count the request towards the concurrency limit while it runs, or raise Overloaded.
+
+        A dry run is not counted.
+        """
         if DRY_RUN_HEADER in request.headers:
             yield
             return

@@ -1,6 +1,6 @@
 """The /metrics route for Prometheus. It needs no login, because it contains only counts.
 
-It exists only at each process's own address, so the gateway exposes no metrics but its own.
+Each process serves it at its own address. The gateway does not forward it, so the gateway shows only its own metrics.
 """
 
 import asyncio

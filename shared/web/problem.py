@@ -1,4 +1,7 @@
-"""RFC 9457 problem documents, which describe a refusal in the caller's language."""
+"""Error responses in the RFC 9457 format (problem+json).
+
+They explain in the caller's language why a request was refused.
+"""
 
 import json
 from collections.abc import Mapping, Sequence

@@ -26,7 +26,10 @@ STALE_READ_HEADER = "Reglament-Behind"
 async def wait_for_consistency_token(
     store: EventStore, projection_name: str | None, token: str, timeout_seconds: float = MAX_WAIT_SECONDS
 ) -> bool:
-    """Return True if the read model, or else the event store, reaches the token's version in time. Raises BadAfter."""
+    """Wait until the read model has the event named by a read-your-writes token. Return False on timeout.
+
+    If no read model is named, wait for the event store instead. Raises BadAfter if the token is invalid.
+    """
     token_match = CONSISTENCY_TOKEN_PATTERN.fullmatch(token)
     if token_match is None:
         raise BadAfter
@@ -48,7 +51,10 @@ async def wait_for_consistency_token(
 
 @dataclass(frozen=True)
 class ReadYourWrites:
-    """A FastAPI dependency that makes a read wait for `?after=`, in the named read model or else in the event store."""
+    """A FastAPI dependency that delays a read until the caller's earlier command, named by `?after=`, is visible.
+
+    It waits for the named read model, or for the event store if no read model is named.
+    """
 
     projection_name: str | None = None
 

@@ -1,6 +1,6 @@
 """Routes that suspend or resume a case, or extend a time limit.
 
-Every service that can have custody of a case has them.
+Every service that can be responsible for a case has these routes.
 """
 
 from collections.abc import Callable
@@ -43,14 +43,19 @@ class ResumeCase(TimeLimitChange):
 
 
 class ExtendTerm(TimeLimitChange):
-    """Give an action a longer time limit, counted from the same start."""
+    """A command that extends the time limit of one action in a case.
+
+    The new time limit is counted from the original start.
+    """
 
     action: str = Field(max_length=64, examples=["check"])
     term: Term = Field(examples=[{"working_days": 5}])
 
 
 def build_time_limit_router(prefix: str) -> APIRouter:
-    """Build the router that suspends, resumes and extends cases, for a service that can have custody of them."""
+    """Build the routes that suspend or resume a case or extend its time limits, for a service that can be responsible
+    for cases.
+    """
     router = APIRouter(prefix=f"{prefix}/applications/{{application}}", tags=["terms"])
     router.post("/suspension", summary="Suspend the case until a given time")(suspend)
     router.post("/resumption", summary="Resume a suspended case early")(resume)

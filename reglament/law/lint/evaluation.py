@@ -1,4 +1,7 @@
-"""Lint rules for evaluation acts: find contradictions in the text and match them with those declared in the data."""
+"""Lint rules for legal acts on evaluating state bodies.
+
+They find contradictions in the legal text and match them with the contradictions declared in the act's data files.
+"""
 
 from collections.abc import Iterable, Iterator
 from pathlib import Path
@@ -9,9 +12,10 @@ from services.scoring.sheet.edition import ScoringRulesEdition, get_scale_path, 
 
 
 def lint_evaluation_acts(acts: Iterable[Path]) -> list[LintReport]:
-    """Return a lint report for each evaluation act among these folders. Raises InvalidRegulation.
+    """Return a lint report for each of these folders that holds a legal act on evaluating state bodies. Raises
+    InvalidRegulation.
 
-    Assumed choices count as declared, like declared contradictions.
+    A finding counts as declared if the data lists it under `contradictions` or under `choices` (assumptions).
     """
     return [_build_lint_report(load_edition_from_folder(folder)) for folder in acts if get_scale_path(folder).is_file()]
 
@@ -23,7 +27,9 @@ def _build_lint_report(edition: ScoringRulesEdition) -> LintReport:
 
 
 def _find_citation_mismatches(edition: ScoringRulesEdition) -> Iterator[LintFinding]:
-    """Yield a finding for each sheet row that cites a different legal norm than its criterion does."""
+    """Yield a lint finding for each row of the evaluation sheet that cites one legal norm while its scoring criterion
+    cites another.
+    """
     for part in edition.evaluation.parts:
         for row in edition.get_scored_rows(part.code):
             row_citation, criterion_citation = row.line.cites, row.criterion.cites
@@ -36,7 +42,9 @@ def _find_citation_mismatches(edition: ScoringRulesEdition) -> Iterator[LintFind
 
 
 def _find_outcomes_deviating_from_legal_text(edition: ScoringRulesEdition) -> Iterator[LintFinding]:
-    """Yield a finding for each outcome that is interpreted differently from its printed wording."""
+    """Yield a lint finding for each outcome of a scoring criterion whose interpretation (`read_as`) differs from the
+    wording of the legal text.
+    """
     for criterion in edition.evaluation.scale.criteria:
         for scored in criterion.outcomes:
             if scored.read_as is not None:

@@ -30,14 +30,19 @@ def _format_interpretations(contradiction: Contradiction) -> str:
 
 
 def format_unreviewed_data_warning(notes: Sequence[RegulationFileFault]) -> Iterator[str]:
-    """Yield the message about unreviewed data copied from another act, then the location of each occurrence."""
+    """Yield a warning that data copied from another legal act has not been reviewed, followed by the location of each
+    such value.
+    """
     if notes:
         yield notes[0].message
         yield from (f"  {note.path}:{note.line}  {note.key_path}" for note in notes)
 
 
 def format_legal_text_coverage(text: ProcedureLintInput, report: LintReport) -> Iterator[str]:
-    """Yield each sub-item of the act with its data, then the gaps in both directions and undeclared contradictions."""
+    """Yield the lines of the coverage report: each sub-item of the legal text with the data that implements it.
+
+    Then list the sub-items without data, the data that cites unknown paragraphs, and the undeclared contradictions.
+    """
     yield text.code
     for item in list_subparagraph_coverage(text):
         yield f"  {item.about}  {item.paragraph}  {', '.join(item.entries) or 'MISSING'}"

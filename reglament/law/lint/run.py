@@ -1,4 +1,7 @@
-"""`reglament lint`: check acts, print the findings, and fail if any is not declared in the data."""
+"""`reglament lint`: check legal acts and print the findings.
+
+Fail if a finding is not declared as known in the act's data files.
+"""
 
 from functools import partial
 from pathlib import Path
@@ -69,7 +72,10 @@ def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> 
 
 
 def _load_procedures_for_lint(acts: list[Path]) -> list[tuple[Path, ProcedureLintInput]]:
-    """Load each procedure of these acts, paired with its act folder, and validate its worked cases."""
+    """Load each procedure of these legal acts and validate its example cases.
+
+    Return each procedure together with its act's folder.
+    """
     found = run_loaders_and_collect_errors(partial(load_procedures_for_lint, act) for act in acts)
     by_act = list(zip(acts, found, strict=True))
     check_codes_and_prefixes_are_unique((act, t.edition) for act, procedure_texts in by_act for t in procedure_texts)
@@ -81,7 +87,9 @@ def _load_procedures_for_lint(acts: list[Path]) -> list[tuple[Path, ProcedureLin
 
 
 def _find_conflicts_with_installed_acts(by_act: list[tuple[Path, ProcedureLintInput]]) -> list[RegulationFileFault]:
-    """Return the faults that would appear only if these acts were run together with the installed ones."""
+    """Return the validation errors that would appear only if these legal acts were installed next to the existing
+    ones.
+    """
     linted_folders = {act.resolve() for act, _ in by_act}
     try:
         installed = [
@@ -97,7 +105,10 @@ def _find_conflicts_with_installed_acts(by_act: list[tuple[Path, ProcedureLintIn
 
 
 def _print_coverage(procedure_texts: list[ProcedureLintInput], reports: list[LintReport], as_json: bool) -> bool:
-    """Print the coverage report. Return True if a sub-item has no data or data cites an unknown paragraph."""
+    """Print how well the data covers the legal text.
+
+    Return True if a sub-item of the text has no data, or if the data cites an unknown paragraph.
+    """
     by_text = list(zip(procedure_texts, reports, strict=True))
     if as_json:
         print_json([_coverage_to_json(text, found) for text, found in by_text])

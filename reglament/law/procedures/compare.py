@@ -17,14 +17,21 @@ from shared.procedure.format import Action, Procedure
 
 
 class EditionChange(NamedTuple):
-    """One change between editions. `affects` is a role of the procedure, the applicant or everybody."""
+    """One difference between two editions of a regulation.
+
+    `affects` says who is affected: a role in the procedure, the applicant or everybody.
+    """
 
     affects: str
     description: str
 
 
 def compare_editions(old: Edition, new: Edition) -> list[EditionChange]:
-    """Return the changes to the act, then the changes to the procedure, in the order of the format's fields."""
+    """Return the differences between two editions of a regulation: first in the legal act's details, then in the
+    procedure.
+
+    They are listed in the order of the fields in the file format.
+    """
     return [
         *(EditionChange("everybody", description) for description in diff_models("the act", old.act, new.act)),
         *(
@@ -109,7 +116,10 @@ def _diff_dict(owner: str, old_value: dict[str, Any], new_value: dict[str, Any])
 
 
 def _format_item_label(item: BaseModel) -> str:
-    """Return an item's name, with the paragraph if it is an action, such as `check (§5.2)`."""
+    """Return the label of a list element in a procedure's data.
+
+    An action's label includes its legal paragraph, such as `check (§5.2)`.
+    """
     paragraph = getattr(item, "paragraph", None)
     return (
         f"{get_list_item_name(item)} ({paragraph})"

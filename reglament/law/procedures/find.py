@@ -14,7 +14,7 @@ from shared.procedure.editions import (
 
 
 def find_procedure_with_siblings(name: str) -> ProcedureLintInput:
-    """Return a procedure with the other procedures of its act, as lint needs it.
+    """Return a procedure together with the other procedures of the same legal act, which the linter also needs.
 
     Raises InvalidArgument or InvalidRegulation.
     """
@@ -26,9 +26,10 @@ def find_procedure_with_siblings(name: str) -> ProcedureLintInput:
 
 
 def find_procedure_edition(name: str) -> Edition:
-    """Return the edition for `act/procedure`, or for the path of a procedure file next to its act.yaml.
+    """Return the edition of the regulation that `name` refers to.
 
-    Raises InvalidArgument or InvalidRegulation.
+    `name` is a code of the form `act/procedure`, or the path of a procedure file that lies next to its act.yaml. Raises
+    InvalidArgument or InvalidRegulation.
     """
     path = Path(name)
     if path.suffix == ".yaml":

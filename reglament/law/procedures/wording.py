@@ -1,4 +1,8 @@
-"""English phrases for describing a changed field of a regulation: a verb for a value, a noun for a nested model."""
+"""English phrases that `reglament procedures diff` uses to describe a changed field of a regulation.
+
+A field with a simple value has a verb phrase, such as "is called". A field with a nested model has a noun phrase, such
+as "the title".
+"""
 
 import json
 from enum import Enum
@@ -232,7 +236,10 @@ AFFECTED_PARTY_BY_CHANGED_FIELD = {
     "body": "commission",
     "expertise": "institute-expert",
 }
-"""Who is affected by a change to each procedure field. An action affects its actor; other fields affect everybody."""
+"""Maps a procedure field to the people who are affected when it changes.
+
+A changed action affects the role that performs it. Any other field that is not listed affects everybody.
+"""
 
 
 def get_list_item_name(item: BaseModel) -> str:
@@ -266,7 +273,9 @@ def format_value(value: Any) -> str:
 
 
 def _describe_added_list_item(item: BaseModel) -> str:
-    """Describe a newly added item by the fields that are set, except its code."""
+    """Describe an element that was added to a list in a procedure's data, by listing all fields that are set except
+    `code`.
+    """
     fields = {name: getattr(item, name) for name in type(item).model_fields if name in item.model_fields_set}
     verbs = DIFF_PHRASES_BY_MODEL_AND_FIELD[type(item)]
     return "; ".join(f"{verbs[name]} {format_value(v)}" for name, v in fields.items() if name not in ("code", "value"))

@@ -1,4 +1,4 @@
-"""Loads deciding bodies and checks who may see their work."""
+"""Loads commissions and councils (deciding bodies) and checks who may see their work."""
 
 import json
 from datetime import date
@@ -16,7 +16,7 @@ DECIDING_BODY_STREAMS_SQL = (
 
 
 async def find_deciding_body_stream_ids(work: UnitOfWork, **filters: str) -> list[str]:
-    """Return the stream ids of all bodies, optionally filtered by `kind` and `provider`."""
+    """Return the stream ids of all commissions and councils, optionally filtered by `kind` and `provider`."""
     return [row["stream"] for row in await work.store.pool.fetch(DECIDING_BODY_STREAMS_SQL, json.dumps(filters))]
 
 
@@ -33,7 +33,9 @@ async def load_deciding_body(work: UnitOfWork, body_id: UUID) -> DecidingBody:
 
 
 def require_deciding_body_access(caller: Caller, body: DecidingBody, *days: date) -> None:
-    """Raise NotYourBody unless the caller is the provider's official, the auditor, or has a seat on one of these
+    """Raise NotYourBody unless the caller may see the work of this commission or council.
+
+    The caller must be an official of its service provider, be the auditor, or hold a seat in it on one of the given
     days.
     """
     seated = any(t.account == caller.account and t.is_seat_held_on(day) for t in body.tenures for day in days)

@@ -1,4 +1,4 @@
-"""Request bodies of the operator's commands on deciding bodies."""
+"""Request schemas of the operator's commands that manage commissions and councils."""
 
 from datetime import date
 from uuid import UUID
@@ -11,11 +11,15 @@ from shared.web.commands import Command, NonEmptyInputText
 
 
 class FormBody(Command):
+    """Creates a commission or council for a service provider."""
+
     kind: Code = Field(examples=["competition-commission"])
     provider: Code = Field(examples=["karaganda-region"])
 
 
 class Appoint(Command):
+    """Appoints a person to a position in a commission or council."""
+
     account: UUID
     seat: Seat
     since: date = Field(description="First day in the seat", examples=["2019-11-01"])
@@ -27,6 +31,8 @@ class Appoint(Command):
 
 
 class Relieve(Command):
+    """Removes a person from a position in a commission or council."""
+
     account: UUID
     seat: Seat
     until: date = Field(description="First day without the seat", examples=["2020-01-01"])

@@ -1,4 +1,4 @@
-"""The `Body` aggregate: a commission or council that decides on applications, and its members over time."""
+"""The `DecidingBody` aggregate: a commission or council that decides on applications, and its members over time."""
 
 from datetime import date
 from enum import StrEnum
@@ -14,7 +14,10 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class Seat(StrEnum):
-    """A position in a deciding body. The chair and deputy vote like members; the secretary only if also a member."""
+    """A position in a commission or council.
+
+    The chair and the deputy chair vote like members. The secretary votes only if also appointed as a member.
+    """
 
     MEMBER = "member"
     CHAIR = "chair"
@@ -26,7 +29,10 @@ POSITIONS_WITH_VOTING_RIGHT = (Seat.MEMBER, Seat.CHAIR, Seat.DEPUTY)
 
 
 class Composition(BaseModel):
-    """The accounts that make up a body on one day. `members` lists all voters, including the chair and deputy."""
+    """The people (account ids) in a commission or council on one day.
+
+    `members` lists all voters, including the chair and deputy.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -37,7 +43,10 @@ class Composition(BaseModel):
 
 
 class SeatTenure(BaseModel):
-    """The period in which one account holds one seat. `until` is the first day without the seat."""
+    """The period in which a person holds a position in a commission or council.
+
+    `until` is the first day after that period.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -55,7 +64,10 @@ class SeatTenure(BaseModel):
 
 
 class SittingCalendarEntry(NamedTuple):
-    """A sitting in the body's calendar. Its number is also the number of its protocol."""
+    """A sitting in the calendar of a commission or council.
+
+    The sitting's number is also the number of its protocol (minutes).
+    """
 
     number: str
     day: date
@@ -83,7 +95,9 @@ class DecidingBody(Aggregate):
         until: date
 
     class SittingDateSet(Aggregate.Event):
-        """A sitting was entered in the body's calendar with its number for the year, or moved to another day."""
+        """A sitting was added to the commission's or council's calendar with its number for the year, or moved to
+        another day.
+        """
 
         sitting: UUID
         number: str
@@ -103,10 +117,10 @@ class DecidingBody(Aggregate):
     # -- rules
 
     def appoint_to_seat(self, account: UUID, seat: Seat, since: date, name: Personal | None = None) -> None:
-        """Give the account a seat from the day `since`. There is only one chair, one deputy and one secretary at a
-        time.
+        """Appoint the account to a position in the commission or council, from the day `since`.
 
-        Raises SeatTaken, or AppointedAlready if the account holds the seat from a different day.
+        There is only one chair, one deputy and one secretary at a time. Raises SeatTaken, or AppointedAlready if the
+        account holds the position from a different day.
         """
         tenures = [t for t in self.tenures if t.seat == seat and t.is_seat_held_on_or_after(since)]
         if own_tenure := next((t for t in tenures if t.account == account), None):
@@ -118,7 +132,10 @@ class DecidingBody(Aggregate):
         self._record_person_appointed(account, seat, since, name)
 
     def remove_from_seat(self, account: UUID, seat: Seat, until: date) -> None:
-        """End the seat; `until` is the first day without it. Raises NotSeated, RelievedBeforeAppointed."""
+        """Remove a person from a position in the commission or council. `until` is their first day without it.
+
+        Raises NotSeated or RelievedBeforeAppointed.
+        """
         tenure = next((t for t in reversed(self.tenures) if (t.account, t.seat) == (account, seat)), None)
         if tenure is None or (tenure.until is not None and tenure.until != until):
             raise NotSeated
@@ -128,12 +145,17 @@ class DecidingBody(Aggregate):
             self._record_person_removed_from_seat(account, seat, until)
 
     def require_matching_kind_and_provider(self, kind: str, provider: str) -> None:
-        """Raise OtherBody if the procedure gives the decision to a body of another kind or provider."""
+        """Raise OtherBody unless this commission or council is of the kind and service provider that the procedure
+        requires.
+        """
         if (kind, provider) != (self.kind, self.provider):
             raise OtherBody
 
     def set_sitting_date(self, sitting: UUID, day: date) -> None:
-        """Record the day of a sitting in the body's calendar. A new sitting gets the next number of that year."""
+        """Record the day of a sitting in the commission's or council's calendar.
+
+        A new sitting gets the next number of that year.
+        """
         entry = self.sittings.get(sitting)
         if entry is None:
             count_in_year = sum(other.number.endswith(f"/{day.year}") for other in self.sittings.values())
@@ -147,7 +169,7 @@ class DecidingBody(Aggregate):
         return [sitting for sitting, entry in self.sittings.items() if entry.day >= day]
 
     def get_membership_on_day(self, day: date) -> Composition:
-        """Return the body's members, chair, deputy and secretary on that day."""
+        """Return the members, chair, deputy chair and secretary of the commission or council on that day."""
         tenures = [t for t in self.tenures if t.is_seat_held_on(day)]
         holder_by_seat = {t.seat: t.account for t in tenures if t.seat is not Seat.MEMBER}
         return Composition(
@@ -158,7 +180,7 @@ class DecidingBody(Aggregate):
         )
 
     def is_secretary(self, account: UUID, day: date) -> bool:
-        """Return whether the account is the body's secretary on that day."""
+        """Return whether the account is the secretary of this commission or council on that day."""
         return self.get_membership_on_day(day).secretary == account
 
     # -- state

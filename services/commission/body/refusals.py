@@ -4,21 +4,24 @@ from shared.refusal import NotFound, Refused
 
 
 class SeatTaken(Refused):
-    """Another person holds this seat on or after that day. Relieve that person first."""
+    """Another person holds this position in the commission or council on or after that day.
+
+    Remove that person first.
+    """
 
 
 class AppointedAlready(Refused):
-    """The person already holds this seat, with a different start date."""
+    """The person already holds this position in the commission or council, with a different start date."""
 
     param_names = ("since",)
 
 
 class NotSeated(Refused):
-    """The account doesn't hold this seat."""
+    """The person does not hold this position in the commission or council."""
 
 
 class RelievedBeforeAppointed(Refused):
-    """The seat would end before it began."""
+    """The person's position in the commission or council would end before it began."""
 
     status = 422
     field = "/until"
@@ -26,7 +29,9 @@ class RelievedBeforeAppointed(Refused):
 
 
 class OtherBody(Refused):
-    """The procedure gives this application to a body of another kind or provider."""
+    """The procedure requires a commission or council of another kind, or of another service provider, for this
+    application.
+    """
 
 
 class UnknownPerson(NotFound):

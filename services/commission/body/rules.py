@@ -1,4 +1,6 @@
-"""The rules of a body's sittings, taken from the edition: how it votes, who signs and who arranges the agenda."""
+"""The rules for sittings of a commission or council, from the regulation: voting, who signs and who arranges the
+agenda.
+"""
 
 from datetime import date, datetime
 from decimal import Decimal
@@ -20,7 +22,10 @@ class Quorum(BaseModel):
 
 
 class Rules(BaseModel):
-    """The body's voting rules as they were when the sitting was convened. Other data of the edition is left out."""
+    """The voting rules of a commission or council, as they were when the sitting was convened.
+
+    Other data from the regulation is left out.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -31,10 +36,12 @@ class Rules(BaseModel):
 
 
 class SittingRules(BaseModel):
-    """The voting rules, signers and time zone of a sitting. They come from the edition and apply to all agenda items.
+    """The voting rules, signers and time zone of a sitting. They come from the regulation and apply to all agenda
+    items.
 
-    `approved`: whether the protocol needs approval; the approver is then not one of its signers. `secretary_signs`:
-    whether the secretary signs as well as the members. `convener`: the role that arranges the agenda.
+    `approved`: whether the protocol (minutes) needs approval; the approver is then not one of its signers.
+    `secretary_signs`: whether the secretary signs as well as the members. `convener`: the role that arranges the
+    agenda.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -47,16 +54,16 @@ class SittingRules(BaseModel):
     convener: Role = Role.EXECUTOR
 
     def to_local_time(self, at: datetime) -> datetime:
-        """Convert an instant to the time zone in which the body sits."""
+        """Convert an instant to the local time zone of the commission or council."""
         return at.astimezone(ZoneInfo(self.zone))
 
     def to_local_date(self, at: datetime) -> date:
-        """Return the date of an instant in the time zone in which the body sits."""
+        """Return the date of an instant in the local time zone of the commission or council."""
         return self.to_local_time(at).date()
 
 
 def get_sitting_rules(case: Case) -> SittingRules:
-    """Return the rules under which the body decides this application."""
+    """Return the rules of the sitting at which a commission or council decides this application."""
     definition = case.procedure.deciding_body
     return SittingRules.model_validate(
         {

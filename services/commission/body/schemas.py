@@ -11,6 +11,8 @@ from shared.procedure.basics import Names
 
 
 class TenureShown(BaseModel):
+    """The period in which a person holds a position in a commission or council."""
+
     account: UUID
     name: str | None
     seat: Seat

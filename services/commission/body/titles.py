@@ -14,7 +14,10 @@ class DecidingBodyTitles(NamedTuple):
 
 
 def collect_required_deciding_bodies(editions: Iterable[Edition]) -> dict[tuple[str, str], DecidingBodyTitles]:
-    """Return the titles of each body that a procedure requires, by kind and provider. The newest edition wins."""
+    """Return the titles of each commission or council that a procedure requires, by kind and service provider.
+
+    Titles come from the newest edition of the regulation.
+    """
     return {
         (e.procedure.body.kind, e.procedure.provider.code): DecidingBodyTitles(
             e.procedure.body.title, get_display_names(e).provider

@@ -1,4 +1,4 @@
-"""Request bodies of the commands that record or lift a circumstance of a benefit recipient."""
+"""Request schemas of the commands that record or cancel a reason to stop a person's benefits, such as death."""
 
 from typing import Literal
 
@@ -9,9 +9,9 @@ from shared.web.commands import Command, NonEmptyInputText, PlausibleDate
 
 
 class TellCircumstance(Command):
-    """Records a circumstance of a person.
+    """Records a reason to stop a person's benefits, such as death or moving away.
 
-    `ground`: one of the provider's grounds for stopping benefits; `since`: the day it arose.
+    `ground`: the code of one of the service provider's reasons to stop benefits; `since`: the day on which it arose.
     """
 
     number: IinOrBin
@@ -20,6 +20,8 @@ class TellCircumstance(Command):
 
 
 class LiftCircumstance(Command):
+    """Cancels a recorded reason to stop a person's benefits, because it was a mistake or no longer applies."""
+
     number: IinOrBin
     ground: PaymentStopReasonCode
     why: Literal["mistaken", "no-longer-so"] = Field(description="Stopped payments resume only after a mistake")

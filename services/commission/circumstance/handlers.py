@@ -1,6 +1,6 @@
-"""Handlers for circumstances such as death or moving away.
+"""Command handlers for reasons to stop a person's benefits (circumstances), such as death or moving away.
 
-A circumstance is recorded once. The same commit stops all benefits that the person has from this provider.
+Each reason is recorded once. The same commit stops all benefits that the person has from this service provider.
 """
 
 from collections.abc import AsyncIterator, Sequence
@@ -31,10 +31,10 @@ async def record_reasons_to_stop_benefits(
     ground: str,
     entries: Sequence[StopReasonTableEntry],
 ) -> str:
-    """Record a circumstance for each person in `entries` and stop their benefits.
+    """Record a reason to stop benefits (such as death) for each person in `entries`, and stop their benefits.
 
-    People without a benefit are recorded too, because a list may name them later. Repeating the command changes
-    nothing. Raises NotArisenYet.
+    People without a benefit are recorded too, because a list of benefit recipients may name them later. Repeating the
+    command changes nothing. Raises NotArisenYet.
     """
     today = (await load_payer_and_check_stop_reason(work, acting, provider, ground)).today
     if any(entry.since > today for entry in entries):
@@ -60,7 +60,8 @@ async def stop_all_entitlements(
 async def cancel_reason_to_stop_benefits(
     work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: LiftCircumstance
 ) -> str:
-    """Lift a person's circumstance. If it was a mistake, also resume the payments that it stopped.
+    """Cancel a recorded reason to stop a person's benefits. If it was a mistake, also resume the payments that it
+    stopped.
 
     Raises NotStopped, GivenBackAlready, BudgetSpent or MonthsGivenAnew.
     """
@@ -77,7 +78,10 @@ async def cancel_reason_to_stop_benefits(
 async def resume_all_entitlements(
     work: UnitOfWork, recipient: BenefitRecipient, mistake: ReasonToStopBenefits, reason: str
 ) -> None:
-    """Resume every entitlement that a mistaken circumstance stopped. `mistake.by` is the official who cancels it."""
+    """Resume every benefit that was stopped for a mistakenly recorded reason, such as a wrong report of death.
+
+    `mistake.by` is the official who cancels that record.
+    """
     async for case, entitlement in _iter_entitlements(work, recipient):
         if stop := entitlement.find_payment_stop(mistake.ground, mistake.since):
             async with updating_entitlement(work, entitlement):
@@ -90,9 +94,10 @@ async def resume_all_entitlements(
 async def load_payer_and_check_stop_reason(
     work: UnitOfWork, acting: ActorContext, provider: str, ground: str
 ) -> PayingProvider:
-    """Return the paying provider, after checking that the caller is its executor and that it knows the stop ground.
+    """Return the service provider that pays the benefits.
 
-    Raises NotYourProvider, NotFound or UnknownGround.
+    The caller must be its executor, and `ground` must be one of its reasons to stop payments. Raises NotYourProvider,
+    NotFound or UnknownGround.
     """
     act_as_executor(work, acting, provider)
     payer = await load_payer(work, provider)
@@ -102,7 +107,9 @@ async def load_payer_and_check_stop_reason(
 
 
 async def _iter_entitlements(work: UnitOfWork, recipient: BenefitRecipient) -> AsyncIterator[tuple[Case, Entitlement]]:
-    """Yield the recipient's entitlements with their cases, both from own applications and from lists."""
+    """Yield each benefit granted to the person, with its case: from their own applications and from lists of
+    recipients.
+    """
     own = [await load_entitlement_with_case(work, application) for application in sorted(recipient.applications)]
     listed = [await load_listed_person_entitlement(work, list_id, recipient.mark) for list_id in recipient.lists]
     for case, entitlement in own + listed:

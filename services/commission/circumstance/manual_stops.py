@@ -1,6 +1,6 @@
-"""Handlers that stop or resume one entitlement by hand.
+"""Command handlers with which an official stops or resumes one granted benefit.
 
-A permanent ground, such as death, applies to the person, so it affects all of that person's entitlements.
+A permanent reason, such as death, applies to the person, so it affects all of that person's benefits.
 """
 
 from datetime import timedelta
@@ -24,7 +24,10 @@ ONE_YEAR = timedelta(days=365)
 
 
 async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: StopPayments) -> str:
-    """Stop an entitlement's payments on a ground. Raises UnknownGround, NotArisenYet or BeforeApplying."""
+    """Stop the payments of a granted benefit for a legal reason, such as moving away.
+
+    Raises UnknownGround, NotArisenYet or BeforeApplying.
+    """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         if not (case.procedure.gives and case.procedure.gives.find_benefit_stop_reason(command.ground)):
             raise UnknownGround
@@ -41,7 +44,7 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
 
 
 async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: ResumePayments) -> str:
-    """Cancel a mistaken stop of an entitlement.
+    """Resume the payments of a granted benefit that was stopped by mistake.
 
     Raises BudgetSpent if the freed money was granted to other people, and MonthsGivenAnew if the freed months were
     granted to the same person again.
@@ -70,7 +73,10 @@ async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, com
 async def _load_recipient_if_stop_is_permanent(
     work: UnitOfWork, case: Case, entitlement: Entitlement, ground: str
 ) -> BenefitRecipient | None:
-    """Return the recipient if the ground is permanent, or None if it may concern only this entitlement."""
+    """Return the benefit's recipient if the reason to stop payments is permanent, such as death.
+
+    Otherwise return None, because the reason may concern only this one benefit.
+    """
     stop_ground, mark = (
         case.procedure.gives and case.procedure.gives.find_benefit_stop_reason(ground),
         get_payee_pseudonym(case, entitlement),

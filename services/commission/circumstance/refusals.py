@@ -1,4 +1,4 @@
-"""Errors for commands that record a circumstance of a benefit recipient."""
+"""Errors for commands that record a reason to stop a person's benefits, such as death or moving away."""
 
 from shared.refusal import Refused
 from shared.tables.refusals import Unimportable
@@ -15,7 +15,10 @@ class TooLongAgo(Refused):
 
 
 class WrongRegistry(Refused):
-    """The registry table has invalid rows. Each is listed with its cell, and no payments were stopped."""
+    """The uploaded table of people who died or moved away has invalid rows.
+
+    Each error is listed with its cell. No payments were stopped.
+    """
 
     status = 422
     field = "/table"
@@ -23,4 +26,7 @@ class WrongRegistry(Refused):
 
 
 class OfAnotherGround(Unimportable):
-    """The heading of the date column does not match the chosen ground: only one of the two refers to deaths."""
+    """The heading of the table's date column contradicts the chosen reason to stop payments.
+
+    For example, the heading says "date of death" but the chosen reason is moving away, or the reverse.
+    """

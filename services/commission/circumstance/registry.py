@@ -50,9 +50,10 @@ def get_stop_reason_table_format() -> TableDefinition:
 
 
 def get_headings_of_other_stop_reasons(payer: PayingProvider, ground: str) -> tuple[str, ...]:
-    """Return the date column headings that show that a table is about a different ground.
+    """Return the date column headings that contradict the chosen reason to stop payments.
 
-    The result is empty if the provider's acts do not distinguish permanent from temporary grounds.
+    For example, "date of death" contradicts moving away. The result is empty if the service provider's acts do not
+    distinguish permanent from temporary reasons.
     """
     if not payer.permanent_grounds:
         return ()
@@ -68,7 +69,7 @@ def validate_stop_reason_table(
     into: Path,
     progress: tables.ProgressCallback = tables.ignore_progress,
 ) -> tables.TableValidationResult:
-    """Validate a registry table and write its entries to `into`.
+    """Validate an uploaded table of people who died or moved away, and write its entries to `into`.
 
     A table with one of `conflicting_headings` is rejected.
     """
@@ -84,9 +85,9 @@ def validate_stop_reason_table(
 def _parse_stop_reason_row(
     today: date, conflicting_headings: Sequence[str], row: TableRowReader
 ) -> StopReasonTableEntry | None:
-    """Parse one row of a registry table.
+    """Parse one row of a table of people who died or moved away.
 
-    Raises OfAnotherGround if the date column's heading is about another ground.
+    Raises OfAnotherGround if the date column's heading is about another reason to stop payments.
     """
     heading = normalize_heading(row.headings.get_heading_above_cell(row.get_cell_address("since")) or "")
     if any(wording in heading for wording in conflicting_headings):

@@ -1,4 +1,4 @@
-"""Imports an uploaded registry table: validates all rows, then records them in batches.
+"""Imports an uploaded table of people who died or moved away: validates all rows, then records them in batches.
 
 An interrupted import continues when the same table is sent again.
 """
@@ -29,9 +29,10 @@ ROWS_PER_BATCH = 100
 
 
 async def import_stop_reason_table(by: CommandRequest, provider: str, ground: str, upload: UploadFile) -> Accepted:
-    """Validate the uploaded table and record its circumstances, each batch once under the request's idempotency key.
+    """Validate an uploaded table of people who died or moved away, and record its rows in batches.
 
-    Raises KeyReused, WrongTable, CheckFailed, or a refusal from recording a circumstance.
+    The request's idempotency key ensures that each batch is recorded once. Raises KeyReused, WrongTable, CheckFailed,
+    or an error from recording a row.
     """
     node = get_service_node(by.request)
     payer = await handlers.load_payer_and_check_stop_reason(

@@ -1,4 +1,4 @@
-"""The `Contract` aggregate: the grant contract of one application.
+"""The `GrantContract` aggregate: the grant contract of one application.
 
 It is drafted when the protocol is approved and comes into force when the last party signs (Karaganda 2019 act, §5.8).
 """
@@ -29,9 +29,10 @@ from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT
 
 
 class Terms(BaseModel):
-    """The content of a contract. `amount` is in tenge. The protocol, the edition and the document (`file`) are digests.
+    """The content of a grant contract. `amount` is in tenge.
 
-    Contracts drafted before documents were stored have no `file`.
+    The sitting's protocol, the edition of the regulation and the contract document (`file`) are identified by digests.
+    Old contracts, drafted before the system stored documents, have no `file`.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -71,7 +72,7 @@ class ContractSignature(BaseModel):
 class GrantContract(Aggregate):
     """A grant contract. The parties sign the same text in any order.
 
-    The applicant may decline it, and the head may close it if it stays unsigned.
+    The applicant may decline it, and the head of the office may close it if it stays unsigned.
     """
 
     class ContractDrafted(Aggregate.Created):

@@ -28,7 +28,7 @@ SIGN_CONTRACT_STEP = "sign-contract"
 async def draft_contract(
     work: UnitOfWork, issuer: DocumentIssuer, case: Case, protocol_number: str, protocol_digest: str, at: datetime
 ) -> None:
-    """Draft the contract for an application that the approved protocol grants.
+    """Draft the grant contract for an application, after a sitting's approved protocol (minutes) has granted it.
 
     Does nothing if the procedure has no contract or the contract already exists.
     """

@@ -1,4 +1,6 @@
-"""The commands available to an official who determines an application, alone or following a body's conclusion."""
+"""The commands available to an official who decides an application, alone or on the advice of a commission or
+council.
+"""
 
 from contextlib import suppress
 from dataclasses import replace
@@ -45,14 +47,15 @@ from shared.web.available_commands.form import get_request_body_schema
 from shared.web.available_commands.offer import Offer
 
 DRY_RUN_BENEFIT_PLACEHOLDERS = {"what": "-", "count": "1"}
-"""Dry-run values that match no real benefit.
+"""Placeholder values for the dry run that tests whether the grant command is available.
 
-One benefit may be granted already or exceed the budget, and that must not hide the command for the others.
+They match no real benefit on purpose. A real benefit could be already granted or over budget, and the failed dry run
+would then hide the command for all other benefits.
 """
 
 
 async def offer_determination_commands(work: UnitOfWork, case: Case, language: Language) -> list[Offer]:
-    """Return the commands that make a determination or correct the existing one.
+    """Return the commands with which an official grants or refuses an application, or corrects that decision.
 
     If there is no benefit to choose, the grant command explains what prevents the grant.
     """
@@ -102,7 +105,9 @@ async def offer_determination_commands(work: UnitOfWork, case: Case, language: L
 
 
 def _add_renewal_choice(grant: Offer, rights: list[RenewableNonCashBenefit], language: Language) -> Offer:
-    """Add the `renews` question to the grant command, but only if the applicant has a renewable right."""
+    """Add the `renews` field to the grant command, but only if the applicant holds a non-cash benefit that can be
+    renewed.
+    """
     if not rights:
         return replace(grant, preset_fields={**grant.preset_fields, "renews": None})
     choices = {right.number: f"{right.number}: {right.title}" for right in rights}
@@ -149,10 +154,10 @@ def _build_required_field_schemas(*fields: str) -> dict[str, Any]:
 async def _build_decision_summary(
     work: UnitOfWork, case: Case, gives: Gives, day: date, language: Language
 ) -> dict[str, object]:
-    """Return what the official needs to know before deciding.
+    """Return what the official needs to know before deciding on an application.
 
-    That is the benefit to confirm from a list or a body, the applicant's recorded circumstances, and the remaining
-    budget. Amounts are calculated as of `day`.
+    That is the benefit to confirm (fixed by a list of recipients or by a commission), any recorded reasons to stop the
+    applicant's benefits, and the remaining budget. Amounts are calculated as of `day`.
     """
     stream = get_budget_stream(case, day.year)
     budget = await work.find(YearlyBudget, stream) if stream else None
@@ -204,7 +209,7 @@ async def _describe_benefit_to_confirm(
 
 
 async def _describe_reasons_to_stop_benefits(work: UnitOfWork, case: Case, language: Language) -> tuple[str, ...]:
-    """Return the applicant's recorded grounds for stopping benefits, each with its date."""
+    """Return the recorded reasons to stop the applicant's benefits (such as moving away), each with its date."""
     if (mark := case.registered.applicant.mark) is None:
         return ()
     recipient, titles = (

@@ -9,10 +9,10 @@ from shared.web.commands import BackdatableCommand, NonEmptyInputText, Signature
 class GrantService(BackdatableCommand):
     """Grants an application.
 
-    `what` and `count`: which benefit and how much of it, unless a body has already decided that. `in_kind`: the goods
-    given instead of money. `renews`: if the applicant has a renewable right, the number of its application, or
-    `separate` for a new right. `total`: the sum in tenge that the official was shown; the grant is refused if the sum
-    has changed since.
+    `what` and `count`: which benefit and how much of it, unless a commission has already decided that. `in_kind`: the
+    goods given instead of money. `renews`: if the applicant holds a renewable non-cash benefit, the number of the
+    application that granted it, or `separate` to grant a new one. `total`: the sum in tenge that the official was
+    shown; the command fails if the sum has changed since.
     """
 
     reasons: NonEmptyInputText | None = None
@@ -36,12 +36,18 @@ class RefuseService(BackdatableCommand):
 
 
 class GrantInstead(GrantService):
-    """Replaces a mistaken determination with a grant. `correction` explains what was wrong."""
+    """Replaces an official's mistaken decision with a decision to grant the application.
+
+    `correction` explains what was wrong.
+    """
 
     correction: NonEmptyInputText
 
 
 class RefuseInstead(RefuseService):
-    """Replaces a mistaken determination with a refusal. `correction` explains what was wrong."""
+    """Replaces an official's mistaken decision with a decision to refuse the application.
+
+    `correction` explains what was wrong.
+    """
 
     correction: NonEmptyInputText

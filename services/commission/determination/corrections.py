@@ -1,7 +1,7 @@
-"""Corrects a mistaken determination by replacing it, which is possible until the applicant is notified.
+"""Replaces an official's mistaken decision on an application. This is possible until the applicant is notified.
 
-No act provides for this, but without it a wrong click would be paid out. The new determination replaces the old one in
-a single commit, so the case is never undecided in between.
+No legal act provides for this, but without it a benefit granted by a wrong click would be paid. The new decision
+replaces the old one in a single commit, so the case is never undecided in between.
 """
 
 from services.commission.determination.refusals import DeterminationStands, NothingDetermined
@@ -11,22 +11,22 @@ from shared.procedure.format import Step
 
 
 def list_determinations(case: Case) -> list[ApplicationDetermined]:
-    """Return the case's determinations, oldest first. The last one is in force."""
+    """Return the officials' decisions (determinations) on the application, oldest first. The last one is in force."""
     events = sorted(case.events.values(), key=lambda event: event.version)
     return [event.body for event in events if isinstance(event.body, ApplicationDetermined)]
 
 
 def copy_without_determinations(case: Case) -> Case:
-    """Return a copy of the case as it would be if no official had determined it yet."""
+    """Return a copy of the case as it was before any official granted or refused the application."""
     other_events = (event for event in case.events.values() if not isinstance(event.body, ApplicationDetermined))
     return Case(case.service, case.subject, other_events, case.registered, case.published)
 
 
 def get_correctable_determination(case: Case, step: Step) -> ApplicationDetermined:
-    """Return the latest determination if nothing has followed from it yet.
+    """Return the official's latest decision on the application, if no later step relies on it yet.
 
-    Grants to a list and automatic notices follow at once, so those cannot be corrected. Raises NothingDetermined or
-    DeterminationStands.
+    A decision that grants a list of recipients or sends an automatic notice takes effect at once, so it cannot be
+    corrected. Raises NothingDetermined or DeterminationStands.
     """
     if (latest := case.get_latest_event(ApplicationDetermined)) is None:
         raise NothingDetermined

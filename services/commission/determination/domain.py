@@ -1,4 +1,6 @@
-"""The `Determination` aggregate: one official's decision to grant an application or to refuse it on a legal ground."""
+"""The `OfficialDecision` aggregate: one official's decision (determination) to grant an application or to refuse it on
+a legal ground.
+"""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 

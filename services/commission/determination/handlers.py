@@ -1,4 +1,4 @@
-"""Command handlers with which an official grants or refuses an application, alone or following a body's conclusion.
+"""Command handlers with which an official grants or refuses an application, alone or on the advice of a commission.
 
 The procedure names the role that does this step.
 """
@@ -36,7 +36,7 @@ from shared.web.commands import ActorContext, BackdatableCommand
 
 OFFICIAL_DECISION_STEP_KIND = "determine"
 NOT_A_RENEWAL_CHOICE = "separate"
-"""The value of `renews` for a new right that does not renew an earlier one."""
+"""The value of the `renews` field that grants a new non-cash benefit instead of renewing an earlier one."""
 DecisionCorrectionCommand = GrantInstead | RefuseInstead
 
 
@@ -45,8 +45,9 @@ async def grant_application(
 ) -> str:
     """Grant an application and store the signed decision.
 
-    Raises FoundUnneeded, NotInKind, WhichRightIsRenewed, or a refusal from granting the benefit. Raises SumChanged if
-    the total differs from the one shown, unless the command states another day, whose figure then applies.
+    Raises FoundUnneeded, NotInKind, WhichRightIsRenewed, or an error from granting the benefit. Raises SumChanged if
+    the total differs from the one shown to the official. That check is skipped if the command is dated another day,
+    because the reference amount of that day then applies.
     """
     at, case, official = await _begin_official_decision(work, acting, application, command)
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
@@ -81,7 +82,8 @@ async def refuse_application(
 async def _begin_official_decision(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: BackdatableCommand
 ) -> tuple[datetime, Case, str | None]:
-    """Check that the caller may determine now, and return the legal time, the case and the official's name.
+    """Check that the caller may decide the application now. Return the decision's time, the case and the official's
+    name.
 
     A correction first revokes the benefit that was granted. Raises AlreadyDone, StepNotOpenYet, CaseEnded,
     NotYourProvider, AssignedToAnother, NothingDetermined or DeterminationStands.
@@ -102,7 +104,9 @@ async def _begin_official_decision(
 async def _store_signed_document(
     work: UnitOfWork, case: Case, command: GrantService | RefuseService, document: PdfDocument, issuer: DocumentIssuer
 ) -> dict[str, Any]:
-    """Store the signed document and return the `Determination` arguments that a grant and a refusal have in common."""
+    """Store the signed document and return the `OfficialDecision` arguments that a grant and a refusal have in
+    common.
+    """
     version_number = len(list_determinations(case)) + 1
     location = build_document_location("determination", case.application, version=version_number)
     stored = await issuer.store_and_sign_document(work, case, document, location, command.signature)
@@ -132,7 +136,7 @@ async def _grant_benefit(work: UnitOfWork, case: Case, command: GrantService, at
 async def _find_non_cash_benefit_to_renew(
     work: UnitOfWork, case: Case, benefit: Proposed, number: str | None
 ) -> RenewableNonCashBenefit | None:
-    """Return the right that this grant renews, if any.
+    """Return the applicant's earlier non-cash benefit (right) that this grant renews, if any.
 
     Raises WhichRightIsRenewed if the command does not identify it.
     """
@@ -147,9 +151,10 @@ async def _find_non_cash_benefit_to_renew(
 
 
 def _resolve_benefit(case: Case, gives: Gives, command: GrantService) -> Proposed:
-    """Return the benefit to grant: the one that a list or a body's conclusion fixes, else the official's choice.
+    """Return the benefit to grant.
 
-    Raises FoundUnneeded, UnknownHelp, AmountPrinted, or a refusal from validating the choice.
+    A list of recipients or a commission's conclusion may already fix it. Otherwise the official's choice applies.
+    Raises FoundUnneeded, UnknownHelp, AmountPrinted, or an error from validating the choice.
     """
     if not (case.procedure.people or case.procedure.body):
         return validate_benefit_proposal(gives, command.what, command.count)
@@ -168,7 +173,9 @@ def _resolve_benefit(case: Case, gives: Gives, command: GrantService) -> Propose
 
 
 def get_benefit_proposed_by_commission(case: Case) -> Proposed | None:
-    """Return the benefit that the body recommended, or None if it concluded that no help is needed."""
+    """Return the benefit that the commission recommended, or None if it concluded that the applicant needs no
+    assistance.
+    """
     decisions = [e for e in case.progress.effective_events if isinstance(e.body, ApplicationDecided)]
     newest = max(decisions, key=lambda e: e.version, default=None)
     return newest.body.gives if newest and isinstance(newest.body, ApplicationDecided) else None

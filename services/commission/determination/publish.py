@@ -1,4 +1,4 @@
-"""Translates a determination's domain event into an integration event."""
+"""Translates the domain event of an official's decision on an application into an integration event."""
 
 from collections.abc import Iterable
 

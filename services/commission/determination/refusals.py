@@ -1,19 +1,20 @@
-"""Errors for commands that make or correct a determination."""
+"""Errors for commands with which an official decides an application or corrects that decision."""
 
 from shared.refusal import Refused
 
 
 class NothingDetermined(Refused):
-    """There is no determination that could be corrected."""
+    """No official has granted or refused the application yet, so there is no decision to correct."""
 
 
 class DeterminationStands(Refused):
-    """The determination can no longer be corrected: the applicant was notified, or a later step relies on it."""
+    """The official's decision can no longer be corrected: the applicant was notified, or a later step relies on it."""
 
 
 class WhichRightIsRenewed(Refused):
-    """The official must say which right is renewed, because an applicant may hold several or ask for an additional
-    one.
+    """The official must say which of the applicant's non-cash benefits this grant renews.
+
+    An applicant may hold several, or may be asking for an additional one.
     """
 
     status = 422
@@ -22,6 +23,6 @@ class WhichRightIsRenewed(Refused):
 
 
 class SumChanged(Refused):
-    """The sum has changed since the official saw it, because a yearly figure or the benefit changed."""
+    """The sum has changed since the official saw it, because the benefit or a yearly reference amount changed."""
 
     param_names = ("total",)

@@ -1,4 +1,4 @@
-"""The `Budget` aggregate: the money that a provider can grant in one year."""
+"""The `YearlyBudget` aggregate: the money that a service provider (government office) can grant in one year."""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
@@ -32,8 +32,10 @@ class YearlyBudget(Aggregate):
         sum: str
 
     class ReservedMoneyReleased(Aggregate.Event):
-        """A reserved sum was released: people already had the benefit from another list, payments stopped, or money
-        came back.
+        """A sum that was reserved in the budget was released.
+
+        This happens when people already had the benefit from another list of recipients, payments were stopped, or
+        money came back.
         """
 
         application: UUID

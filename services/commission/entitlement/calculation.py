@@ -1,5 +1,5 @@
-"""Calculates a benefit: its amount, exact to the tiyn (1/100 tenge), and number of payments, or how long a right is
-valid.
+"""Calculates a benefit: the amount (exact to 0.01 tenge) and number of payments or, for a non-cash right, its
+validity.
 """
 
 from datetime import date
@@ -48,8 +48,8 @@ def calculate_benefit(
 ) -> Giving:
     """Calculate a proposed benefit in tenge, for `people` recipients.
 
-    No act says which year's index applies. We use that of the decision day or, for a list, of the day that the list is
-    for.
+    The monthly calculation index (MCI) changes every year, and no act says which year applies. We use the index of the
+    decision day or, for a list of recipients, of the day (such as a holiday) that the list is for.
     """
     definition, count = gives.get_benefit(proposal.what), Decimal(proposal.count)
     if definition.valid:
@@ -72,7 +72,7 @@ def calculate_benefit(
 
 
 def _build_non_cash_benefit(proposal: Proposed, first: date, valid: Term, renew: Term | None) -> Giving:
-    """Build a benefit that is a right: it is valid from the day `first`, and no money is paid."""
+    """Build a non-cash benefit (a right): it is valid from the day `first`, and no money is paid."""
     last = _calculate_expiry(first, valid) - ONE_DAY
     renewable_from = last - (renew.count - 1) * ONE_DAY if renew else None
     return Giving(
@@ -81,7 +81,7 @@ def _build_non_cash_benefit(proposal: Proposed, first: date, valid: Term, renew:
 
 
 def _calculate_expiry(first: date, valid: Term) -> date:
-    """Return the first day on which a right is no longer valid.
+    """Return the first day on which a non-cash benefit (a right) is no longer valid.
 
     For a period in months it is the same day of a later month or, if that month is too short, the first of the next.
     """
@@ -92,9 +92,10 @@ def _calculate_expiry(first: date, valid: Term) -> date:
 
 
 def find_missed_application_deadline(case: Case, gives: Gives, proposal: Proposed) -> date | None:
-    """Return the last day for applying after the qualifying event, if the applicant applied later; else None.
+    """Return the deadline for applying if the applicant missed it, otherwise None.
 
-    A late application is still registered. The deciding official sees this date.
+    The deadline is counted from the life event that qualifies for the benefit. A late application is still registered,
+    and the deciding official sees this date.
     """
     happened = case.corrected_fields.get(
         f"project.{EVENT_DATE_FIELD}", case.registered.project.other.get(EVENT_DATE_FIELD)

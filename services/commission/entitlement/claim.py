@@ -1,4 +1,4 @@
-"""The `Claim` aggregate, which prevents granting the same benefit to a person twice in one year."""
+"""The `YearlyBenefitClaim` aggregate, which prevents granting the same benefit to a person twice in one year."""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
@@ -24,7 +24,7 @@ class YearlyBenefitClaim(Aggregate):
         number: str
 
     class BenefitClaimReleased(Aggregate.Event):
-        """The claim was released because the determination was a mistake."""
+        """A person's yearly claim on a benefit was released, because the decision to grant it was a mistake."""
 
     class BenefitClaimedAgain(Aggregate.Event):
         application: UUID

@@ -51,9 +51,10 @@ class RecordSentBack(Command):
 
 
 class StopPayments(Command):
-    """Stops an entitlement's payments.
+    """Stops the payments of a granted benefit.
 
-    `ground`: a stop ground code of the procedure; `since`: the day on which it arose.
+    `ground`: the code of a reason to stop payments in the procedure, such as `moved-away`; `since`: the day on which it
+    arose.
     """
 
     ground: PaymentStopReasonCode
@@ -61,7 +62,7 @@ class StopPayments(Command):
 
 
 class ResumePayments(Command):
-    """Cancels the earliest stop on this `ground` as a mistake."""
+    """Resumes payments that were stopped by mistake. It cancels the earliest stop that has the reason code `ground`."""
 
     ground: PaymentStopReasonCode
     reason: NonEmptyInputText

@@ -32,7 +32,10 @@ from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 
 class RecipientListShare(BaseModel):
-    """One person's share of an approved list: the list's part, the person, and when the whole list was paid."""
+    """One person's entry in an approved list of benefit recipients.
+
+    It holds the part (batch) of the list, the person, and when the whole list was paid.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -42,9 +45,9 @@ class RecipientListShare(BaseModel):
 
 
 class PaymentStop(NamedTuple):
-    """A stop of payments, identified by its ground and the day on which the ground `arose`.
+    """A stop of benefit payments, identified by its legal reason (`ground`) and the day on which the reason `arose`.
 
-    Nothing is due from `since` on.
+    No payment is due from the day `since` on.
     """
 
     since: date
@@ -57,7 +60,7 @@ def make_entitlement_key(application: UUID, share: RecipientListShare | None) ->
 
 
 class Entitlement(Aggregate):
-    """A benefit granted to an applicant or to a person on a list. It continues after the case has ended.
+    """A benefit granted to an applicant or to a person on a list of recipients. It continues after the case has ended.
 
     Each payment is identified by its month.
     """
@@ -72,10 +75,15 @@ class Entitlement(Aggregate):
         share: RecipientListShare | None = None
 
     class GrantAnnulled(Aggregate.Event):
-        """The grant was annulled: the determination was a mistake, found before any notification or payment."""
+        """The granted benefit was annulled: the official's decision was a mistake, found before any notification or
+        payment.
+        """
 
     class BenefitGrantedAgain(Aggregate.Event):
-        """The benefit was granted again by a corrected determination. The bank account and the stops remain."""
+        """The benefit was granted again by a corrected decision.
+
+        The bank account and any stops of payments are kept.
+        """
 
         gives: Giving
         budget: str | None
@@ -106,7 +114,7 @@ class Entitlement(Aggregate):
         at: datetime
 
     class BenefitResumed(Aggregate.Event):
-        """A stop was cancelled because it was a mistake."""
+        """The benefit was resumed because it had been stopped by mistake."""
 
         stop: PaymentStop
         reason: Personal
@@ -153,7 +161,7 @@ class Entitlement(Aggregate):
 
     @property
     def stopped_since(self) -> date | None:
-        """The day from which the earliest stop applies.
+        """The day from which the benefit is stopped, according to the earliest recorded stop.
 
         Later stops are kept in case the earliest turns out to be a mistake.
         """
@@ -164,13 +172,18 @@ class Entitlement(Aggregate):
         return sum(self.repayments, Decimal(0))
 
     def get_due_months(self, until: date) -> tuple[date, ...]:
-        """Return the unpaid months up to the day `until`, leaving out those from the stop on."""
+        """Return the unpaid months up to the day `until`.
+
+        If payments were stopped, only months before the stop count.
+        """
         unpaid = (month for month in self.months if month <= until and month not in self.paid_months)
         return tuple(month for month in unpaid if self.stopped_since is None or month < self.stopped_since)
 
     @property
     def overpaid_amount(self) -> Decimal:
-        """The amount paid for months from the stop on, minus what the recipient has repaid."""
+        """The overpayment: the amount paid for months in which the benefit was already stopped, minus the recipient's
+        repayments.
+        """
         return (
             self.calculate_sum_for_months(
                 [month for month in self.paid_months if self._is_benefit_stopped_in_month(month)]
@@ -187,7 +200,7 @@ class Entitlement(Aggregate):
 
     @property
     def last_benefit_date(self) -> date:
-        """The last valid day of a right, or the month of the last payment of a money benefit."""
+        """The last valid day of a non-cash benefit, or the month of the last payment of a money benefit."""
         return date.min if self.annulled else self.gives.last or self.months[-1]
 
     @property
@@ -218,10 +231,10 @@ class Entitlement(Aggregate):
         return bool(self.paid_months and self.paid_at and self.paid_at.astimezone(zone).date() <= day)
 
     def calculate_benefit_stop_date(self, arose: date, zone: tzinfo) -> date:
-        """Return the date from which a ground that arose on this day stops the benefit.
+        """Return the date from which the benefit stops, given the day on which the reason (such as death) arose.
 
-        A right stops from that day, money from the start of that month. We assume that a one-time sum that was unpaid
-        by then is stopped too, whichever month it is for.
+        A non-cash benefit stops from that day, a money benefit from the start of that month. We assume that a one-time
+        sum that was unpaid by then is stopped too, whichever month it is for.
         """
         if self.gives.last:
             return arose
@@ -231,7 +244,10 @@ class Entitlement(Aggregate):
         )
 
     def find_payment_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
-        """Return the stop on this ground that arose on the given day or, without a day, the earliest one."""
+        """Return the stop of payments that has this reason code (`ground`) and arose on the given day.
+
+        If no day is given, return the earliest stop with this reason.
+        """
         return min(
             (candidate for candidate in self.stops if candidate.ground == ground and arose in (None, candidate.arose)),
             default=None,
@@ -257,7 +273,10 @@ class Entitlement(Aggregate):
         self._record_payment_returned_by_bank(month, reason, by, at)
 
     def stop_benefit(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
-        """Stop the benefit on a ground. Raises StoppedAlready for the same ground and day, or NothingToStop."""
+        """Stop the benefit for a legal reason, such as death.
+
+        Raises StoppedAlready for the same reason and day, or NothingToStop.
+        """
         first = self.calculate_benefit_stop_date(since, zone)
         if same := self.find_payment_stop(ground, since):
             raise StoppedAlready(since=same.since)
@@ -266,10 +285,10 @@ class Entitlement(Aggregate):
         self._record_benefit_stopped(PaymentStop(first, ground, since), by, at)
 
     def resume_benefit(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
-        """Cancel a mistaken stop.
+        """Resume a benefit that was stopped by mistake.
 
-        Raises NotStopped, or GivenBackAlready if the recipient has repaid more than would be overpaid without this
-        stop.
+        Raises NotStopped. Raises GivenBackAlready if the recipient has already repaid money that was owed only because
+        of this stop.
         """
         if stop is None:
             raise NotStopped

@@ -38,7 +38,9 @@ def list_beneficiary_pseudonyms(case: Case, definition: What) -> list[str]:
 
 
 def get_benefit_claim_stream_ids(case: Case, definition: What, year: int) -> dict[str, str]:
-    """Return the stream id of each beneficiary's claim on this benefit for the year, by mark."""
+    """Return the stream id of each beneficiary's claim on this benefit for the year, by the person's pseudonymous
+    id.
+    """
     return {
         mark: YearlyBenefitClaim.create_id(case.registered.procedure, definition.code, year, mark)
         for mark in list_beneficiary_pseudonyms(case, definition)
@@ -46,7 +48,7 @@ def get_benefit_claim_stream_ids(case: Case, definition: What, year: int) -> dic
 
 
 async def link_application_to_beneficiaries(work: UnitOfWork, case: Case, definition: What) -> BenefitRecipient | None:
-    """Record the application on every beneficiary's `Recipient`, and return the applicant's `Recipient`.
+    """Record the application on every beneficiary's `BenefitRecipient` aggregate, and return the applicant's.
 
     Writing to all of them makes two concurrent grants conflict, so the second one sees the first.
     """
@@ -86,9 +88,10 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: What) ->
 
 
 async def _find_applications_with_recent_claim(work: UnitOfWork, case: Case, definition: What) -> set[UUID]:
-    """Return the ids of applications that hold a recent claim on this benefit for one of the beneficiaries.
+    """Return the ids of applications that recently claimed this benefit for one of the beneficiaries.
 
-    For a relative, earlier releases stored only the claim.
+    This lookup is needed because older versions of the software stored only the yearly claim for an applicant's
+    relative.
     """
     application_year, current_year = (
         case.calendar.to_local_date(at).year for at in (case.registered.moments["receipt"], work.now)

@@ -1,4 +1,4 @@
-"""Sets budgets, and grants or revokes the benefit of a determination.
+"""Sets budgets, and grants or revokes a benefit when an official decides an application.
 
 Granting checks for earlier grants, calculates the amount and reserves it in the budget.
 """
@@ -51,7 +51,8 @@ async def grant_benefit(
     at: datetime,
     renewed: RenewableNonCashBenefit | None,
 ) -> Giving:
-    """Grant the benefit in the same commit as the determination, so that two concurrent grants cannot both succeed.
+    """Grant the benefit in the same commit as the official's decision, so that two concurrent grants cannot both
+    succeed.
 
     `at` is the time of the decision, which may have been made on paper last year. Raises GivenAlready, NoBudget,
     BudgetSpent or MissingFigure.

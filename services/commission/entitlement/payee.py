@@ -1,4 +1,6 @@
-"""The payee of an entitlement: the applicant, or a person on the applicant's list."""
+"""The person to whom a granted benefit is paid: the applicant, or a person on a list of recipients that the applicant
+filed.
+"""
 
 from typing import NamedTuple
 from uuid import UUID

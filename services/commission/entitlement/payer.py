@@ -14,10 +14,10 @@ EDITION_DIGESTS_SQL = "select subject from events where type = 'EditionPublished
 
 @dataclass
 class PayingProvider:
-    """A provider that pays benefits.
+    """A service provider (government office) that pays benefits.
 
-    `stop_grounds` are the grounds on which any of its procedures stops payments. `has_budget` is true if any procedure
-    is limited by a budget.
+    `stop_grounds` are the legal reasons for which any of its procedures stops payments. `has_budget` is true if any
+    procedure is limited by a budget.
     """
 
     code: str
@@ -30,15 +30,15 @@ class PayingProvider:
 
     @property
     def budget_years(self) -> tuple[int, ...]:
-        """The years from whose budgets the provider grants now.
+        """The years whose budgets the service provider can use for grants today.
 
-        Next year is included: a New Year list is approved in December.
+        Next year is included, because the list of recipients of a New Year benefit is approved in December.
         """
         return (self.today.year, self.today.year + 1) if self.has_budget else ()
 
 
 async def load_payers(work: UnitOfWork) -> dict[str, PayingProvider]:
-    """Return all paying providers by code, with titles from the newest editions.
+    """Return all service providers that pay benefits, by code, with titles from the newest editions of the regulations.
 
     Expired editions count too, because benefits granted under them continue.
     """

@@ -1,4 +1,6 @@
-"""Translates an entitlement's domain events into integration events, which the applicant's cabinet displays."""
+"""Translates the domain events of a granted benefit into integration events, which the applicant's account page
+displays.
+"""
 
 from collections.abc import Iterable
 
@@ -16,9 +18,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 def publish_entitlement_event(
     event: DomainEvent, entitlement: Entitlement, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
-    """Yield the integration event for a change to an entitlement.
+    """Yield the integration event for a change to a granted benefit.
 
-    For a person on a list it is published on the list's part, because the case belongs to the organisation.
+    For a person on a list of recipients, the event is about that person's part (batch) of the list. It is not published
+    on the case, because the case belongs to the organisation that filed the list.
     """
     if (integration_event := _translate_event(event, entitlement)) is None:
         return

@@ -1,4 +1,6 @@
-"""The `Recipient` aggregate: one person's benefits from a provider, and the circumstances that stop them."""
+"""The `BenefitRecipient` aggregate: one person's benefits from a service provider, and reasons to stop them (such as
+death).
+"""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
@@ -13,7 +15,7 @@ from shared.kernel.commands.aggregate import Aggregate
 
 
 class ReasonToStopBenefits(NamedTuple):
-    """A reason to stop a person's benefits: the stop ground's code, the day it arose, and the official who recorded
+    """A reason to stop a person's benefits, such as death: its code, the day it arose, and the official who recorded
     it.
     """
 
@@ -31,9 +33,10 @@ class RecipientListMembership(NamedTuple):
 
 
 class BenefitRecipient(Aggregate):
-    """A person who receives benefits from a provider, identified only by a pseudonymous `mark`.
+    """A person who receives benefits from a service provider, identified only by a pseudonymous id (`mark`).
 
-    Grants and circumstances are both written to this stream, so a concurrent grant and stop cannot miss each other.
+    Grants and reasons to stop benefits are written to this same stream. A concurrent grant and stop therefore cause a
+    version conflict instead of missing each other.
     """
 
     class RecipientRegistered(Aggregate.Created):
@@ -61,7 +64,9 @@ class BenefitRecipient(Aggregate):
         at: datetime
 
     class StopReasonCancelled(Aggregate.Event):
-        """A circumstance was lifted because it was a mistake or no longer applies."""
+        """A recorded reason to stop the person's benefits was cancelled, because it was a mistake or no longer
+        applies.
+        """
 
         circumstance: ReasonToStopBenefits
         mistaken: bool
@@ -81,9 +86,11 @@ class BenefitRecipient(Aggregate):
         self.circumstances: list[ReasonToStopBenefits] = []
 
     def find_list_membership(self, procedure: str, day: date) -> RecipientListMembership | None:
-        """Return the person's membership of a list for this procedure and day, if any.
+        """Return the person's entry in a list of benefit recipients for this procedure and day (such as a holiday), if
+        any.
 
-        `procedure` is the code without the act's prefix, because a successor act grants for the same day.
+        `procedure` is the code without the act's prefix, so that a list under an act and one under its successor both
+        match.
         """
         return next(
             (
@@ -98,7 +105,10 @@ class BenefitRecipient(Aggregate):
         return [recorded for recorded in self.circumstances if recorded.ground == ground]
 
     def record_reason_to_stop_benefits(self, circumstance: ReasonToStopBenefits, at: datetime) -> bool:
-        """Record a circumstance unless it is already known. Return whether it was new."""
+        """Record a reason to stop the person's benefits (such as death), unless it is already known.
+
+        Return whether it was new.
+        """
         is_new = all(
             recorded.since != circumstance.since for recorded in self.list_reasons_to_stop_benefits(circumstance.ground)
         )
@@ -109,9 +119,9 @@ class BenefitRecipient(Aggregate):
     def cancel_reason_to_stop_benefits(
         self, ground: str, mistaken: bool, by: UUID, at: datetime
     ) -> ReasonToStopBenefits:
-        """Lift the person's circumstances on this ground and return the latest one.
+        """Cancel the person's recorded reasons to stop benefits that have the code `ground`, and return the latest one.
 
-        If `mistaken`, only the latest is lifted; otherwise all are. Raises NotStopped.
+        If `mistaken`, only the latest is cancelled; otherwise all are. Raises NotStopped.
         """
         if not (on_ground := self.list_reasons_to_stop_benefits(ground)):
             raise NotStopped
@@ -120,7 +130,7 @@ class BenefitRecipient(Aggregate):
         return on_ground[-1]
 
     def retract_mistaken_stop_reason(self, ground: str, since: date, by: UUID, at: datetime) -> None:
-        """Lift the circumstance with this ground and day as a mistake, if it was recorded."""
+        """Cancel, as a mistake, the reason to stop benefits that has this code and day, if it was recorded."""
         for recorded in self.list_reasons_to_stop_benefits(ground):
             if recorded.since == since:
                 self._record_stop_reason_cancelled(recorded, True, by, at)
@@ -138,8 +148,10 @@ class BenefitRecipient(Aggregate):
         self.lists.append(on)
 
     def record_missed_payment(self, entitlement: UUID) -> None:
-        """Append an event only to force a version conflict, so that a concurrently recorded circumstance is
-        re-evaluated.
+        """Record that a payment did not reach the person.
+
+        The event only forces a version conflict: a command that records a reason to stop benefits at the same time is
+        then retried.
         """
         self.trigger_event(self.PaymentMissed, entitlement=entitlement)
 

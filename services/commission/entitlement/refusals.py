@@ -39,11 +39,11 @@ class NothingProposed(Refused):
 
 
 class ProposedBefore(Refused):
-    """The proposal cannot be changed because members have already voted on it."""
+    """The proposed benefit cannot be changed because members of the commission have already voted on it."""
 
 
 class FoundUnneeded(Refused):
-    """The body concluded that no help is needed, so the application can only be refused."""
+    """The commission concluded that the applicant needs no assistance, so the application can only be refused."""
 
 
 class GivenAlready(Refused):
@@ -53,7 +53,9 @@ class GivenAlready(Refused):
 
 
 class MonthsGivenAnew(Refused):
-    """The months that the stop removed have since been granted by the later application `number`."""
+    """Payments cannot be resumed: the stopped months have since been granted again, by the later application
+    `number`.
+    """
 
     param_names = ("number",)
 
@@ -105,13 +107,13 @@ class NeverPaid(Refused):
 
 
 class StoppedAlready(Refused):
-    """The benefit is already stopped on this ground, from this day or earlier."""
+    """The benefit is already stopped for this reason, from this day or earlier."""
 
     param_names = ("since",)
 
 
 class NothingToStop(Refused):
-    """There is nothing to stop: the last payment or the right's last day is before this date."""
+    """The benefit cannot be stopped from this date, because its last payment or last valid day is earlier."""
 
     status = 422
     field = "/since"
@@ -126,21 +128,21 @@ class ReturnedTooMuch(Refused):
 
 
 class NotArisenYet(Refused):
-    """The day on which the ground arose cannot be in the future."""
+    """The day on which the reason to stop payments arose cannot be in the future."""
 
     status = 422
     field = "/since"
 
 
 class NotStopped(Refused):
-    """No stop or circumstance is recorded on this ground, so none can be cancelled."""
+    """This reason to stop payments is not recorded for the benefit or the person, so it cannot be cancelled."""
 
     status = 422
     field = "/ground"
 
 
 class GivenBackAlready(Refused):
-    """The stop cannot be cancelled because the recipient has already repaid money because of it."""
+    """Payments cannot be resumed, because the recipient has already repaid money as a result of the stop."""
 
 
 class NoBankAccount(Refused):

@@ -1,4 +1,7 @@
-"""Finds rights that can be renewed. A renewal starts when the old right ends, so applying early loses no days."""
+"""Finds non-cash benefits (rights) that can be renewed.
+
+A renewal starts when the old benefit ends, so applying early loses no days.
+"""
 
 from datetime import date
 from typing import NamedTuple
@@ -10,7 +13,9 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 class RenewableNonCashBenefit(NamedTuple):
-    """A right that can be renewed, with the number and project title of the application that granted it."""
+    """A non-cash benefit (right) that can be renewed, with the number and project title of the application that granted
+    it.
+    """
 
     number: str
     title: str
@@ -19,9 +24,10 @@ class RenewableNonCashBenefit(NamedTuple):
 
 
 async def find_renewable_non_cash_benefits(work: UnitOfWork, case: Case) -> list[RenewableNonCashBenefit]:
-    """Return the applicant's rights whose renewal period includes the day of this application.
+    """Return the applicant's non-cash benefits (rights) that can be renewed on the day of this application.
 
-    Stopped and already renewed rights are left out. Rights under an earlier act of the same provider are included.
+    Stopped and already renewed ones are left out. Those granted under an earlier act of the same service provider are
+    included.
     """
     gives, mark = case.procedure.gives, case.registered.applicant.mark
     if not (gives and mark and any(definition.renew for definition in gives.what)):

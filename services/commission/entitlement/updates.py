@@ -1,4 +1,4 @@
-"""Updates an entitlement and its budget in one commit, and applies the recipient's circumstances to the entitlement."""
+"""Updates a granted benefit and its budget in one commit, and stops the benefit for recorded reasons such as death."""
 
 from collections.abc import AsyncIterator, Iterable, Sequence
 from contextlib import asynccontextmanager
@@ -31,7 +31,7 @@ async def updating_entitlement(work: UnitOfWork, entitlement: Entitlement) -> As
 
 
 async def load_recipients(work: UnitOfWork, provider: str, marks: Sequence[str]) -> dict[str, BenefitRecipient]:
-    """Return the provider's recipients by mark (pseudonymous person id).
+    """Return the service provider's benefit recipients, keyed by pseudonymous person id.
 
     Unknown people get a new, unsaved recipient.
     """
@@ -53,9 +53,10 @@ async def apply_reasons_to_stop_benefit(
 
 
 async def reapply_reasons_to_stop_benefit(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
-    """Apply the recipient's circumstances again after the bank has sent back a one-time payment.
+    """Check the recipient's reasons to stop benefits (such as death) again, after the bank has returned a one-time
+    payment.
 
-    A circumstance that was ignored because the sum had been paid may now stop it.
+    A reason that was ignored because the sum had been paid may now stop the benefit.
     """
     if (mark := get_payee_pseudonym(case, entitlement)) and not entitlement.gives.every:
         recipient = (await load_recipients(work, case.registered.provider, [mark]))[mark]
@@ -69,10 +70,11 @@ def get_payee_pseudonym(case: Case, entitlement: Entitlement) -> str | None:
 
 
 def is_benefit_stopped_by_reason(case: Case, entitlement: Entitlement, circumstance: ReasonToStopBenefits) -> bool:
-    """Return whether the circumstance stops the entitlement. The procedure must list its ground.
+    """Return whether this reason (such as death or moving away) stops the granted benefit.
 
-    We assume that it does not stop a one-time sum that was paid by then. Unless the ground is permanent, it also does
-    not stop a benefit applied for later, because that application was examined afresh.
+    The procedure must list the reason. We assume that it does not stop a one-time sum that was already paid. A
+    temporary reason also does not stop a benefit that was applied for later, because that application was examined
+    anew.
     """
     (ground, since, _), gives, zone = circumstance, case.procedure.gives, case.calendar.zone
     if gives is None or (stop_ground := gives.find_benefit_stop_reason(ground)) is None:

@@ -1,4 +1,4 @@
-"""HTTP routes for a provider's payments: due and stopped entitlements, and pay lists for the bank."""
+"""HTTP routes for a service provider's benefit payments: due and stopped benefits, and lists of payees for the bank."""
 
 import asyncio
 from typing import Annotated

@@ -9,6 +9,9 @@ MAX_PAY_LIST_LINES = 1000
 
 
 class DrawPayList(Command):
-    """Pays everything that is due by today, to at `most` this many people. The others go on the next pay list."""
+    """Creates a list of payees for the bank, which pays everything that is due by today.
+
+    `most` is the maximum number of people on the list. The others go on the next list.
+    """
 
     most: int = Field(MAX_PAY_LIST_LINES, ge=1, le=MAX_PAY_LIST_LINES)

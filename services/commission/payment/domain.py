@@ -1,4 +1,7 @@
-"""Aggregates for pay lists. A person on a pay list counts as paid from the commit that creates it; it never changes."""
+"""Aggregates for pay lists (lists of payees for the bank).
+
+A person counts as paid as soon as the pay list that names them is committed. A pay list never changes.
+"""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 

@@ -30,8 +30,9 @@ HAS_BANK_ACCOUNT_SQL = (
     "select from events where stream = 'entitlement:' || entitlement"
     " and (type = 'entitlement.account-named' or version = 1 and data::jsonb #>> '{share,of,account}' is not null)"
 )
-"""Checks the event store for a known bank account, because accounts that executors enter appear in no integration
-event.
+"""SQL that checks the event store for the payee's bank account.
+
+The read model lacks bank accounts that executors enter, because no integration event carries them.
 """
 EntitlementCategory = Literal["due", "unbanked", "goods", "running", "stopped", "owing"]
 CATEGORY_FILTERS_SQL: Mapping[EntitlementCategory, str] = {

@@ -49,10 +49,10 @@ class PaymentsShown(PayerShown):
 
 
 class EntitlementShown(BaseModel):
-    """A granted benefit and its payment status. Personal fields are empty after the recipient's erasure.
+    """A granted benefit and its payment status. Personal fields are empty after the recipient's data is erased.
 
     `gives`: the benefit and its amount in words; `goods`: whether it is given in kind; `due`: the amount payable by
-    today, for `months`; `next`: the first month still to be paid; `stopped`: the ground of the stop.
+    today, for `months`; `next`: the first month still to be paid; `stopped`: the reason why payments were stopped.
     """
 
     id: UUID

@@ -1,4 +1,4 @@
-"""HTTP routes for approved lists of people: pay a list and download its table for the bank."""
+"""HTTP routes for approved lists of benefit recipients: pay a list and download its table of payees for the bank."""
 
 import asyncio
 from typing import Annotated

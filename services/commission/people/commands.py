@@ -5,7 +5,7 @@ from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText
 
 
 class PayList(BackdatableCommand):
-    """Pays everybody on the list, except people whose share was stopped."""
+    """Pays everybody on an approved list of benefit recipients, except people whose payment was stopped."""
 
 
 class RecordShareSentBack(Command):

@@ -1,4 +1,7 @@
-"""Aggregates for granting and paying an approved list. A list may have 50,000 people, so it is granted in parts."""
+"""Aggregates for granting and paying an approved list of benefit recipients.
+
+A list may have 50,000 people, so it is granted in parts (batches).
+"""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
@@ -12,9 +15,10 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class GrantedRecipientBatch(Aggregate):
-    """One part of an approved list. It is granted only once, even if the reaction is repeated.
+    """One batch of an approved list of benefit recipients. It is granted only once, even if the event handler runs
+    again.
 
-    `doubled` maps each person who already has the benefit to the number of the other list.
+    `doubled` maps each person who already has the benefit from another list to the number of that list.
     """
 
     class RecipientBatchGranted(Aggregate.Created):
@@ -49,9 +53,10 @@ class GrantedRecipientBatch(Aggregate):
 
 
 class RecipientListPayment(Aggregate):
-    """The payment of an approved list.
+    """The payment of an approved list of benefit recipients.
 
-    People withheld from it are recorded in the same stream, so a concurrent stop and payment cannot miss each other.
+    People excluded from the payment are recorded in the same stream. Excluding a person and paying at the same time
+    therefore causes a version conflict.
     """
 
     class ListPaymentAwaited(Aggregate.Created):

@@ -1,7 +1,7 @@
-"""Grants an approved list part by part.
+"""Grants a benefit to an approved list of recipients, one batch at a time.
 
-Each part is triggered by the previous one, so an interrupted run continues where it stopped. Nobody receives the sum
-for the same day from two lists.
+Each batch is triggered by the previous one, so an interrupted run continues where it stopped. A person on two lists for
+the same day (such as a holiday) receives the sum only once.
 """
 
 from datetime import date
@@ -28,7 +28,10 @@ from shared.procedure.benefits import Gives
 
 
 async def grant_benefit_to_recipient_list(work: UnitOfWork, case: Case, gives: Gives, proposal: Proposed) -> Giving:
-    """Calculate the benefit for the whole list and reserve it at once. Raises NobodyLeft, NoBudget or BudgetSpent."""
+    """Calculate the benefit for a whole list of recipients and reserve the total in the budget.
+
+    Raises NobodyLeft, NoBudget or BudgetSpent.
+    """
     admitted, day = case.get_latest_event(ApplicationAdmitted), get_benefit_occasion_date(case)
     if admitted is None or not admitted.people:
         raise NobodyLeft
@@ -51,7 +54,10 @@ async def when_recipient_batch_is_granted_then_grant_next(work: UnitOfWork, row:
 
 
 async def _grant_recipient_batch(work: UnitOfWork, application: UUID, part: int, granted_so_far: int) -> None:
-    """Grant one part of a list. Raises DependencyMissing until that part and all other events about the list have arrived."""
+    """Grant the benefit to one batch of a list of recipients.
+
+    Raises DependencyMissing until that batch and all other events about the list have arrived.
+    """
     case = await load_case(work, application)
     determined, gives = case.get_latest_event(ApplicationDetermined), case.procedure.gives
     if (
@@ -99,7 +105,9 @@ async def _grant_recipient_batch(work: UnitOfWork, application: UUID, part: int,
 def _find_people_already_on_a_list(
     people: list[ListedPerson], recipients_by_mark: dict[str, BenefitRecipient], procedure: str, day: date
 ) -> dict[UUID, str]:
-    """Return the people who are already on a list for this procedure and day, each with that list's number."""
+    """Return the people who are already on a list of recipients for this procedure and day, each with that list's
+    number.
+    """
     return {
         listed.person: other_list.number
         for listed in people
@@ -110,7 +118,10 @@ def _find_people_already_on_a_list(
 async def _add_recipient_to_list(
     work: UnitOfWork, recipient: BenefitRecipient, membership: RecipientListMembership
 ) -> None:
-    """Record the recipient's membership of the list, and stop the new share if a recorded circumstance applies."""
+    """Record that the person is on this list of benefit recipients.
+
+    Stop their new payment if a recorded reason, such as death, applies.
+    """
     recipient.add_to_recipient_list(membership)
     work.save(recipient)
     if recipient.circumstances:
@@ -119,9 +130,10 @@ async def _add_recipient_to_list(
 
 
 def _count_recipient_batches(case: Case, benefit: Giving) -> int:
-    """Return the number of parts in the list.
+    """Return the number of batches in the list of benefit recipients.
 
-    Raises DependencyMissing until the list and all its strike-outs have arrived, so that its size matches the approved one.
+    Raises DependencyMissing until the list and all removals from it have arrived, so that its size matches the approved
+    one.
     """
     listed = case.get_latest_event(PeopleProposed)
     if listed is None or listed.people - len(_get_people_removed_from_list(case)) != benefit.people:
@@ -134,7 +146,7 @@ def _get_people_removed_from_list(case: Case) -> set[UUID]:
 
 
 async def _load_people_in_batch(work: UnitOfWork, case: Case, part: int) -> list[ListedPerson]:
-    """Return the people in one part of the list, without those who were struck out."""
+    """Return the people in one batch of the list of benefit recipients, except those who were removed from the list."""
     subject = part_of(case.application, part)
     rows = [row for row in await work.load_events(subject) if row.type == PeopleListed.name()]
     if not rows:
@@ -148,5 +160,5 @@ async def _load_people_in_batch(work: UnitOfWork, case: Case, part: int) -> list
 
 
 def get_benefit_occasion_date(case: Case) -> date:
-    """Return the day (such as a holiday) for which the list grants the benefit."""
+    """Return the day (such as a holiday) for which a list of recipients is granted the benefit."""
     return case.calendar.to_local_date(case.registered.moments["day"])

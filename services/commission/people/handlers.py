@@ -1,4 +1,6 @@
-"""Command handlers that pay an approved list, or record that the bank sent back one person's payment."""
+"""Command handlers that pay an approved list of benefit recipients, or record that the bank returned one person's
+payment.
+"""
 
 from decimal import Decimal
 from uuid import UUID
@@ -26,9 +28,9 @@ PAYMENT_STEP_KIND = "pay"
 
 
 async def pay_approved_list(work: UnitOfWork, acting: ActorContext, application: UUID, command: PayList) -> str:
-    """Record the payment of an approved list.
+    """Record the payment of an approved list of benefit recipients.
 
-    Raises StillGiving, or a refusal if the step is not open for the caller.
+    Raises StillGiving, or another error if the payment step is not open for the caller.
     """
     at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(PAYMENT_STEP_KIND)
@@ -43,8 +45,9 @@ async def pay_approved_list(work: UnitOfWork, acting: ActorContext, application:
 
 
 async def calculate_list_payment(work: UnitOfWork, case: Case) -> tuple[int, str] | None:
-    """Return how many people are to be paid and the total sum, or None until every part of the list has been
-    granted.
+    """Return how many people on a list of benefit recipients are to be paid, and the total sum.
+
+    Return None until every batch of the list has been granted.
     """
     listed, determined = case.get_latest_event(PeopleProposed), case.get_latest_event(ApplicationDetermined)
     last_part = (

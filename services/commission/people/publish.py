@@ -1,4 +1,6 @@
-"""Publishes the integration events of a list: who was granted the benefit, and that the list was paid."""
+"""Publishes the integration events of a list of benefit recipients: who was granted the benefit, and that they were
+paid.
+"""
 
 from collections.abc import Iterable
 

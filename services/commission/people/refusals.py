@@ -4,8 +4,9 @@ from shared.refusal import Refused
 
 
 class StillGiving(Refused):
-    """The list was approved a moment ago and is still being checked for people who have the benefit from another
-    list.
+    """The list of benefit recipients cannot be paid yet, because it is still being processed after its approval.
+
+    The system is checking it for people who already have the benefit from another list.
     """
 
     default_retry_after = 1
@@ -13,15 +14,20 @@ class StillGiving(Refused):
 
 
 class NobodyLeft(Refused):
-    """Everybody on the list was struck out."""
+    """Every person was removed from the list of benefit recipients, so nobody can be granted the benefit."""
 
 
 class NotPaidYet(Refused):
-    """The bank's table exists only after the payment, because a person's share may be stopped until then."""
+    """The table of payees for the bank exists only after the list of recipients is paid.
+
+    Until then, the payment to any person on the list may still be stopped.
+    """
 
 
 class NotPaidByList(Refused):
-    """This list paid nothing to the person with this IIN."""
+    """The person with this IIN (individual identification number) was not paid through this list of benefit
+    recipients.
+    """
 
     status = 422
     field = "/number"

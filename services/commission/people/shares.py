@@ -1,7 +1,7 @@
-"""One person's share of an approved list.
+"""Handles one person's payment (share) within an approved list of benefit recipients.
 
-Nearly all shares are paid with the list, and nothing is stored for them. A share that is stopped or sent back by the
-bank becomes an entitlement of its own.
+Nearly all people are paid together with the list, and nothing is stored for them individually. A separate `Entitlement`
+is stored only if a person's payment is stopped or returned by the bank.
 """
 
 from collections.abc import Sequence
@@ -21,7 +21,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 async def load_listed_person_entitlement(
     work: UnitOfWork, membership: RecipientListMembership, mark: str
 ) -> tuple[Case, Entitlement]:
-    """Return the case and the person's entitlement. If none is stored, build an unsaved one from the list."""
+    """Return the case and the `Entitlement` of one person on a list of benefit recipients.
+
+    If no entitlement is stored, build an unsaved one from the list.
+    """
     case, rows = (
         await load_case(work, membership.application),
         await work.load_events(part_of(membership.application, membership.part)),
@@ -45,9 +48,9 @@ async def load_listed_person_entitlement(
 async def stop_benefit_for_recorded_reasons(
     work: UnitOfWork, case: Case, entitlement: Entitlement, circumstances: Sequence[ReasonToStopBenefits]
 ) -> None:
-    """Stop an entitlement for the circumstances that apply.
+    """Stop a granted benefit for each recorded reason (such as death) that applies to it.
 
-    A share of an unpaid list is also withheld from its payment.
+    If the person is on a list of recipients that is not paid yet, also exclude them from its payment.
     """
     if entitlement.share and any(
         is_benefit_stopped_by_reason(case, entitlement, circumstance) for circumstance in circumstances

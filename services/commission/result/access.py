@@ -1,4 +1,4 @@
-"""Loads a result and checks who may work on it or read it."""
+"""Loads an application's result documents and checks who may work on them or read them."""
 
 from typing import Annotated, TypeVar
 from uuid import UUID
@@ -22,9 +22,9 @@ from shared.web.command_request import CommandRequest, command_request_for_roles
 CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
 
 RESULT_DOCUMENT_ROLES = (*PROVIDER_OFFICIAL_ROLES, Role.SECRETARY)
-"""The roles that prepare, sign, register or issue a result in at least one procedure.
+"""The roles that prepare, sign, register or issue result documents in at least one procedure.
 
-A case's step says which applies.
+For a particular case, the step in its procedure names the one role that does so.
 """
 
 ResultDocumentCommandRequest = Annotated[CommandRequest, command_request_for_roles(*RESULT_DOCUMENT_ROLES)]
@@ -34,7 +34,7 @@ ResultDocumentReaderCaller = Annotated[
 
 
 async def load_result_documents(work: UnitOfWork, application: UUID) -> ResultDocuments:
-    """Load the application's prepared result. Raises NoResultYet."""
+    """Load the application's prepared result documents. Raises NoResultYet."""
     result = await work.find(ResultDocuments, result_stream_id(application))
     if result is None:
         raise NoResultYet
@@ -50,7 +50,9 @@ def require_latest_event(case: Case, event_type: type[CaseEventBodyT]) -> CaseEv
 
 
 async def require_secretary(work: UnitOfWork, account: UUID, case: Case) -> None:
-    """Raise NotYourBody unless the account is today's secretary of the body that decided the case."""
+    """Raise NotYourBody unless the account is the current secretary of the commission or council that decided the
+    case.
+    """
     sitting = await work.load(Sitting, Sitting.create_id(require_latest_event(case, ApplicationDecided).sitting))
     body = await load_deciding_body(work, sitting.body)
     if not body.is_secretary(account, sitting.to_local_date(work.now)):

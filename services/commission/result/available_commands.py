@@ -10,7 +10,7 @@ from shared.web.available_commands.offer import Offer
 
 
 def offer_result_document_commands(case: Case, result: ResultDocuments | None) -> Iterator[Offer]:
-    """Yield the result command for each open step: prepare, sign, register or issue."""
+    """Yield a command for each open step on the application's result documents: prepare, sign, register or issue."""
     path_params, open_kinds = {"application": case.application}, {o.step.kind for o in case.progress.open_steps}
     if "prepare-result" in open_kinds:
         signed_later = {"signature": None} if case.get_steps_of_kind("sign-result") else {}

@@ -1,4 +1,4 @@
-"""Builds the printable documents of a result from the body's decision."""
+"""Builds an application's printable result documents from the decision of the commission or council."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -56,9 +56,9 @@ def build_result_document(
     signed_by: str | None,
     specimen: bool,
 ) -> PdfDocument:
-    """Build one document of a result.
+    """Build one of an application's result documents.
 
-    `signed_by` is the signer's name, if it is signed. Raises NotFound for an unknown kind.
+    `signed_by` is the signer's name, if it is signed. Raises NotFound for an unknown kind of document.
     """
     if kind not in result.digests:
         raise NotFound

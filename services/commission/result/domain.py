@@ -1,4 +1,5 @@
-"""The `Result` aggregate: an application's result documents, which are prepared, signed, registered and issued.
+"""The `ResultDocuments` aggregate: an application's result documents, which are prepared, signed, registered and
+issued.
 
 The procedure defines which of these steps exist, their order and who does them. Handlers ask the case for that.
 """
@@ -34,7 +35,10 @@ class ResultDocuments(Aggregate):
         codes: dict[str, Personal] = Field(default_factory=dict)
 
     class DocumentsPreparedAgain(Aggregate.Event):
-        """The documents were prepared again after a new protocol. Earlier signatures and register numbers are void."""
+        """The result documents were prepared again because the sitting has a new protocol (minutes).
+
+        Earlier signatures and register numbers are void.
+        """
 
         terms: ResultTerms
         reasons: Personal
@@ -113,7 +117,7 @@ class ResultDocuments(Aggregate):
 
 
 def result_stream_id(application: UUID) -> str:
-    """Return the stream id of an application's result."""
+    """Return the id of the event stream of an application's result documents."""
     return f"result:{application}"
 
 

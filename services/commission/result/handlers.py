@@ -22,7 +22,7 @@ from shared.web.commands import ActorContext, BackdatableCommand
 async def prepare_result_documents(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: PrepareResult, issuer: DocumentIssuer
 ) -> str:
-    """Prepare the result documents from the current protocol."""
+    """Prepare an application's result documents from the current protocol (minutes) of the sitting that decided it."""
     at, case = await _begin_result_document_step(work, acting, application, "prepare-result", command)
     result = await work.find(ResultDocuments, result_stream_id(application))
     decided, reasons = _get_decision_data_and_reasons(case)
@@ -83,7 +83,8 @@ async def issue_result_documents(
 async def _begin_result_document_step(
     work: UnitOfWork, acting: ActorContext, application: UUID, kind: str, command: BackdatableCommand
 ) -> tuple[datetime, Case]:
-    """Check that the case's step of this kind is open for the caller, and return the legal time and the case.
+    """Check that the case's step of this kind is open for the caller. Return the step's time of legal effect and the
+    case.
 
     Raises StepNotOpenYet, AlreadyDone, CaseEnded, NotYourProvider, NotYourBody or AssignedToAnother.
     """
@@ -97,7 +98,9 @@ async def _begin_result_document_step(
 
 
 def _get_decision_data_and_reasons(case: Case) -> tuple[ResultTerms, Personal]:
-    """Return the body's decision on the application as `ResultTerms`, together with its reasons."""
+    """Return the decision of the commission or council on the application as `ResultTerms`, together with its
+    reasons.
+    """
     decided, drawn = require_latest_event(case, ApplicationDecided), require_latest_event(case, ProtocolDrawn)
     procedure, project = case.procedure, case.registered.project
     document_codes = procedure.given.papers if procedure.given else (procedure.result,)

@@ -1,4 +1,4 @@
-"""Translates a result's domain events into integration events."""
+"""Translates the domain events of an application's result documents into integration events."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime

@@ -12,7 +12,7 @@ from shared.contracts.schema_names import published_as
 
 @published_as("services__commission__result__shown__PaperShown")
 class PaperShown(BaseModel):
-    """One result document. `text` is what was signed, byte for byte.
+    """One of an application's result documents. `text` is what was signed, byte for byte.
 
     `intact` is false once personal data in it was erased.
     """
@@ -25,6 +25,8 @@ class PaperShown(BaseModel):
 
 
 class ResultShown(BaseModel):
+    """The result documents of one application."""
+
     application: UUID
     outcome: Literal["granted", "refused"] = Field(examples=["granted"])
     papers: list[PaperShown]

@@ -1,4 +1,4 @@
-"""Decides which documents a result has and builds the exact text that is signed for each.
+"""Decides which result documents an application gets, and builds the exact text that is signed for each.
 
 A signed text must stay reproducible for ever, so a format that has been used is never changed.
 """
@@ -17,10 +17,10 @@ REFUSAL_DOCUMENT_CODE = "refusal"
 
 
 class ResultTerms(BaseModel):
-    """The decision data that result documents contain.
+    """The data of a decision that an application's result documents contain.
 
-    `papers` are the document codes and `amount` is in tenge. The protocol, the edition and the documents' `files` are
-    digests.
+    `papers` are the document codes and `amount` is in tenge. The sitting's protocol, the edition of the regulation and
+    the documents' `files` are identified by digests.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -40,9 +40,9 @@ class ResultTerms(BaseModel):
 
 
 def select_result_documents(document_codes: tuple[str, ...], outcome: str) -> tuple[str, ...]:
-    """Return the codes of the documents to prepare.
+    """Return the codes of the result documents to prepare.
 
-    After a refusal, a reasoned refusal replaces all but the cover letter.
+    If the application was refused, a refusal letter with reasons replaces all documents except the cover letter.
     """
     if outcome == "granted":
         return document_codes

@@ -1,4 +1,6 @@
-"""Loads a sitting with its body and agenda cases, and checks the caller's right to act on it."""
+"""Loads a sitting with its commission or council and the cases on its agenda, and checks the caller's right to act on
+it.
+"""
 
 from collections.abc import Collection, Iterable
 from datetime import datetime
@@ -21,7 +23,7 @@ from shared.web.commands import ActorContext
 async def load_sitting(
     work: UnitOfWork, sitting_id: UUID, acting: ActorContext | None = None, only: Collection[UUID] | None = None
 ) -> Sitting:
-    """Load a sitting and prefetch its body and the cases on its agenda. Raises NotFound or Stale.
+    """Load a sitting and prefetch its commission or council and the cases on its agenda. Raises NotFound or Stale.
 
     `only` limits the cases to those that the command decides on. A command that needs all cases passes an empty `only`
     and calls `load_cases` after its own checks have passed.
@@ -43,14 +45,14 @@ async def load_cases(work: UnitOfWork, applications: Collection[UUID]) -> list[C
 
 
 async def load_sittings(work: UnitOfWork, ids: Iterable[UUID]) -> list[Sitting]:
-    """Load these sittings in one query, without their bodies or cases. Raises NotFound."""
+    """Load these sittings in one query, without their commissions, councils or cases. Raises NotFound."""
     streams = [Sitting.create_id(sitting) for sitting in ids]
     await work.prefetch((), streams)
     return [await work.load(Sitting, stream) for stream in streams]
 
 
 async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Caller) -> tuple[Sitting, DecidingBody]:
-    """Load a sitting and its body for a caller who has access today or had it on the sitting's day.
+    """Load a sitting and its commission or council, for a caller who has access today or had it on the sitting's day.
 
     Raises NotFound or NotYourBody.
     """
@@ -65,7 +67,7 @@ async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Ca
 async def load_sitting_as_convener(
     work: UnitOfWork, sitting_id: UUID, acting: ActorContext
 ) -> tuple[Sitting, DecidingBody]:
-    """Load a sitting and its body for the official who convenes sittings at the provider. Raises NotYourProvider."""
+    """Load a sitting and its commission or council, for the official who convenes sittings. Raises NotYourProvider."""
     sitting = await load_sitting(work, sitting_id, acting)
     body = await load_deciding_body(work, sitting.body)
     acting.caller.require_provider_role(sitting.terms.convener, provider=body.provider)
@@ -111,7 +113,10 @@ async def require_benefit_proposal(work: UnitOfWork, sitting: Sitting, applicati
 async def load_sitting_as_secretary(
     work: UnitOfWork, sitting_id: UUID, acting: ActorContext, only: Collection[UUID] | None = None
 ) -> tuple[Sitting, DecidingBody]:
-    """Load a sitting and its body for the body's current secretary. Raises NotYourBody for any other caller."""
+    """Load a sitting and its commission or council, for its current secretary.
+
+    Raises NotYourBody for any other caller.
+    """
     sitting = await load_sitting(work, sitting_id, acting, only)
     body = await load_deciding_body(work, sitting.body)
     if not body.is_secretary(acting.account, sitting.to_local_date(work.now)):

@@ -26,7 +26,10 @@ from shared.kernel.commands.aggregate import Aggregate
 
 
 class SittingAgenda(Aggregate):
-    """The part of a sitting that is planned and announced in advance. `Meeting` and `ProtocolSigning` build on it."""
+    """The base class of `Sitting` for what is planned and announced in advance.
+
+    `SittingMeeting` and `ProtocolSigning` extend it.
+    """
 
     is_cached = True
 
@@ -109,7 +112,10 @@ class SittingAgenda(Aggregate):
     def remove_agenda_item(
         self, application: UUID, why: AgendaRemovalReason, at: datetime, moved_to: UUID | None = None
     ) -> None:
-        """Take an undecided item off the agenda, for good or to another sitting; also once the sitting has begun."""
+        """Remove an undecided application from the agenda, permanently or to move it to another sitting.
+
+        This is allowed even after the sitting has begun.
+        """
         if application in self.items and self.items[application].removal_reason == why:
             return
         if self.get_agenda_item(application).vote_count:
@@ -117,9 +123,9 @@ class SittingAgenda(Aggregate):
         self._record_agenda_item_removed(application, why, moved_to, at)
 
     def postpone_sitting(self, starts_at: datetime | None, composition: Composition, reason: str, at: datetime) -> None:
-        """Move the sitting to another date, with the body's composition on that date.
+        """Move the sitting to another date, with the members that the commission or council has on that date.
 
-        Without a date the agenda is emptied.
+        If no date is given, all items are removed from the agenda.
         """
         if self.end_reason == "postponed" and starts_at is None:
             return
@@ -135,18 +141,21 @@ class SittingAgenda(Aggregate):
             self._record_sitting_cancelled(reason, at)
 
     def invite_new_member(self, member: UUID) -> None:
-        """Invite a member who joined the body after the sitting was convened. No step of any case is reopened."""
+        """Invite a member who joined the commission or council after the sitting was convened.
+
+        No step of any case is reopened.
+        """
         if member not in self.composition.members and not self.roll and not self.end_reason:
             self._record_member_joined(member)
 
     def mark_invitation_delivered(self, member: UUID) -> None:
-        """Record that the convocation was delivered, because it appeared in the member's queue."""
+        """Record that the invitation to the sitting was delivered, because it appeared in the member's task list."""
         self._require_member_invited(member)
         if member not in self.delivered_to:
             self._record_invitation_delivered(member)
 
     def mark_invitation_read(self, member: UUID) -> None:
-        """Record that the member has read the convocation, which implies that it was delivered."""
+        """Record that the member has read the invitation to the sitting, which implies that it was delivered."""
         self.mark_invitation_delivered(member)
         if member not in self.read_by:
             self._record_invitation_opened(member)
@@ -168,7 +177,7 @@ class SittingAgenda(Aggregate):
         return self.items[application].removal_reason if application in self.items else None
 
     def to_local_date(self, at: datetime) -> date:
-        """Return the date of an instant in the time zone in which the body sits."""
+        """Return the date of an instant in the local time zone of the commission or council."""
         return self.terms.to_local_date(at)
 
     def is_invited(self, member: UUID) -> bool:
@@ -234,7 +243,7 @@ class SittingAgenda(Aggregate):
 
 
 def validate_sitting_date(starts_at: datetime, composition: Composition, at: datetime) -> None:
-    """Check that a sitting is planned for the near future and that the body has a chair on that day.
+    """Check that a sitting is planned for the near future and that the commission or council has a chair on that day.
 
     Raises SittingNotAhead, FarFromNow or BodyWithoutChair.
     """
@@ -246,7 +255,10 @@ def validate_sitting_date(starts_at: datetime, composition: Composition, at: dat
 
 
 def get_common_sitting_rules(terms: list[SittingRules]) -> SittingRules:
-    """Return the sitting terms that all applications on one agenda share. Raises RulesDiffer if they do not."""
+    """Return the sitting rules (voting, signers) that all applications on one agenda share.
+
+    Raises RulesDiffer if they differ.
+    """
     if any(other != terms[0] for other in terms):
         raise RulesDiffer
     return terms[0]

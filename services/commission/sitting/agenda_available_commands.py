@@ -1,4 +1,6 @@
-"""The convener's available commands for arranging agendas, with the cases, bodies and sittings to choose from."""
+"""The commands available to the official who arranges agendas, with the cases, commissions and sittings to choose
+from.
+"""
 
 from collections.abc import Iterable
 from uuid import UUID
@@ -24,7 +26,7 @@ from shared.web.available_commands.offer import Offer
 
 DRY_RUN_START_TIME = "2098-01-01T10:00:00+05:00"
 MAX_SITTINGS_OFFERED_FOR_MOVE = 20
-"""How many of a body's sittings are considered as targets for moving an application."""
+"""The maximum number of other sittings that are considered when an application is moved to another agenda."""
 ChoiceLabelsByValue = dict[str, str]
 
 
@@ -104,7 +106,7 @@ async def offer_agenda_commands(
 
 
 async def _list_waiting_cases(work: UnitOfWork, caller: Caller, provider: str, terms: str) -> ChoiceLabelsByValue:
-    """Return the cases that wait for a sitting under these terms and that the caller may put on an agenda."""
+    """Return the cases that wait for a sitting with these rules (`terms`) and that the caller may put on an agenda."""
     cases = await query_cases_awaiting_sitting(work.store, provider, terms)
     allowed_by_executor: dict[UUID | None, bool] = {None: True}
     for entry in cases:
@@ -121,7 +123,7 @@ async def _list_waiting_cases(work: UnitOfWork, caller: Caller, provider: str, t
 
 
 async def _list_other_sittings(work: UnitOfWork, sitting: Sitting, language: Language) -> ChoiceLabelsByValue:
-    """Return the body's other sittings that have not begun, as choices."""
+    """Return, as form choices, the other sittings of the same commission or council that have not begun."""
     rows = await query_sittings(work.store.pool, body=sitting.body, after=None, limit=MAX_SITTINGS_OFFERED_FOR_MOVE)
     return {
         str(other.sitting): f"{format_day(at.date(), language)}, {at:%H:%M}, {other.place}"

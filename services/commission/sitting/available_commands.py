@@ -16,7 +16,7 @@ NamesById = Mapping[UUID, str]
 
 
 def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account: UUID) -> Iterator[Offer]:
-    """Yield the commands of a body's member: vote, recuse, sign the protocol and approve it."""
+    """Yield the commands for a member of a commission or council: vote, recuse, sign the protocol and approve it."""
     composition = sitting.roll.composition if sitting.roll else sitting.composition
     for item in items if account in composition.members else ():
         yield from _offer_voting_commands(sitting, item, account)
@@ -59,7 +59,7 @@ def offer_secretary_commands(
     titles: NamesById,
     benefit_choices: Mapping[UUID, Mapping[str, str]],
 ) -> Iterator[Offer]:
-    """Yield the commands of the body's secretary.
+    """Yield the commands for the secretary of a commission or council.
 
     `names` are the members' names and `titles` the titles of the agenda items. `benefit_choices` are the benefits that
     can be proposed for each application.
@@ -92,7 +92,10 @@ def offer_secretary_commands(
 
 
 def _offer_roll_call_correction(sitting: Sitting, members: Mapping[str, str], titles: NamesById) -> Offer:
-    """Return the command that corrects the roll call, with a field for new reasons for each decided item."""
+    """Return the command that corrects the attendance record.
+
+    It has a field for each decided agenda item, to give new reasons if the correction reverses that decision.
+    """
     path_params = {"sitting": sitting.sitting}
     decided = {
         str(i.application): {"title": titles[i.application], **TEXT_SCHEMA}

@@ -43,20 +43,27 @@ class MoveItem(Command):
 
 
 class CallRoll(BackdatableCommand):
+    """Records which members are present at the sitting."""
+
     present: tuple[UUID, ...] = Field(max_length=1000, description="The members who are present")
 
 
 class Recuse(Command):
+    """Excludes a member from the vote on one agenda item."""
+
     reason: NonEmptyInputText
 
 
 class Discuss(BackdatableCommand):
+    """Records the discussion of one agenda item."""
+
     note: NonEmptyInputText
 
 
 class ProposeHelp(Command):
-    """Proposes a benefit. `what`: one of the procedure's benefits; `count`: the quantity, if the act lets the body
-    choose it.
+    """Proposes a benefit for the commission to vote on.
+
+    `what`: one of the procedure's benefits; `count`: the quantity, if the act lets the commission choose it.
     """
 
     what: str = Field(max_length=64, examples=["hardship"])
@@ -76,6 +83,8 @@ class CloseVote(BackdatableCommand):
 
 
 class DrawProtocol(BackdatableCommand):
+    """Drafts the protocol (minutes) of the sitting for signing."""
+
     pass
 
 
@@ -86,6 +95,8 @@ class SignProtocol(BackdatableCommand):
 
 
 class RecordNotSigned(BackdatableCommand):
+    """Records that a member refuses or is unable to sign the sitting's protocol (minutes)."""
+
     member: UUID
     reason: NonEmptyInputText
 

@@ -1,6 +1,6 @@
 """Command handlers used before a sitting.
 
-The executor convenes, postpones or cancels it and arranges the agenda. Members receive and open their convocations.
+The executor convenes, postpones or cancels it and arranges the agenda. Members receive and open their invitations.
 """
 
 from uuid import UUID, uuid4
@@ -91,9 +91,9 @@ async def remove_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id:
 async def move_item_to_another_sitting(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: MoveItem
 ) -> str:
-    """Move an application to another sitting of the same body. Steps that depended on the first agenda reopen.
+    """Move an application to another sitting of the same commission or council.
 
-    Moving it again to the same sitting changes nothing.
+    Steps that depended on the first agenda reopen. Moving it again to the same sitting changes nothing.
     """
     sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
     target, case = await load_sitting(work, command.sitting), await load_case(work, application)
@@ -121,7 +121,7 @@ def _require_case_can_change_sitting(sitting: Sitting, target: Sitting, case: Ca
 
 
 async def mark_invitations_delivered(work: UnitOfWork, account: UUID, sittings: list[UUID]) -> str:
-    """Record delivery of the convocations that appeared in the member's queue, for sittings that have not begun."""
+    """Record that the invitations shown in the member's task list were delivered, for sittings that have not begun."""
     for sitting_id in sittings:
         sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
         if sitting.is_invited(account) and not (sitting.roll or sitting.end_reason):
@@ -131,7 +131,7 @@ async def mark_invitations_delivered(work: UnitOfWork, account: UUID, sittings: 
 
 
 async def mark_invitation_read(work: UnitOfWork, account: UUID, sitting_id: UUID) -> str:
-    """Record that the member has opened and read the convocation to this sitting."""
+    """Record that the member has opened and read the invitation to this sitting."""
     sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
     sitting.mark_invitation_read(account)
     work.save(sitting)

@@ -118,7 +118,10 @@ def _describe_proposed_benefit(case: Case, proposed_benefit: Proposed) -> dict[s
 def _build_signature_blocks(
     sitting: Sitting, draft: SittingProtocol, body: DecidingBody, case: Case
 ) -> list[dict[str, Any]]:
-    """Return the protocol's signature blocks in the order in which the signers answered. The approval comes last."""
+    """Return the protocol's signature blocks in the order in which people signed or refused to sign.
+
+    The approval comes last.
+    """
     answers = dict(draft.answers)
     if draft.approver and draft.approved_at:
         answers[draft.approver] = SignerAnswer(True, draft.approved_at)

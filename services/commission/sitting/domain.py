@@ -1,7 +1,7 @@
 """The complete `Sitting` aggregate. It adds corrections, which are possible until the protocol is approved.
 
-The aggregate has one class for each phase, and each extends the previous one: `Agenda` (agenda.py), `Meeting`
-(meeting.py), `ProtocolSigning` (signing.py) and `Sitting`. Only `Sitting` is instantiated.
+The aggregate has one class for each phase, and each extends the previous one: `SittingAgenda` (agenda.py),
+`SittingMeeting` (meeting.py), `ProtocolSigning` (signing.py) and `Sitting`. Only `Sitting` is instantiated.
 """
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
@@ -27,7 +27,9 @@ ReasonsByApplication = Mapping[UUID, Personal]
 
 
 class Sitting(ProtocolSigning):
-    """One sitting at which a body decides on several applications (Karaganda 2019 act, §5.3-5.6)."""
+    """One sitting (meeting) at which a commission or council decides on several applications (Karaganda 2019 act,
+    §5.3-5.6).
+    """
 
     class RollCallCorrected(Aggregate.Event):
         present: tuple[UUID, ...]

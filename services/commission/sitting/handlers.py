@@ -51,7 +51,10 @@ async def record_roll_call(work: UnitOfWork, acting: ActorContext, sitting_id: U
 async def record_member_recusal(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, member: UUID, command: Recuse
 ) -> str:
-    """Record a member's recusal from an item. The member does this, or the secretary at the member's request."""
+    """Record that a member steps aside from one agenda item (recusal).
+
+    The member does this, or the secretary at their request.
+    """
     if member == acting.account:
         sitting = await load_sitting_as_participant(
             work, sitting_id, acting, *SITTING_PARTICIPANT_ROLES, only=[application]
@@ -78,9 +81,9 @@ async def record_agenda_item_discussion(
 async def propose_benefit(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: ProposeHelp
 ) -> str:
-    """Record the benefit on which the body will vote.
+    """Record the benefit on which the commission will vote.
 
-    Raises NoSuchStep if the procedure grants no benefit, or a refusal if the proposal is invalid.
+    Raises NoSuchStep if the procedure grants no benefit, or another error if the proposal is invalid.
     """
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     if (gives := (await load_case(work, application)).procedure.gives) is None:

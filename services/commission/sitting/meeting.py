@@ -36,7 +36,7 @@ from shared.refusal import Refused
 
 
 class SittingMeeting(SittingAgenda):
-    """The part of a sitting that covers the meeting itself, up to the decision on each agenda item."""
+    """The base class of `Sitting` for the meeting itself, up to the decision on each agenda item."""
 
     class RollCallTaken(Aggregate.Event):
         composition: Composition
@@ -50,9 +50,9 @@ class SittingMeeting(SittingAgenda):
         reason: Personal
 
     class AgendaItemDiscussed(Aggregate.Event):
-        """An item was discussed.
+        """An agenda item was discussed.
 
-        `conclusion` is the digest of the expert conclusion that the body saw and will vote on.
+        `conclusion` is the digest of the expert conclusion that the members saw and will vote on.
         """
 
         application: UUID
@@ -61,7 +61,7 @@ class SittingMeeting(SittingAgenda):
         conclusion: str | None = None
 
     class BenefitProposed(Aggregate.Event):
-        """A benefit and its quantity were proposed for the body to vote on."""
+        """A benefit and its quantity were proposed for the commission to vote on."""
 
         application: UUID
         gives: Proposed
@@ -72,10 +72,10 @@ class SittingMeeting(SittingAgenda):
         choice: Choice
 
     class AgendaItemDecided(Aggregate.Event):
-        """The vote on an item was closed and counted.
+        """The vote on an agenda item was closed and counted.
 
         `silent` lists present members who did not vote; they count as abstaining. `conclusion` is the digest of the
-        expert conclusion that the body saw.
+        expert conclusion that the members saw.
         """
 
         application: UUID
@@ -100,7 +100,10 @@ class SittingMeeting(SittingAgenda):
         self._record_roll_call_taken(composition, attendees, self._is_quorum_present(composition, attendees), at)
 
     def recuse_member(self, application: UUID, member: UUID, reason: Personal) -> None:
-        """Exclude a member from an item. This must happen before the decision and before the member votes on it."""
+        """Exclude a member from the vote on an agenda item.
+
+        This must happen before the decision and before the member votes.
+        """
         item = self._get_undecided_item(application)
         self._require_member(member)
         if member in item.votes:
@@ -119,7 +122,7 @@ class SittingMeeting(SittingAgenda):
             self._record_agenda_item_discussed(application, note, at, conclusion)
 
     def propose_benefit(self, application: UUID, gives: Proposed) -> None:
-        """Set the benefit on which the body votes. It can be changed until the first vote is cast."""
+        """Set the benefit on which the commission votes. It can be changed until the first vote is cast."""
         item = self._get_undecided_item(application)
         if item.proposed == gives:
             return
@@ -145,11 +148,11 @@ class SittingMeeting(SittingAgenda):
         latest_conclusion: str | None = None,
         conclusion: str | None = None,
     ) -> None:
-        """Count the votes on an item and record the decision.
+        """Count the votes on an agenda item and record the decision.
 
         Present members who have not voted must be listed in `silent`; they count as abstaining. The vote applies to the
-        expert conclusion that the body saw during the discussion. If a later one has arrived since, `conclusion` must
-        name the one that the body saw.
+        expert conclusion that the members saw during the discussion. If a newer version has arrived since, `conclusion`
+        must name the version that they saw.
         """
         item = self._get_agenda_item_with_quorum(application)
         if item.note is None:
@@ -228,7 +231,7 @@ class SittingMeeting(SittingAgenda):
         return item
 
     def _get_agenda_item_with_quorum(self, application: UUID) -> AgendaItem:
-        """Return the undecided item, or raise NoQuorum if too few members take part in it."""
+        """Return the undecided agenda item, or raise NoQuorum if too few members take part in deciding it."""
         if self.end_reason:
             raise SittingOver
         item, roll = self._get_undecided_item(application), self.roll_call

@@ -1,4 +1,7 @@
-"""The read model that finds sittings by body or by invited member. A sitting's details come from its aggregate."""
+"""The read model that finds sittings by commission or council, or by invited member.
+
+A sitting's details come from its aggregate.
+"""
 
 from datetime import datetime
 from typing import Any

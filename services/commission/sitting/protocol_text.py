@@ -1,7 +1,8 @@
-"""Builds the signed text of a protocol: canonical JSON generated from the sitting's state, with one digest over it.
+"""Builds the signed text of a sitting's protocol (minutes): canonical JSON from the sitting's state, with one digest
+over it.
 
 A signed text must stay reproducible for ever, so a format that has been used is never changed. A new format gets its
-own number in `PROTOCOL_FORMATS`, and the event that drafts a protocol records that number.
+own number in `PROTOCOL_BUILDERS_BY_FORMAT`, and the event that drafts a protocol records that number.
 """
 
 from collections.abc import Callable
@@ -70,7 +71,9 @@ def _get_personal_text(value: Personal | None) -> str | None:
 
 
 def _build_protocol_content_v2(meeting: SittingMeeting, protocol: SittingProtocol) -> dict[str, Any]:
-    """Build protocol format 2, which adds to each decision the expert conclusion that the body saw."""
+    """Build a sitting's protocol in format version 2, which adds to each decision the expert conclusion that the
+    members saw.
+    """
     decided = [
         {**_serialize_decision(meeting, item), "conclusion": item.conclusion} for item in meeting.active_agenda_items
     ]
@@ -78,8 +81,9 @@ def _build_protocol_content_v2(meeting: SittingMeeting, protocol: SittingProtoco
 
 
 def _build_protocol_content_v3(meeting: SittingMeeting, protocol: SittingProtocol) -> dict[str, Any]:
-    """Build protocol format 3, which replaces personal texts with document digests, so that it stays intact after an
-    erasure.
+    """Build a sitting's protocol in format version 3, which replaces personal texts with document digests.
+
+    The signed text therefore stays unchanged when personal data is erased.
     """
     format_2 = _build_protocol_content_v2(meeting, protocol)
     decided = [

@@ -140,7 +140,9 @@ def _build_application_unscheduled_event(
 
 
 def _get_expert_conclusion_digests(item: AgendaItem) -> list[str]:
-    """Return the digest of the expert conclusion that the body saw, as a list that is empty if there is none."""
+    """Return a list with the digest of the expert conclusion that the members saw, or an empty list if there is
+    none.
+    """
     return [item.conclusion] if item.conclusion else []
 
 
@@ -244,9 +246,9 @@ def _translate_event_for_application(
 def _build_protocol_signed_event(
     event: ProtocolSigning.ProtocolSigned | ProtocolSigning.MemberDidNotSignProtocol, sitting: Sitting, case: Case
 ) -> ProtocolSigned:
-    """Build the event for a signer's answer.
+    """Build the integration event for a member who signed the protocol or was recorded as not signing.
 
-    Both a signature and a recorded refusal complete that signer's part of the step.
+    Either one completes that member's share of the signing step.
     """
     signed = isinstance(event, ProtocolSigning.ProtocolSigned)
     digest = sitting.drafted_protocol.digest

@@ -100,9 +100,9 @@ class SittingShown(BaseModel):
 
 
 class AnswerShown(BaseModel):
-    """A signer's answer to a protocol.
+    """Whether one signer has signed a sitting's protocol (minutes) or was recorded as not signing.
 
-    If `signed` is false and there is no `reason`, the signer has not answered yet.
+    If `signed` is false and there is no `reason`, the signer has not responded yet.
     """
 
     member: UUID
@@ -131,10 +131,10 @@ class ProtocolShown(BaseModel):
 
 
 class ConclusionShown(BaseModel):
-    """A version of the expert conclusion.
+    """A version of the expert conclusion on an application.
 
-    `seen`: this version was current when the item was discussed or, before that, put on the agenda. `later`: it arrived
-    afterwards.
+    `seen`: this version was current when the agenda item was discussed. Before the discussion, it marks the version
+    that was current when the item was put on the agenda. `later`: this version arrived after the seen one.
     """
 
     number: int

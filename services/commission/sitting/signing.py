@@ -35,7 +35,7 @@ CorrectionKind = Literal["roll-call", "note", "vote", "reasons"]
 
 
 class ProtocolSigning(SittingMeeting):
-    """The part of a sitting that drafts, signs and approves its protocol (Karaganda 2019 act, §5.5 and §5.6)."""
+    """The base class of `Sitting` that drafts, signs and approves its protocol (Karaganda 2019 act, §5.5 and §5.6)."""
 
     class ProtocolDrafted(Aggregate.Event):
         number: str
@@ -83,7 +83,10 @@ class ProtocolSigning(SittingMeeting):
         return SittingProtocol(number, "", self._list_signers(), self._get_approver(), LATEST_PROTOCOL_FORMAT)
 
     def draft_protocol(self, number: str, files: Mapping[str, str], at: datetime) -> None:
-        """Fix the protocol's text, which refers to its documents by digest. Does nothing if it is already drafted."""
+        """Draft the sitting's protocol and freeze its text, which refers to its documents by digest.
+
+        Does nothing if it is already drafted.
+        """
         protocol = self.prepare_protocol(number)
         if self.protocol is None:
             digest = digest_of(build_protocol_text(self, replace(protocol, files=files)))
@@ -112,7 +115,9 @@ class ProtocolSigning(SittingMeeting):
             self._record_protocol_not_signed(member, reason, at)
 
     def approve_protocol(self, by: UUID, digest: str, at: datetime) -> None:
-        """Approve the protocol as the presiding member, once every signer has answered."""
+        """Approve the protocol as the presiding member, once every signer has signed or been recorded as not
+        signing.
+        """
         protocol = self.drafted_protocol
         if by != protocol.approver:
             raise NotPresiding
@@ -149,9 +154,9 @@ class ProtocolSigning(SittingMeeting):
         return tuple(m for m in dict.fromkeys((*members, secretary)) if m and m != approver)
 
     def _get_approver(self) -> UUID | None:
-        """Return the member who presided or, if chair and deputy were both absent, the chair.
+        """Return the member who must approve the protocol, or None if no approval is needed.
 
-        None if no approval is needed.
+        It is the member who presided. If the chair and the deputy were both absent, it is the chair.
         """
         if not self.terms.approved:
             return None

@@ -32,7 +32,9 @@ class AgendaEntry(BaseModel):
 
 @dataclass(frozen=True, slots=True)
 class RollCall:
-    """A roll call: the body's composition on that day, the members present, and whether they form a quorum."""
+    """A sitting's roll call: the commission's or council's members on that day, who is present, and whether there is a
+    quorum.
+    """
 
     composition: Composition
     present: tuple[UUID, ...]
@@ -76,7 +78,7 @@ class SignerAnswer:
 
 @dataclass(slots=True)
 class SittingProtocol:
-    """A drafted protocol and its signers' answers.
+    """The drafted protocol (minutes) of a sitting, with who has signed or refused to sign.
 
     `form` is the format number of its signed text. `approver` is None if signatures are enough. `files` holds the
     digests of its documents; annexes are keyed by application id.
@@ -101,7 +103,9 @@ class SittingProtocol:
 
     @property
     def awaits_approval(self) -> bool:
-        """Whether every signer has answered and only the approval is missing."""
+        """Whether every signer has signed or been recorded as not signing, so that only the protocol's approval is
+        missing.
+        """
         return self.approver is not None and not self.is_approved and not self.pending_signers
 
     @property

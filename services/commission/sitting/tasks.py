@@ -11,10 +11,10 @@ from shared.identity.roles import Role
 
 @dataclass(frozen=True, slots=True)
 class SittingTask:
-    """A task that a participant has for some applications.
+    """A task that a participant of a sitting must do for some applications, such as voting or signing.
 
-    `kind` is the kind of step that the task is or belongs to, and `part` is its part of that step. `command` is None if
-    the participant only has to attend. `at` is the fixed time, if there is one.
+    `kind` is the kind of procedure step that the task belongs to, and `part` is the task's share of that step.
+    `command` is None if the participant only has to attend. `at` is the fixed time, if there is one.
     """
 
     kind: str

@@ -1,4 +1,4 @@
-"""Pure functions that check a sitting's quorum and count a vote under the body's rules."""
+"""Pure functions that check a sitting's quorum and count a vote under the rules of the commission or council."""
 
 from collections.abc import Mapping
 from enum import StrEnum
@@ -13,13 +13,15 @@ VoteOutcome = Literal["granted", "refused"]
 
 
 class Choice(StrEnum):
+    """A member's vote on an agenda item."""
+
     FOR = "for"
     AGAINST = "against"
     ABSTAIN = "abstain"
 
 
 class Count(BaseModel):
-    """The counted votes on an item and the resulting decision."""
+    """The counted votes on an agenda item and the resulting decision."""
 
     model_config = ConfigDict(frozen=True)
 
@@ -31,9 +33,10 @@ class Count(BaseModel):
 
 
 def has_quorum(rules: Rules, members: int, present: int, recused: int = 0) -> bool:
-    """Return whether enough members are present.
+    """Return whether enough members are present for a quorum.
 
-    The `recused` are among the `present`; the rules say whether they count.
+    `present` includes the `recused` members (those who stepped aside). The rules say whether they count toward the
+    quorum.
     """
     counted = present if rules.recused_count_for_quorum else present - recused
     return counted > members * rules.quorum.more_than

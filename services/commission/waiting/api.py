@@ -70,7 +70,9 @@ async def list_my_tasks(
 
 
 async def _load_open_sittings(work: UnitOfWork, caller: Caller) -> list[tuple[Sitting, list[DocketEntry]]]:
-    """Return the unfinished sittings of the caller's providers, each with the docket entries on its agenda."""
+    """Return the unfinished sittings of the caller's service providers, each with the read model rows of the cases on
+    its agenda.
+    """
     providers = {g.provider for g in caller.grants if g.role in SITTING_PARTICIPANT_ROLES and g.provider}
     cases = await query_cases_on_agenda(work.store, providers) if providers else []
     ids = list(dict.fromkeys(e.sitting for e in cases if e.sitting))

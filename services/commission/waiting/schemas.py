@@ -21,9 +21,10 @@ class Procedure(BaseModel):
 
 
 class Waiting(BaseModel):
-    """A task that waits for the caller, with the same fields as an entry of the notification service's `queues/{role}`.
+    """A pending task of the caller, such as voting or signing.
 
-    It covers all of its `applications`. A queue entry for one of them with the same `kind` and `part` is the same task.
+    It has the same fields as an entry of the notification service's `queues/{role}`. One task covers all of its
+    `applications`. A queue entry with one of these applications and the same `kind` and `part` describes the same task.
     """
 
     application: UUID = Field(description="The most urgent of `applications`; `number` and `about` describe it")

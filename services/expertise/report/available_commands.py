@@ -19,9 +19,9 @@ from shared.web.available_commands.offer import Offer
 
 
 def list_report_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
-    """Yield at most one command per kind of step.
+    """Yield the caller's available commands for filing reports, at most one for each kind of procedure step.
 
-    If the caller may do several such steps, the form lets them choose.
+    If the caller may perform several steps of one kind, the command's form lets them choose the step.
     """
     path_params = {"application": case.application}
     if step_titles := _get_open_steps(case, caller, REPORT_STEP_KIND, language):
@@ -55,7 +55,7 @@ def list_report_commands(case: Case, caller: Caller, language: Language) -> Iter
 
 
 def _build_incomes_form(case: Case) -> dict[str, Any]:
-    """Return the `Offer` arguments for a form with one income field per household member."""
+    """Return the arguments for an available command (`Offer`) whose form has one income field per household member."""
     members = {str(position): name.text or "–" for position, name in enumerate(list_household_names(case))}
     fields = {position: {"type": "string", "format": "money", "title": name} for position, name in members.items()}
     schema = {"incomes": {"type": "object", "required": list(members), "properties": fields}}
@@ -70,7 +70,7 @@ def _get_open_steps(case: Case, caller: Caller, kind: str, language: Language) -
 def _filter_steps_allowed_for_caller(
     case: Case, caller: Caller, kind: str, language: Language, among: Iterable[OpenStep | StepCompletion]
 ) -> dict[str, str]:
-    """Return the titles of the steps of this kind that the caller may do, by step code."""
+    """Return the titles of the procedure steps of this kind that the caller may perform, by step code."""
     return {
         o.step.code: getattr(o.action.title, language)
         for o in among
@@ -79,5 +79,8 @@ def _filter_steps_allowed_for_caller(
 
 
 def _build_step_choice(step_titles: dict[str, str]) -> tuple[dict[str, str], dict[str, dict[str, str]]]:
-    """Return the prefilled values and the choices for the `step` field. A single step is prefilled."""
+    """Return the prefilled values and the choices for a form's `step` field.
+
+    If there is only one step, it is prefilled.
+    """
     return ({}, {"step": step_titles}) if len(step_titles) > 1 else ({"step": next(iter(step_titles))}, {})

@@ -10,7 +10,7 @@ from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, BackdatableCommand,
 
 
 class FileReport(BackdatableCommand):
-    """Files an official's report. The deciding official or body and the applicant can read the `findings`."""
+    """Files an official's report. The applicant and the deciding official or commission can read the `findings`."""
 
     step: str = Field(max_length=64, description="Which of the steps that ask for a report", examples=["inspection"])
     outcome: ReportVerdict
@@ -25,7 +25,10 @@ class PassOn(BackdatableCommand):
 
 
 class Inquire(BackdatableCommand):
-    """Records whether a missing document was requested from another authority. `asked` says from whom, and what."""
+    """Records whether a missing document was requested from another authority.
+
+    `asked` names that authority and the requested document.
+    """
 
     asked: NonEmptyInputText | None = None
 

@@ -1,7 +1,8 @@
-"""Handlers that correct a report. Officials who could file it can correct it until the application is decided.
+"""Handlers that correct an official's report on an application.
 
-No act provides for this, but otherwise a mistyped income could cost an applicant their assistance. A correction reopens
-no step; see docs/decisions/0014-pin-the-expert-conclusion.md.
+Any official who was allowed to file the report can correct it until the application is decided. No legal act provides
+for this, but otherwise a mistyped income could cost an applicant their assistance. A correction does not reopen any
+procedure step; see docs/decisions/0014-pin-the-expert-conclusion.md.
 """
 
 from uuid import UUID
@@ -38,7 +39,10 @@ async def correct_report(
 async def correct_income(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectIncome, issuer: DocumentIssuer
 ) -> str:
-    """Recalculate a household's income against the same threshold as the first time, even in a new year."""
+    """Recalculate a household's income.
+
+    It is compared with the threshold of the original calculation, even in a new year.
+    """
     case = await load_case(work, application)
     step = case.get_current_step(COMPUTE_INCOME_STEP_KIND)
     first = (await _get_correctable_report(work, acting, case, step, command)).versions[0]
@@ -80,7 +84,8 @@ async def _file_correction(
 ) -> str:
     """Store the corrected report and its signed document.
 
-    Raises OutcomeSetTheWay if it would change an outcome that decided the case's next steps.
+    Raises OutcomeSetTheWay if the correction changes the report's outcome and later steps of the case depend on that
+    outcome.
     """
     history, at = collect_reports(case)[step.code], command.resolve_action_time(work)
     if outcome != history.outcome and _does_outcome_affect_later_steps(case.procedure, step):

@@ -19,9 +19,9 @@ ReportStepOutcome = Literal["positive", "negative", "done", "complete", "asked"]
 
 
 class Report(Aggregate):
-    """The report of one step of an application. `by` is the author of the current version.
+    """An official's report for one procedure step of an application. `by` is the author of the current version.
 
-    A step that only passes documents on has no findings.
+    If the step only forwards documents to another office, the report has no findings.
     """
 
     class ReportCreated(Aggregate.Created):

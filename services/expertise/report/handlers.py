@@ -95,10 +95,10 @@ async def _load_open_step_for_caller(
     kind: str,
     code: str | None = None,
 ) -> tuple[datetime, Case, Step]:
-    """Check that the step is open for the caller, and return the legal time, the case and the step.
+    """Check that the caller may perform a procedure step now. Return the command's legal time, the case and the step.
 
-    `code` selects one of several steps of this kind. Raises NoSuchStep, AlreadyDone, StepNotOpenYet, CaseEnded,
-    NotYourProvider or AssignedToAnother.
+    The legal time is when the command takes effect for deadlines. `code` selects one of several steps of this kind.
+    Raises NoSuchStep, AlreadyDone, StepNotOpenYet, CaseEnded, NotYourProvider or AssignedToAnother.
     """
     case, at = await load_case(work, application), command.resolve_action_time(work)
     steps = (

@@ -13,14 +13,17 @@ from shared.procedure.figures import ReferenceAmount, round_to_tiyn
 def assess_income(
     means: Means, incomes: Collection[Decimal], base_figure: ReferenceAmount
 ) -> tuple[Literal["positive", "negative"], Decimal]:
-    """Return whether the income is low enough, and the monthly income per head. `incomes` are the members' totals."""
+    """Return whether a household's income is low enough to qualify, and its monthly income per person.
+
+    `incomes` holds the total income of each household member.
+    """
     total, person_months = sum(incomes, Decimal(0)), len(incomes) * means.months
     limit = base_figure.tenge * means.at_most.percent
     return "positive" if total * 100 <= limit * person_months else "negative", round_to_tiyn(total / person_months)
 
 
 def build_income_details(means: Means, members: int, per_head: Personal, base_figure: ReferenceAmount) -> Income:
-    """Return the figures behind an income assessment, to be shown with its outcome."""
+    """Return the amounts used in a household's income assessment, to be shown with its outcome."""
     percent = means.at_most.percent
     limit = round_to_tiyn(base_figure.tenge * percent / 100)
     return Income(

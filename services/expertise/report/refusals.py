@@ -20,7 +20,10 @@ class DecidedOnIt(Refused):
 
 
 class OutcomeSetTheWay(Refused):
-    """The report's outcome cannot be changed: it opened or skipped later steps, and a correction reopens no step."""
+    """The report's outcome cannot be corrected, because it has already caused later steps to be opened or skipped.
+
+    A correction never reopens a step.
+    """
 
     status = 422
     field = "/outcome"

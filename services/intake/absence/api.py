@@ -1,4 +1,4 @@
-"""REST routes for recording and listing executors' absences."""
+"""REST routes for recording and listing the absences of executors (the officials who handle cases)."""
 
 from uuid import UUID
 

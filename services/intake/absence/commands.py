@@ -17,5 +17,7 @@ class RecordAbsence(Command):
 
 
 class RecordReturn(Command):
+    """Request to record that an absent executor (the official who handles cases) came back to work early."""
+
     provider: Code = Field(examples=["karaganda-region"])
     day: date = Field(description="First day back", examples=["2019-12-05"])

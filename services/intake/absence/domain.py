@@ -22,7 +22,9 @@ class AbsencePeriod(NamedTuple):
 
 
 class ExecutorAbsences(Aggregate):
-    """The absences of one executor of one provider."""
+    """The aggregate that holds all absences of one executor (case handler) at one service provider (government
+    office).
+    """
 
     class FirstAbsenceRecorded(Aggregate.Created):
         executor: UUID

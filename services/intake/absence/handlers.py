@@ -1,6 +1,6 @@
-"""Command handlers with which a head records an executor's absence, deputy and return.
+"""Command handlers that record the absence and return of an executor (the official who handles cases).
 
-The deputy acts on behalf of the absent executor.
+The head of the office sends these commands and names a deputy, who acts on behalf of the absent executor.
 """
 
 from uuid import UUID

@@ -4,14 +4,14 @@ from shared.refusal import Refused
 
 
 class ActsForThemselves(Refused):
-    """An executor cannot be their own deputy."""
+    """The absent official was named as their own deputy, which is not allowed."""
 
     status = 422
     field = "/deputy"
 
 
 class BackBeforeAway(Refused):
-    """The absence would end before it began."""
+    """The official's return date is not after the first day of the absence."""
 
     status = 422
     field = "/until"
@@ -19,12 +19,12 @@ class BackBeforeAway(Refused):
 
 
 class AwayAlready(Refused):
-    """Another absence of the same person covers some of these days."""
+    """The new absence overlaps an absence that is already recorded for the same official."""
 
     param_names = ("since", "until")
 
 
 class NotAway(Refused):
-    """No absence of this person covers that day."""
+    """The official has no recorded absence that includes the given day."""
 
     param_names = ("day",)

@@ -60,7 +60,7 @@ async def load_account_by_id(work: UnitOfWork, account: UUID) -> Account:
 async def find_account_holder_name(work: UnitOfWork, account: UUID | None) -> str | None:
     """Return the account holder's name, or None if it is unknown.
 
-    A generated document then has a blank line on which to write the name.
+    Without a name, a generated document shows a blank line where the name can be written by hand.
     """
     with suppress(UnknownAccount):
         name = (await load_account_by_id(work, account)).name if account else None
@@ -78,7 +78,10 @@ async def load_account_by_current_or_former_id(work: UnitOfWork, account: UUID) 
 
 
 async def list_role_holders(work: UnitOfWork, *grants: Grant) -> list[Account]:
-    """Return the accounts that hold any of these grants. A grant is a role for one provider."""
+    """Return the accounts that hold any of the given role grants.
+
+    A grant is one role at one service provider (government office).
+    """
     roles_and_providers = [grant.role for grant in grants], [grant.provider for grant in grants]
     streams = [row["stream"] for row in await work.store.pool.fetch(ROLE_HOLDERS_SQL, *roles_and_providers)]
     await work.prefetch((), streams)
@@ -94,7 +97,7 @@ async def fetch_staffing_status(pool: DbPool) -> tuple[bool, bool]:
 
 
 async def list_unpublished_officials(work: UnitOfWork) -> list[Account]:
-    """Return current and former officials for whom no `OfficialNamed` event with a list of offices was published."""
+    """Return the current and former officials whose roles were never published in an `OfficialNamed` event."""
     streams = [row["stream"] for row in await work.store.pool.fetch(UNPUBLISHED_OFFICIALS_SQL)]
     await work.prefetch((), streams)
     return [await work.load(Account, stream) for stream in streams]

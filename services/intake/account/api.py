@@ -53,7 +53,9 @@ ROLES_THAT_ASSIGN_PEOPLE = (
     Role.INSTITUTE_HEAD,
     Role.OPERATOR,
 )
-"""Roles that may assign a person to a task in a case, under some procedure, or to a seat on a body."""
+"""Roles that may assign a person to a task in a case (in at least one procedure), or to a seat on a commission or
+council.
+"""
 
 LoginMethod = Literal["password", "certificate"]
 

@@ -17,7 +17,7 @@ class AttemptLimiter:
     """A rate limiter that allows at most `limit` failed attempts per key within `window_seconds`.
 
     An attempt counts as failed from its start until it succeeds, so parallel attempts cannot pass the limit. Beyond
-    `MAX_TRACKED_KEYS` keys, the oldest are dropped.
+    `MAX_RATE_LIMITER_KEYS` keys, the oldest are dropped.
     """
 
     limit: int = 10

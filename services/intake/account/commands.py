@@ -74,6 +74,8 @@ class LogInByCertificate(Command):
 
 
 class Renew(Command):
+    """Request to exchange a refresh token for a new access token and the next refresh token."""
+
     renewal: str = Field(max_length=200, description="The refresh token that came with the last access token")
 
 
@@ -90,7 +92,10 @@ class OpenAccount(Command):
 
 
 class ClaimAccount(Command):
-    """Open the cabinet with the one-time code of a receipt, and choose a password."""
+    """Request to activate an applicant's cabinet (personal account page) and choose a password.
+
+    The applicant proves their identity with the one-time code printed on their application's receipt.
+    """
 
     number: IinOrBin
     application: str = Field(max_length=64, examples=["KRG/2019/000001"])
@@ -105,7 +110,9 @@ class GivePasswordCode(Command):
 
 
 class BecomeOperator(Command):
-    """Become the first operator with the code that was printed when the installation was started."""
+    """Request to become the first operator (system administrator), using the one-time code printed at installation
+    startup.
+    """
 
     code: str = Field(max_length=64, examples=["7K3QD-M0XRT-9AB"])
     number: IinOrBin
@@ -131,7 +138,10 @@ class GiveFirstCode(Command):
 
 
 class ChoosePassword(Command):
-    """Set a password with a one-time code issued by the operator or at the counter."""
+    """Request to set a password with a one-time code.
+
+    The code comes from the operator (system administrator) or a counter clerk.
+    """
 
     number: IinOrBin
     code: str = Field(max_length=64, examples=["7K3QD-M0XRT-9AB"])

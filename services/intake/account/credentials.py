@@ -22,9 +22,9 @@ async def fetch_password_hash(pool: DbPool, credential: UUID | None) -> str | No
 
 
 async def store_password_hash(pool: DbPool, account: UUID, password_hash: str, current: UUID | None) -> UUID:
-    """Store a new password hash next to the `current` one and return its id.
+    """Store a new password hash and return its id. The `current` hash is kept.
 
-    Also delete the account's other hashes that are too old for a running command to refer to.
+    The account's other hashes are deleted once they are so old that no running command can still use them.
     """
     credential = uuid4()
     await pool.execute(DELETE_UNUSED_PASSWORD_HASHES_SQL, account, current)

@@ -33,7 +33,10 @@ BROWSER_BY_USER_AGENT_PATTERN = {
 
 
 class LoginDevice(NamedTuple):
-    """The device type, as a key of the translated device names, and the browser's name, which may be empty."""
+    """The device type and browser from which a user logged in.
+
+    The device type is a key for looking up its translated name. The browser's name may be empty.
+    """
 
     device: str
     browser: str

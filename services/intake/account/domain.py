@@ -81,7 +81,10 @@ class Account(Aggregate):
         application: UUID
 
     class AddedToRecipientList(Aggregate.Event):
-        """The person appears in the given part of a list of people that an organisation proposed."""
+        """The person was included in a list of benefit recipients that an organisation proposed.
+
+        Long lists are stored in numbered parts, and `part` says which one holds the person.
+        """
 
         application: UUID
         part: int
@@ -90,9 +93,10 @@ class Account(Aggregate):
         application: UUID
 
     class AccountClaimed(Aggregate.Event):
-        """The holder opened their cabinet.
+        """The account's holder activated their cabinet (personal account page).
 
-        `application` is the application whose code they used, or None if they used a certificate or a newcomer's code.
+        `application` is the application whose one-time code they used. It is None if they used a certificate or a code
+        for new applicants.
         """
 
         application: UUID | None = None
@@ -126,9 +130,10 @@ class Account(Aggregate):
 
     @property
     def access_token_grants(self) -> tuple[Grant, ...]:
-        """The grants to put in this account's access token.
+        """The role grants to put in this account's access token.
 
-        They include the applicant role once the cabinet is opened or the person is on a list of people.
+        They include the applicant role once the holder has activated their cabinet (personal account page) or is on a
+        list of benefit recipients.
         """
         return (*self.grants, APPLICANT_ROLE_GRANT) if self.claimed or self.list_part_by_application else self.grants
 
@@ -178,10 +183,11 @@ class Account(Aggregate):
         self._apply_password_code_issued(code, until, application, first=False)
 
     def issue_new_applicant_code(self, code: UUID, until: datetime) -> None:
-        """Issue a one-time code to a new applicant. Raise NotAtTheCounter, NoNewcomer or AccountInUse otherwise.
+        """Issue a one-time password code to a person who has never applied.
 
-        The holder is not notified of this code, so the account must have nothing to reveal. It must have no case and no
-        earlier login, which could have left a draft.
+        The holder is not notified of this code, so the account must contain no private data. Raise NotAtTheCounter if
+        the holder is an official, or NoNewcomer if they have a case. Raise AccountInUse if they could log in before,
+        because they may have saved a draft.
         """
         if self.official_roles:
             raise NotAtTheCounter
@@ -212,17 +218,20 @@ class Account(Aggregate):
             self._apply_role_revoked(grant)
 
     def require_executor_role(self, provider: str) -> None:
-        """Raise NotAnExecutor unless the account holds the executor role for this provider."""
+        """Raise NotAnExecutor unless the account holds the executor (case handler) role at this service provider."""
         if not any((grant.role, grant.provider) == (Role.EXECUTOR, provider) for grant in self.grants):
             raise NotAnExecutor
 
     def record_filed_application(self, application: UUID) -> None:
-        """Record a filed application, so that a concurrent erasure and registration cannot both commit."""
+        """Record on the account that its holder filed an application.
+
+        This causes a version conflict if the account is being erased at the same time, so only one of the two commits.
+        """
         self._require_not_erased()
         self._apply_application_filed(application)
 
     def record_recipient_list_entry(self, application: UUID, part: int) -> None:
-        """Record that the person is on an application's list of people.
+        """Record that the person is on an application's list of benefit recipients.
 
         Raise AccountErased if the account is erased.
         """
@@ -240,9 +249,9 @@ class Account(Aggregate):
             self._apply_became_representative(application)
 
     def claim_account(self, application: UUID) -> None:
-        """Record that the applicant opened the cabinet with a one-time code.
+        """Record that the applicant activated their cabinet (personal account page) with a one-time code.
 
-        Raise AlreadyClaimed if it is already open.
+        Raise AlreadyClaimed if it is already active.
         """
         self._require_not_erased()
         if self.claimed:
@@ -250,10 +259,10 @@ class Account(Aggregate):
         self._apply_account_claimed(application)
 
     def confirm_identity(self) -> None:
-        """Open the cabinet without a receipt, because the holder proved their identity by certificate or at the
-        counter.
+        """Activate the applicant's cabinet (personal account page) without the code from a receipt.
 
-        An official gets no cabinet until they file an application.
+        The holder has proved their identity by certificate or at the counter. An official gets no cabinet until they
+        file an application.
         """
         self._require_not_erased()
         if not (self.claimed or self.official_roles):
@@ -326,9 +335,9 @@ class Account(Aggregate):
 
 
 class FirstOperator(Aggregate):
-    """The record of the installation's first operator.
+    """The aggregate that records who became the installation's first operator (system administrator).
 
-    Its single stream ensures that the installation code works only once, even for concurrent requests.
+    It has only one event stream, so the installation's setup code works only once, even for concurrent requests.
     """
 
     class FirstOperatorAppointed(Aggregate.Created):

@@ -1,6 +1,6 @@
-"""Validation of a grant's scope: the provider or body for which a role is held.
+"""Validate where a granted role applies: at which service provider (government office) or evaluated state body.
 
-A wrong scope would create an account that can never do anything.
+A role granted for the wrong organisation would create an account that can never do anything.
 """
 
 from services.intake.account.refusals import BodyMissing, ProviderMissing
@@ -20,18 +20,24 @@ ROLES_REQUIRING_PROVIDER = {
     Role.DISTRICT_DEPARTMENT,
     Role.REGISTRY_OFFICER,
 }
-"""Roles that must name a provider. For members of a body the provider is optional, because their seat defines it."""
+"""Roles that can be granted only for a named service provider (government office).
+
+For members of a commission or council the provider is optional, because their membership defines it.
+"""
 COMMISSION_OR_COUNCIL_ROLES = {Role.SECRETARY, Role.MEMBER, Role.CHAIR}
 
 EVALUATED_STATE_BODY_ROLES = {Role.EVALUATED_BODY, Role.REPORTER}
-"""Roles that represent a body under evaluation. A reporter represents one organisation of that body."""
+"""Roles of users who act for a state body whose performance is being evaluated.
+
+The reporter role acts for only one organisation within that state body.
+"""
 
 
 async def validate_role_grant_scope(store: EventStore, grant: Grant, pointer: str = "") -> None:
-    """Check that the grant names the provider or body that its role needs. `pointer` is the grant's JSON pointer.
+    """Check that a role grant names the service provider or evaluated state body that the role needs.
 
-    Raise ProviderMissing, UnknownProvider or BodyMissing. Raise InvalidNumber if a reporter's organisation has an
-    invalid BIN.
+    `pointer` is the grant's JSON pointer in the request. Raise ProviderMissing, UnknownProvider or BodyMissing. Raise
+    InvalidNumber if a reporter's organisation has an invalid BIN.
     """
     field = f"{pointer}/provider"
     if grant.role in ROLES_REQUIRING_PROVIDER and grant.provider is None:

@@ -1,4 +1,6 @@
-"""Command handlers that open accounts, grant roles, set passwords and open applicants' cabinets."""
+"""Command handlers that open accounts, grant roles, set passwords and activate applicants' cabinets (personal account
+pages).
+"""
 
 from datetime import timedelta
 from uuid import UUID, uuid4
@@ -47,7 +49,11 @@ PASSWORD_CODE_LIFETIME = timedelta(days=7)
 
 
 async def open_account(work: UnitOfWork, _: ActorContext, secret: bytes, command: OpenAccount) -> str:
-    """Open or update an account. Raise ProviderMissing, UnknownProvider, BodyMissing or AccountThere."""
+    """Open or update an account.
+
+    Raise ProviderMissing, UnknownProvider or BodyMissing for an invalid role grant. Raise AccountThere if a new account
+    was requested but one exists.
+    """
     for index, grant in enumerate(command.grants):
         await validate_role_grant_scope(work.store, grant, f"/grants/{index}")
     existing = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
@@ -176,9 +182,10 @@ async def issue_new_applicant_code(work: UnitOfWork, _: ActorContext, secret: by
 
 
 async def set_password_with_code(work: UnitOfWork, secret: bytes, command: ChoosePassword) -> str:
-    """Set a password with a one-time code, which ends all sessions. Raise PasswordCodeNotAccepted for a bad code.
+    """Set a password with a one-time code, and end all of the user's sessions.
 
-    A user who has filed an application has proved their identity, so their cabinet is opened too.
+    Raise PasswordCodeNotAccepted for a bad code. A user who has filed an application has proved their identity, so
+    their cabinet (personal account page) is activated too.
     """
     account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     password_code = account.password_code if account else None
@@ -244,14 +251,14 @@ async def change_password(work: UnitOfWork, acting: ActorContext, command: Chang
 
 
 async def claim_account(work: UnitOfWork, secret: bytes, command: ClaimAccount) -> str:
-    """Open the cabinet, or reset the password, with the code printed on a receipt.
+    """Activate an applicant's cabinet (personal account page), or reset the password, with a receipt's one-time code.
 
-    A user who already has a password must enter it, and an official must set one first. The receipt's original code
-    thus opens a cabinet but never takes over an account. That code works only for the applicant, and not at all if
+    A user who already has a password must enter it, and an official must set one first. So the code first printed on
+    the receipt can never be used to take over an account. That code works only for the applicant, and not at all if
     another person filed the application.
 
     Raise CodeNotAccepted if the IIN or BIN, the application number or the code is wrong. Raise AlreadyClaimed if the
-    cabinet is already open.
+    cabinet is already active.
     """
     account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     application = await find_application_by_number(work, command.application)
@@ -281,10 +288,10 @@ async def claim_account(work: UnitOfWork, secret: bytes, command: ClaimAccount) 
 
 
 async def publish_official_name(work: UnitOfWork, account: Account, *, held_office: bool = False) -> None:
-    """Publish `OfficialNamed` if the official is new or their name or offices have changed.
+    """Publish `OfficialNamed` if the official is new or their name or roles have changed.
 
-    Other services need the name for documents, even after the official has left, and the offices to notify officials of
-    new work. Nothing is published for a person who never held an office.
+    Other services need the name for documents, even after the official has left. They need the roles to notify
+    officials of new work. Nothing is published for a person who was never an official.
     """
     published_rows = [row for row in await work.load_events(str(account.account)) if row.type == OfficialNamed.name()]
     last = work.parse_event(OfficialNamed, max(published_rows, key=lambda row: row.version)) if published_rows else None

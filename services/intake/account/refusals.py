@@ -30,7 +30,9 @@ class PasswordTooShort(Refused, ValueError):
 
 
 class ProviderMissing(Refused):
-    """The role must be granted for a provider, but the grant names none."""
+    """This role must be granted for a specific service provider (government office), but the request names no
+    provider.
+    """
 
     status = 422
     field = "/provider"
@@ -38,9 +40,9 @@ class ProviderMissing(Refused):
 
 
 class BodyMissing(Refused):
-    """The role must be granted for a body under evaluation, but the grant names none.
+    """This role must be granted for a specific evaluated state body, but the request names no state body.
 
-    A reporter's grant must also name an organisation.
+    For the reporter role, the request must also name an organisation.
     """
 
     status = 422
@@ -68,11 +70,13 @@ class PasswordCodeNotAccepted(Refused):
 
 
 class OperatorThere(Refused):
-    """The installation already has or had an operator, so its installation code is no longer valid."""
+    """The setup code for creating the first operator (system administrator) is no longer valid, because one was already
+    created.
+    """
 
 
 class InstallationCodeNotAccepted(Refused):
-    """The code differs from the one printed when this installation was started."""
+    """The setup code differs from the one that was printed when this installation was started."""
 
     status = 422
     field = "/code"
@@ -93,11 +97,17 @@ class IdentityNotSeen(Refused):
 
 
 class NotAtTheCounter(Refused):
-    """An official can get a one-time code only from the operator, not at the counter."""
+    """A counter clerk cannot issue a one-time password code to an official.
+
+    Only the operator (system administrator) can.
+    """
 
 
 class NoNewcomer(Refused):
-    """The person already has a case. The code must be issued within that case, so that they are notified of it."""
+    """A code for new applicants cannot be issued, because this person already has a case.
+
+    The clerk must issue the password code from that case, so that the person is notified of it.
+    """
 
     status = 422
     field = "/number"
@@ -115,21 +125,27 @@ class UnknownAccount(NotFound):
 
 
 class AccountErased(Refused):
-    """The person was erased, so the account can no longer be used."""
+    """The holder's personal data was erased, so the account can no longer be used."""
 
 
 class AlreadyClaimed(Refused):
-    """The cabinet is already open. The operator can reset a forgotten password."""
+    """The applicant's cabinet (personal account page) is already activated.
+
+    The operator can reset a forgotten password.
+    """
 
 
 class CasesOpen(Refused):
-    """The person has applications that haven't ended."""
+    """The person's data cannot be erased, because some of their applications are still being processed."""
 
     param_names = ("numbers",)
 
 
 class GrantRuns(Refused):
-    """The person cannot be erased: in these cases a payment or repayment is outstanding, or a right is still valid."""
+    """The person's data cannot be erased, because a benefit is still active in the listed cases.
+
+    A payment or repayment is outstanding, or a granted right is still valid.
+    """
 
     param_names = ("numbers",)
 
@@ -147,7 +163,9 @@ class StillInOffice(Refused):
 
 
 class NotAnExecutor(Refused):
-    """The person to be assigned does not hold the executor role for this provider."""
+    """The person to be assigned does not hold the executor (case handler) role at this service provider (government
+    office).
+    """
 
     status = 422
     field = "/executor"

@@ -14,7 +14,8 @@ class AccountShown(BaseModel):
     """A user's account.
 
     `name` is null if the account was erased or never named. `email` is the address for notifications. `claimed` is true
-    once the cabinet was opened. `number` is returned only to the account's holder.
+    once the applicant has activated their cabinet (personal account page). `number` (the IIN or BIN) is returned only
+    to the account's holder.
     """
 
     account: UUID
@@ -29,7 +30,10 @@ class AccountShown(BaseModel):
 
 
 class Session(BaseModel):
-    """An access token for the Authorization header, and a refresh token. `expires_at` is in system time."""
+    """A login response: an access token for the Authorization header, and a refresh token.
+
+    `expires_at` follows the real system clock, not the clock used for legal deadlines.
+    """
 
     token: str = Field(examples=["eyJhbGciOiJFZERTQSJ9…"])
     expires_at: AwareDatetime
@@ -47,7 +51,10 @@ class ChallengeShown(BaseModel):
 
 
 class SessionShown(BaseModel):
-    """One of the caller's login sessions. Times are in system time."""
+    """One of the user's login sessions.
+
+    Its times follow the real system clock, not the clock used for legal deadlines.
+    """
 
     id: UUID
     since: AwareDatetime = Field(description="When the user logged in")
@@ -57,7 +64,9 @@ class SessionShown(BaseModel):
 
 
 class InstallationShown(BaseModel):
-    """Whether the installation has an operator and officials yet."""
+    """The setup status of this installation: whether it has an operator (system administrator) and any officials
+    yet.
+    """
 
     operated: bool = Field(description="An operator was created, so the installation code is no longer valid")
     staffed: bool = Field(description="An official role has been granted")

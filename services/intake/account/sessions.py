@@ -114,7 +114,10 @@ async def list_active_sessions(
 async def keep_session_after_password_change(
     pool: DbPool, account: UUID, session: UUID | None, credential: UUID | None
 ) -> None:
-    """Keep this session valid under a new password, if that takes effect. Other sessions end with the old password."""
+    """Keep this session valid after a password change, by linking it to the new password too.
+
+    The account's other sessions end when the new password takes effect.
+    """
     await pool.execute(ADD_SESSION_CREDENTIAL_SQL, session, account, credential)
 
 
@@ -132,7 +135,7 @@ async def delete_account_sessions(pool: DbPool, account: UUID) -> None:
 
 
 def _active_session_params(account: Account) -> tuple[UUID, UUID | None, timedelta, timedelta]:
-    """Return the query parameters of `IS_ACTIVE_SQL` for this account."""
+    """Return the query parameters of `SESSION_IS_ACTIVE_SQL` for this account."""
     return (
         account.account,
         _get_current_credential_id(account),

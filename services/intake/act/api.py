@@ -1,4 +1,4 @@
-"""REST routes to check, publish and download acts as ZIP archives, and to announce calls for applications."""
+"""REST routes to validate, publish and download legal acts as ZIP archives, and to announce calls for applications."""
 
 from fastapi import APIRouter, Depends, Request, Response, UploadFile
 
@@ -38,7 +38,10 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["acts"])
     ],
 )
 async def validate_act_archive(file: UploadFile, language: RequestLanguage) -> ActChecked:
-    """Validate a ZIP archive of an act's folder. Errors are reported with file and line. Nothing is stored."""
+    """Validate a ZIP archive of the files that define a legal act.
+
+    Errors are reported with file and line. Nothing is stored.
+    """
     return build_act_validation_response(await parse_act_archive(await file.read()), language)
 
 
@@ -50,9 +53,10 @@ async def validate_act_archive(file: UploadFile, language: RequestLanguage) -> A
     dependencies=[ACT_PARSING_CONCURRENCY_LIMIT],
 )
 async def publish_act_archive(file: UploadFile, by: OperatorCommandRequest, language: RequestLanguage) -> ActAccepted:
-    """Publish an act from a ZIP archive of its folder.
+    """Publish a legal act from a ZIP archive of its files.
 
-    Publishing the same archive again changes nothing. Running cases keep the edition they started with.
+    Publishing the same archive again changes nothing. Cases in progress keep the edition of the regulation that they
+    started with.
     """
     archive = await file.read()
     act = await parse_act_archive(archive)
@@ -91,9 +95,10 @@ async def download_act_archive(act: str, request: Request, caller: OperatorCalle
 async def publish_regional_copy_of_act(
     act: str, procedure: str, by: OperatorCommandRequest, command: TakeOver
 ) -> Accepted:
-    """Copy an act for another region, replace the details given in the request, and publish the copy.
+    """Copy a legal act for another region, replace the details given in the request, and publish the copy.
 
-    The new archive can then be downloaded. It marks every place that should be compared with the region's own text.
+    The copy can then be downloaded as a ZIP archive. Comments in its files mark every place that should be compared
+    with the region's own legal text.
     """
     return await by.execute(handlers.adapt_act_for_region, act, procedure, command)
 
@@ -104,7 +109,10 @@ async def publish_regional_copy_of_act(
 async def announce_call_for_applications(
     act: str, procedure: str, by: OperatorCommandRequest, command: AnnounceCall
 ) -> Accepted:
-    """Publish a new edition of the procedure that contains the call. Cases filed earlier keep their edition."""
+    """Announce a call for applications, by publishing a new edition of the procedure that contains it.
+
+    Cases filed earlier keep their edition.
+    """
     return await by.execute(handlers.announce_call_for_applications, f"{act}/{procedure}", command)
 
 
@@ -112,9 +120,9 @@ async def announce_call_for_applications(
     "/acts/{act}/figures", name="set_figure", summary="Set a statutory figure that the act uses, from a given day"
 )
 async def set_reference_amount(act: str, by: OperatorCommandRequest, command: SetFigure) -> Accepted:
-    """Set the amount of a figure such as the monthly calculation index (MCI).
+    """Set a statutory reference amount, such as the monthly calculation index (MCI).
 
-    It also applies to running cases, but amounts already calculated do not change. To correct a figure, send another
-    amount for the same day.
+    It also applies to cases in progress, but sums already calculated do not change. To correct a value, send another
+    value for the same day.
     """
     return await by.execute(handlers.set_reference_amount, act, command)

@@ -1,4 +1,4 @@
-"""The commands available to an operator for a procedure."""
+"""List the commands that the operator (system administrator) can currently run on a public-service procedure."""
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
@@ -73,7 +73,10 @@ def _build_regional_copy_command(edition: Edition, sibling_editions: Iterable[Ed
 
 
 def _optional_field_schemas(act: Act, has_others: bool, language: Language) -> dict[str, Any]:
-    """Return the schemas of the `TakeOver` fields that only some acts need, if this act needs them."""
+    """Return the JSON Schemas of the optional fields that the form for copying this legal act to another region needs.
+
+    These are the fields of the `TakeOver` request that apply only to some acts.
+    """
     fields = get_request_body_schema(api.publish_regional_copy_of_act)["properties"]
     offices = {
         code: fields["name"] | {"title": getattr(office.title, language)}

@@ -1,4 +1,4 @@
-"""Add calls for applications to an edition.
+"""Add calls for applications to an edition of a regulation.
 
 Each change creates a new edition. Cases filed earlier keep their edition.
 """
@@ -12,9 +12,10 @@ from shared.procedure.calls import Call, Calls, local_time_to_instant
 
 
 def copy_edition_with_application_call(edition: Edition, call: Call, instead: str | None = None) -> Edition:
-    """Return a copy of the edition with this call added. `instead` is the code of a call that it replaces.
+    """Return a copy of the regulation's edition with this call for applications added.
 
-    Raise TakesApplicationsAlways if the procedure has no calls, or CallsOverlap.
+    `instead` is the code of a call that the new one replaces. Raise TakesApplicationsAlways if the procedure does not
+    use calls, or CallsOverlap.
     """
     if (calls := edition.procedure.calls) is None:
         raise TakesApplicationsAlways
@@ -30,9 +31,11 @@ def copy_edition_with_application_call(edition: Edition, call: Call, instead: st
 def merge_announced_application_calls(
     edition: Edition, earlier: Sequence[Edition], announced: Collection[str]
 ) -> Edition:
-    """Return the edition from the files, plus the calls that were `announced` or moved through the API.
+    """Return the edition loaded from files, with the calls for applications that were `announced` or rescheduled
+    through the API.
 
-    A call in the files wins only if it is new. A file that still has a call's old dates does not move the call back.
+    If a call in the files overlaps a call from the API, the file's call is used only if it is new. A file that still
+    has the old dates of a rescheduled call does not undo the change.
     """
     if (calls := edition.procedure.calls) is None or not earlier:
         return edition

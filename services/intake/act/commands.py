@@ -1,4 +1,6 @@
-"""Request bodies of the commands that copy an act, announce a call for applications or set a figure."""
+"""Request bodies of the commands that copy a legal act, announce a call for applications or set a reference amount such
+as the MCI.
+"""
 
 from datetime import date
 from decimal import Decimal
@@ -31,7 +33,10 @@ def _validate_time_zone(zone: str) -> str:
 
 
 class TakeOver(Command):
-    """Create a region's own act from an existing act. These fields are replaced and everything else is copied."""
+    """Request to create a region's own legal act as a copy of an existing act.
+
+    The fields of this request replace the original's values. Everything else is copied.
+    """
 
     code: Code = Field(description="Code of the new act", examples=["abai-2027"])
     name: Names = Field(description="Name of the service provider")
@@ -74,7 +79,7 @@ class TakeOver(Command):
 
     @property
     def provider_code(self) -> str:
-        """The provider's code, which is the act's code without the year."""
+        """The code of the service provider (government office), which is the legal act's code without the year."""
         return self.code.rstrip("0123456789").rstrip("-") or self.code
 
 
@@ -87,7 +92,10 @@ class AnnounceCall(Command):
 
 
 class SetFigure(Command):
-    """Set the amount of a statutory figure from a given day, with the legal source of that amount."""
+    """Request to set a statutory reference amount, such as the MCI, from a given day.
+
+    It also names the legal source of the amount.
+    """
 
     figure: Code = Field(examples=["mci"])
     tenge: Annotated[

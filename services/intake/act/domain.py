@@ -1,7 +1,7 @@
-"""The aggregate for an act that was published from an archive or given a call for applications.
+"""The aggregate that records changes made to a legal act through the API: uploaded archives and calls for applications.
 
-Editions are separate integration events. This aggregate prevents concurrent changes from overwriting each other. It
-also keeps the archive, so that the act can be amended later.
+Editions of the regulation are separate integration events. This aggregate prevents concurrent changes from overwriting
+each other. It also keeps the archive, so that the act can be amended later.
 """
 
 from base64 import b64decode, b64encode
@@ -16,11 +16,11 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class Act(Aggregate):
-    """An act that was changed through the API.
+    """A legal act that was changed through the API.
 
-    `archive` is the last uploaded archive in base64. It is encrypted because it may name signatories. `undecided` holds
-    the lint remarks on that archive. `calls` maps each procedure to the codes of calls that were announced or moved
-    through the API and so are in no file.
+    `archive` is the last uploaded ZIP archive in base64. It is encrypted because it may name signatories. `undecided`
+    holds the lint remarks on that archive. `calls` maps each procedure to the codes of its calls for applications that
+    were announced or rescheduled through the API. Those calls are not in the act's files.
     """
 
     class ActHistoryStarted(Aggregate.Created):
@@ -61,7 +61,9 @@ class Act(Aggregate):
 
     @event(CallForApplicationsAnnounced)
     def record_call_for_applications(self, procedure: str, call: str) -> None:
-        """Record that a call was announced through the API. The call's dates are stored in the procedure's editions."""
+        """Record that a call for applications was announced through the API. Its dates are stored in the procedure's
+        editions.
+        """
         self.calls.setdefault(procedure, set()).add(call)
 
 

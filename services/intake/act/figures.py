@@ -1,5 +1,5 @@
-"""Find the statutory figures that an act uses, such as the monthly calculation index, and the years they are missing
-for.
+"""Find the reference amounts that a legal act uses, such as the monthly calculation index, and the years that lack a
+value.
 """
 
 from collections.abc import Iterable, Iterator
@@ -16,7 +16,10 @@ from shared.procedure.figures import (
 from shared.procedure.format import Procedure
 
 NEXT_YEAR_AMOUNT_REMINDER_PERIOD = timedelta(days=21)
-"""How long before New Year the operator is asked for next year's figure. The budget law is published by then."""
+"""How long before New Year the operator is asked to enter next year's reference amounts, such as the MCI.
+
+The budget law that sets them is published by then.
+"""
 
 
 def list_reference_amount_codes(editions: Iterable[Edition]) -> list[str]:
@@ -40,6 +43,9 @@ def find_reference_amount(code: str, day: date, entered: OperatorEnteredReferenc
 def find_missing_reference_amount_date(
     act: Act, code: str, today: date, entered: OperatorEnteredReferenceAmounts
 ) -> date | None:
-    """Return 1 January of the year for which the figure is missing and needed now or soon, or None."""
+    """Return 1 January of the year that lacks a value for this reference amount (such as the MCI), or None.
+
+    Only the current year is checked, and the next year shortly before it begins.
+    """
     needed = (day for day in (today, today + NEXT_YEAR_AMOUNT_REMINDER_PERIOD) if act.in_force.includes_day(day))
     return next((date(day.year, 1, 1) for day in needed if not find_reference_amount(code, day, entered)), None)

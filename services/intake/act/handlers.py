@@ -1,4 +1,6 @@
-"""Command handlers that publish or copy an act, announce a call for applications, or set a figure."""
+"""Command handlers that publish or copy a legal act, announce a call for applications, or set a reference amount such
+as the MCI.
+"""
 
 import asyncio
 from collections.abc import Iterable, Sequence
@@ -68,9 +70,10 @@ from shared.web.commands import ActorContext
 async def adapt_act_for_region(
     work: UnitOfWork, acting: ActorContext, act: str, procedure: str, command: TakeOver
 ) -> str:
-    """Publish a region's adapted copy of an act and return the new act's code.
+    """Publish a copy of a legal act, adapted for another region, and return the new act's code.
 
-    Raise ActThere, NotFound, LettersTaken or ProviderThere.
+    Raise NotFound if the original is unknown. Raise ActThere, LettersTaken or ProviderThere if the new act's code,
+    number prefix or service provider is already in use.
     """
     editions = await load_edition_contents(work.store)
     if command.code in {edition.act.code for edition in editions}:
@@ -105,9 +108,10 @@ async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Pat
 
 
 async def publish_act(work: UnitOfWork, _: ActorContext, act: ParsedAct, archive: bytes) -> str:
-    """Publish all editions and document templates of an act atomically.
+    """Publish all editions and document templates of a legal act atomically.
 
-    Raise ActOfTheProduct, PrefixTaken or OfficeTaken.
+    Raise ActOfTheProduct if a built-in act has the same code. Raise PrefixTaken or OfficeTaken if another service
+    provider uses its number prefix or office code.
     """
     aggregate = await work.find(Act, Act.create_id(act.code)) or Act(act.code)
     await _require_unique_act_identifiers(work, act)
@@ -132,9 +136,10 @@ async def publish_act(work: UnitOfWork, _: ActorContext, act: ParsedAct, archive
 
 
 async def publish_edition_from_folder(work: UnitOfWork, published: PublishedEdition) -> str:
-    """Publish an edition read from a folder, as every startup does, and return its digest.
+    """Publish an edition of a regulation that was read from a folder, and return its digest. This runs at every
+    startup.
 
-    Changed files do not remove calls that were announced through the API.
+    Calls for applications that were announced through the API are kept, even if the files have changed.
     """
     edition = published.edition
     if await work.load_events(published.digest):
@@ -149,7 +154,7 @@ async def publish_edition_from_folder(work: UnitOfWork, published: PublishedEdit
 
 
 async def _warn_about_missing_procedures(work: UnitOfWork, act: ParsedAct) -> list[Remark]:
-    """Return a remark for each published procedure that the archive lacks.
+    """Return a warning for each published procedure whose file is missing from the uploaded archive.
 
     An operator who deletes a procedure's file might wrongly assume that this ends the procedure.
     """
@@ -169,7 +174,8 @@ async def _warn_about_missing_procedures(work: UnitOfWork, act: ParsedAct) -> li
 
 
 async def _require_unique_act_identifiers(work: UnitOfWork, act: ParsedAct) -> None:
-    """Refuse an act whose code is built in, or whose number prefix or offices belong to another provider.
+    """Refuse a legal act that reuses a built-in act's code, or another service provider's number prefix or office
+    codes.
 
     Two providers with one prefix would issue the same application number. A provider that never issued a number can be
     replaced.
@@ -211,12 +217,16 @@ def _require_unique_offices(act: ParsedAct, known_editions: Sequence[Edition]) -
 
 
 def _collect_role_scope_codes(editions: Iterable[Edition]) -> set[str]:
-    """Return the provider and office codes for which roles can be granted under these editions."""
+    """Return the codes of all service providers and offices at which these editions of a regulation allow roles to be
+    granted.
+    """
     return {place for e in editions for place in (e.procedure.provider.code, *e.act.list_office_role_scopes())}
 
 
 async def _publish_document_templates(work: UnitOfWork, act: ParsedAct) -> None:
-    """Publish the act's document templates and requisites if they differ from the published ones."""
+    """Publish the legal act's document templates and official details (address, bank) if they differ from the published
+    ones.
+    """
     if await load_document_settings(work, act.code) != ActDocumentSettings(
         act.templates, parse_party_details(act.requisites)
     ):
@@ -230,9 +240,10 @@ async def _publish_document_templates(work: UnitOfWork, act: ParsedAct) -> None:
 async def announce_call_for_applications(
     work: UnitOfWork, _: ActorContext, procedure: str, command: AnnounceCall
 ) -> str:
-    """Add a call to the edition in force when it opens, and to the latest edition, which remains the latest.
+    """Add a call for applications to the edition of the procedure that is in force on the call's opening day.
 
-    Raise NotInForce, ClosesBeforeItOpens, CallOver, UnknownCall, TakesApplicationsAlways or CallsOverlap.
+    If a newer edition exists, the call is added to it too, and it stays the latest edition. Raise NotInForce,
+    ClosesBeforeItOpens, CallOver, UnknownCall, TakesApplicationsAlways or CallsOverlap.
     """
     act = procedure.partition("/")[0]
     aggregate, known_editions = (
@@ -274,7 +285,10 @@ async def announce_call_for_applications(
 
 
 async def set_reference_amount(work: UnitOfWork, _: ActorContext, act: str, command: SetFigure) -> str:
-    """Publish a figure's amount. Raise NotFound if the act does not exist or does not use this figure."""
+    """Publish a new value of a reference amount, such as the MCI.
+
+    Raise NotFound if the legal act does not exist or does not use this amount.
+    """
     if command.figure not in list_reference_amount_codes(
         e for e in await load_edition_contents(work.store) if e.act.code == act
     ):

@@ -46,7 +46,9 @@ ACT_PARSING_RESOURCE_LIMITS = ResourceLimits(1 << 30, 10)
 
 
 class EditionWithSourceLocation(NamedTuple):
-    """An edition ready to publish, with the file and line that define its provider's number prefix."""
+    """An edition of a regulation that is ready to publish, with the file and line that define its application number
+    prefix.
+    """
 
     published: PublishedEdition
     file: str
@@ -55,10 +57,11 @@ class EditionWithSourceLocation(NamedTuple):
 
 @dataclass
 class ParsedAct:
-    """The result of parsing an act's archive.
+    """The result of parsing a legal act's ZIP archive.
 
     `line` and `offices_line` are the lines of act.yaml that define the code and the offices. `templates` is keyed by
-    relative path. `requisites` holds JSON per provider. `undecided` holds the lint findings.
+    relative path. `requisites` holds each service provider's official details (address, bank) as JSON. `undecided`
+    holds the lint findings.
     """
 
     line: int = 1
@@ -178,9 +181,9 @@ def _find_yaml_line_number(path: Path, *loc: str) -> int | None:
 
 
 def _find_misplaced_files(act: Path, procedures: set[str]) -> Iterator[RegulationFileFault]:
-    """Yield an error for each file in a location that is never read.
+    """Yield an error for each file of a legal act that is in a place where the loader never reads it.
 
-    Its author would wrongly assume it was published.
+    Otherwise the file's author would wrongly assume that it was published.
     """
     for path in sorted(path for path in act.rglob("*") if path.is_file()):
         relative_path = path.relative_to(act)

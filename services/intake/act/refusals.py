@@ -33,7 +33,10 @@ class ArchiveTooLarge(Refused):
 
 
 class NoActInArchive(Refused):
-    """The archive lacks `file`, which identifies the act. `found` lists files that it does contain."""
+    """The archive lacks the file that identifies the legal act.
+
+    `file` is its name, and `found` lists files that the archive does contain.
+    """
 
     status = 422
     field = "/file"
@@ -63,21 +66,21 @@ class WrongAct(Refused):
 
 
 class InFile(Refused):
-    """An error or open question that concerns a whole file of the act."""
+    """An error or warning about a whole file of a legal act's definition, without a line number."""
 
     status = 422
     param_names = ("file", "what")
 
 
 class AtLine(Refused):
-    """An error or open question at a given line of one of the act's files."""
+    """An error or warning about one line in a file of a legal act's definition."""
 
     status = 422
     param_names = ("file", "line", "what")
 
 
 class ActOfTheProduct(Refused):
-    """A built-in act already has this code."""
+    """The uploaded legal act has the same code as an act that is built into the product."""
 
     status = 422
     field = "/file"
@@ -93,7 +96,10 @@ class PrefixTaken(Refused):
 
 
 class OfficeTaken(Refused):
-    """Another provider's act has an office with this code, whose officials would see and decide the cases of both."""
+    """A legal act of another service provider already uses this office code.
+
+    If the code were shared, that office's officials would see and decide the cases of both providers.
+    """
 
     status = 422
     field = "/file"
@@ -101,7 +107,10 @@ class OfficeTaken(Refused):
 
 
 class LettersTaken(Refused):
-    """Another provider uses this number prefix. This is the form of PrefixTaken for an act created from a web form."""
+    """Another service provider already uses this prefix for application numbers.
+
+    This error replaces PrefixTaken when the legal act is created from a web form and not from an archive.
+    """
 
     status = 422
     field = "/prefix"
@@ -115,14 +124,14 @@ class UnknownZone(Refused, ValueError):
 
 
 class ActThere(Refused):
-    """There is an act with this code already."""
+    """A legal act with this code already exists."""
 
     status = 422
     field = "/code"
 
 
 class ProviderThere(Refused):
-    """The act's code implies an existing provider that has a different number prefix.
+    """The new legal act would belong to an existing service provider that has a different application number prefix.
 
     Acts whose codes differ only by year share one provider, whose officials would see the cases of both.
     """
@@ -145,25 +154,27 @@ class InForceBeforeAdopted(Refused, ValueError):
 
 
 class WrongUnit(Refused, ValueError):
-    """A line of the settlement list names no settlement, several settlements, or a duplicate."""
+    """A line in the list of towns and villages is invalid: it has no settlement, has several, or repeats an earlier
+    one.
+    """
 
     status = 422
     param_names = ("line",)
 
 
 class TakesApplicationsAlways(Refused):
-    """The procedure has no calls: applications are taken on any day."""
+    """A call for applications cannot be announced, because this procedure accepts applications on any day."""
 
 
 class ClosesBeforeItOpens(Refused):
-    """The call would end before it began."""
+    """The closing time of the call for applications is not after its opening time."""
 
     status = 422
     field = "/closes"
 
 
 class CallOver(Refused):
-    """The call's closing time is in the past."""
+    """The closing time of the call for applications is in the past."""
 
     status = 422
     field = "/closes"
@@ -171,14 +182,14 @@ class CallOver(Refused):
 
 
 class UnknownCall(Refused):
-    """The call that is to be moved was never announced."""
+    """The call for applications that should be rescheduled was never announced."""
 
     status = 422
     field = "/instead"
 
 
 class CallsOverlap(Refused):
-    """The call overlaps another call for applications."""
+    """The dates of this call for applications overlap those of another call."""
 
     status = 422
     field = "/opens"

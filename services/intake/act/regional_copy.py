@@ -46,7 +46,10 @@ ACT_KEYS_EXEMPT_FROM_REVIEW = (
     "unnamed_part",
 )
 PROCEDURE_KEYS_EXEMPT_FROM_REVIEW = ("code", "provider", "demonstration")
-"""Keys that need no comparison with the legal text, because they come from the request or are built in."""
+"""YAML keys that are not marked for manual review when a legal act is copied for another region.
+
+Their values come from the request or are built in, so they need no comparison with the legal text.
+"""
 REGISTER_OUTCOME_PREFIX = "register."
 TOP_LEVEL_KEY_PATTERN = re.compile(r"(\w+):")
 YAML_ACTION_LINE_PREFIX = "  - code: "
@@ -113,10 +116,10 @@ def write_regional_copy(source: Path, procedure: str, command: TakeOver, target:
 
 
 def _prefix_code_with_new_provider(code: str, copied: Procedure, command: TakeOver) -> str:
-    """Return an office or settlement code with the new provider's code as its prefix.
+    """Return an office or settlement code, prefixed with the code of the new service provider.
 
-    Roles are granted by these codes. Without the prefix, two districts would share one akimat, which would decide the
-    cases of both.
+    Roles are granted by these codes. Without the prefix, two districts would share one akimat (local government), which
+    would decide the cases of both.
     """
     source_provider = copied.provider.code
     return (
@@ -167,7 +170,11 @@ def _adapt_act_for_region(
 
 
 def _replace_office_codes(offices: Mapping[str, str], data: Any, key: str = "") -> Any:
-    """Return a procedure's data with new office codes, both for actors and in conditions on the registering office."""
+    """Return a procedure's YAML data with the old office codes replaced by the new ones.
+
+    Codes are replaced where they say who performs an action, and in conditions that test which office registered the
+    application.
+    """
     if isinstance(data, dict):
         return {name: _replace_office_codes(offices, value, name) for name, value in data.items()}
     if isinstance(data, list):
@@ -180,9 +187,10 @@ def _replace_office_codes(offices: Mapping[str, str], data: Any, key: str = "") 
 
 
 def _adapt_procedure_for_region(procedure: dict[str, Any], calendar_name: str, command: TakeOver) -> dict[str, Any]:
-    """Return a procedure's data for the new provider, without announced calls and with the region's own figures.
+    """Return a procedure's YAML data, adapted for the service provider of another region.
 
-    The operator announces calls and enters those figures later.
+    Announced calls for applications are removed, and the region gets its own reference amounts. The operator announces
+    calls and enters those amounts later.
     """
     procedure["provider"] |= {
         "code": command.provider_code,

@@ -1,4 +1,4 @@
-"""A remark on one location in an act's files: an error or an open question."""
+"""The model for an error or warning found at one location in the files that define a legal act."""
 
 from pydantic import BaseModel, ConfigDict
 
@@ -9,9 +9,9 @@ from shared.texts.sentences import TranslatedMessage
 
 
 class Remark(BaseModel):
-    """An error or open question in an act's file.
+    """An error or warning found in one of the files that define a legal act.
 
-    `line` is None for the whole file. `says` is the text in each language.
+    `line` is None if it concerns the whole file. `says` is the message in each language.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -22,9 +22,9 @@ class Remark(BaseModel):
 
     @property
     def as_refusal(self) -> Refused:
-        """The remark as a refusal.
+        """This error or warning, converted to a `Refused` exception for an API response.
 
-        The location is in the message, for people, and in the JSON pointer, for programs.
+        The file and line appear in the message, for people, and in the JSON pointer, for programs.
         """
         message, pointer = TranslatedMessage(**self.says), f"/file/{self.file.replace('~', '~0').replace('/', '~1')}"
         if self.line is None:

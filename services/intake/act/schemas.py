@@ -1,4 +1,4 @@
-"""Response schemas for acts."""
+"""Response schemas for legal acts."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -27,11 +27,11 @@ class ActChecked(BaseModel):
 
 
 class ActAccepted(Accepted, ActChecked):
-    """An act that was published."""
+    """The response to publishing a legal act successfully."""
 
 
 class FigureShown(BaseModel):
-    """A statutory figure that an act uses, such as the monthly calculation index, with today's amount."""
+    """A statutory reference amount that a legal act uses, such as the monthly calculation index, with today's value."""
 
     code: str = Field(examples=["mci"])
     title: Names
@@ -42,7 +42,7 @@ class FigureShown(BaseModel):
 
 
 class ActShown(BaseModel):
-    """An act with its procedures, each in the edition of today."""
+    """A legal act with its procedures. Each procedure is shown in the edition that applies today."""
 
     code: str = Field(examples=["example-2031"])
     title: Names

@@ -1,4 +1,4 @@
-"""Parse an operator's list of a region's settlements.
+"""Parse the list of a region's towns and villages that the operator types in.
 
 Each line has three names, as in «Ақсуат / Аксуат / Aksuat», or one name for all languages.
 """

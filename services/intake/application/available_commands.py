@@ -180,7 +180,11 @@ def build_register_command(edition: Edition, caller: Caller, now: str, language:
 def _list_settlement_and_counter_choices(
     edition: Edition, caller: Caller, language: Language
 ) -> tuple[dict[str, str], dict[str, str]]:
-    """Return the settlements that the caller can choose from, and the counters if the caller works at several."""
+    """Return the choices for the registration form: the towns and villages that the clerk can select, and the service
+    counters.
+
+    Counters are returned only if the clerk works at several.
+    """
 
     def is_clerk_at_counter(counter: str, unit: str | None = None) -> bool:
         return any(
@@ -223,7 +227,10 @@ def build_application_form_schema(edition: Edition, language: Language) -> dict[
 def build_documents_schema(
     edition: Edition, language: Language, codes: Iterable[str], required: Iterable[str], case: Case | None = None
 ) -> dict[str, Any]:
-    """Return the form schema for these documents, each a scan or a number of sheets. `upload` is the URL for scans."""
+    """Return the JSON Schema of the form for submitting these documents.
+
+    Each document is given as a scan or as a number of paper sheets. `upload` is the URL for uploading scans.
+    """
     words = get_display_names(edition).documents
     options = [
         {"const": code, **_get_field_title_and_hint(words[code], language), "needed": code in required}

@@ -19,7 +19,10 @@ Phone = Annotated[
 ]
 ScanDigest = Annotated[Digest, Field(examples=["9f86d081884c7d659a2feaa0c55ad015" * 2])]
 ProcedureDefinedCode = Annotated[str, Field(max_length=64, pattern=r"^[a-z0-9-]+$")]
-"""A code from a request. Only its syntax is checked here; the procedure defines which codes exist."""
+"""A request field that holds a code defined by the procedure, such as a document code.
+
+Only its syntax is checked here, not whether the code exists.
+"""
 FormField = Annotated[
     str, BeforeValidator(strip_invisible_characters), Field(max_length=2000, pattern=STORABLE_TEXT_PATTERN)
 ]
@@ -95,8 +98,8 @@ class DocumentGiven(Command):
 class RegisterApplication(Command):
     """Register an application that was submitted on paper.
 
-    `receipt` is when the package was submitted. `unit` is the applicant's settlement, if each settlement has its own
-    office. `counter` selects the counter, if the clerk works at several.
+    `receipt` is when the documents were handed in. `unit` is the applicant's town or village, if each has its own
+    office. `counter` selects the service counter, if the clerk works at several.
     """
 
     procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
@@ -133,7 +136,9 @@ class CorrectRegistration(Command):
     at: EffectiveTime = None
 
     def changed_fields(self) -> Iterator[tuple[str, str]]:
-        """Yield the name and new value of each given field, except the project's fields."""
+        """Yield the name and new value of each field set in this request, except the application form's answers
+        (`project`).
+        """
         for name in ("name", "phone", "email", "language"):
             if (value := getattr(self, name)) is not None:
                 yield f"applicant.{name}", value
@@ -164,7 +169,7 @@ class AskForCorrections(Command):
 class CorrectPackage(Command):
     """Submit a new version of each document for which corrections were requested.
 
-    `at` is when they reached the counter. In the cabinet it is always the current time.
+    `at` is when the documents were handed in at the counter. For online submissions it is always the current time.
     """
 
     documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
@@ -174,7 +179,7 @@ class CorrectPackage(Command):
 class BringDocuments(Command):
     """Submit the documents that the procedure's current step requires from the applicant.
 
-    `at` is when they reached the counter. In the cabinet it is always the current time.
+    `at` is when the documents were handed in at the counter. For online submissions it is always the current time.
     """
 
     documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
@@ -186,13 +191,15 @@ class RecordMissed(Command):
 
 
 class Admit(Command):
+    """Request to admit an application for further processing after its documents were checked."""
+
     at: EffectiveTime = None
 
 
 class Refuse(Command):
     """Refuse the application.
 
-    `ground` is the code of one of the procedure's refusal grounds. `reasons` is sent to the applicant.
+    `ground` is the code of one of the procedure's legal grounds for refusal. `reasons` is sent to the applicant.
     """
 
     ground: ProcedureDefinedCode = Field(examples=["incomplete-package"])
@@ -202,7 +209,7 @@ class Refuse(Command):
 
 
 class SendMaterials(Command):
-    """Send the materials to the national institute.
+    """Send the application's documents to the national institute for expert review.
 
     `scans` maps each paper-only document to the digest of its uploaded scan.
     """
@@ -214,7 +221,7 @@ class SendMaterials(Command):
 class AskToWithdraw(Command):
     """Ask to withdraw the application.
 
-    `at` is when the applicant asked at the counter; in the cabinet it is always now.
+    `at` is when the applicant asked at the counter. For online requests it is always the current time.
     """
 
     at: EffectiveTime = None

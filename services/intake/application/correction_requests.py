@@ -1,5 +1,5 @@
-"""Command handlers for corrections: an official requests them, and the applicant answers in the cabinet or at the
-counter.
+"""Command handlers for correcting documents: an official requests corrections, and the applicant submits them online or
+at the counter.
 """
 
 from collections.abc import Collection
@@ -33,7 +33,8 @@ async def request_document_corrections(
 ) -> str:
     """Ask the applicant to correct documents.
 
-    Raise NotProvidedFor, AskedTooOften, UnknownDocuments, or a refusal because the step is not open.
+    Raise NotProvidedFor if the procedure allows no corrections, or AskedTooOften if the limit of requests is reached.
+    Raise UnknownDocuments, or a refusal if the step is not open.
     """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     at, rules = command.at or work.now, _require_correction_rules(case)

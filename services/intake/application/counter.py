@@ -1,4 +1,4 @@
-"""Choose the counter at which an application is registered, for procedures that have several."""
+"""Choose the service counter (reception office) that registers an application, for procedures that have several."""
 
 from collections.abc import Iterator
 
@@ -12,7 +12,10 @@ from shared.refusal import Refused
 
 
 def check_applicant_settlement(unit: str | None, edition: Edition) -> Iterator[Refused]:
-    """Yield UnitMissing if each settlement has its own office and the application names no known settlement."""
+    """Yield a UnitMissing error if the application must name a known town or village but does not.
+
+    This is required when each settlement has its own office.
+    """
     if has_settlement_offices(edition) and unit not in edition.act.units:
         yield UnitMissing(units=list(edition.act.units.values()))
 
@@ -28,15 +31,19 @@ def has_settlement_offices(edition: Edition) -> bool:
 
 
 def list_registering_office_codes(edition: Edition) -> tuple[str, ...]:
-    """Return the codes of the offices that can register an application, or the provider if the step lists none."""
+    """Return the codes of the offices that can register an application.
+
+    If the registration step lists no offices, return the code that stands for the service provider itself.
+    """
     step = next(step for _, step in edition.procedure.steps.values() if step.kind == "register")
     return step.office if isinstance(step.office, tuple) else (PROVIDER_OFFICE_CODE,)
 
 
 def list_role_scopes_for_office(edition: Edition, office: str, unit: str | None = None) -> list[str]:
-    """Return the codes for which roles are granted at this office of the act, or at the provider.
+    """Return the scope codes with which roles are granted at this office or service provider.
 
-    The result covers every settlement, unless `unit` names one.
+    An office that exists in every town or village has one code per settlement. All of them are returned, unless `unit`
+    names one settlement.
     """
     if office == PROVIDER_OFFICE_CODE:
         return [edition.procedure.provider.code]

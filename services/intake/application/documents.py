@@ -1,4 +1,6 @@
-"""Build intake's printable documents: the online application and the receipt for a package."""
+"""Build the intake service's printable documents: the online application form and the receipt for submitted
+documents.
+"""
 
 from dataclasses import replace
 from datetime import datetime
@@ -27,7 +29,8 @@ from shared.procedure.display_names import get_display_names, get_form_field_tit
 def build_receipt(case: Case, clerk: str | None, code: ReceiptCode | None, specimen: bool) -> PdfDocument:
     """Build the receipt document. An online application's receipt names no clerk.
 
-    `code` is the one-time code that opens the cabinet, or None if there is no code to print.
+    `code` is the one-time code that activates the applicant's cabinet (personal account page), or None if there is no
+    code to print.
     """
     registered, register = case.registered, case.get_current_step("register")
     at_the_counter = registered.channel == PAPER_CHANNEL

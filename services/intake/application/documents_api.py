@@ -98,8 +98,10 @@ async def download_application(request: Request, application: UUID, caller: Call
 
 @router.get("/{application}/receipt/paper", name="receipt_paper", summary="The receipt to print", **PDF_ROUTE_OPTIONS)
 async def download_receipt(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
-    """Return the receipt as a PDF. It includes the one-time code for the cabinet only if the caller works at the
-    counter.
+    """Return the application's receipt as a PDF.
+
+    Only a counter clerk gets a receipt with the one-time code that activates the applicant's cabinet (personal account
+    page).
     """
     case = await load_case_for_reader(request, application, caller)
     document = await _load_receipt(
@@ -161,7 +163,9 @@ async def _load_form_for_verification_code(
 async def _load_receipt_for_verification_code(
     request: Request, work: UnitOfWork, _: int | None, application: str
 ) -> PdfDocument:
-    """Return the receipt without the one-time code that opens the cabinet."""
+    """Return the application's receipt without the one-time code that activates the applicant's cabinet (personal
+    account page).
+    """
     return await _load_receipt(request, await load_case_anonymously(request, work, application), None)
 
 

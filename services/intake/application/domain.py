@@ -1,7 +1,7 @@
-"""The application aggregate: registration, corrections, assignment, check, forwarding and withdrawal requests.
+"""The application aggregate: registration, corrections, assignment, document check, forwarding and withdrawal requests.
 
-The case decides whether a step is open, to whom and since when. This module holds only the rules of the application
-itself.
+This module holds only the rules of the application itself. The `Case` class decides which steps can be done, by whom
+and from when.
 """
 
 # ruff: noqa: ARG002 (events carry more data than the aggregate needs to keep)
@@ -22,7 +22,9 @@ ApplicantRequestChannel = Literal["cabinet", "chancellery"]
 
 
 class SignedApplication(BaseModel):
-    """The text that the applicant signed online, and the digest of the PDF that this text refers to."""
+    """The text that the applicant signed online, and the digest of the application form PDF that this text refers
+    to.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -95,9 +97,9 @@ class Application(Aggregate):
         code: Personal | None = None
 
     class DocumentsSentToInstitute(Aggregate.Event):
-        """The materials were sent to the national institute.
+        """The application's documents were sent to the national institute for expert review.
 
-        `digests` lists everything sent. It is None in old events, which means every scan of the package.
+        `digests` lists every scan that was sent. It is None in old events, which means all of the application's scans.
         """
 
         step: str
@@ -150,9 +152,9 @@ class Application(Aggregate):
         self._apply_corrected_documents(request, documents, through, at)
 
     def record_follow_up_documents(self, step: str, documents: tuple[StoredFiledDocument, ...], at: datetime) -> None:
-        """Record the documents that a later step requires.
+        """Record the documents that the applicant submitted for a step after registration.
 
-        No documents means that the applicant missed the deadline.
+        An empty list of documents means that the applicant missed the deadline.
         """
         self._apply_follow_up_documents(step, "done" if documents else "missed", documents, at)
 
@@ -162,12 +164,18 @@ class Application(Aggregate):
         self._apply_representative_named(representative, documents, at)
 
     def assign_executor(self, executor: UUID, at: datetime, *, step_is_open: bool = False) -> None:
-        """Assign or reassign the executor. While the assignment step is open, naming the same executor also counts."""
+        """Assign or reassign the executor (the official who handles the case).
+
+        Assigning the current executor again is recorded only while the assignment step is still open.
+        """
         if step_is_open or executor != self.executor:
             self._apply_executor_appointed(executor, at)
 
     def admit_application(self, step: str, at: datetime, people: int | None) -> None:
-        """Admit the application. `people` is the number of people, if the application is for a list."""
+        """Admit the application for further processing.
+
+        `people` is the number of benefit recipients, if the application contains a list of them.
+        """
         self._apply_application_admitted(step, at, people)
 
     def refuse_application(self, step: str, ground: str, reasons: str, at: datetime, code: Personal) -> None:
@@ -175,7 +183,7 @@ class Application(Aggregate):
         self._apply_application_refused(step, ground, self._wrap_as_personal_data(reasons), at, code)
 
     def send_documents_to_institute(self, step: str, digests: tuple[str, ...], at: datetime) -> None:
-        """Send the materials on to the national institute."""
+        """Record that the application's documents were sent to the national institute for expert review."""
         self._apply_documents_sent_to_institute(step, at, digests)
 
     def request_withdrawal(self, through: ApplicantRequestChannel, at: datetime, *, already_pending: bool) -> None:

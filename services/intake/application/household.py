@@ -1,4 +1,6 @@
-"""The applicant's household, and the pseudonymous marks that identify the same person across applications."""
+"""Validate and store the applicant's household members, with pseudonyms that identify the same person across
+applications.
+"""
 
 from collections.abc import Iterator, Sequence
 from uuid import UUID
@@ -21,7 +23,11 @@ def needs_household_data(procedure: Procedure) -> bool:
 def check_household(
     relatives: Sequence[RelativeGiven], applicant_number: str, procedure: Procedure
 ) -> Iterator[Refused]:
-    """Yield refusals for a household that the procedure does not need, or that has a BIN or the same person twice."""
+    """Yield an error for each problem with the listed household members.
+
+    The problems are: the procedure needs no household data, a member has a BIN (organisation number), or a person
+    appears twice.
+    """
     if relatives and not needs_household_data(procedure):
         yield HouseholdNotAsked()
     seen = {applicant_number}
@@ -36,7 +42,7 @@ def check_household(
 def add_household_to_registration(
     draft: Registration, secret: bytes, command: RegisterApplication, procedure: Procedure
 ) -> Registration:
-    """Return the registration with its household members and marks.
+    """Return the registration with the household members added, and with a pseudonym for each member and the applicant.
 
     Members have no account, so their data is encrypted with the applicant's key.
     """

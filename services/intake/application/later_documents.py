@@ -24,7 +24,7 @@ from shared.web.commands import ActorContext
 async def submit_documents(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, command: BringDocuments
 ) -> str:
-    """Accept the required documents, in the cabinet or at the counter.
+    """Accept the documents that the current step requires from the applicant, online or at the counter.
 
     Raise NoSuchStep, AlreadyDone, StepNotOpenYet, or a refusal about the documents.
     """
@@ -41,7 +41,8 @@ async def submit_documents(
 async def record_documents_not_submitted(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, _: RecordMissed
 ) -> str:
-    """Record that the applicant missed the deadline. An official of the provider does this.
+    """Record that the applicant did not submit the required documents in time. An official of the service provider does
+    this.
 
     Raise StillTheirTurn if the deadline has not passed.
     """

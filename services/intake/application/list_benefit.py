@@ -1,4 +1,6 @@
-"""The benefit that an application for a list of people requests, and the commemorative day on which it is given."""
+"""Find the benefit that an organisation requests for a list of recipients, and the holiday or memorial day on which it
+is given.
+"""
 
 from collections.abc import Iterator
 from datetime import date, datetime, time
@@ -17,14 +19,15 @@ def check_benefit_choice(command: RegisterApplication, procedure: Procedure) -> 
 
 
 def find_benefit(code: str | None, procedure: Procedure) -> What | None:
-    """Return the benefit with this code, or None if the procedure does not take lists of people."""
+    """Return the benefit with this code, or None if the procedure does not accept lists of benefit recipients."""
     return procedure.gives.find_benefit(code) if procedure.people and procedure.gives else None
 
 
 def get_commemorative_day_start(benefit: What, receipt: datetime, calendar: Calendar) -> datetime:
-    """Return the local midnight at which the benefit's commemorative day begins.
+    """Return the local midnight that starts the holiday or memorial day on which the benefit is given.
 
-    This is the day in the year of receipt, since a list may arrive late, unless next year's is nearer.
+    The date in the year when the application was received is used, even if it has passed, because a list of recipients
+    may arrive late. Next year's date is used if it is nearer.
     """
     month, day = map(int, (benefit.day or "01-01").split("-"))
     received = calendar.to_local_date(receipt)

@@ -22,8 +22,8 @@ def compute_document_package_digest(
 ) -> str:
     """Return a keyed digest of the applicant's IIN or BIN, the procedure and the set of documents.
 
-    A paper document counts by its code and number of sheets. `benefit_code` is set for a list of people, because an
-    organisation files one list per category.
+    A paper document is represented by its code and number of sheets. `benefit_code` is set for a list of benefit
+    recipients, because an organisation files one list per category.
     """
     contents = {d.digest or f"{d.code}:{d.sheets}" for d in documents}
     return keyed_digest(secret, "package", number, procedure, *sorted(contents), *filter(None, [benefit_code]))
@@ -50,13 +50,13 @@ class DocumentPackage(Aggregate):
         self.application, self.number = application, number
 
     def require_previous_case_ended(self, *, ended: bool) -> None:
-        """Raise SamePackage unless the case that last used the package has ended."""
+        """Raise SamePackage if the case that last used this set of documents is still open."""
         if not ended:
             raise SamePackage(number=self.number)
 
     @event(PackageReused)
     def assign_to_application(self, application: UUID, number: str) -> None:
-        """Assign the package to another application. Call `require_free` first."""
+        """Assign this set of documents to another application. Call `require_previous_case_ended` first."""
         self.application, self.number = application, number
 
 

@@ -115,8 +115,9 @@ def build_application_registered_event(registration: Registration, case: Case) -
 
 
 def registration_to_integration_event(registration: Registration) -> AnyRegistered:
-    """Convert a registration to its integration event, in the original schema if the data fits, since more consumers
-    know it.
+    """Convert a registration to its integration event.
+
+    The event's first schema version is used whenever the data fits it, because more consumers understand that version.
     """
     fits_original_schema = registration.applicant.kind != "citizen" and registration.project.amount is not None
     return (ApplicationRegistered if fits_original_schema else AnyRegistered).model_validate(

@@ -100,7 +100,10 @@ async def build_scan_response(request: Request, person: UUID, digest: str) -> Re
 
 
 def collect_case_scan_digests(case: Case) -> set[str]:
-    """Return the digests of all scans in a case: the original ones, later ones, and those made for the materials."""
+    """Return the digests of all scans in a case.
+
+    They include scans filed with the application, scans submitted later, and scans made for the national institute.
+    """
     sent = case.get_latest_event(MaterialsSent)
     scanned = sent.digests if sent else ()
     corrected = [d for f in case.events.values() if isinstance(f.body, EVENTS_WITH_DOCUMENTS) for d in f.body.documents]
@@ -108,7 +111,9 @@ def collect_case_scan_digests(case: Case) -> set[str]:
 
 
 def is_counter_clerk(caller: Caller, case: Case) -> bool:
-    """Return whether the caller works at the counter that registered the application, or at the provider's counter."""
+    """Return whether the user is a clerk at the office that registered the application, or at the service provider
+    itself.
+    """
     register = case.get_current_step("register")
     return any(
         caller.has_role(register.role, provider=p) for p in (case.get_step_office(register), case.registered.provider)
@@ -116,9 +121,9 @@ def is_counter_clerk(caller: Caller, case: Case) -> bool:
 
 
 async def _load_case_for_clerk(request: Request, application: UUID, caller: Caller) -> Case:
-    """Load the case for a clerk who registers such applications, and log the access.
+    """Load the case for a counter clerk and write the access to the access log.
 
-    Raise NotYourProvider otherwise.
+    Raise NotYourProvider if the user is not a clerk who registers applications of this kind.
     """
     case = await read_case(request, application)
     if not is_counter_clerk(caller, case):

@@ -1,4 +1,4 @@
-"""The receipt for a submitted package. It is built from the case on each request."""
+"""The receipt that an applicant gets for their submitted documents. It is built from the case on each request."""
 
 from typing import NamedTuple
 from uuid import UUID
@@ -16,9 +16,10 @@ from shared.texts.texts import get_display_name_for_code
 
 
 class ReceiptCode(NamedTuple):
-    """A one-time code printed on a receipt.
+    """A one-time password code printed on a receipt.
 
-    `holder` names the account's owner, or is None for the applicant's original code.
+    `holder` names the person whose account the code is for. It is None for the code that the applicant got at
+    registration.
     """
 
     code: str
@@ -26,8 +27,10 @@ class ReceiptCode(NamedTuple):
 
 
 class Receipt(BaseModel):
-    """The applicant's receipt: the documents received, the clerk, the times, the deadlines and the code for the
-    cabinet.
+    """The applicant's receipt for an application.
+
+    It shows the documents received, the clerk, the times, the deadlines and the code that activates the applicant's
+    cabinet (personal account page).
     """
 
     id: UUID

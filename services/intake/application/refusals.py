@@ -14,7 +14,7 @@ class ApplicantNotEligible(Refused):
 
 
 class ChannelNotOffered(Refused):
-    """The procedure does not accept applications through this channel."""
+    """The procedure does not accept applications submitted in this way (on paper or online)."""
 
     status = 422
     param_names = ("channel", "offered")
@@ -28,7 +28,10 @@ class ConsentNeeded(Refused):
 
 
 class FormNotMet(Refused):
-    """The project does not fit the procedure's form. `wrong` lists each field and the rule it violates."""
+    """The applicant's answers do not fit the application form's schema.
+
+    `wrong` lists each field and the rule it violates.
+    """
 
     status = 422
 
@@ -38,7 +41,7 @@ class FormNotMet(Refused):
 
 
 class UnknownDocuments(Refused):
-    """The package contains documents that the procedure does not define."""
+    """The application includes documents that the procedure does not define."""
 
     status = 422
     field = "/documents"
@@ -46,7 +49,7 @@ class UnknownDocuments(Refused):
 
 
 class MissingDocuments(Refused):
-    """Documents that the procedure requires aren't in the package."""
+    """The application lacks some documents that the procedure requires."""
 
     status = 422
     field = "/documents"
@@ -62,7 +65,7 @@ class DocumentsNotUploaded(Refused):
 
 
 class ScanOrSheets(Refused, ValueError):
-    """A document needs either a scan or a number of sheets, but not both.
+    """A document must be given either as a scan or as a number of paper sheets, but not both.
 
     This is also a ValueError, so that validation reports it on the field.
     """
@@ -79,7 +82,7 @@ class OriginalsNotCompared(Refused):
 
 
 class UnitMissing(Refused):
-    """The application must name a settlement, because each settlement has its own office."""
+    """The application must name the applicant's town or village, because each settlement has its own office."""
 
     status = 422
     field = "/unit"
@@ -87,7 +90,7 @@ class UnitMissing(Refused):
 
 
 class WhatMissing(Refused):
-    """The application is for a list of people but does not name the benefit they should receive."""
+    """The application contains a list of benefit recipients but does not say which benefit they should receive."""
 
     status = 422
     field = "/what"
@@ -101,7 +104,9 @@ class HouseholdNotAsked(Refused):
 
 
 class NotOfTheHousehold(Refused):
-    """A BIN is given for a member of the household, which would lower the income per head."""
+    """A household member has a BIN (organisation number) instead of an IIN. Counting it would wrongly lower the income
+    per person.
+    """
 
     status = 422
     field = "/household"
@@ -115,7 +120,7 @@ class NamedTwice(Refused):
 
 
 class PowerOfAttorneyMissing(Refused):
-    """The application names a representative, but the package has no power of attorney."""
+    """The application names a representative, but its documents include no power of attorney."""
 
     status = 422
     field = "/documents"
@@ -150,7 +155,7 @@ class NobodyNamed(Refused):
 
 
 class NothingToCorrect(Refused):
-    """The registration has no such field."""
+    """The field to be corrected does not exist in the application's registration."""
 
     status = 422
 
@@ -164,7 +169,9 @@ class DocumentsWithoutScan(Refused):
 
 
 class NoCallOpen(Refused):
-    """The procedure takes applications during a call only, and none was open at the receipt."""
+    """The procedure accepts applications only during a call for applications, and no call was open when this one was
+    received.
+    """
 
     status = 422
     field = "/receipt"
@@ -178,7 +185,7 @@ class AskedTooOften(Refused):
 
 
 class NothingAsked(Refused):
-    """There is no open request for corrections."""
+    """Corrected documents cannot be submitted, because no request for corrections is open."""
 
 
 class StillTheirTurn(Refused):
@@ -195,7 +202,9 @@ class AnswerTooLate(Refused):
 
 
 class NoSuchDay(Refused):
-    """The date of the occurrence that the application is based on is invalid, or later than the receipt."""
+    """The date of the life event that the application is based on is invalid, or later than the day the application was
+    received.
+    """
 
     status = 422
     field = "/project/happened_on"

@@ -1,4 +1,8 @@
-"""Register an application: find the edition, validate, reject duplicate packages, assign a number, open the account."""
+"""Register an application.
+
+The steps are: find the edition of the regulation, validate the application, reject duplicates, assign a number and open
+the applicant's account.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -84,7 +88,7 @@ async def complete_registration(
 def _replace_form_with_rendered_pdf(
     package: Iterable[StoredFiledDocument], form_digest: str
 ) -> tuple[StoredFiledDocument, ...]:
-    """Return the package with the application-form document replaced by the PDF rendered from the applicant's
+    """Return the application's documents, with the application form replaced by the PDF rendered from the applicant's
     answers.
     """
     form = StoredFiledDocument(code=APPLICATION_FORM_DOCUMENT_CODE, digest=form_digest, media_type="application/pdf")
@@ -148,9 +152,9 @@ def _compute_document_package_key(secret: bytes, command: RegisterApplication) -
 
 
 async def _load_reusable_document_package(work: UnitOfWork, package_key: str) -> DocumentPackage | None:
-    """Return the package if an ended case used it, or None if it is new.
+    """Return the stored record of this set of documents, or None if the set was never filed before.
 
-    Raise SamePackage if that case is still open.
+    Raise SamePackage if the case that last used the set is still open.
     """
     aggregate = await work.find(DocumentPackage, DocumentPackage.create_id(package_key))
     if aggregate:

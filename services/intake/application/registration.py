@@ -15,7 +15,7 @@ from shared.contracts.personal import Personal
 from shared.texts.languages import Language
 
 COMMON_APPLICATION_FORM_FIELDS = ("title", "kind_of_activity", "amount")
-"""The project fields that most procedures' forms have. Other fields are specific to one procedure."""
+"""The fields that the application forms of most procedures have. Other fields are specific to one procedure."""
 
 APPLICATION_FORM_DOCUMENT_CODE = "application-form"
 """The document code of the application form.
@@ -69,7 +69,7 @@ class StoredFormAnswers(Filed):
     other: dict[str, str] = {}
 
     def as_flat_form_answers(self) -> dict[str, str]:
-        """Return the project as a flat dictionary of strings, in the shape of the procedure's form."""
+        """Return the stored answers as a flat dictionary of strings, in the shape of the application form."""
         named = {name: getattr(self, name) for name in COMMON_APPLICATION_FORM_FIELDS}
         return {name: text for name, text in named.items() if text is not None} | self.other
 

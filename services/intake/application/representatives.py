@@ -30,9 +30,9 @@ from shared.web.commands import ActorContext
 async def set_representative(
     work: UnitOfWork, acting: ActorContext, application_id: UUID, secret: bytes, command: NameRepresentative
 ) -> str:
-    """Record at the counter who represents the applicant from now on.
+    """Record the applicant's new representative. A clerk does this at the counter.
 
-    Raise PowerOfAttorneyMissing without that document.
+    Raise PowerOfAttorneyMissing if no power of attorney is attached.
     """
     case = await load_current_case(work, acting, application_id)
     provider, applicant = case.registered.provider, case.registered.applicant.account
@@ -65,7 +65,9 @@ async def set_representative(
 def validate_representative(
     representative: RepresentativeGiven | None, applicant_number: str | None, day: date
 ) -> None:
-    """Raise RepresentsThemselves if the representative is the applicant, or PowerOfAttorneyEnded if it has expired."""
+    """Raise RepresentsThemselves if the representative is the applicant, or PowerOfAttorneyEnded if the power of
+    attorney has expired.
+    """
     if representative and representative.number == applicant_number:
         raise RepresentsThemselves
     if representative and representative.until and representative.until < day:

@@ -22,7 +22,7 @@ from shared.texts.languages import Language
 from shared.web.codes import CaseRunningOrEndCode, RoleCode
 
 PersonalText = str | None
-"""A personal value. It is None if the person was erased."""
+"""A text field with personal data. It is None if the person's data was erased."""
 
 
 class Deadline(BaseModel):
@@ -62,7 +62,7 @@ class CorrectionShown(BaseModel):
 
 @published_as("services__intake__application__reads__StepShown")
 class StepShown(Deadline):
-    """A step that can be done now, and by which role."""
+    """A step of the procedure that can be done now, with its deadline and the role that may do it."""
 
     step: str
     role: RoleCode

@@ -83,7 +83,7 @@ def _iter_submission_errors(
 
 
 def check_unknown_documents(codes: Iterable[str], edition: Edition) -> Iterator[UnknownDocuments]:
-    """Yield UnknownDocuments if the package has a document code that the procedure does not define."""
+    """Yield UnknownDocuments if the application includes a document code that the procedure does not define."""
     known_codes = [d.code for d in edition.procedure.documents]
     if set(codes) - set(known_codes):
         yield UnknownDocuments(known=document_titles(known_codes, edition))
@@ -100,7 +100,7 @@ def check_scans_uploaded(
 def check_missing_documents(
     required_codes: Iterable[str], submitted_codes: Iterable[str], edition: Edition
 ) -> Iterator[MissingDocuments]:
-    """Yield MissingDocuments if the package lacks any of the required documents."""
+    """Yield MissingDocuments if the application lacks any of the required documents."""
     if absent := [code for code in required_codes if code not in submitted_codes]:
         yield MissingDocuments(codes=document_titles(absent, edition))
 
@@ -159,7 +159,7 @@ def build_filed_documents(
 def collect_document_scan_digests(
     package: Iterable[Document], scans: Mapping[str, str], stored_scans: Mapping[str, StoredDocument], edition: Edition
 ) -> tuple[str, ...]:
-    """Return the digest of each document of the package, in order.
+    """Return the digest of the scan of each of the application's documents, in order.
 
     Raise UnknownDocuments, DocumentsNotUploaded or DocumentsWithoutScan.
     """
@@ -173,9 +173,10 @@ def collect_document_scan_digests(
 
 
 def find_open_call_for_applications(published: PublishedEdition, receipt: datetime) -> Call | None:
-    """Return the call that was open at the time of receipt, or None if the procedure accepts applications at any time.
+    """Return the call for applications that was open when the application was received.
 
-    Raise NoCallOpen, with the dates of the next call, if no call was open.
+    Return None if the procedure accepts applications at any time. Raise NoCallOpen, with the dates of the next call, if
+    no call was open.
     """
     calls, zone = published.edition.procedure.calls, published.edition.act.zone
     if calls is None:

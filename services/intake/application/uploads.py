@@ -1,7 +1,7 @@
-"""Store scans. Each is uploaded separately, before the command that refers to it by digest.
+"""Store scanned documents. Each scan is uploaded first, and a later command refers to it by its digest.
 
-Before registration, each upload carries the applicant's IIN or BIN. An unknown number gets an account without a name,
-whose key encrypts the scan. After registration, the application identifies the owner.
+Before registration, each upload carries the applicant's IIN or BIN. If that number has no account, one is opened
+without a name, and its key encrypts the scan. After registration, the application identifies the scan's owner.
 """
 
 from uuid import UUID

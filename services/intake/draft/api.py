@@ -128,10 +128,10 @@ async def download_draft_application(request: Request, draft: UUID, caller: Appl
 async def sign_and_file_application(
     request: Request, draft: UUID, by: ApplicantCommandRequest, command: commands.FileApplication
 ) -> Accepted:
-    """Sign and file the application. It gets its number immediately.
+    """Sign and file the application. It normally gets its application number immediately.
 
-    If the certification authority does not respond, the application counts as submitted and is registered later.
-    `after` is then empty.
+    If the certification authority does not respond, the application counts as submitted and is registered later. The
+    response's `after` field is then empty.
     """
     at = await get_service_node(request).clock.now()
     try:

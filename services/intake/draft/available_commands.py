@@ -26,10 +26,10 @@ from shared.web.available_commands.offer import Offer
 
 
 def list_start_application_commands(edition: Edition) -> Iterator[Offer]:
-    """Yield the commands that start an online application.
+    """Yield the two commands that start an online application.
 
-    The applicant starts a draft. The clerk issues a code to an applicant who has no digital signature; that dry run
-    touches no real account.
+    With the first, the applicant starts a draft. With the second, a clerk issues a one-time code to an applicant who
+    has no digital signature. The dry run that tests the second command uses no real account.
     """
     if PORTAL_CHANNEL in edition.procedure.channels:
         yield Offer("begin-application", api.start_draft_application, {}, {"procedure": edition.code})

@@ -50,6 +50,8 @@ class GiveOwnData(Command):
 
 
 class GiveProject(Command):
+    """Request to save the applicant's answers to the application form in a draft."""
+
     digest: ExpectedDraftDigest = None
     project: dict[str, FormField] = Field(
         description="Answers to the procedure's form", examples=[{"title": "Наубайхана"}]

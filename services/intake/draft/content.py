@@ -21,8 +21,9 @@ def documents_to_upload(procedure: Procedure) -> list[Document]:
 class PendingSubmission(BaseModel):
     """A signed application that waits for the certification authority to confirm the certificate.
 
-    `at` is the legal time of signing, which becomes the time of receipt. `edition` (a digest) and `paper` (the PDF) are
-    the ones that were signed, whatever is published later. Older drafts have neither.
+    `at` is the legally effective time of signing, which becomes the time of receipt. `edition` (the digest of the
+    regulation's edition) and `paper` (the PDF) record what was signed, even if a newer edition is published later.
+    Older drafts have neither field.
     """
 
     model_config = ConfigDict(ser_json_bytes="base64", val_json_bytes="base64")

@@ -103,7 +103,10 @@ async def _retry_submission(work: UnitOfWork, draft: UUID, account: UUID, press:
 
 
 async def _return_draft_to_applicant(work: UnitOfWork, draft: UUID, account: UUID, refused: Refused) -> str:
-    """Return a submitted draft to the applicant with the refusal, unless the error is transient and retries remain."""
+    """Return a submitted draft to the applicant for editing, with the reason why it was refused.
+
+    Do nothing if the error is transient and registration can still be retried.
+    """
     current_draft = await load_own_draft(work, account, draft)
     pending = current_draft.content.handed_in
     if pending and (refused.status < MIN_TRANSIENT_HTTP_STATUS or work.now > pending.at + MAX_OCSP_WAIT):

@@ -32,10 +32,10 @@ from shared.web.commands import ActorContext
 
 
 class LoadedDraftApplication(NamedTuple):
-    """A draft application with its owner's account and its edition.
+    """A draft application with its owner's account and the edition of the regulation that applies to it.
 
-    `published` is the edition in force now, or the one signed if the draft was submitted. `saved` is the system time of
-    the last change.
+    `published` is the edition in force now. For a submitted draft it is the edition that was signed. `saved` is the
+    system time of the last change.
     """
 
     id: UUID
@@ -101,9 +101,9 @@ async def list_own_drafts(work: UnitOfWork, account: UUID) -> list[LoadedDraftAp
 async def _build_draft(
     work: UnitOfWork, owner: Account, stored: draft_store.StoredDraft, content: bytes
 ) -> LoadedDraftApplication:
-    """Combine a stored draft with its edition.
+    """Combine a stored draft with the edition of the regulation that applies to it.
 
-    This works after the act has ended too, so the draft can still be discarded.
+    This also works when the legal act is no longer in force, so that the draft can still be discarded.
     """
     editions, parsed = await load_editions(work.store, stored.procedure), DraftContent.model_validate_json(content)
     signed = [candidate for candidate in editions if parsed.handed_in and candidate.digest == parsed.handed_in.edition]

@@ -20,7 +20,7 @@ DELETE_SCAN_SQL = (
     "with noted as (delete from draft_scans where account = $1 and digest = $2 and seen = $3 returning account, digest)\n"
     "  delete from documents where (person, digest) in (select * from noted)"
 )
-"""Deletes a scan, unless it was uploaded again during the check."""
+"""Deletes an unused scan, unless the same file was uploaded again while the cleanup was checking it."""
 
 
 async def delete_orphaned_scans(node: ServiceNode) -> None:

@@ -28,9 +28,9 @@ COMMAND_BY_DRAFT_SECTION = {
 
 
 class DraftLine(BaseModel):
-    """A draft in the list of an applicant's drafts.
+    """A summary of one draft application in the applicant's list of drafts.
 
-    `handed_in` is the legal time of signing, if the draft waits for the certification authority.
+    `handed_in` is the time of signing. It is set only while the draft waits for the certification authority's response.
     """
 
     id: UUID
@@ -89,7 +89,10 @@ def build_draft_response(
     call: tuple[Call | None, Call | None],
     language: Language,
 ) -> DraftShown:
-    """Build the full response for a draft. `scans` is keyed by digest. `call` is the open call and the next call."""
+    """Build the full response for a draft application.
+
+    `scans` is keyed by digest. `call` holds the currently open call for applications and the next one.
+    """
     content, edition = draft.content, draft.edition
     missing, zone = content.find_incomplete_sections(edition.procedure), edition.act.zone
     open_call, next_call = call

@@ -33,14 +33,17 @@ async def publish_calendar(work: UnitOfWork, name: str) -> str:
 
 
 def _find_newly_confirmed_calendar_years(current: CalendarRules, previous: dict[str, Any]) -> dict[str, str]:
-    """Return the source of each year whose confirmation is new, extended or from another source since the last
-    release.
+    """Return the legal source for each year whose working-day calendar was confirmed since the last published version.
+
+    A year is also included if its confirmation was extended or now has another source.
     """
     before = {year: (entry["until"], entry["source"]) for year, entry in previous.get("confirmed", {}).items()}
     return {str(y): s.source for y, s in current.confirmed.items() if before.get(str(y)) != (str(s.until), s.source)}
 
 
 def _find_newly_corrected_calendar_days(current: CalendarRules, previous: dict[str, Any]) -> dict[str, str]:
-    """Return the source of each day that was corrected since the last release."""
+    """Return the legal source for each day of the working-day calendar that was corrected since the last published
+    version.
+    """
     before = [(c["day"], c["working"]) for c in previous.get("corrections", [])]
     return {str(c.day): c.source for c in current.corrections if (str(c.day), c.working) not in before}

@@ -82,9 +82,10 @@ def select_current_edition(
 
 
 def _exclude_ended_editions(editions: list[PublishedEdition], day: date) -> list[PublishedEdition]:
-    """Return the editions that no later edition has ended by this day.
+    """Return the editions of a regulation, without those that a later edition has ended by this day.
 
-    An act is first published without an end date. A later edition adds the date, which also ends the earlier editions.
+    A legal act is first published without an end date. A later edition adds the end date, and that date then applies to
+    the earlier editions too.
     """
     acts = [published.edition.act for published in editions]
     return [
@@ -95,9 +96,9 @@ def _exclude_ended_editions(editions: list[PublishedEdition], day: date) -> list
 
 
 def _is_ended_by_later_edition(later: Act, earlier: Act, day: date) -> bool:
-    """Return whether the later edition's end date has ended the earlier edition by this day.
+    """Return whether the end date in a later edition of a regulation also ends the earlier edition by this day.
 
-    A temporary amendment ends only itself. A repeal ends every edition that began before it.
+    The end of a temporary amendment does not affect earlier editions. A repeal ends every edition that began before it.
     """
     since, until = earlier.in_force.since, later.in_force.until
     return until is not None and since < until <= day and (bool(later.repealed_by) or since == later.in_force.since)

@@ -31,6 +31,8 @@ class CallShown(BaseModel):
 
 
 class ProcedureLine(BaseModel):
+    """A summary of one public-service procedure in the list of procedures."""
+
     code: str = Field(examples=["karaganda-2019/new-business-ideas"])
     edition: str
     title: Names = Field(description="Official title, as in the act")
@@ -57,7 +59,10 @@ class Paper(Word):
 
 
 class Ahead(BaseModel):
-    """One action of the procedure, with its actor and time limit. Actions are listed in the order of the act."""
+    """One action that lies ahead in the procedure, with who performs it and its time limit.
+
+    Actions are listed in the same order as in the legal act.
+    """
 
     title: Names
     who: Names

@@ -7,9 +7,11 @@ from shared.procedure.format import Action, Moment, Procedure
 
 @dataclass(frozen=True)
 class ProcedureDurationCalculator:
-    """The actions that follow a starting moment, each timed from its own start. Calls for applications take no time.
+    """Calculates how long a procedure's actions take in total, counted from a starting point such as receipt of the
+    application.
 
-    `durations` gives each action's time limit in one common unit. An action that is not in it takes no time.
+    Each action's time limit is counted from that action's own start. Calls for applications take no time. `durations`
+    gives each action's time limit in one common unit. An action that is not in it takes no time.
     """
 
     procedure: Procedure
@@ -18,7 +20,7 @@ class ProcedureDurationCalculator:
     _ends: dict[str, int | None] = field(default_factory=dict)
 
     def sequential_duration(self) -> int:
-        """Return the total duration if all actions on the path run one after another."""
+        """Return the total duration if all actions after the starting point run one after another."""
         return sum(
             count
             for code, count in self.durations.items()
@@ -32,14 +34,16 @@ class ProcedureDurationCalculator:
         )
 
     def copy_with_action_duration(self, code: str, count: int) -> "ProcedureDurationCalculator":
-        """Return the same path with a different duration for one action."""
+        """Return a copy of this calculator in which one action has a different duration."""
         return ProcedureDurationCalculator(self.procedure, self.since, self.durations | {code: count})
 
     def _find_action(self, code: str) -> Action:
         return next(a for a in self.procedure.actions if a.code == code)
 
     def _compute_action_end_offset(self, action: Action) -> int | None:
-        """Return the time from the path's start to the action's end, or None if the action is not on the path."""
+        """Return the time from the starting point to the end of the action, or None if the action does not follow that
+        point.
+        """
         if action.code not in self._ends:
             self._ends[action.code] = 0  # a moment within the action itself adds nothing
             start = self._compute_action_start_offset(action)
@@ -66,8 +70,10 @@ def _get_time_limit_start_step(moment: Moment | None) -> str | None:
 
 
 def _preceding_steps(action: Action) -> list[str]:
-    """Return the steps after which an action begins: the step of its starting moment, or else all that its steps wait
-    for.
+    """Return the codes of the steps that must finish before an action begins.
+
+    If the action's time limit starts from a named step, return that step. Otherwise return the steps of other actions
+    that this action waits for.
     """
     if action.runs_from and action.runs_from.moment != "ready":
         step = _get_time_limit_start_step(action.runs_from)

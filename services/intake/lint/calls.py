@@ -9,9 +9,9 @@ from shared.texts.sentences import translate_message
 
 
 def find_application_calls_closing_late(text: ProcedureLintInput) -> Iterator[RegulationFault]:
-    """Yield a fault for each call that closes after the end of a working day.
+    """Yield a lint error for each call for applications that closes after the end of a working day.
 
-    For time limits, such a call counts as closing on the next working day.
+    When time limits are calculated, such a call counts as closing on the next working day.
     """
     calls, calendar = text.procedure.calls, text.edition.provider_calendar
     for i, call in enumerate(calls.announced if calls else ()):

@@ -1,4 +1,4 @@
-"""Cross-check the entries of a procedure's YAML data against the numbered sub-items of the act's text."""
+"""Cross-check the entries of a procedure's YAML data against the numbered subparagraphs of the legal text."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -11,7 +11,7 @@ from services.intake.lint.finding import ProcedureLintInput
 
 @dataclass(frozen=True, slots=True)
 class SubparagraphCoverage:
-    """A sub-item of the act's text, with the paths of the data entries that cite it."""
+    """A numbered subparagraph of the legal text, with the paths of the YAML entries that cite it."""
 
     procedure: str
     about: str
@@ -20,7 +20,7 @@ class SubparagraphCoverage:
 
 
 def list_subparagraph_coverage(text: ProcedureLintInput) -> list[SubparagraphCoverage]:
-    """Return each sub-item that the act lists for this procedure, with the data entries that cite it."""
+    """Return each numbered subparagraph of the legal text for this procedure, with the YAML entries that cite it."""
     citations = list_citations(text)
     return [
         SubparagraphCoverage(text.code, section.about, item, tuple(f for f, p in citations if p == item))
@@ -36,7 +36,10 @@ def find_invalid_citations(text: ProcedureLintInput) -> list[tuple[str, str]]:
 
 
 def list_citations(text: ProcedureLintInput) -> list[tuple[str, str]]:
-    """Return the path and the cited paragraph of every data entry of the procedure that cites one."""
+    """Return the legal citations in a procedure's YAML data.
+
+    Each is the path of an entry and the paragraph that it cites.
+    """
     participants = text.procedure.participants
     numbered = [
         (f"participants.{participant}", f"{participants.paragraph}.{n}")

@@ -26,7 +26,10 @@ def to_duration(term: Term) -> Duration:
 
 
 def time_limits_differ(term: Term | None, other: Term | None) -> bool:
-    """Return whether two time limits differ. One hour equals sixty minutes, and no limit differs from any limit."""
+    """Return whether two time limits differ.
+
+    One hour equals sixty minutes. A missing time limit (None) differs from every stated time limit.
+    """
     return (term and to_duration(term)) != (other and to_duration(other))
 
 

@@ -24,7 +24,10 @@ class LintFinding:
 
     @property
     def key(self) -> str:
-        """The identifier by which a declared contradiction refers to this finding in its `shows` list."""
+        """The identifier of this lint finding.
+
+        A known contradiction in the YAML data lists this identifier under `shows` to mark the finding as explained.
+        """
         return f"{self.rule}:{self.subject}{f'={self.numbers}' if self.numbers else ''}"
 
     def to_dict(self, declared: Contradiction | None) -> dict[str, Any]:

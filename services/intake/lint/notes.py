@@ -1,4 +1,4 @@
-"""Collect the open questions about a valid act, each with its file and line."""
+"""Collect the lint warnings about a legal act that has no errors, each with its file and line."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -30,11 +30,17 @@ DEFAULT_YAML_PATH_BY_LINT_RULE: dict[str, YamlPath] = {
     "parties-without-signature": ("result",),
     "sum": ("total",),
 }
-"""Where to report findings that concern no single action or step. Findings of other rules are reported at `actions`."""
+"""For each lint rule, the YAML location at which to report a finding that is not about one action or step.
+
+Rules that are not listed here use the `actions` key.
+"""
 
 
 def collect_lint_warnings(folder: Path, texts: Sequence[ProcedureLintInput]) -> Iterator[RegulationFileFault]:
-    """Yield all open questions about the act in a folder. `texts` are its procedures, in the order of their files."""
+    """Yield all lint warnings about the legal act in a folder.
+
+    `texts` are its procedures, in the order of their files.
+    """
     yield from find_copied_lines(folder)
     for path, text in zip(list_procedure_files(folder), texts, strict=True):
         undeclared = (

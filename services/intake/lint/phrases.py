@@ -1,4 +1,4 @@
-"""Describe time limits and their starting moments in words, for lint messages."""
+"""Describe time limits and their starting points in words, for lint messages."""
 
 from shared.calendar.term import Term
 from shared.procedure.display_names import format_time_limit
@@ -12,7 +12,7 @@ def describe_time_limit(term: Term | None) -> TranslatedMessage:
 
 
 def describe_time_limit_start(moment: Moment | None) -> TranslatedMessage:
-    """Return a starting moment in words, for example "receipt" or "the first check"."""
+    """Return the starting point of a time limit in words, for example "receipt" or "the first check"."""
     if moment is None:
         return translate_message("no moment")
     if moment.moment:

@@ -1,4 +1,4 @@
-"""The lint report: the findings of all rules, matched against the contradictions that the data declares."""
+"""The lint report for a regulation: all findings, matched against the known contradictions listed in its YAML data."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -24,9 +24,9 @@ from shared.procedure.path_checks import check_all_procedure_paths
 
 @dataclass(frozen=True)
 class LintReport:
-    """The findings in one procedure or evaluation, and the contradictions that its data declares.
+    """The lint findings for one procedure or evaluation, and the known contradictions listed in its YAML data.
 
-    `not_compared` explains what no rule could compare, and why.
+    `not_compared` explains which values the lint rules could not compare, and why.
     """
 
     kind: Literal["procedure", "evaluation"]
@@ -36,7 +36,9 @@ class LintReport:
     not_compared: tuple[str, ...] = ()
 
     def find_declared_contradiction(self, finding: LintFinding) -> Contradiction | None:
-        """Return the declared contradiction that explains this finding, or None."""
+        """Return the known contradiction, listed in the regulation's YAML data, that explains this lint finding, or
+        None.
+        """
         return next((c for c in self.contradictions if finding.key in c.shows), None)
 
     @property
@@ -80,8 +82,10 @@ def load_procedures_for_lint(folder: Path) -> list[ProcedureLintInput]:
 
 
 def _find_lint_only_errors(folder: Path, editions: list[Edition]) -> Iterator[RegulationFileFault]:
-    """Yield errors that do not block startup: descriptive data on which act and procedures disagree, and faulty case
-    paths.
+    """Yield the errors that the linter reports but that do not block startup.
+
+    They are descriptive data that differs between the legal act and its procedures, and invalid paths that a case could
+    take through the steps.
     """
     procedures = [e.procedure for e in editions]
     for edition in editions[:1]:

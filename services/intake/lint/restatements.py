@@ -1,6 +1,7 @@
-"""Lint rules that compare the places where an act's text describes the same action.
+"""Lint rules that compare the paragraphs of a legal text that describe the same action.
 
-They compare time limits, actors and starting moments, and check that each list of actions is complete.
+They compare time limits, actors and the starting points of time limits. They also check that each list of actions is
+complete.
 """
 
 from collections.abc import Iterator
@@ -16,9 +17,10 @@ from shared.texts.sentences import translate_message
 
 
 def find_conflicting_time_limits(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each action whose time limit differs between places, or appears only in a later place.
+    """Yield a lint finding for each action whose time limit differs between paragraphs of the legal text.
 
-    Time limits that apply to a single outcome are compared in the same way.
+    A time limit that is missing from the main description but stated elsewhere also counts. Time limits that apply to a
+    single outcome are compared in the same way.
     """
     for action in text.procedure.actions:
         stated_limits = [(action.term, action.paragraph), *((p.term, p.paragraph) for p in action.also if p.term)]
@@ -51,7 +53,7 @@ def _time_limit_for_outcome(outcome: After, mention: Action | Place) -> Term | N
 
 
 def find_conflicting_actors(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each action that the text assigns to two different actors."""
+    """Yield a lint finding for each action that the legal text assigns to two different actors."""
     for action in text.procedure.actions:
         for place in action.also:
             if place.actor and place.actor != action.actor:
@@ -62,7 +64,7 @@ def find_conflicting_actors(text: ProcedureLintInput) -> Iterator[LintFinding]:
 
 
 def find_conflicting_time_limit_starts(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each action whose time limit runs from two different moments."""
+    """Yield a lint finding for each action whose time limit has two different starting points in the legal text."""
     for action in text.procedure.actions:
         for place in action.also:
             if place.runs_from and place.runs_from != action.runs_from:
@@ -78,10 +80,11 @@ def find_conflicting_time_limit_starts(text: ProcedureLintInput) -> Iterator[Lin
 
 
 def find_incomplete_action_lists(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each list of actions or results that is shorter than another.
+    """Yield a lint finding if the legal text lists a procedure's actions or results several times and one list is
+    shorter.
 
-    A list's length is the number of its sub-items in the act, or of the actions that cite it. Lists with no action in
-    common are treated as parts of one list.
+    A list's length is the number of its subparagraphs, or of the actions that cite it. Lists with no action in common
+    are treated as parts of one list.
     """
     described, main_sections = (
         _actions_by_section(text),

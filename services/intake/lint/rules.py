@@ -22,7 +22,7 @@ LintRule = Callable[[ProcedureLintInput], Iterator[LintFinding]]
 
 
 def find_self_starting_actions(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each action that the text says is started by its own result."""
+    """Yield a lint finding for each action that, according to the legal text, is triggered by its own result."""
     for action in text.procedure.actions:
         if action.result and action.code in action.result.started_actions:
             message = translate_message("the result of {action} is said to start {action} itself", action=action.code)
@@ -30,7 +30,11 @@ def find_self_starting_actions(text: ProcedureLintInput) -> Iterator[LintFinding
 
 
 def find_actions_without_trigger(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each action that no result starts, if the text names a trigger for other actions."""
+    """Yield a lint finding for each action that has no trigger in the legal text.
+
+    A trigger is the result of another action. The rule applies only if the text names a trigger for at least one
+    action.
+    """
     results = [(a, a.result) for a in text.procedure.actions if a.result]
     started = {code for action, result in results for code in result.started_actions if code != action.code}
     for action in text.procedure.actions[1:] if started else ():
@@ -41,8 +45,9 @@ def find_actions_without_trigger(text: ProcedureLintInput) -> Iterator[LintFindi
 
 
 def find_trigger_and_start_mismatches(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each action that one action's result starts, but whose time limit runs from another
-    action.
+    """Yield a lint finding for each action whose trigger and time limit refer to different earlier actions.
+
+    For example, the result of action A triggers action C, but the time limit of C is counted from action B.
     """
     for started in text.procedure.actions:
         grounds = [a for a in text.procedure.actions if a.result and started.code in a.result.started_actions]
@@ -56,7 +61,9 @@ def find_trigger_and_start_mismatches(text: ProcedureLintInput) -> Iterator[Lint
 
 
 def find_unreachable_time_limit_starts(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each time limit that runs from a step which no action in the text performs."""
+    """Yield a lint finding for each time limit that is counted from a step that the legal text never describes as an
+    action.
+    """
     presumed = [s.code for _, s in text.procedure.steps.values() if s.assumed and not s.automatic]
     moments = [a.runs_from.latest for a in text.procedure.actions if a.runs_from and a.runs_from.latest]
     for step in dict.fromkeys(m for m in moments if m in presumed):
@@ -69,7 +76,9 @@ def find_unreachable_time_limit_starts(text: ProcedureLintInput) -> Iterator[Lin
 
 
 def find_case_outcomes_without_action(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each outcome that the text promises but that none of its actions leads to."""
+    """Yield a lint finding for each final outcome of a case that the legal text mentions without describing an action
+    that produces it.
+    """
     for end in text.procedure.ends:
         for after in end.after:
             action, step = text.procedure.steps[after.step]
@@ -80,7 +89,9 @@ def find_case_outcomes_without_action(text: ProcedureLintInput) -> Iterator[Lint
 
 
 def find_unlisted_actors(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each actor who is missing from the text's list of participants."""
+    """Yield a lint finding for each actor who takes part in the procedure but is missing from the legal text's list of
+    participants.
+    """
     participants = text.procedure.participants
     for actor, location in _first_action_by_actor(text).items() if participants else ():
         if participants and actor not in participants.listed:
@@ -90,10 +101,10 @@ def find_unlisted_actors(text: ProcedureLintInput) -> Iterator[LintFinding]:
 
 
 def _first_action_by_actor(text: ProcedureLintInput) -> dict[str, str]:
-    """Map each actor in the text to the first action they take part in.
+    """Map each actor in the legal text to the first action they take part in.
 
-    Actors include contract parties, roles of steps with their own paragraph, and roles that a sibling procedure lists
-    and that have a step here.
+    Actors include contract parties and the roles of steps that cite their own paragraph. A step's role also counts if
+    another procedure of the same act lists it as a participant.
     """
     by_actor: dict[str, str] = {}
     for action in text.procedure.actions:
@@ -110,7 +121,7 @@ def _get_roles_listed_by_other_procedures(text: ProcedureLintInput, action: Acti
 
 
 def find_outcomes_without_time_limit(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each action that has a time limit for one outcome only."""
+    """Yield a lint finding for each action that has a time limit for one of its outcomes but none for the others."""
     for action in text.procedure.actions:
         if action.term_for:
             template = "the time limit of {action} applies only to {outcome}; other outcomes have none"
@@ -119,7 +130,11 @@ def find_outcomes_without_time_limit(text: ProcedureLintInput) -> Iterator[LintF
 
 
 def find_total_time_limit_start_mismatches(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding if the total time limit runs from receipt while an action runs from the close of the call."""
+    """Yield a lint finding if a long call for applications could make a case exceed the total time limit.
+
+    This happens when the total is counted from receipt of the application, but an action's time limit is counted from
+    the close of the call.
+    """
     total = text.procedure.total
     for action in text.procedure.actions:
         if (
@@ -136,7 +151,9 @@ def find_total_time_limit_start_mismatches(text: ProcedureLintInput) -> Iterator
 
 
 def find_unsigned_contract(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding if the procedure's result is a contract but no action has the parties sign it."""
+    """Yield a lint finding if the procedure results in a contract but contains no action in which the parties sign
+    it.
+    """
     procedure = text.procedure
     if procedure.result == "contract" and not any(s.kind == "sign-contract" for _, s in procedure.steps.values()):
         message = translate_message("the result is a contract, but no action has its parties sign it")
@@ -145,8 +162,9 @@ def find_unsigned_contract(text: ProcedureLintInput) -> Iterator[LintFinding]:
 
 
 def find_unsigned_result(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding if the result is issued without the head's signature, although a sibling procedure requires
-    it.
+    """Yield a lint finding if the result document is issued without the signature of the head of the office.
+
+    The rule applies only if another procedure of the same legal act requires that signature.
     """
     kinds = {s.kind for _, s in text.procedure.steps.values()}
     signing = [s for s in text.siblings if any(step.kind == "sign-result" for _, step in s.steps.values())]

@@ -1,7 +1,7 @@
-"""The lint rule that checks whether the actions' time limits add up to the stated total.
+"""The lint rule that checks whether the actions' time limits add up to the total stated in the legal text.
 
-It tries the sum of all actions, the critical path, the sum with a refusal's own limit, and each alternative limit in
-the text.
+It calculates the total in several ways: as the sum of all actions, along the critical path, with the time limit for a
+refusal added, and with each alternative time limit in the text.
 """
 
 from collections.abc import Iterator
@@ -18,7 +18,10 @@ from shared.texts.sentences import TranslatedMessage, translate_message
 
 
 def find_total_time_limit_mismatches(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding if any way of adding the time limits differs from the stated total, or if no total is stated."""
+    """Yield a lint finding if the actions' time limits do not add up to the total stated in the legal text.
+
+    Every way of adding them must match. A missing total is also a finding.
+    """
     procedure = text.procedure
     if procedure.total is None:
         sum_in_words = _describe_time_limit_sum(procedure)
@@ -65,10 +68,10 @@ def explain_incomparable_total_time_limit(text: ProcedureLintInput) -> Iterator[
 
 
 def compute_total_duration_variants(procedure: Procedure, total: Total) -> dict[TranslatedMessage, int]:
-    """Return the total that each way of adding the time limits gives.
+    """Return the procedure's total duration for each way of adding up the actions' time limits.
 
-    An action timed for only one outcome runs in parallel to the main path. So do actions off the critical path, if that
-    path matches the stated total.
+    An action whose time limit applies to only one outcome is treated as running in parallel with the others. If the
+    critical path matches the stated total, actions outside it are treated as parallel too.
     """
     scale, stated = to_duration(total.term)
     path = ProcedureDurationCalculator(
@@ -99,8 +102,10 @@ def compute_total_duration_variants(procedure: Procedure, total: Total) -> dict[
 
 
 def _alternative_time_limits(procedure: Procedure) -> Iterator[tuple[str, Action, Term]]:
-    """Yield the other time limits that actions have elsewhere in the text, or for outcomes after which the case
-    continues.
+    """Yield the alternative time limits of the procedure's actions.
+
+    An alternative is a different limit stated in another paragraph of the legal text, or a limit for a specific outcome
+    that does not end the case.
     """
     for action in procedure.actions:
         if not action.term_for:
@@ -120,7 +125,10 @@ def _case_continues_after_outcome(procedure: Procedure, other: OtherTerm) -> boo
 
 
 def _are_time_units_comparable(procedure: Procedure, total: Total) -> bool:
-    """Return whether the actions use the same base unit as the total. Minutes and hours next to days count as zero."""
+    """Return whether the actions' time limits use the same base unit as the total time limit.
+
+    When limits are counted in days, limits in minutes or hours are treated as zero.
+    """
     scale = to_duration(total.term).scale
     return {to_duration(a.term).scale for a in _list_actions_in_total_time_limit(procedure) if a.term} <= {
         scale,
@@ -129,7 +137,7 @@ def _are_time_units_comparable(procedure: Procedure, total: Total) -> bool:
 
 
 def _list_actions_in_total_time_limit(procedure: Procedure) -> list[Action]:
-    """Return the actions that count towards the total.
+    """Return the actions that count towards the procedure's total time limit.
 
     Time spent waiting for the applicant's documents does not count.
     """

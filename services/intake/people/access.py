@@ -1,7 +1,7 @@
-"""Access rules for an application's list of people.
+"""Access rules for the list of benefit recipients in an application.
 
-It can be read by the proposer, by officials of the provider and of offices that the case has reached, and by the
-auditor.
+The list can be read by the organisation that proposed it and by the auditor. Officials can read it if they work for the
+service provider or for an office that the case has reached.
 """
 
 from datetime import datetime
@@ -21,9 +21,9 @@ CallerAllowedToReadRecipients = Annotated[Caller, Depends(allow_roles(*OFFICIAL_
 
 
 def require_recipient_list_access(case: Case, caller: Caller, now: datetime) -> None:
-    """Check that the caller may read the list.
+    """Check that the user may read the application's list of benefit recipients.
 
-    Otherwise raise NotYourProvider for an official, or UnknownApplication.
+    If not, raise NotYourProvider for an official, or UnknownApplication for anyone else.
     """
     if (
         caller.has_role(Role.AUDITOR)

@@ -1,4 +1,6 @@
-"""HTTP routes for an application's list of people: upload it, read it, strike people from it, and get the template."""
+"""HTTP routes for an application's list of benefit recipients: upload it, read it, exclude people from it, and get the
+template.
+"""
 
 import asyncio
 from typing import Annotated
@@ -42,7 +44,10 @@ from shared.web.table_uploads import build_cell_errors_response
 MAX_SPREADSHEET_MEGABYTES = 60
 UPLOAD_LIMITS_MEGABYTES = {f"{INTAKE_API_PREFIX}/applications/[^/]+/people": MAX_SPREADSHEET_MEGABYTES}
 UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
-"""Limits concurrent list uploads per process. Each takes seconds of CPU time and space for its file."""
+"""Limits how many lists of benefit recipients one process imports at a time.
+
+Each upload takes seconds of CPU time and space for its file.
+"""
 SettlementIndexQuery = Annotated[int | None, Query(ge=1, description="Position in the list's `units`, from 1")]
 PageNumber = Annotated[int, Query(ge=1)]
 
@@ -59,7 +64,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX + "/applications/{application}", tag
 async def upload_recipient_list(
     application: UUID, request: Request, by: OfficialCommandRequest, table: Annotated[UploadFile, File()]
 ) -> Accepted:
-    """Import the whole table, or import nothing and return the list of errors.
+    """Import a spreadsheet of benefit recipients. If it has errors, import nothing and return the errors.
 
     Sending the same file again is safe and resumes an interrupted import.
     """
@@ -156,7 +161,7 @@ async def print_recipient_letters(
 async def download_recipient_list_template(
     application: UUID, caller: OfficialCaller, lang: Language | None = None
 ) -> Response:
-    """Return the XLSX template, which is the same for all lists.
+    """Return the blank XLSX template for a list of benefit recipients. It is the same for all applications.
 
     Uploads may use headings in any of the three languages.
     """
@@ -168,7 +173,10 @@ async def download_recipient_list_template(
 async def _load_recipient_list_for_reader(
     request: Request, application: UUID, caller: Caller
 ) -> tuple[UnitOfWork, Case, RecipientListState]:
-    """Load the case and its list, and log the access. Raise NotYourProvider if the caller may not read it."""
+    """Load the case and its list of benefit recipients, and log the access.
+
+    Raise NotYourProvider if the user may not read it.
+    """
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     require_recipient_list_access(case, caller, work.now)

@@ -1,4 +1,4 @@
-"""The commands available for an application's list of people while the application is being checked."""
+"""The commands available for an application's list of benefit recipients while the application is being checked."""
 
 from collections.abc import Iterator
 

@@ -13,14 +13,17 @@ from shared.tables.check import ProgressCallback, TableValidationResult, ignore_
 from shared.tables.people import load_people_table_definition
 
 MAX_SETTLEMENTS_PER_DISTRICT = 100
-"""A column with more distinct values than this is assumed not to hold a district's settlements."""
+"""The most towns and villages that one district is expected to have.
+
+A spreadsheet column with more distinct values than this is not treated as a settlement column.
+"""
 
 
 def check_people_table(
     file: Path, today: date, output_path: Path, progress: ProgressCallback = ignore_progress
 ) -> TableValidationResult:
-    """Validate an XLSX or CSV file of people. If it is valid, write the people to `output_path` for
-    `read_checked_people`.
+    """Validate an XLSX or CSV file of benefit recipients. If it is valid, write them to `output_path` for
+    `read_validated_people`.
 
     They are sorted by settlement, matching the returned `counts`, so that each settlement's letters are printed
     together.

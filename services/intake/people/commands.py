@@ -1,4 +1,4 @@
-"""The request body of the command that strikes a person from a list."""
+"""The request body of the command that excludes a person from a list of benefit recipients."""
 
 from pydantic import Field
 
@@ -7,7 +7,10 @@ from shared.web.commands import Command
 
 
 class StrikePerson(Command):
-    """Strike a person from the list. `ground` is the code of the procedure's reason for giving them nothing."""
+    """Request to exclude a person from a list of benefit recipients.
+
+    `ground` is the code of the legal ground for refusing them the benefit.
+    """
 
     number: IinOrBin
     ground: str = Field(max_length=64, examples=["death"])

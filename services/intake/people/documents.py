@@ -1,4 +1,7 @@
-"""Printed letters to the people on one page of a list, one sheet each, because a list has no email addresses."""
+"""Build printable letters to benefit recipients, one sheet per person, for one page of the list of recipients.
+
+The letters are printed because the list has no email addresses.
+"""
 
 from services.intake.people.domain import RecipientListEntry
 from shared.case.benefit_texts import describe_benefit

@@ -1,4 +1,7 @@
-"""Aggregates for an application that lists many people: its source file, its parts, and the people struck from it."""
+"""Aggregates for an application's list of benefit recipients.
+
+They record the uploaded file, the batches in which the people are stored, and the people excluded from the list.
+"""
 
 # ruff: noqa: ARG002 (events carry more data than the aggregate needs to keep)
 
@@ -18,9 +21,9 @@ RECIPIENTS_PER_BATCH = 100
 
 
 class RecipientListEntry(BaseModel):
-    """A person on a list, encrypted with their own key.
+    """A person on a list of benefit recipients. Their data is encrypted with their own key.
 
-    `mark` is the pseudonymous identifier also used in registrations.
+    `mark` is a pseudonym that identifies the same person in other applications.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -35,17 +38,17 @@ class RecipientListEntry(BaseModel):
 
 
 class BenefitRecipientList(Aggregate):
-    """An application's list of people.
+    """An application's list of benefit recipients.
 
-    The people are stored in separate `ListPart` streams, so that no stream grows large.
+    The people are stored in separate `RecipientListBatch` streams, so that no stream grows large.
     """
 
     class RecipientListProposed(Aggregate.Created):
-        """A table of people was accepted for import.
+        """A spreadsheet of benefit recipients was accepted for import.
 
-        `file` is the table's digest and `parts` is the number of parts. `units` counts the people of each settlement in
-        list order, if the table names settlements. `repeated` holds the positions of people whose duplicate rows were
-        dropped.
+        `file` is the spreadsheet's digest. `parts` is the number of batches in which the people are stored. `units`
+        counts the people of each settlement in list order, if the file names settlements. `repeated` holds the
+        positions of people whose duplicate rows were dropped.
         """
 
         application: UUID
@@ -58,7 +61,10 @@ class BenefitRecipientList(Aggregate):
         at: datetime
 
     class RecipientExcluded(Aggregate.Event):
-        """A person was struck from the list. `ground` is the code of a reason defined by the procedure."""
+        """A person was excluded from the list of benefit recipients.
+
+        `ground` is the code of the legal ground for excluding them.
+        """
 
         person: UUID
         part: int
@@ -87,7 +93,10 @@ class BenefitRecipientList(Aggregate):
         self.struck: dict[UUID, tuple[int, str]] = {}
 
     def require_same_file(self, file: str) -> None:
-        """Raise AnotherList unless this is the list's own file. Sending the same file resumes an interrupted import."""
+        """Raise AnotherList if this file differs from the one first uploaded for the list of benefit recipients.
+
+        Sending the same file again resumes an interrupted import.
+        """
         if file != self.file:
             raise AnotherList
 
@@ -96,7 +105,7 @@ class BenefitRecipientList(Aggregate):
         return self.people - len(self.struck)
 
     def exclude_recipient(self, person: UUID, part: int, ground: str, by: UUID, at: datetime) -> None:
-        """Strike a person from the list. Raise StruckAlready if they were struck before."""
+        """Exclude a person from the list of benefit recipients. Raise StruckAlready if they were already excluded."""
         if person in self.struck:
             raise StruckAlready
         self._apply_recipient_excluded(person, part, ground, by, at)
@@ -107,7 +116,7 @@ class BenefitRecipientList(Aggregate):
 
 
 class RecipientListBatch(Aggregate):
-    """One part of a list: up to `PEOPLE_PER_PART` consecutive people."""
+    """One batch of a list of benefit recipients: up to `RECIPIENTS_PER_BATCH` consecutive people."""
 
     class RecipientBatchImported(Aggregate.Created):
         application: UUID

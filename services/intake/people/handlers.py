@@ -1,4 +1,6 @@
-"""Command handlers that create an application's list of people, import it part by part, and strike people from it."""
+"""Command handlers that create an application's list of benefit recipients, import it in batches, and exclude people
+from it.
+"""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -35,9 +37,9 @@ async def create_recipient_list(
     units: tuple[int, ...],
     repeated: tuple[int, ...],
 ) -> str:
-    """Create the list while the application is being checked.
+    """Create the application's list of benefit recipients. This is allowed while the application is being checked.
 
-    The same file again changes nothing. Raise AnotherList for a different file.
+    Sending the same file again changes nothing. Raise AnotherList for a different file.
     """
     await _load_case_during_document_check(work, acting, application)
     if people_list := await work.find(BenefitRecipientList, BenefitRecipientList.create_id(application)):
@@ -52,9 +54,9 @@ async def create_recipient_list(
 
 
 async def dry_run_recipient_list_upload(work: UnitOfWork, acting: ActorContext, application: UUID) -> str:
-    """Stand in for a table upload in a dry run, where the table's content is unknown.
+    """Check in a dry run, without any file, whether a list of benefit recipients could be uploaded now.
 
-    An upload is possible until the list has its last part. After that, raise AnotherList.
+    An upload is possible until the list's last batch is imported. After that, raise AnotherList.
     """
     await _load_case_during_document_check(work, acting, application)
     people_list = await work.find(BenefitRecipientList, BenefitRecipientList.create_id(application))
@@ -73,9 +75,9 @@ async def import_recipient_batch(
     part: int,
     people: Sequence[ImportedPersonRow],
 ) -> str:
-    """Import one part of the list.
+    """Import one batch of a list of benefit recipients.
 
-    Each person gets an account with its own key, so that each can be erased separately.
+    Each person gets an account with its own encryption key, so that each person's data can be erased separately.
     """
     await _load_case_during_document_check(work, acting, application)
     if await work.find(RecipientListBatch, RecipientListBatch.create_id(application, part)) is None:
@@ -92,7 +94,11 @@ async def import_recipient_batch(
 async def exclude_recipient(
     work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, command: StrikePerson
 ) -> str:
-    """Strike a person from the list. Raise NobodyProposed, NotOnTheList, UnknownGround or StruckAlready."""
+    """Exclude a person from the list of benefit recipients.
+
+    Raise NobodyProposed if there is no list, NotOnTheList, UnknownGround, or StruckAlready if they were already
+    excluded.
+    """
     case = await _load_case_during_document_check(work, acting, application)
     gives = case.procedure.gives
     if command.ground not in [reason.code for reason in (gives.stops if gives else ())]:
@@ -109,7 +115,7 @@ async def exclude_recipient(
 
 
 async def load_recipient_list(work: UnitOfWork, application: UUID) -> BenefitRecipientList:
-    """Load the application's list of people. Raise NobodyProposed if it has none."""
+    """Load the application's list of benefit recipients. Raise NobodyProposed if it has none."""
     people_list = await work.find(BenefitRecipientList, BenefitRecipientList.create_id(application))
     if people_list is None:
         raise NobodyProposed
@@ -117,9 +123,10 @@ async def load_recipient_list(work: UnitOfWork, application: UUID) -> BenefitRec
 
 
 async def count_remaining_recipients(work: UnitOfWork, case: Case) -> int | None:
-    """Return the number of people on the list who were not struck, or None if the procedure has no list.
+    """Return the number of benefit recipients on the application's list, not counting excluded people.
 
-    Raise NobodyProposed or ListIncomplete.
+    Return None if the procedure does not use such lists. Raise NobodyProposed or ListIncomplete if the list is missing
+    or only partly imported.
     """
     if case.procedure.people is None:
         return None
@@ -130,7 +137,7 @@ async def count_remaining_recipients(work: UnitOfWork, case: Case) -> int | None
 
 
 async def _load_case_during_document_check(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:
-    """Load the case and require that its check step is open. Any official of the provider may act.
+    """Load the case and require that it is at the document check step. Any official of the service provider may act.
 
     Raise NoSuchStep, NotYourProvider or StepNotOpenYet.
     """

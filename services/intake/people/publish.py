@@ -1,4 +1,7 @@
-"""Translate list events into integration events: the number of people on the case, and the people on each part."""
+"""Translate the domain events of a list of benefit recipients into integration events.
+
+The total number of people is published for the case. The people themselves are published batch by batch.
+"""
 
 from collections.abc import Iterable
 

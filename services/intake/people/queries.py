@@ -1,4 +1,4 @@
-"""Read a list of people page by page: all of them, one settlement, or those who get no benefit."""
+"""Read a list of benefit recipients page by page: everyone, the people of one settlement, or the excluded people."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -20,8 +20,10 @@ PAGE_SIZE = 50
 
 
 class BenefitExclusionReason(NamedTuple):
-    """Why a listed person gets no benefit: a `ground` of the procedure, or `elsewhere`, the number of a list that
-    already gave it.
+    """The reason why a person on a list of recipients gets no benefit.
+
+    `ground` is a legal ground for refusal. `elsewhere` is the number of another application under which the person
+    already got the benefit.
     """
 
     part: int
@@ -31,9 +33,10 @@ class BenefitExclusionReason(NamedTuple):
 
 @dataclass(frozen=True)
 class RecipientListState:
-    """A list of people with its grants, exclusions and settlements.
+    """The current state of a list of benefit recipients: who was granted the benefit, who was excluded, and the
+    settlements.
 
-    `granted` has an entry for each part granted so far.
+    `granted` has an entry for each batch of the list that has been granted so far.
     """
 
     people_list: BenefitRecipientList
@@ -42,14 +45,18 @@ class RecipientListState:
     units: list[tuple[str, int]]
 
     def select_letter_recipients(self, people: list[RecipientListEntry]) -> list[RecipientListEntry]:
-        """Return the people who get the benefit and were not erased. Return none until the whole list is decided."""
+        """Return the people who get the benefit and whose data was not erased.
+
+        Return an empty list until a decision has been made for all recipients.
+        """
         all_decided = len(self.granted) == self.people_list.parts
         return [entry for entry in people if all_decided and entry.person not in self.exclusions and entry.name.text]
 
     def get_recipient_positions(self, unit: int | None) -> range:
-        """Return the positions of the people in one settlement, numbered from 1, or in the whole list.
+        """Return the range of positions that one settlement's people have in the list of benefit recipients.
 
-        Raise NotFound if there is no such settlement.
+        `unit` is the settlement's number, counted from 1, or None for the whole list. Raise NotFound if there is no
+        such settlement.
         """
         counts = self.people_list.units
         if unit and unit > len(counts):
@@ -78,9 +85,10 @@ async def load_recipient_list_state(work: UnitOfWork, people_list: BenefitRecipi
 
 
 async def _load_settlements(work: UnitOfWork, people_list: BenefitRecipientList) -> list[tuple[str, int]]:
-    """Return each settlement's name and number of people.
+    """Return the name and the number of benefit recipients of each settlement in the list.
 
-    The name is read from its first people, because it is part of their address and disappears when they are erased.
+    The name is personal data (part of an address), so it is read from the settlement's first recipients. It disappears
+    when their data is erased.
     """
     settlements, offset = [], 0
     for count in people_list.units:
@@ -97,7 +105,7 @@ async def _load_settlements(work: UnitOfWork, people_list: BenefitRecipientList)
 async def load_recipient_page(
     work: UnitOfWork, state: RecipientListState, all_positions: Sequence[int], page: int
 ) -> list[RecipientListEntry]:
-    """Return one page of the people at these positions. Raise NotFound if the page is empty."""
+    """Return one page of the benefit recipients at these list positions. Raise NotFound if the page is empty."""
     positions = all_positions[(page - 1) * PAGE_SIZE : page * PAGE_SIZE]
     if not positions:
         raise NotFound

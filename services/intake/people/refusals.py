@@ -1,4 +1,4 @@
-"""Errors specific to lists of people. Errors common to all tables are in `shared.tables.refusals`."""
+"""Errors specific to lists of benefit recipients. Errors common to all spreadsheets are in `shared.tables.refusals`."""
 
 from shared.refusal import Refused
 from shared.tables.refusals import Unimportable
@@ -19,7 +19,7 @@ class ListedTwice(Unimportable):
 
 
 class WrongList(Refused):
-    """The table has errors, so no one was imported. Each error is listed with its cell."""
+    """The spreadsheet of benefit recipients has errors, so no one was imported. Each error is listed with its cell."""
 
     status = 422
     field = "/table"
@@ -27,25 +27,25 @@ class WrongList(Refused):
 
 
 class NobodyProposed(Refused):
-    """The application needs a list of people, but none has been uploaded yet."""
+    """The application needs a list of benefit recipients, but none has been uploaded yet."""
 
 
 class AnotherList(Refused):
-    """The application has a list already."""
+    """A list of benefit recipients was already uploaded for this application."""
 
 
 class ListIncomplete(Refused):
-    """The import of the list was interrupted. Send the same file again to resume it."""
+    """The import of the list of benefit recipients was interrupted. Send the same file again to resume it."""
 
     is_temporary = True
 
 
 class NotOnTheList(Refused):
-    """Nobody with this IIN is on the list."""
+    """The list of benefit recipients has no person with this IIN."""
 
     status = 422
     field = "/number"
 
 
 class StruckAlready(Refused):
-    """This person was struck from the list before."""
+    """This person was already excluded from the list of benefit recipients."""

@@ -1,4 +1,6 @@
-"""Response schemas for the pages of a list of people, as officials and the proposer read them."""
+"""Response schemas for the pages of a list of benefit recipients, read by officials and by the organisation that
+proposed it.
+"""
 
 from uuid import UUID
 
@@ -14,10 +16,10 @@ from shared.texts.languages import Language
 
 @published_as("services__intake__people__shown__PersonShown")
 class PersonShown(BaseModel):
-    """A person on a list. Personal fields are null if the person was erased.
+    """A person on a list of benefit recipients. Personal fields are null if the person's data was erased.
 
-    `struck` is the reason why they get no benefit. `elsewhere` is the number of another list that already gave it to
-    them.
+    `struck` is the reason why they get no benefit. `elsewhere` is the number of another application under which they
+    already got it.
     """
 
     person: UUID
@@ -29,7 +31,7 @@ class PersonShown(BaseModel):
 
 
 class PeopleShown(BaseModel):
-    """One page of a list."""
+    """One page of an application's list of benefit recipients."""
 
     people: int = Field(description="Number of people on the whole list")
     struck: int = Field(description="Excluded from the whole list, also as served by another list")
@@ -46,7 +48,7 @@ class PeopleShown(BaseModel):
 def build_recipient_page_response(
     case: Case, state: RecipientListState, people: list[RecipientListEntry], page: int, total: int, language: Language
 ) -> PeopleShown:
-    """Build one page of a list. `total` is the number of people on all pages of this selection."""
+    """Build one page of a list of benefit recipients. `total` is the number of matching people on all pages."""
     grounds = get_benefit_stop_reason_titles(case, language)
 
     def build_recipient_response(entry: RecipientListEntry) -> PersonShown:

@@ -1,7 +1,8 @@
-"""Import an uploaded table of people. The whole table is validated first, so an invalid table imports no one.
+"""Import an uploaded spreadsheet of benefit recipients. The whole file is validated first, so an invalid file imports
+no one.
 
-Each part is imported by its own command, so memory use does not depend on the list's size. Sending the same file again
-resumes an interrupted import. The application cannot be admitted until the import is complete.
+Each batch of people is imported by its own command, so memory use does not depend on the list's size. Sending the same
+file again resumes an interrupted import. The application cannot be admitted until the import is complete.
 """
 
 import asyncio
@@ -27,16 +28,16 @@ from shared.web.table_uploads import save_upload
 
 @dataclass(frozen=True)
 class RecipientListUpload:
-    """One upload of a table of people for an application."""
+    """One upload of a spreadsheet of benefit recipients for an application."""
 
     by: CommandRequest
     secret: bytes
     application: UUID
 
     async def import_spreadsheet(self, upload: UploadFile) -> Accepted:
-        """Validate the table and import it part by part.
+        """Validate the spreadsheet of benefit recipients and import it in batches.
 
-        Raise WrongTable, CheckFailed, or a refusal from the commands.
+        Raise WrongTable, CheckFailed, or a refusal from the import commands.
         """
         node = get_service_node(self.by.request)
         with TemporaryDirectory(prefix="reglament-people-") as folder:

@@ -1,4 +1,4 @@
-"""Decide which providers' applications a caller may list."""
+"""Decide for which service providers (government offices) a user may list applications."""
 
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller

@@ -1,4 +1,4 @@
-"""Request models for the register: filters, which go in the URL, and search text, which never does."""
+"""Request models for listing and searching applications. Filters are sent in the URL, but search text never is."""
 
 from datetime import datetime
 from typing import Annotated, Literal
@@ -30,7 +30,10 @@ class Filter(BaseModel):
     limit: PageSize = 50
 
     def to_application_query(self, offices: list[str], now: datetime) -> ApplicationListQuery:
-        """Convert the filters to a register query at this legal time. Raise BadCursor if the cursor is invalid."""
+        """Convert the filters to a query on the register of applications. Raise BadCursor if the cursor is invalid.
+
+        `now` is the current time on the clock used for legal deadlines.
+        """
         state = self.state or (CASE_RUNNING_CODE if self.sort == "due" else None)
         order = MOST_URGENT_FIRST if self.term or (self.sort, state) == ("due", CASE_RUNNING_CODE) else NEWEST_FIRST
         first = now if self.term == "today" else order.start_value
@@ -41,11 +44,16 @@ class Filter(BaseModel):
 
 
 class Listing(Filter):
+    """The query parameters for listing applications: the filters and an optional application number."""
+
     number: str | None = Field(None, examples=["KRG/2019/000001"])
 
 
 class Search(Filter):
-    """A search of the register. It is sent in the request body, because it may name a person and URLs are logged."""
+    """A request to search applications.
+
+    It is sent in the request body, because it may name a person and URLs are logged.
+    """
 
     model_config = ConfigDict(extra="forbid")
 

@@ -1,7 +1,7 @@
-"""The register: a read model with one row per application and involved office, in which officials search.
+"""The register of applications: a read model that officials search, with one row per application and involved office.
 
-Every filter is fast at any table size. The rows of an office or executor are indexed in "lanes", one per procedure and
-state. A page is merged from the first rows of the requested lanes.
+Every filter is fast at any table size. The index groups the rows of an office or executor by procedure and state. Each
+group is called a "lane". A page is built by merging the first rows of the requested lanes.
 """
 
 from collections.abc import Iterable
@@ -183,7 +183,7 @@ APPLICATIONS_PROJECTION = Projection(
 
 
 async def list_application_rows(store: EventStore, query: ApplicationListQuery, limit: int) -> list[EventRow]:
-    """Return one page of register rows, in the query's sort order."""
+    """Return one page of rows from the register of applications, in the query's sort order."""
     return await store.pool.fetch(
         query.format_sql(LIST_APPLICATIONS_SQL), *query.sql_filter_params, limit, *query.after, query.until
     )
@@ -192,7 +192,9 @@ async def list_application_rows(store: EventStore, query: ApplicationListQuery, 
 async def count_application_rows(
     store: EventStore, query: ApplicationListQuery, now: datetime, day_ends: datetime
 ) -> ApplicationCounts:
-    """Count all matching applications, the overdue ones and those due later today, each up to `MAX_COUNT`."""
+    """Count all matching applications, the overdue ones and those due later today, each up to
+    `MAX_COUNTED_APPLICATIONS`.
+    """
     [row] = await store.pool.fetch(
         query.format_sql(COUNT_APPLICATIONS_SQL), *query.sql_filter_params, MAX_COUNTED_APPLICATIONS, now, day_ends
     )
@@ -202,14 +204,14 @@ async def count_application_rows(
 async def search_by_application_number(
     store: EventStore, number: str, query: ApplicationListQuery, limit: int
 ) -> list[EventRow]:
-    """Return the register rows with this application number."""
+    """Return the rows in the register of applications that have this application number."""
     return await _search_applications(store, "number = $1", normalize_application_number(number), query, limit)
 
 
 async def search_by_application_ids(
     store: EventStore, applications: Iterable[UUID], query: ApplicationListQuery, limit: int
 ) -> list[EventRow]:
-    """Return the register rows of these applications."""
+    """Return the rows in the register of applications that have these application ids."""
     return await _search_applications(store, "subject = any($1::text[])", [str(a) for a in applications], query, limit)
 
 

@@ -20,9 +20,9 @@ from shared.web.codes import CaseRunningOrEndCode
 
 
 class Line(BaseModel):
-    """An application in the register.
+    """A summary of one application in a list or search result.
 
-    `state` is "running" or the outcome. `open` lists the steps that can be done now.
+    `state` is "running" or the final outcome of the case. `open` lists the steps that can be done now.
     """
 
     id: UUID
@@ -60,7 +60,7 @@ async def build_page_response(
     *,
     with_names: bool = False,
 ) -> Page[Line]:
-    """Build one page of the register. `rows` has one extra row if another page follows.
+    """Build one page of the list of applications. `rows` has one extra row if another page follows.
 
     `with_names` adds the applicants' names.
     """

@@ -1,4 +1,6 @@
-"""REST routes with which operators and auditors manage officials, their roles and the posts that procedures need."""
+"""REST routes with which operators and auditors manage officials, their roles and the staff positions that procedures
+need.
+"""
 
 from collections import Counter
 from uuid import UUID
@@ -66,7 +68,7 @@ async def list_officials(
     cursor: Cursor = None,
     limit: PageSize = 50,
 ) -> Page[OfficialLine]:
-    """List all officials, or only those who hold the given role for the given provider."""
+    """List all officials, or only those who hold the given role at the given service provider (government office)."""
     work = await begin_unit_of_work_for_reading(request, caller)
     holders = await accounts.list_role_holders(work, Grant(role=role, provider=provider)) if role else None
     account_ids = None if holders is None else [account.account for account in holders]

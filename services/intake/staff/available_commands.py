@@ -1,4 +1,7 @@
-"""The account commands available to the operator. The roles on offer are those that current procedures need."""
+"""The commands that the operator (system administrator) can run on accounts.
+
+Only the roles that current procedures need can be selected.
+"""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -18,7 +21,7 @@ from shared.web.available_commands.offer import Offer
 INSTALLATION_WIDE_GRANTS = tuple(Grant(role=role) for role in (Role.OPERATOR, Role.AUDITOR, Role.EVALUATOR))
 """Roles that are held for the whole installation."""
 EVALUATED_STATE_BODIES_URL = "/api/scoring/v1/bodies"
-"""The scoring service's route that lists the evaluated bodies and the roles that can be granted for each."""
+"""The URL at which the scoring service lists the evaluated state bodies and the roles that can be granted for each."""
 
 
 def build_open_account_command(editions: Iterable[Edition], language: Language) -> Offer:
@@ -80,7 +83,10 @@ def list_account_commands(account: Account, editions: Iterable[Edition], languag
 def _build_role_selection_schema(
     grants: Iterable[Grant], editions: Iterable[Edition], language: Language
 ) -> dict[str, Any]:
-    """Return the form schema for choosing roles, grouped by scope. The roles for evaluated bodies come from scoring."""
+    """Return the form schema for choosing roles, grouped by the organisation at which they are held.
+
+    The roles for evaluated state bodies are loaded from the scoring service.
+    """
     scope_titles = build_provider_and_office_titles(editions)
 
     def build_role_option(grant: Grant) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""Look up officials by name, or any account by IIN or BIN, together with the offices they hold."""
+"""Look up officials by name, or any account by IIN or BIN, together with the official roles they hold."""
 
 from collections.abc import Iterable, Sequence
 from uuid import UUID

@@ -1,4 +1,7 @@
-"""Work out the posts that must be staffed for a procedure to run. A post is a role at a provider or office."""
+"""Work out the staff positions (posts) that must be filled for a procedure to run.
+
+A post is one role at one service provider or office.
+"""
 
 from collections.abc import Iterable, Iterator
 
@@ -15,11 +18,17 @@ from shared.texts.languages import LANGUAGES
 ROLES_NEEDING_NO_OFFICIAL = (Role.APPLICANT, Role.SYSTEM)
 """Roles that need no appointed official."""
 ASSIGNING_ROLE_BY_ASSIGNED_ROLE = {Role.INSTITUTE_EXPERT: Role.INSTITUTE_HEAD}
-"""Roles whose holders can act only after the holder of another role has assigned them."""
+"""Maps a role that must be assigned to a case before it can act to the role that makes the assignment.
+
+For example, the institute's head assigns an expert.
+"""
 
 
 def list_required_staff_positions(editions: Iterable[Edition]) -> list[Grant]:
-    """Return each post that these editions need once, grouped by provider or office in order of first use."""
+    """Return the staff positions (a role at an office) that these editions of regulations need, without duplicates.
+
+    They are grouped by service provider or office, in order of first use.
+    """
     roles_by_scope: dict[str, set[Role]] = {}
     for edition in editions:
         for _, step in edition.procedure.steps.values():
@@ -40,7 +49,9 @@ def _roles_for_step(step: Step) -> Iterator[Role]:
 
 
 def _list_role_scopes_for_office(edition: Edition, office: str | tuple[str, ...] | None) -> list[str]:
-    """Return the provider and office codes for which the role of a step at this office is granted."""
+    """Return the codes of the service providers or offices at which an official needs a role to perform a step of this
+    office.
+    """
     office_codes = (
         list_registering_office_codes(edition)
         if office == REGISTERING_OFFICE_CODE

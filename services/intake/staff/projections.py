@@ -20,7 +20,7 @@ LIST_OFFICIALS_SQL = """select person from views.officials
     and ($2::uuid[] is null or person = any($2))
     and ($3::uuid is null or (sorted, person) > (select sorted, person from views.officials where person = $3))
   order by sorted, person limit $4"""
-"""Pages by account id, because a cursor appears in URLs and so must not contain a name."""
+"""Lists officials page by page. The cursor is an account id and not a name, because cursors appear in URLs."""
 
 
 async def list_official_ids(
@@ -48,7 +48,10 @@ async def load_decryption_keys(_: EventStore, vault: KeyVault, rows: Sequence[Ev
 
 
 def build_official_rows(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
-    """Project an official's latest name. An erased official gets no row."""
+    """Build the read model row that holds an official's latest name.
+
+    Return no row if the official's data was erased.
+    """
     last = max(filter(is_official_named_event, rows), key=lambda row: row.version)
     official_name = OfficialNamed.model_validate_json(last.data, context=keys).called
     if official_name.text is None:

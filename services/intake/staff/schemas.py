@@ -1,4 +1,4 @@
-"""Response schemas for officials and posts."""
+"""Response schemas for officials and staff positions."""
 
 from collections.abc import Iterable, Mapping
 from uuid import UUID
@@ -16,7 +16,10 @@ from shared.web.codes import RoleCode
 
 
 class OfficeShown(BaseModel):
-    """A role, and where it is held: at a provider or office, for a body that is evaluated, or for all of the installation."""
+    """A role that an official holds, and where it applies.
+
+    It applies at a service provider or office, to an evaluated state body, or to the whole installation.
+    """
 
     role: RoleCode = Field(examples=["executor"])
     role_name: str = Field(examples=["жауапты орындаушы"])
@@ -26,6 +29,8 @@ class OfficeShown(BaseModel):
 
 
 class OfficialLine(BaseModel):
+    """A summary of one official in the list of officials."""
+
     account: UUID
     name: str | None = Field(examples=["Ерлан Сағатов"])
     offices: list[OfficeShown] = Field(description="Empty for a former official or an applicant")
@@ -48,7 +53,9 @@ class PersonShown(AccountShown):
 
 
 class PostShown(OfficeShown):
-    """A post that a current procedure needs, with the number of officials who hold it."""
+    """A staff position (a role at an office) that a current procedure needs, with the number of officials who hold
+    it.
+    """
 
     people: int = Field(description="Number of holders; if 0, its steps cannot be done")
 

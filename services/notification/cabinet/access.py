@@ -1,8 +1,8 @@
 """Access rules for reading an application.
 
-It can be read by its applicant, by officials of its provider and of offices that the case has reached, by auditors and
-by operators. The other contract parties can read it once the contract can be signed. Members and chairs of a body
-cannot: they read their sittings' materials through the commission service.
+Its applicant, auditors and operators can read it. So can officials of its service provider and of other offices that
+the case has reached. The other contract parties can read it once the contract can be signed. Members and chairs of a
+commission or council cannot: they read the materials for their sittings through the commission service.
 """
 
 from typing import Annotated
@@ -51,7 +51,7 @@ def _can_role_read_application(grant: Grant, row: ApplicationStateRow) -> bool:
 
 
 def _get_offices_involved_in_case(row: ApplicationStateRow) -> set[str]:
-    """Return the offices other than the provider that the case has reached so far."""
+    """Return the offices that have been involved in the case so far, apart from the service provider itself."""
     return set(from_json(row.state)["offices"]) if row.edition.edition.act.offices else set()
 
 

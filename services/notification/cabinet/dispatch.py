@@ -1,4 +1,7 @@
-"""Distributes changes in the cabinet read model to the WebSockets of one process. Each change is read only once."""
+"""Distributes application state changes from the read model to the WebSockets of one process.
+
+Each change is read only once.
+"""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterable
@@ -44,8 +47,9 @@ class ApplicationUpdatesSubscriber:
 
 
 class ChangedApplicationsIndex:
-    """Changed rows indexed by account and by application, so that thousands of subscribers can find theirs without a
-    scan.
+    """Changed application rows, indexed by account and by application.
+
+    The index lets each of thousands of subscribers find its changes without scanning all rows.
     """
 
     def __init__(self, rows: Iterable[ApplicationStateRow], now: datetime) -> None:
@@ -61,7 +65,8 @@ class ChangedApplicationsIndex:
 
 @dataclass(eq=False, slots=True)
 class ApplicationUpdatesDispatcher:
-    """Polls the cabinet read model and passes changes to subscribers. It runs only while there are subscribers.
+    """Polls the read model of application states and passes changes to subscribers. It runs only while there are
+    subscribers.
 
     It wakes on a commit notification, and also polls at intervals to see changes made by other processes.
     """
@@ -80,7 +85,9 @@ class ApplicationUpdatesDispatcher:
 
     @asynccontextmanager
     async def subscribe(self, subscriber: ApplicationUpdatesSubscriber) -> AsyncIterator[None]:
-        """While this context is active, deliver every change after the mailbox's cursor to the subscriber's mailbox."""
+        """While this context is active, put every change after the subscriber's resume cursor into its outgoing queue
+        (mailbox).
+        """
         async with self._lock:
             if not self._subscribers:
                 self._position = await projections.fetch_projection_checkpoint(self.store)

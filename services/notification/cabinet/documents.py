@@ -1,4 +1,7 @@
-"""Builds a printable notice to the applicant. It has the same text as the message in the cabinet."""
+"""Builds a printable notice to the applicant.
+
+It has the same text as the message on the applicant's personal account page.
+"""
 
 from uuid import UUID
 
@@ -21,10 +24,10 @@ def list_notice_ids(case: Case) -> list[str]:
 
 
 async def find_notice_document_location(work: UnitOfWork, secret: bytes, case: Case, event_id: UUID) -> str:
-    """Return the document location of a notice. Raise NotFound if the event is not a notice.
+    """Return the path that identifies a notice's printable document. Raise NotFound if the event is not a notice.
 
-    A notice signed by certificate is located by its notice id, which is known before its event is written. Other
-    notices are located by event id.
+    For a notice signed by certificate, the path holds the notice id, which is known before the event is written. For
+    other notices it holds the event id.
     """
     body = case.events[event_id].body if event_id in case.events else None
     if not isinstance(body, ApplicantNotified):

@@ -1,4 +1,5 @@
-"""The live cabinet: a WebSocket that sends an application's state whenever it changes.
+"""The WebSocket of the applicant's cabinet (personal account page). It sends an application's state whenever it
+changes.
 
 The client's first message may name one `application` and the `cursor` of the last frame that it received. The server
 then sends frames {application, version, state, cursor}, each with the full state, and {ping, cursor} when idle. If a
@@ -68,14 +69,14 @@ WEBSOCKET_MESSAGE_TYPES = (Hello, Renewed, Frame, Ping)
 
 @dataclass(frozen=True, slots=True)
 class SharedWebSocketResources:
-    """The objects that all live cabinet WebSockets of a process share."""
+    """The objects shared by all WebSockets in one process that send live application updates."""
 
     node: ServiceNode
     dispatcher: ApplicationUpdatesDispatcher
 
 
 async def serve_application_updates_socket(websocket: WebSocket) -> None:
-    """Serve one live cabinet WebSocket, from the client's first message until it closes."""
+    """Serve one WebSocket that sends live application updates, from the client's first message until it closes."""
     shared: SharedWebSocketResources = websocket.app.state.live
     socket = LiveSocket(websocket, websocket.app.state.sockets)
     if (greeting := await socket.accept_and_authenticate(Hello)) is None:
@@ -106,7 +107,10 @@ async def serve_application_updates_socket(websocket: WebSocket) -> None:
 async def _authorise_subscription(
     shared: SharedWebSocketResources, caller: Caller, application: UUID | None
 ) -> tuple[UUID | None, str | None, UUID | None]:
-    """Check access and return (account, application, reader) for a `Subscriber`. Raise NotFound or NotYourProvider."""
+    """Check that the caller may subscribe to these application updates. Raise NotFound or NotYourProvider.
+
+    Return (account, application, reader), the values from which the subscriber is built.
+    """
     if application is None:
         return caller.account, None, None
     row = await projections.find_application(shared.node.store, application)
@@ -125,7 +129,7 @@ async def _authorise_subscription(
 
 @dataclass(frozen=True, slots=True)
 class ApplicationStateSender:
-    """Sends the states in a mailbox to one WebSocket client, in the client's language."""
+    """Sends queued application states to one WebSocket client, in the client's language."""
 
     socket: LiveSocket
     shared: SharedWebSocketResources
@@ -134,10 +138,10 @@ class ApplicationStateSender:
     language: Language
 
     def cursor_for_close_reason(self) -> str:
-        """Return the cursor to resume from, shortened if it does not fit in a close reason.
+        """Return the cursor from which the client can resume, shortened if it does not fit in a WebSocket close reason.
 
-        The short form omits the versions sent ahead. Those states are sent again with the same version, which is
-        harmless.
+        The short form keeps only the event store position. States that were already sent beyond that position are then
+        sent again with the same version, which is harmless.
         """
         cursor = self.mailbox.cursor.encode(self.store_id)
         return cursor if len(cursor) <= MAX_CLOSE_REASON_BYTES else ".".join(cursor.split(".")[:3])

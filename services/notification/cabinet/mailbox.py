@@ -18,9 +18,10 @@ CURSOR_PATTERN = re.compile(r"([0-9a-f]{8})\.(\d{1,18})\.(\d{1,18})((?:\.[0-9a-f
 
 @dataclass(frozen=True, slots=True)
 class WebSocketResumeCursor:
-    """A client's resume point. All changes up to `position` were sent.
+    """The point from which a WebSocket client resumes. All changes up to the event store `position` were sent.
 
-    `ahead` holds the versions already sent of applications that have events after that position.
+    Some applications may have been sent in a state newer than that position. `ahead` holds the sent version of each of
+    them.
     """
 
     position: GlobalPosition
@@ -54,7 +55,7 @@ class _SentApplicationVersion:
 
 
 class WebSocketOutgoingQueue:
-    """The states waiting to be sent to one WebSocket.
+    """The application states waiting to be sent to one WebSocket.
 
     The dispatcher adds them, and the socket's sender removes them.
     """

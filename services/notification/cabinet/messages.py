@@ -59,9 +59,9 @@ MessageTemplateParams = Mapping[str, Any]
 
 
 def build_applicant_messages(case: Case) -> list[dict[str, Any]]:
-    """Return all messages of the case in order of legal time.
+    """Return all messages to the applicant of this case, in order of the legal time of their events.
 
-    Events that a service recorded after its hand-over get none.
+    An event produces no message if its service recorded it after handing the case over to another service.
     """
     return [message for _, message in build_messages_with_trigger_events(case)]
 
@@ -97,9 +97,9 @@ def _build_document_request_message(case: Case, turn: StartedApplicantStep) -> d
 
 
 def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | None:
-    """Return the event that triggers this event's message, or None if it has not happened yet.
+    """Return the event at which the message about `event` is sent, or None if that has not happened yet.
 
-    A contract is announced only when it can be signed. Every other event triggers its own message.
+    Usually this is `event` itself. The message about a new contract waits until the contract can be signed.
     """
     if not isinstance(event.body, ContractDrawn):
         return event
@@ -126,8 +126,9 @@ def _build_message(case: Case, event: CaseEvent, sent_at: datetime) -> dict[str,
 
 
 def build_message_content(case: Case, template: str, params: MessageTemplateParams) -> dict[str, Any]:
-    """Return the input for the renderer: template, parameters and, under `says`, the procedure's own text if it has
-    one.
+    """Return the data needed to render a message: its template and parameters.
+
+    If the procedure overrides the message's text, that text is included under the key `says`.
     """
     custom_text = case.procedure.messages.get(template)
     return {"template": template, "params": params, **({"says": custom_text.model_dump()} if custom_text else {})}
@@ -181,7 +182,10 @@ def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tu
 
 
 def _build_registration_correction_message(case: Case, event: CaseEvent) -> tuple[str, MessageTemplateParams] | None:
-    """Return one message for all corrections made at the same time. Only the last of their events gets it."""
+    """Return one message for all corrections to an application's registration that were made at the same time.
+
+    The message belongs to the last of their events. Return None for the earlier events.
+    """
     corrections = [
         (f.version, f.body.field)
         for f in case.events.values()
@@ -304,7 +308,7 @@ def _build_benefit_stopped_message(case: Case, body: GrantStopped) -> tuple[str,
 
 
 def build_amount_owed_params(amount: str) -> MessageTemplateParams:
-    """Return the `owed` parameter, or no parameter if the amount is zero."""
+    """Return the message parameter `owed` (the amount to repay), or no parameters if the amount is zero."""
     return {"owed": format_money(amount)} if Decimal(amount) else {}
 
 
@@ -314,9 +318,9 @@ def _build_expert_review_params(case: Case) -> MessageTemplateParams:
 
 
 def _build_contract_signing_params(case: Case, contract: ContractDrawn) -> MessageTemplateParams:
-    """Return the parties, the place and the deadline for signing.
+    """Return the parties, the place and the deadline for signing the contract, as message parameters.
 
-    The deadline is omitted if the case ended unsigned.
+    The deadline is omitted if the case ended without a signed contract.
     """
     parties = [get_participant_title(case.edition, party).text_by_language for party in contract.parties]
     place = load_display_names("where-signed")[case.registered.channel].model_dump()
@@ -340,7 +344,9 @@ def _join_field_titles(case: Case, fields: Iterable[str]) -> dict[str, str]:
 
 
 def _was_sitting_already_scheduled(case: Case, event: CaseEvent) -> bool:
-    """Return True if an earlier sitting or time was announced and has not been cancelled since."""
+    """Return True if the application was already on a sitting's agenda before this event, and had not been removed from
+    it.
+    """
     earlier = [
         f.body
         for f in sorted(case.events.values(), key=lambda f: f.version)

@@ -17,10 +17,11 @@ from shared.contracts.intake import (
 
 
 def build_decision_notice_params(case: Case, notice: CaseFact) -> dict[str, Any]:
-    """Return the parameters about the current decisions: the refusal ground, the reasons, the benefit and the protocol.
+    """Return the template parameters for a notice about the current decisions on an application.
 
-    If the determination was corrected while the notice was being sent, the notice still describes the one that it was
-    based on.
+    They are the legal ground for refusal, the reasons, the benefit and the protocol (minutes). If the official's
+    decision was corrected while the notice was being sent, the notice still describes the decision that it was based
+    on.
     """
     params: dict[str, Any] = {"number": case.registered.number, "body": get_decision_maker_title(case)}
     if refused := _find_latest_event_in_effect(case, ApplicationRefused):
@@ -42,7 +43,10 @@ def build_decision_notice_params(case: Case, notice: CaseFact) -> dict[str, Any]
 
 
 def get_decision_maker_title(case: Case) -> dict[str, str]:
-    """Return the title of the decision-making body, or of the provider if there is no body."""
+    """Return the title of the commission or council that decides.
+
+    If there is none, return the service provider's title.
+    """
     return (case.procedure.body or case.procedure.provider).title.text_by_language
 
 

@@ -1,7 +1,8 @@
-"""Placeholders for translatable text in a stored cabinet state, such as `{"@":"action:check"}`.
+"""Placeholders for translatable text in an application's stored state, such as `{"@":"action:check"}`.
 
-These texts are the same for all cases of an edition. Each is rendered once per language as JSON and inserted when a
-state is read. User input cannot be mistaken for a placeholder, because quotes inside JSON strings are escaped.
+These texts are the same for all cases under one edition of a regulation. Each is rendered once per language as JSON and
+inserted when a state is read. User input cannot be mistaken for a placeholder, because quotes inside JSON strings are
+escaped.
 
 See docs/decisions/0027-store-placeholders-for-edition-texts.md.
 """
@@ -37,7 +38,10 @@ PLACEHOLDER_END = '"}'
 
 
 def build_display_name_placeholder(kind: str, code: str = "") -> TranslationPlaceholder:
-    """Return a placeholder for a display name. `NAME_RESOLVERS` lists the kinds."""
+    """Return a placeholder that is later replaced by a translated display name.
+
+    `DISPLAY_NAME_RESOLVERS` lists the kinds.
+    """
     return {"@": f"{kind}:{code}"}
 
 

@@ -1,4 +1,6 @@
-"""The cabinet read model: one row per application, holding its full state."""
+"""The read model behind the applicant's cabinet (personal account page): one row per application, with its full
+state.
+"""
 
 import json
 from collections.abc import Sequence
@@ -68,7 +70,7 @@ SELECT_CHECKPOINT_SQL = "select tx, position from cursors where name = 'cabinet'
 
 @dataclass(frozen=True, slots=True)
 class ApplicationStateRow:
-    """One application in the cabinet read model.
+    """One application in the read model behind the applicant's cabinet (personal account page).
 
     `position` and `traceparent` belong to its newest event in this service's event store. `state` and `messages` are
     language-independent JSON. `rendered_states` caches the rendered state by language, for all subscribers.
@@ -98,7 +100,10 @@ class ApplicationStateRow:
 
 
 def project_application(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
-    """Build the row of one application. Raise Waiting if its registration or edition has not arrived yet."""
+    """Build the read model row of one application.
+
+    Raise Waiting if its registration event or its edition of the regulation has not arrived yet.
+    """
     case = context.get_case(SERVICE_NAME, subject, rows)
     newest, representative = max(rows, key=lambda r: r.global_position), get_representative(case)
     return [
@@ -124,7 +129,10 @@ def project_application(subject: str, rows: list[EventRow], context: ProjectionC
 
 
 def get_projection_inputs_version() -> str:
-    """Identify the calendar releases and display names stored in the rows. A change triggers a rebuild."""
+    """Return a version string for the calendar data and display names that are copied into the read model.
+
+    When it changes, the read model is rebuilt.
+    """
     return f"{get_all_calendar_data_versions()}\n{compute_display_names_digest()}"
 
 
@@ -166,7 +174,7 @@ async def fetch_changed_applications(
 
 
 async def fetch_projection_checkpoint(store: EventStore) -> GlobalPosition:
-    """Return the event store position up to which the cabinet read model is built."""
+    """Return the event store position up to which the read model of application states is built."""
     row = await store.pool.fetchrow(SELECT_CHECKPOINT_SQL)
     return row.global_position if row else GlobalPosition(0, 0)
 

@@ -14,7 +14,7 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
 MISSING_PARAMETER_TEXT = "–"
-"""Shown in a title in place of a parameter that the events do not provide."""
+"""Shown in a message title in place of a template parameter that the case's events do not provide."""
 SENTENCE_BREAK_PATTERN = re.compile("(?<=[.!?}]) (?=[A-ZА-ЯЁӘІҢҒҮҰҚӨҺ])")
 """Matches the space between two sentences of a message."""
 
@@ -74,7 +74,7 @@ class LocalisedValueRenderer:
         )
 
     def _format_param(self, value: Any, format_spec: str) -> str:
-        """Format one parameter of a message. None is shown as "erased"."""
+        """Format one parameter of a message. None means that the personal data was erased, and is shown as "erased"."""
         if value is None:
             return get_display_name_for_code("statuses", "erased", self.language)
         if value == MISSING_PARAMETER_TEXT or format_spec not in ("day", "instant"):

@@ -1,4 +1,7 @@
-"""Response schemas of the cabinet, in the reader's language. Timestamps carry the offset of the act's time zone."""
+"""Response schemas of the applicant's cabinet (personal account page), in the reader's language.
+
+Timestamps carry the offset of the legal act's time zone.
+"""
 
 from datetime import date, datetime
 from uuid import UUID
@@ -37,6 +40,8 @@ class StatusShown(Named):
 
 
 class Applicant(BaseModel):
+    """The applicant's kind (such as entrepreneur) and name."""
+
     kind: str = Field(examples=["entrepreneur"])
     name: str | None = Field(description="Null after the person's data is erased", examples=["Алия Сериккызы"])
 
@@ -44,7 +49,8 @@ class Applicant(BaseModel):
 class RepresentedBy(BaseModel):
     """The applicant's representative.
 
-    `until` is the last day on which they can act online. If it is null, they can act only at the counter.
+    `until` is the last day on which they can act online. If it is null, they can act only in person, at the office
+    counter.
     """
 
     name: str | None = Field(description="Null after the person's data is erased", examples=["Дана Серікова"])
@@ -83,14 +89,17 @@ class Pause(BaseModel):
 
 
 class Sitting(BaseModel):
+    """The time and place of the commission or council sitting that has this application on its agenda."""
+
     id: UUID
     starts_at: AwareDatetime
     place: str
 
 
 class IncomeShown(BaseModel):
-    """A household's monthly income per person, in tenge, and its limit (`at_most`): a percentage of a reference
-    figure.
+    """A household's monthly income per person, in tenge, and the income limit (`at_most`).
+
+    The limit is a percentage of a reference amount set by law, such as the subsistence minimum.
     """
 
     members: int
@@ -104,7 +113,8 @@ class IncomeShown(BaseModel):
 
 
 class Gives(BaseModel):
-    """A granted benefit: its name, its amount, and the calculation if the act uses a reference figure.
+    """A granted benefit: its name, its amount, and the calculation if it is based on a reference amount such as the
+    MCI.
 
     A non-monetary right has no sum. It is valid until `last`, and the applicant can apply again from `renew`.
     """
@@ -153,10 +163,10 @@ class Given(BaseModel):
 
 
 class PeopleShown(BaseModel):
-    """A summary of a beneficiary list.
+    """A summary of a list of benefit recipients.
 
-    It states the benefit and its day, how many people were proposed, removed (`struck`) and paid, and the total in
-    tenge.
+    It states the benefit and the day for which it is given. It also gives the numbers of people who were proposed,
+    removed from the list (`struck`) and paid, and the total amount in tenge.
     """
 
     what: str
@@ -168,7 +178,7 @@ class PeopleShown(BaseModel):
 
 
 class OfStep(BaseModel):
-    """Identifies a step of the procedure and the action of the act that it belongs to."""
+    """Identifies a step of the procedure, and the legally prescribed action that the step belongs to."""
 
     step: str = Field(examples=["check"])
     kind: StepKindCode = Field(examples=["check"])
@@ -189,8 +199,8 @@ class ReportShown(OfStep):
 class Open(OfStep):
     """A step that can be done now, with the responsible role, the deadline and its explanation.
 
-    `overdue` is evaluated in legal time at the moment of the request. It is false for a step that was done on time and
-    only has to be repeated.
+    `overdue` is evaluated for each request, on the clock used for legal deadlines. It is false for a step that was done
+    on time and only has to be repeated.
     """
 
     role: RoleCode
@@ -212,8 +222,9 @@ class Open(OfStep):
 class Entry(OfStep):
     """One event in the timeline of a case: a step was completed or undone.
 
-    `standing` is `stands` (in effect), `fell` (superseded), `undid` (it undid its step), `later` (recorded after a
-    hand-over) or `waits` (an event that it depends on has not arrived).
+    `standing` is the event's current status: `stands` (in effect), `fell` (superseded), `undid` (the event undid its
+    step), `later` (recorded after the case moved to another service) or `waits` (an event that it depends on has not
+    arrived).
     """
 
     fact: UUID
@@ -248,7 +259,10 @@ class ActionDone(BaseModel):
 
 
 class Escalation(OfStep):
-    """An overdue action was escalated to the head, or that escalation was withdrawn. `event` says which."""
+    """An overdue action was escalated to the head of the office, or that escalation was withdrawn.
+
+    `event` says which.
+    """
 
     event: str = Field(examples=["ActionEscalated"])
     due: AwareDatetime
@@ -267,7 +281,7 @@ class Message(BaseModel):
 
 
 class Result(BaseModel):
-    """How the case ended: the outcome, the ground and reasons for a refusal, and the issued documents with their
+    """How the case ended: the outcome, the legal ground and reasons for a refusal, and the issued documents with their
     numbers.
     """
 
@@ -291,7 +305,7 @@ class Reading(BaseModel):
 
 
 class Contradiction(BaseModel):
-    """A contradiction in the act's text, with its possible readings and the reading in use."""
+    """A contradiction in a legal act's text, with its possible interpretations and the one that the system uses."""
 
     code: str
     about: str
@@ -345,7 +359,7 @@ class State(BaseModel):
 
 
 class Opened(State):
-    """The full state of an application as officials see it, including its executor."""
+    """The full state of an application as officials see it, including its executor (the responsible official)."""
 
     executor: Official | None = Field(description="The assigned executor, or else the last one who acted")
 
@@ -365,7 +379,10 @@ class Summary(BaseModel):
 
 
 def render_application_state(row: ApplicationStateRow, language: Language, now: datetime) -> str:
-    """Return an application's state as JSON in this language. `overdue` is evaluated against the legal time `now`."""
+    """Return an application's state as JSON in this language.
+
+    `overdue` is evaluated against `now`, the current time on the clock used for legal deadlines.
+    """
     edition = row.edition.text
     first, *others = row.state.split(PLACEHOLDER_START)
     pieces = [first]
@@ -380,8 +397,9 @@ def render_application_state(row: ApplicationStateRow, language: Language, now: 
 
 
 def _render_uncached_placeholder(placeholder: str, row: ApplicationStateRow, language: Language, now: datetime) -> str:
-    """Render a placeholder that cannot be cached: the messages, which contain user text, or whether a deadline has
-    passed.
+    """Render a placeholder whose value cannot be cached.
+
+    There are two: the messages, which contain user text, and the flag that says whether a deadline has passed.
     """
     kind, _, instant = placeholder.partition(":")
     if kind == "past":

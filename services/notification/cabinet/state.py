@@ -1,7 +1,8 @@
-"""Builds the cabinet state of one application from its case, as language-independent JSON.
+"""Builds the state of one application for the applicant's cabinet (personal account page), as language-independent
+JSON.
 
-Timestamps carry the offset of the act's time zone. Translatable texts are placeholders (see placeholders.py), which are
-filled in for each reader.
+Timestamps carry the offset of the legal act's time zone. Translatable texts are placeholders (see placeholders.py),
+which are filled in for each reader.
 """
 
 from collections.abc import Sequence
@@ -89,7 +90,9 @@ def build_application_state(case: Case) -> JsonObject:
 
 
 def _build_registration_fields(case: Case) -> JsonObject:
-    """Return the state's fields that say who applied for what, with all corrections applied."""
+    """Return the fields of an application's state that describe the applicant and the request, with all corrections
+    applied.
+    """
     registered, corrected = case.registered, case.corrected_fields
     project = {name: corrected.get(f"project.{name}", text) for name, text in _get_form_answers(case).items()}
     return {
@@ -116,7 +119,7 @@ def _build_registration_fields(case: Case) -> JsonObject:
 
 
 def _build_applicant_fields(case: Case) -> JsonObject:
-    """Return the state's fields for the applicant, their settlement and their household."""
+    """Return the fields of an application's state that describe the applicant, their settlement and their household."""
     registered, applicant = case.registered, case.registered.applicant
     return {
         "applicant": {"kind": applicant.kind, "name": case.corrected_fields.get("applicant.name", applicant.name.text)},
@@ -161,9 +164,9 @@ def build_application_status(case: Case) -> JsonObject:
 
 
 def build_pending_withdrawal(case: Case) -> JsonObject | None:
-    """Return the withdrawal request that has not been answered yet, if any.
+    """Return the applicant's request to withdraw the application, if it has not been answered yet.
 
-    Answers appear as messages or end the case.
+    An answered request is not returned: the answer appears as a message or ends the case.
     """
     requests = [] if case.progress.ended else list_unanswered_withdrawals(case)
     return {"status": "asked", "asked_at": case.format_local_time(requests[0].at)} if requests else None
@@ -183,7 +186,7 @@ def build_pending_correction_request(case: Case) -> JsonObject | None:
 
 
 def build_scheduled_sitting_json(case: Case) -> JsonObject | None:
-    """Return the sitting that has this application on its agenda, if any."""
+    """Return the commission or council sitting that has this application on its agenda, if any."""
     plans = [f for f in case.progress.effective_events if isinstance(f.body, ApplicationScheduled)]
     newest = max(plans, key=lambda f: f.version).body if plans else None
     if not isinstance(newest, ApplicationScheduled):

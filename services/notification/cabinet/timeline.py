@@ -17,15 +17,18 @@ from shared.procedure.format import Action, Procedure, Step
 
 StepTimeLimitKey = tuple[str, str | None, datetime | None]
 StepCompletionsByTimeLimit = dict[StepTimeLimitKey, list[tuple[CaseEvent, StepDone]]]
-"""The completions (not undoings) of steps, keyed by step, part and the moment that the time limit ran from."""
+"""The events that completed steps, keyed by step, participant and the start of the time limit.
+
+Events that undid a step are not included.
+"""
 
 
 class Standing(StrEnum):
-    """The current status of an event in the timeline.
+    """The current status of an event in a case's timeline.
 
-    `stands`: it is in effect. `fell`: the step was repeated, or an event that it depended on no longer counts. `undid`:
-    it undid its step. `later`: its service recorded it after handing the case over. `waits`: events that it depends on
-    have not arrived.
+    `stands`: the event is in effect. `fell`: the step was repeated, or an event that this one depended on no longer
+    counts. `undid`: the event undid its step. `later`: a service recorded the event after handing the case over to
+    another service. `waits`: events that this one depends on have not arrived.
     """
 
     STANDS = "stands"
@@ -68,7 +71,9 @@ class CompletedAction:
 
 
 def build_timeline(procedure: Procedure, events: Iterable[CaseEvent], progress: CaseProgress) -> list[TimelineEntry]:
-    """Return an entry for every event about a step, in order of legal time."""
+    """Return a timeline entry for every event that completed or undid a step, ordered by the clock used for legal
+    deadlines.
+    """
     step_events = _collect_step_events(procedure, events)
     completions_by_run = _group_completions_by_time_limit(step_events)
     return [_build_timeline_entry(procedure, event, done, completions_by_run, progress) for event, done in step_events]
@@ -126,7 +131,10 @@ def _build_timeline_entry(
 
 
 def _was_step_completed_late(done: StepDone, completions_by_run: StepCompletionsByTimeLimit) -> bool:
-    """Return True if the step was done after its deadline and never on time under the same time limit."""
+    """Return True if the step was done after its deadline.
+
+    A repeated step is not late if it was once done on time under the same time limit.
+    """
     completions = completions_by_run.get(_get_step_time_limit_key(done), ())
     return done.due is not None and all(other.happened_at > done.due for _, other in completions)
 
@@ -163,7 +171,7 @@ def _build_completed_action(
 def _find_first_step_completion(
     event: CaseEvent, completions_by_run: StepCompletionsByTimeLimit, progress: CaseProgress
 ) -> CaseEvent:
-    """Return the first completion of this event's step under the same time limit."""
+    """Return the first event that completed the same step as this event, under the same time limit."""
     if event.step is None or event.step.since is None:
         return event
     completions = [

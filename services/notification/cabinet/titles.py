@@ -1,4 +1,4 @@
-"""Looks up the titles of a procedure's grounds, documents, actions and benefits, in all three languages."""
+"""Looks up the titles of a procedure's legal grounds, documents, actions and benefits, in all three languages."""
 
 from collections.abc import Iterable
 
@@ -7,7 +7,7 @@ from shared.texts.languages import LANGUAGES
 
 
 def get_refusal_ground_title(procedure: Procedure, code: str) -> dict[str, str] | str:
-    """Return the title of a refusal ground. An unknown code is returned unchanged."""
+    """Return the title of a legal ground for refusal. An unknown code is returned unchanged."""
     titles = {g.code: g.title.text_by_language for g in procedure.refusal_grounds}
     return titles.get(code, code)
 

@@ -1,4 +1,6 @@
-"""The HTTP route through which members of a body read their letters about sittings."""
+"""The HTTP route through which commission or council members read their invitations and other letters about
+sittings.
+"""
 
 from datetime import datetime
 from typing import Annotated

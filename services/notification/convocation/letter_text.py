@@ -1,4 +1,7 @@
-"""Renders a letter about a sitting, using the message texts of the first procedure on its agenda."""
+"""Renders a letter to a commission member about a sitting.
+
+The message texts come from the procedure of the first application on the sitting's agenda.
+"""
 
 from zoneinfo import ZoneInfo
 
@@ -11,7 +14,7 @@ from shared.texts.languages import Language
 
 
 async def render_letter_about_sitting(work: UnitOfWork, letter: EventRow, language: Language) -> dict[str, str]:
-    """Return the letter's `title` and `text`, and the name of the `body` that sits.
+    """Render a letter to a member about a sitting. Return its `title`, its `text` and the commission's name (`body`).
 
     Raise UnknownApplication or Waiting.
     """

@@ -21,7 +21,7 @@ INVITATION_WITHDRAWN_TEMPLATE = "convocation-released"
 
 
 class SittingEvent(NamedTuple):
-    """An event about a sitting, with its version in the commission's stream."""
+    """An event about a commission's sitting, with its version number in the commission service's event stream."""
 
     id: UUID
     version: int
@@ -30,10 +30,10 @@ class SittingEvent(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class LetterToCommissionMember:
-    """One letter to one member of a sitting.
+    """One letter about a sitting, to one member of a commission or council.
 
-    `goes_at` is the legal time at which it is sent. `application` is the application whose procedure supplies the text.
-    `sequence` is the version of the iCalendar entry.
+    `goes_at` is when it is sent, on the clock used for legal deadlines. `application` is the application whose
+    procedure supplies the letter's text. `sequence` is the version of the iCalendar entry.
     """
 
     id: UUID
@@ -54,9 +54,10 @@ def is_cancellation_template(template: str) -> bool:
 def derive_letters_about_sitting(
     events: Sequence[SittingEvent], reminder_lead: timedelta
 ) -> list[LetterToCommissionMember]:
-    """Return all letters about a sitting, using its events up to the first missing version.
+    """Return all letters to commission members about one sitting.
 
-    Reminders are sent `reminder_lead` before the sitting starts.
+    If an event version is missing, the later events are ignored. Reminders are sent `reminder_lead` before the sitting
+    starts.
     """
     contiguous = [event for _, event in takewhile(lambda pair: pair[0] == pair[1].version, enumerate(events, 1))]
     scheduled = [event.body for event in contiguous if isinstance(event.body, SittingScheduled)]
@@ -92,7 +93,10 @@ def _sitting_has_agenda(scheduled: Sequence[SittingScheduled], at: datetime) -> 
 def _iter_letters_caused_by_event(
     event: SittingEvent, current_letters: dict[UUID, LetterToCommissionMember], wording_application: UUID
 ) -> Iterator[LetterToCommissionMember]:
-    """Yield the letters that this event causes. A member whose time and place are unchanged gets none."""
+    """Yield the letters to commission members that this event about a sitting causes.
+
+    A member who was already invited for the same time and place gets no new letter.
+    """
     match event.body:
         case SittingScheduled() as body:
             for member in body.members:

@@ -1,4 +1,6 @@
-"""E-mails letters about sittings to the address in each member's account, with an iCalendar attachment."""
+"""Sends letters about sittings by e-mail, to the address in each commission member's account, with an iCalendar
+attachment.
+"""
 
 from collections.abc import AsyncIterator
 from datetime import UTC, datetime
@@ -21,7 +23,9 @@ from shared.texts.ical import CalendarMeeting, render_ical
 
 
 async def iter_pending_mail(node: ServiceNode, _now: datetime) -> AsyncIterator[PendingMail]:
-    """Yield the letters that are due to be e-mailed, by legal time."""
+    """Yield the letters to commission members that are due to be e-mailed, according to the clock used for legal
+    deadlines.
+    """
     now, last = await node.clock.now(), FIRST_PAGE_KEY
     while rows := await fetch_unsent_letters(node.store, now, last):
         for row in rows:
@@ -32,7 +36,10 @@ async def iter_pending_mail(node: ServiceNode, _now: datetime) -> AsyncIterator[
 
 
 async def compose_letter_email(work: UnitOfWork, settings: MailSettings, letter: EventRow) -> EmailMessage | None:
-    """Compose the e-mail for a letter. Return None if the member has not given an address yet."""
+    """Compose the e-mail for a letter about a sitting.
+
+    Return None if the commission member has not given an address yet.
+    """
     member_contact = await contact.load_account_contact(work, letter["member"])
     if member_contact is None or not member_contact.email.text:
         return None

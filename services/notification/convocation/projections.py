@@ -71,9 +71,9 @@ MEMBER_LETTERS_PROJECTION = Projection(
 async def list_letters_for_member(
     store: EventStore, member: UUID, now: datetime, after: tuple[datetime, UUID] | None, limit: int
 ) -> list[EventRow]:
-    """Return a member's letters sent up to the legal time `now`, newest first.
+    """Return the letters sent to a commission member up to `now` (on the clock used for legal deadlines), newest first.
 
-    `after` is the key of the last one seen.
+    `after` is the sort key of the last letter on the previous page.
     """
     return await store.pool.fetch(SELECT_LETTERS_BY_MEMBER_SQL, member, now, *(after or (None, None)), limit)
 
@@ -81,5 +81,9 @@ async def list_letters_for_member(
 async def fetch_unsent_letters(
     store: EventStore, now: datetime, after: tuple[datetime, UUID] = FIRST_PAGE_KEY
 ) -> list[EventRow]:
-    """Return a page of letters to e-mail at this legal time. Letters about a sitting that has started are not sent."""
+    """Return a page of letters to commission members that should be e-mailed at `now` (on the clock used for legal
+    deadlines).
+
+    Letters about a sitting that has started are not sent.
+    """
     return await store.pool.fetch(SELECT_UNSENT_LETTERS_SQL, now, *after)

@@ -1,4 +1,7 @@
-"""Loads the setting for when members are reminded of a sitting. No act states it, so it is an assumption."""
+"""Loads the setting for when commission members are reminded of a sitting.
+
+No legal act states it, so it is an assumption.
+"""
 
 from datetime import timedelta
 from functools import cache
@@ -10,7 +13,11 @@ from pydantic import BaseModel, ConfigDict, Field
 
 
 class SittingReminderSettings(BaseModel):
-    """Reminder settings. `remind_hours_before` is the legal time between the reminder and the start of the sitting."""
+    """Settings for reminding commission members of a sitting.
+
+    `remind_hours_before` is the time between the reminder and the start of the sitting, on the clock used for legal
+    deadlines.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 

@@ -13,7 +13,10 @@ from shared.texts.languages import Language
 
 
 class LetterShown(BaseModel):
-    """A letter to a member about a sitting. `at` is the legal time at which it was sent."""
+    """A letter to a commission member about a sitting.
+
+    `at` is when it was sent, on the clock used for legal deadlines.
+    """
 
     id: UUID
     at: AwareDatetime
@@ -26,8 +29,10 @@ class LetterShown(BaseModel):
 
 
 async def build_letter_response(work: UnitOfWork, row: EventRow, language: Language) -> LetterShown | None:
-    """Render a letter for the API. Return None if the application whose procedure supplies the text has not arrived
-    yet.
+    """Render a letter to a commission member as an API response.
+
+    The letter's text comes from the procedure of an application. Return None if that application has not reached this
+    service yet.
     """
     try:
         texts = await render_letter_about_sitting(work, row, language)

@@ -1,4 +1,6 @@
-"""Escalation rules: which escalations are active, which turned out to be wrong, and which are due now."""
+"""Rules for escalating overdue actions: which escalations are active, which turned out to be wrong, and which are due
+now.
+"""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -45,9 +47,10 @@ def find_new_escalations(case: Case, now: datetime, rules: EscalationRules) -> I
 
 
 def list_unescalated_deadlines(case: Case, opened: OpenStep) -> list[tuple[datetime, str | None]]:
-    """Return the deadlines of an open step that were neither escalated nor already met, earliest first.
+    """Return the deadlines of an open step that may still need an escalation, earliest first.
 
-    Each comes with its outcome if it applies only to that outcome.
+    Deadlines that were already met or escalated are left out. Each result is a pair (deadline, outcome). The outcome is
+    None unless the deadline applies to only one outcome, such as a refusal.
     """
     remaining = [
         (due, outcome)
@@ -69,8 +72,9 @@ def _iter_step_deadlines(case: Case, opened: OpenStep) -> Iterator[tuple[datetim
 
 
 def find_escalations_to_withdraw(case: Case, now: datetime) -> Iterator[EscalationWithdrawn]:
-    """Yield a withdrawal for each escalation whose action finished on time, or whose deadline turned out to be
-    later.
+    """Yield an EscalationWithdrawn event for each escalation that turned out to be wrong.
+
+    An escalation is wrong if the action was finished on time, or if its real deadline is later.
     """
     for escalation in list_active_escalations(case):
         if why := _get_reason_to_withdraw_escalation(case, escalation):
@@ -118,8 +122,8 @@ def _get_reason_to_withdraw_escalation(
 def _get_reason_if_deadline_moved(
     escalated_due: datetime, since: datetime | None, due: datetime | None
 ) -> Literal["term-moved"] | None:
-    """Return "term-moved" if the time limit that was running at the escalated deadline now ends later.
+    """Return the reason code "term-moved" if a deadline that was escalated as missed has since moved to a later time.
 
-    A time limit that started after that deadline is a new one and does not count.
+    A time limit that started after the escalated deadline is a new one and does not count.
     """
     return "term-moved" if since and due and since <= escalated_due < due else None

@@ -26,7 +26,10 @@ def find_due_reminders(case: Case, now: datetime) -> Iterator[ActionDueSoon]:
 
 
 def get_step_reminder_time(case: Case, opened: OpenStep) -> datetime | None:
-    """Return when to send the reminder for an open step, or None if its time limit is short or it was already sent."""
+    """Return when to remind officials of an open step's deadline.
+
+    Return None if the time limit is too short for a reminder, or the reminder was already sent.
+    """
     limit = case.calculate_deadline(opened)
     if limit is None or opened.action.term is None or was_deadline_reminder_sent(case, opened.action.code, limit.at):
         return None

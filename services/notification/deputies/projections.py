@@ -1,4 +1,7 @@
-"""The read model of executors' absences and their deputies, one row per absence. It holds no personal data."""
+"""The read model of absences of executors (officials who handle cases) and of their deputies.
+
+It has one row per absence and holds no personal data.
+"""
 
 from datetime import datetime, time
 from typing import Any
@@ -19,7 +22,7 @@ SELECT_ABSENT_COLLEAGUES_SQL = "select subject from views.deputies where deputy 
 
 
 async def fetch_absent_colleagues(store: EventStore, deputy: UUID, now: datetime) -> list[UUID]:
-    """Return the executors for whom this account acts as deputy on the current legal day."""
+    """Return the absent officials for whom this account acts as deputy today, by the clock used for legal deadlines."""
     return [
         UUID(row["subject"])
         for row in await store.pool.fetch(SELECT_ABSENT_COLLEAGUES_SQL, deputy, date_in_default_zone(now))
@@ -29,7 +32,7 @@ async def fetch_absent_colleagues(store: EventStore, deputy: UUID, now: datetime
 async def fetch_newly_absent_colleagues(
     store: EventStore, deputy: UUID, now: datetime, since: datetime, until: datetime
 ) -> list[UUID]:
-    """Return the absent executors whose work passed to this deputy between `since` and `until` (system time)."""
+    """Return the absent officials whose tasks passed to this deputy between `since` and `until` (system time)."""
     rows = await store.pool.fetch(
         f"{SELECT_ABSENT_COLLEAGUES_SQL} and handed > $3 and handed <= $4",
         deputy,
@@ -45,9 +48,10 @@ def is_relevant_event(row: EventRow) -> bool:
 
 
 def build_absence_read_model_rows(subject: str, rows: list[EventRow], _context: None) -> list[dict[str, Any]]:
-    """Build the rows from the newest event of each provider, which lists all absences there.
+    """Build the read model rows for one official's absences.
 
-    Other events about the account, such as its address, are ignored.
+    For each service provider, only the newest event is used, because it lists all of the official's absences there.
+    Other events about the account, such as a new e-mail address, are ignored.
     """
     absence_rows = sorted(filter(is_relevant_event, rows), key=lambda r: r.version)
     records = [(row.at, AbsencesRecorded.model_validate_json(row.data)) for row in absence_rows]

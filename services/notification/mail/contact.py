@@ -35,7 +35,7 @@ async def load_applicant_contact(
 ) -> EmailContact:
     """Return the applicant's newest contact details: from the application, a correction, or their own account.
 
-    Corrections made at the counter after `corrections_cutoff` are ignored.
+    Corrections that a clerk made after `corrections_cutoff` are ignored.
     """
     registered = case.registered
     from_account = await load_account_contact(work, registered.applicant.account, by_holder=True)

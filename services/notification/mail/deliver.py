@@ -25,7 +25,7 @@ from shared.telemetry.spans import start_span
 POLL_SECONDS = 1.0
 MAX_BACKOFF_SECONDS = 60.0
 PENDING_MAIL_RECHECK_DELAY = timedelta(minutes=1)
-"""How long to skip a message that is still listed as pending although it is finished or not yet due."""
+"""How long to skip an e-mail that the read model lists as pending, although its delivery is finished or not yet due."""
 MAX_CONCURRENT_SENDS = 8
 NO_ADDRESS_FAILURE_REASON = "no-address"
 MAIL_COUNTERS_BY_OUTCOME = {outcome: MAIL_ATTEMPTS.labels(SERVICE_NAME, outcome) for outcome in DELIVERY_OUTCOMES}
@@ -84,7 +84,7 @@ class MailSendingPass:
         return self.not_before.get(pending.message_id, self.now) > self.now
 
     async def try_sending_batch(self, batch: list[PendingMail]) -> int:
-        """Attempt these e-mails concurrently and return how many were attempted. Raise MailServerUnavailable."""
+        """Try to send these e-mails concurrently and return the number of attempts. Raise MailServerUnavailable."""
         outcomes = await asyncio.gather(
             *(self._try_sending_email_if_due(pending) for pending in batch), return_exceptions=True
         )
@@ -94,7 +94,7 @@ class MailSendingPass:
         return sum(outcome is True for outcome in outcomes)
 
     async def _try_sending_email_if_due(self, pending: PendingMail) -> bool:
-        """Attempt one e-mail if it is due. Return True if an attempt was made."""
+        """Try to send one e-mail if it is due. Return True if an attempt was made."""
         work = await self.node.begin_unit_of_work()
         try:
             delivery = await work.find(EmailDelivery, EmailDelivery.create_id(pending.message_id))
@@ -141,7 +141,8 @@ class MailSendingPass:
     ) -> None:
         """Send the e-mail and record the outcome.
 
-        A missing address is permanent for an applicant, who must have been erased. A member may still provide one.
+        If an applicant has no address, their data must have been erased, so the failure is permanent. If a commission
+        member has no address, they may still provide one.
         """
         try:
             if mail is None or server is None:

@@ -1,4 +1,5 @@
-"""The Delivery aggregate tracks one e-mail. Every attempt is recorded before it is made. Timestamps are system time.
+"""The EmailDelivery aggregate tracks one e-mail. Every attempt is recorded before it is made. Timestamps are system
+time.
 
 If the process crashes before recording the outcome, the attempt still counts and is repeated with the same Message-ID.
 After the last attempt, delivery is given up.
@@ -24,8 +25,9 @@ DELIVERY_OUTCOMES = ("delivered", "failed", "given-up")
 class EmailDelivery(Aggregate):
     """The delivery of one e-mail.
 
-    `subject` is the application for a message to an applicant, the sitting for a letter to a member, and the official's
-    account for a summary of new work.
+    `subject` is not the e-mail's subject line, but the id of what the e-mail is about. It is the application for a
+    message to an applicant, the sitting for a letter to a commission member, and the official's account for a summary
+    of new tasks.
     """
 
     class Attempted(Aggregate.Created):
@@ -38,7 +40,7 @@ class EmailDelivery(Aggregate):
 
         @staticmethod
         def upcast_v1_v2(data: dict[str, Any]) -> None:
-            """Version 1 was used only for messages to applicants."""
+            """Upgrade a stored event from version 1, which was used only for e-mails to applicants."""
             data |= {"subject": data.pop("application"), "member": None}
 
     class AttemptedAgain(Aggregate.Event):
@@ -80,7 +82,10 @@ class EmailDelivery(Aggregate):
         return not self.over and at >= self.next_attempt_at(rules)
 
     def start_delivery_attempt(self, at: datetime, rules: MailRetrySettings) -> bool:
-        """Start another attempt if one is due, and return True if it started. Give up if no attempts are left."""
+        """Start another attempt to send the e-mail if one is due, and return True if it started.
+
+        Give up if no attempts are left.
+        """
         if not self.is_next_attempt_due(at, rules):
             return False
         if rules.are_attempts_exhausted(self.attempts):

@@ -1,4 +1,4 @@
-"""E-mails the cabinet's messages to the applicant."""
+"""Sends the applicant e-mail copies of the messages in their cabinet (personal account page)."""
 
 from collections.abc import AsyncIterator
 from datetime import datetime, timedelta
@@ -29,9 +29,10 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
 UNTRUSTED_ADDRESS_CHANGE_PERIOD = timedelta(days=30)
-"""The warning about a password code ignores address corrections made in this period before the code, or after it.
+"""How long before a one-time password code is issued a clerk's changes to the e-mail address stop being trusted.
 
-Otherwise the clerk who gives the code could redirect the warning to themselves.
+The applicant is warned by e-mail when a clerk issues such a code. That warning ignores address corrections made in this
+period or later. Otherwise the clerk could redirect the warning to themselves.
 """
 
 
@@ -50,7 +51,7 @@ async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[P
 async def compose_email_to_applicant(
     work: UnitOfWork, settings: MailSettings, application: str, message: UUID
 ) -> EmailMessage | None:
-    """Compose the e-mail for a cabinet message in the applicant's language.
+    """Compose the e-mail copy of a message to the applicant, in the applicant's language.
 
     Return None if there is no address any more.
     """

@@ -15,8 +15,9 @@ from shared.kernel.node import ServiceNode
 class PendingMail:
     """An e-mail that is waiting to be sent.
 
-    `message_id` identifies it. `subject` is the event subject under which its outcome is published. `compose` builds
-    the e-mail, or returns None if there is no address. `member` is the recipient, unless it is the applicant.
+    `message_id` identifies it. `subject` is not the subject line, but the application, sitting or account under which
+    the delivery outcome is published. `compose` builds the e-mail, or returns None if there is no address. `member` is
+    the recipient, unless the recipient is the applicant.
     """
 
     message_id: UUID

@@ -1,4 +1,7 @@
-"""The read model of pending e-mails: one row per cabinet message that was neither delivered nor given up."""
+"""The read model of pending e-mails to applicants: one row per message that still has to be e-mailed.
+
+A message is no longer listed once it is delivered or its delivery is given up.
+"""
 
 from datetime import UTC, datetime
 from uuid import UUID

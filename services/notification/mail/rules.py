@@ -23,14 +23,15 @@ class MailRetrySettings(BaseModel):
         return timedelta(days=self.newest_days)
 
     def get_retry_delay(self, attempts: int) -> timedelta:
-        """Return the delay after this many attempts.
+        """Return how long to wait after this many attempts to send an e-mail.
 
-        After the last attempt, it is the time until its outcome counts as lost.
+        After the last attempt there is no retry. The delay is then how long to wait for that attempt's outcome before
+        giving up.
         """
         return timedelta(minutes=self.again_after_minutes[min(attempts, len(self.again_after_minutes)) - 1])
 
     def are_attempts_exhausted(self, attempts: int) -> bool:
-        """Return True if no further attempt is allowed after this many."""
+        """Return True if this many attempts to send an e-mail is the maximum, so no retry is allowed."""
         return attempts > len(self.again_after_minutes)
 
 

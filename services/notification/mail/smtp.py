@@ -18,13 +18,18 @@ from shared.tls import allow_self_made_certificate_authority
 
 SMTP_REPLY_TIMEOUT_SECONDS = 30.0
 SMTP_DATA_TIMEOUT_SECONDS = 600.0
-"""The timeout for the reply to the message itself, which servers scan first (RFC 5321, 4.5.3.2.6)."""
+"""How long to wait for the SMTP server's reply after sending the e-mail's content.
+
+Servers scan the content before they reply (RFC 5321, 4.5.3.2.6).
+"""
 
 SMTP_PERMANENT_FAILURE_CODES = range(500, 600)
 SMTP_CONFIGURATION_ERROR_PATTERN = re.compile(rb"\b5\.7\.\d|^(?!5\.\d+\.\d+ ).*relay", re.IGNORECASE | re.DOTALL)
-"""Matches replies that deny permission (RFC 3463, 3.8) or relaying. An operator can fix these, so they are retried.
+"""Matches SMTP replies that deny permission (RFC 3463, 3.8) or relaying. An operator can fix these, so the e-mail is
+retried.
 
-Any other enhanced status code wins over the word "relay": Postfix reports an unknown user "in relay recipient table".
+The word "relay" is ignored if the reply has another enhanced status code. For example, Postfix reports an unknown user
+with the words "in relay recipient table".
 """
 
 

@@ -60,7 +60,7 @@ async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[P
 async def compose_new_tasks_email(
     work: UnitOfWork, settings: MailSettings, recipient: NewTasksEmailRecipient, letter_id: UUID, until: datetime
 ) -> EmailMessage | None:
-    """Compose the e-mail, or return None if the official has no address.
+    """Compose the e-mail that tells an official about new tasks, or return None if the official has no address.
 
     Raise Waiting if all new tasks are already done.
     """

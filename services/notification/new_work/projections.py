@@ -56,7 +56,10 @@ def is_relevant_event(row: EventRow) -> bool:
 
 
 def build_email_recipient_row(subject: str, rows: list[EventRow], _context: None) -> ReadModelRows:
-    """Build an official's row. There is none if the official has no work queue or has given no address."""
+    """Build the read model row of an official who can be e-mailed about new tasks.
+
+    Build no row if the official has no work queue or has given no e-mail address.
+    """
     rows_by_type = {
         kind: sorted((r for r in rows if r.type == kind), key=lambda r: r.version) for kind in {r.type for r in rows}
     }
@@ -90,7 +93,8 @@ async def fetch_officials_with_new_tasks(
 ) -> Sequence[NewTasksEmailRecipient]:
     """Return one page of officials who have new tasks since their last e-mail and have not been e-mailed today.
 
-    Tasks newer than `propagation_delay` are ignored. `today` is the legal day, which decides who acts as a deputy.
+    Tasks newer than `propagation_delay` are ignored. `today` is the date on the clock used for legal deadlines; it
+    decides who acts as a deputy.
     """
     times = (
         load_new_tasks_email_settings().mailing_day_start(now),

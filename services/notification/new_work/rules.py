@@ -32,7 +32,10 @@ class NewTasksEmailSettings(BaseModel):
         return timedelta(days=self.newest_days)
 
     def mailing_day_start(self, now: datetime) -> datetime:
-        """Return the start of the current mailing day. An official gets at most one e-mail per mailing day."""
+        """Return when the current daily period for e-mails about new tasks began.
+
+        An official gets at most one e-mail per period.
+        """
         local = now.astimezone(DEFAULT_TIME_ZONE)
         begins = datetime.combine(local.date(), time(self.day_begins), DEFAULT_TIME_ZONE)
         return begins if begins <= local else begins - timedelta(days=1)

@@ -20,7 +20,10 @@ from shared.web.read_your_writes import ReadYourWrites
 
 APPLICATION_URL_PREFIX = "/api/notification/v1/applications/{application}"
 ROLES_THAT_NOTIFY_APPLICANTS = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
-"""The roles that notify applicants in some procedure. The case's step decides which of them may do it."""
+"""All roles that notify applicants in at least one procedure.
+
+In a given case, the current step decides which role may do it.
+"""
 
 router = APIRouter(prefix=APPLICATION_URL_PREFIX, tags=["notices"])
 available_commands_router = APIRouter(

@@ -1,4 +1,4 @@
-"""The Notice aggregate: a formal notice that tells the applicant the outcome of a step."""
+"""The ApplicantNotice aggregate: a formal notice that tells the applicant the outcome of a step."""
 
 from datetime import datetime
 from typing import Literal

@@ -25,9 +25,10 @@ NOTIFY_STEP_KIND = "notify"
 async def notify_applicant(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: NoticeGiven, press: DocumentIssuer
 ) -> str:
-    """Send the next notice as an official and return its id. If it was already sent, return the earlier notice's id.
+    """Send the next notice to the applicant on an official's command, and return the notice's id.
 
-    Raise AssignedToAnother, or a refusal if the step is not open for the caller.
+    If it was already sent, return the earlier notice's id. Raise AssignedToAnother, or another business-rule error if
+    the step is not open for the caller.
     """
     case, caller = await load_case(work, application), acting.caller
     step = find_manual_notice_step(case)
@@ -47,8 +48,10 @@ async def notify_applicant(
 
 
 async def send_automatic_notices(work: UnitOfWork, case: Case) -> None:
-    """Send the notices of all open automatic steps, dated now in legal time but never before the events that they
-    report.
+    """Notify the applicant for every open step that is marked as automatic.
+
+    A notice is dated now, on the clock used for legal deadlines. If the events that it reports have a later time, that
+    time is used.
     """
     for opened in case.progress.open_steps:
         if opened.step.kind == NOTIFY_STEP_KIND and opened.step.automatic:
@@ -59,9 +62,9 @@ async def send_automatic_notices(work: UnitOfWork, case: Case) -> None:
 async def record_notice_to_applicant(
     work: UnitOfWork, case: Case, opened: OpenStep, channel: NoticeChannel, at: datetime
 ) -> str:
-    """Record the notice of an open step unless it exists, and return its id.
+    """Record the notice to the applicant for an open step, unless it already exists, and return its id.
 
-    The template is named after the reported step's kind and outcome.
+    The message template is named after the kind and outcome of the step that the notice reports.
     """
     notice = derive_notice_id(case.application, opened.step.code, tuple(f.id for f in opened.dependencies))
     if notice not in list_sent_notice_ids(case):
@@ -83,9 +86,10 @@ def get_reported_step_kind_and_outcome(case: Case, step: Step) -> tuple[str, str
 
 
 def find_manual_notice_step(case: Case) -> Step:
-    """Return the notice step that an official performs: the open one, else the next, else the last.
+    """Return the step in which an official notifies the applicant by hand.
 
-    Raise NoSuchStep if none.
+    Prefer a step that is open now, then the next such step, then the last one. Raise NoSuchStep if the procedure has
+    none.
     """
     steps = [s for s in case.get_steps_of_kind(NOTIFY_STEP_KIND) if not s.automatic]
     if not steps:
@@ -101,7 +105,10 @@ def find_sent_notice_id(case: Case, step: Step) -> UUID | None:
 
 
 def list_sent_notice_ids(case: Case) -> set[UUID]:
-    """Return the ids of all notices of the case. Each is committed with its event, so the case's events are enough."""
+    """Return the ids of all notices sent to the applicant of this case.
+
+    The ids are derived from the case's events, because each notice is committed together with its event.
+    """
     return set(_derive_notice_ids_from_events(case.events.values()))
 
 

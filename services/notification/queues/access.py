@@ -1,5 +1,7 @@
-"""Decides which tasks are in an official's queue: those of their roles, those assigned to them, and absent
-colleagues'.
+"""Decides which tasks are in an official's work queue.
+
+These are the tasks of the official's roles, tasks assigned to them, and tasks of absent colleagues for whom they act as
+deputy.
 """
 
 from collections.abc import Iterable, Sequence
@@ -30,10 +32,10 @@ def build_work_queue_filter(
     *,
     include_sittings: bool = True,
 ) -> WorkQueueFilter:
-    """Return the scope of an official's work queue in these roles.
+    """Return the filter that selects an official's tasks in these roles.
 
-    `colleagues` are the executors for whom they act as deputy now. The role that receives escalations also sees other
-    people's escalated tasks.
+    `colleagues` are the absent officials for whom they act as deputy now. An official whose role receives escalations
+    also sees other people's escalated tasks.
     """
     office_roles = [(g.provider, g.role) for g in grants if g.provider and g.role in roles]
     holders = (UNASSIGNED_ACCOUNT_ID, account, *colleagues)
@@ -44,7 +46,7 @@ def build_work_queue_filter(
 
 
 def build_deputy_task_filter(grants: Iterable[Grant], colleagues: Iterable[UUID]) -> WorkQueueFilter:
-    """Return a queue scope that holds only the tasks assigned to these absent colleagues."""
+    """Return a work queue filter that selects only the tasks assigned to these absent colleagues."""
     offices = [g.provider for g in grants if g.provider and g.role == Role.EXECUTOR]
     return WorkQueueFilter(
         [OfficeRoleTaskSelector(office, Role.EXECUTOR, colleague) for office in offices for colleague in colleagues], []

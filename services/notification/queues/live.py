@@ -30,7 +30,10 @@ class WorkQueueWatcher:
     last_sent: str = ""
 
     async def authorize(self, caller: Caller) -> None:
-        """Accept the caller as the watcher. Raise WrongRole if none of their roles has a work queue."""
+        """Record the caller as the official whose work queue is watched.
+
+        Raise WrongRole if none of their roles has a work queue.
+        """
         require_any_role(caller, ROLES_WITH_WORK_QUEUE)
         self.caller = caller
 

@@ -1,6 +1,7 @@
-"""The read model of the work queues: one row per open step of a case, or per participant's part of it.
+"""The read model of the work queues: one row per open step of a case, or one per participant if several must act in the
+step.
 
-Erasure does not apply here, because nobody is erased while their case is open.
+Erasure of personal data does not apply here, because nobody is erased while their case is open.
 
 The column `due` is when the task becomes overdue; it is null if the step was already done on time once. `first` is the
 earliest deadline of any outcome, and orders the queues. `untold` is the next deadline that has not been escalated.
@@ -212,8 +213,10 @@ def build_procedure_json(case: Case) -> dict[str, Any]:
 
 
 def list_task_participants(case: Case, opened: OpenStep) -> tuple[str, ...]:
-    """Return the parts of a step that each get a row: the appointed experts, the missing participants, or "" for the
-    whole step.
+    """Return the participants who each get their own task for an open step.
+
+    These are the appointed experts, or the participants who have not responded yet. If there are none, return one empty
+    string, which means one task for the whole step.
     """
     if opened.step.kind == EXAMINE_STEP_KIND and (experts := get_assigned_experts(case)):
         return tuple(map(str, experts))
@@ -221,10 +224,10 @@ def list_task_participants(case: Case, opened: OpenStep) -> tuple[str, ...]:
 
 
 def get_role_responsible_for_task(step: Step, part: str, channel: str) -> Role:
-    """Return the role in whose queue this task appears.
+    """Return the role in whose work queue this task appears.
 
-    A contract party's signature goes to that party's role. The chancellery records what an applicant does on paper. An
-    examination goes to the institute's head until experts are appointed.
+    Signing a contract is a task for the signing party's role. If the applicant acts on paper, the task goes to the
+    chancellery (records office). An expert examination goes to the institute's head until experts are appointed.
     """
     if APPLICANT_PARTY_CODE in (part, step.role) and channel == "paper":
         return Role.CHANCELLERY
@@ -234,9 +237,9 @@ def get_role_responsible_for_task(step: Step, part: str, channel: str) -> Role:
 
 
 def parse_participant_account_id(part: str) -> UUID | None:
-    """Return the account that a part names, such as a member who must sign.
+    """Parse a step's participant as an account id, such as that of a commission member who must sign.
 
-    Return None if the part is not an account.
+    Return None if the value is not an account id.
     """
     try:
         return UUID(part)
@@ -256,7 +259,7 @@ WORK_QUEUE_PROJECTION = Projection(
 
 
 class OfficeRoleTaskSelector(NamedTuple):
-    """The tasks of one role in one office that are assigned to `holder`, or that are unassigned."""
+    """Selects the tasks of one role in one office: those assigned to the account `holder`, or the unassigned ones."""
 
     office: str
     role: Role
@@ -267,8 +270,8 @@ class OfficeRoleTaskSelector(NamedTuple):
 class WorkQueueFilter:
     """Selects the tasks in one official's work queue.
 
-    `escalation_providers` are the providers whose escalated tasks the official also sees. `include_sittings` includes
-    tasks that are done at sittings.
+    `escalation_providers` are the service providers whose escalated tasks the official also sees. `include_sittings`
+    includes tasks that are done at commission sittings.
     """
 
     lanes: Sequence[OfficeRoleTaskSelector]
@@ -276,7 +279,7 @@ class WorkQueueFilter:
     include_sittings: bool = True
 
     def build_sql_query_args(self, limit: int) -> tuple[object, ...]:
-        """Return the first six parameters of a query that is built from LANES_SQL_TEMPLATE."""
+        """Return the first six parameters of a query that is built from VISIBLE_TASKS_SQL_TEMPLATE."""
         offices, roles, holders = ([lane[n] for lane in self.lanes] for n in range(3))
         return offices, roles, holders, not self.include_sittings, limit, self.escalation_providers
 
@@ -300,7 +303,7 @@ async def fetch_open_tasks(
 
 
 async def count_tasks(connection: Queryable, scope: WorkQueueFilter, now: datetime, day_ends: datetime) -> TaskCounts:
-    """Count all tasks, overdue tasks and tasks due later today. Each count stops at MAX_COUNT."""
+    """Count all tasks, overdue tasks and tasks due later today. Each count stops at MAX_TASKS_TO_COUNT."""
     [row] = await connection.fetch(COUNT_TASKS_SQL, *scope.build_sql_query_args(MAX_TASKS_TO_COUNT), now, day_ends)
     return TaskCounts(*(min(count, MAX_TASKS_TO_COUNT) for count in row))
 

@@ -22,7 +22,9 @@ async def run_reminder_loop(node: ServiceNode) -> None:
 
 
 async def send_due_reminders(node: ServiceNode) -> int:
-    """Record all reminders that are due by legal time, and return how many were recorded."""
+    """Record all deadline reminders that are due on the clock used for legal deadlines, and return how many were
+    recorded.
+    """
     now, last, written = await node.clock.now(), "", 0
     while applications := await fetch_due_reminders(node.store, now, last):
         for application in applications:

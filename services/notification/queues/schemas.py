@@ -1,4 +1,4 @@
-"""Response schemas of officials' work queues and of the operator's next deadline."""
+"""Response schemas of officials' work queues, and of the route that tells an operator the next deadline of any case."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -22,7 +22,10 @@ from shared.web.codes import RoleCode, StepKindCode
 
 
 class Work(BaseModel):
-    """A task in a work queue: one open step of an application, or one participant's part of that step."""
+    """A task in an official's work queue: one open step of an application.
+
+    If several participants must act in the step, each has their own task.
+    """
 
     application: UUID
     number: str = Field(examples=["KRG/2019/000001"])

@@ -1,4 +1,6 @@
-"""The read model of monetary benefits: one row per person on a beneficiary list, and one per successful applicant."""
+"""The read model of monetary benefits: one row per person on a list of benefit recipients, and one per successful
+applicant.
+"""
 
 from uuid import UUID
 
@@ -43,9 +45,11 @@ def build_benefit_read_model_rows(subject: str, rows: list[EventRow], context: P
 
 
 def _build_rows_for_recipient_batch(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
-    """Build the rows for one part of a beneficiary list, leaving out erased people.
+    """Build the read model rows for one batch of a list of benefit recipients, leaving out people whose data was
+    erased.
 
-    Raise Waiting until the list itself has arrived, because only it shows whose keys to look up.
+    Raise Waiting until the event that lists the people has arrived. Only that event shows whose encryption keys to look
+    up.
     """
     if not any(row.type == PeopleListed.name() for row in rows):
         raise DependencyMissing(subject)

@@ -1,4 +1,6 @@
-"""The page that compares approved evaluations: all bodies over the years, or one body by criterion."""
+"""The page that compares approved evaluations: the scores of all state bodies over the years, or of one state body by
+criterion.
+"""
 
 import asyncio
 from collections.abc import Iterable, Mapping
@@ -16,7 +18,7 @@ ROWS_PER_PAGE = 16
 
 
 class ScoreComparisonRow(NamedTuple):
-    """One row of the comparison, with (points, maximum) by year.
+    """One row of the table that compares evaluation scores, with (points, maximum) for each year.
 
     `body` is the state body that the row links to. `place` is its rank in the latest year.
     """
@@ -57,7 +59,9 @@ async def evaluation_comparison_page(visit: PortalVisit) -> Response:
 
 
 def build_state_body_score_rows(ranked: list[dict[str, Any]], language: str) -> list[ScoreComparisonRow]:
-    """Build one row per body, in the API's ranking order: the highest score in the latest year comes first."""
+    """Build one table row per evaluated state body, in the API's ranking order: the highest score in the latest year
+    comes first.
+    """
     lines: dict[str, ScoreComparisonRow] = {}
     for item in ranked:
         place = item["place"] if item["period"] == ranked[0]["period"] else None
@@ -69,7 +73,10 @@ def build_state_body_score_rows(ranked: list[dict[str, Any]], language: str) -> 
 def build_criterion_rows(
     periods: Iterable[dict[str, Any]], language: str, short: Mapping[str, str], total: str
 ) -> list[ScoreComparisonRow]:
-    """Build the total row and one row per criterion. If editions number criteria differently, each gets its own row."""
+    """Build the table rows for one state body: the total score, and one row per scoring criterion.
+
+    If editions of the regulation number the criteria differently, each variant gets its own row.
+    """
     lines: dict[str, dict[int, tuple[int, int]]] = {}
     for period in periods:
         lines.setdefault(total, {})[period["period"]] = period["total"], period["max"]

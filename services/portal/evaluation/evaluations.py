@@ -1,4 +1,6 @@
-"""Pages that list a year's evaluations and show one evaluation with its sheet, objections and available commands."""
+"""Pages that list a year's evaluations of state bodies, and show one evaluation with its scores, objections and
+available commands.
+"""
 
 import asyncio
 from collections import Counter
@@ -20,7 +22,7 @@ MAX_INCOMPLETE_ORGANISATIONS_SHOWN = 4
 
 
 async def fetch_evaluation_sheet_titles(visit: PortalVisit) -> dict[str, Any]:
-    """Fetch the official and short titles of the sheet's parts and rows."""
+    """Fetch the official and the short titles of the evaluation sheet's parts and rows."""
     return {part["const"]: part for part in await visit.api.get(f"{SCORING_API_PATH}/parts")}
 
 
@@ -32,7 +34,9 @@ def paginate(visit: PortalVisit, items: list[ItemT], size: int) -> tuple[list[It
 
 
 async def fetch_required_facts(visit: PortalVisit, path: str) -> dict[str, Any]:
-    """Fetch the facts that every organisation in this evaluation must report, each with its source."""
+    """Fetch the list of data items (facts) that every organisation in this evaluation must report, each with its
+    source.
+    """
     return {required_fact["fact"]: required_fact for required_fact in await visit.api.get(f"{path}/facts")}
 
 
@@ -72,9 +76,9 @@ async def evaluations_page(visit: PortalVisit) -> Response:
 def group_evaluations_by_state_body(
     bodies: list[dict[str, Any]], year_evaluations: list[dict[str, Any]], awaits: str, language: str
 ) -> list[tuple[dict[str, Any], dict[str, Any]]]:
-    """Return the bodies sorted by name, each with its evaluations by part.
+    """Return the state bodies sorted by name, each with its evaluations, keyed by the part of the evaluation sheet.
 
-    `awaits` filters by what they are waiting for.
+    `awaits` filters by what an evaluation is waiting for.
     """
     by_body_id: dict[str, dict[str, Any]] = {}
     for item in year_evaluations:
@@ -85,7 +89,10 @@ def group_evaluations_by_state_body(
 
 
 async def evaluation_page(visit: PortalVisit) -> Response:
-    """Show one evaluation. Parts that a reporter may not read are left out."""
+    """Show one evaluation of a state body.
+
+    Users who only report data do not see the sections that they may not read.
+    """
     path = f"{SCORING_API_PATH}/evaluations/{visit.request.path_params['evaluation']}"
     incomplete = await visit.api.get(
         f"{path}/organisations",
@@ -113,7 +120,10 @@ async def evaluation_page(visit: PortalVisit) -> Response:
 
 
 async def download_evaluation_sheet(visit: PortalVisit) -> Response:
-    """Return the sheet as PDF or XLSX: the current one, an approved version, or all parts of the body's year."""
+    """Return an evaluation sheet as PDF or XLSX.
+
+    It can be the current sheet, an approved version, or one file with all parts for that state body and year.
+    """
     params, number = visit.request.path_params, visit.request.query_params.get("number", "")
     if params["kind"] not in EVALUATION_SHEET_FILE_FORMATS:
         raise ApiError(404, {})

@@ -1,4 +1,6 @@
-"""Pages that list an evaluation's organisations with their missing data, and show everything reported about one."""
+"""Pages that list the organisations in an evaluation with their missing data, and show all data reported about one
+organisation.
+"""
 
 import asyncio
 from typing import Any
@@ -14,8 +16,9 @@ PAGE_SIZE_BY_ORGANISATION_FILTER = {None: 30, "against": 30, "missing": 8}
 
 
 async def organisations_page(visit: PortalVisit) -> Response:
-    """List all organisations, those with missing facts, or those that lose points, optionally for one row of the
-    sheet.
+    """List the organisations in an evaluation: all of them, those with missing data, or those that lower the score.
+
+    The list can be limited to one row of the evaluation sheet.
     """
     query = visit.request.query_params
     standing = query.get("standing") if query.get("standing") in PAGE_SIZE_BY_ORGANISATION_FILTER else None

@@ -1,4 +1,7 @@
-"""The routes of the evaluation pages, used by evaluators, evaluated bodies and reporters."""
+"""The routes of the evaluation pages.
+
+They are used by evaluators, evaluated state bodies and organisations that report data.
+"""
 
 from services.portal.evaluation.comparison import evaluation_comparison_page
 from services.portal.evaluation.evaluations import download_evaluation_sheet, evaluation_page, evaluations_page

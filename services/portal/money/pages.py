@@ -1,4 +1,8 @@
-"""Payment pages: a provider's recipients (due, stopped, owing), pay lists and budgets, and one person's entitlement."""
+"""Pages about benefit payments.
+
+They show a service provider's recipients (payment due, payments stopped, or owing money back), its payment lists and
+budgets, and one person's entitlement.
+"""
 
 import asyncio
 

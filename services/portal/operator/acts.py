@@ -1,4 +1,6 @@
-"""The operator's pages for acts: publish an archive, announce calls for applications, and adapt an act for a region."""
+"""The operator's pages for legal acts: publish an act from an archive file, announce calls for applications, and adapt
+an act for a region.
+"""
 
 import asyncio
 from typing import Any
@@ -13,7 +15,10 @@ ACTS_PATH = f"{INTAKE_API_PATH}/acts"
 
 
 async def legal_acts_page(visit: PortalVisit) -> Response:
-    """List the acts, and handle the form that publishes an archive. The `check` button only validates it."""
+    """List the legal acts, and handle the form that publishes an act from an uploaded archive file.
+
+    The `check` button only validates the archive.
+    """
     if visit.request.method != "POST":
         return await _render_legal_acts_page(visit)
     async with visit.request.form() as form:

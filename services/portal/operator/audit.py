@@ -12,7 +12,7 @@ from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, none_if_fo
 from services.portal.visit import PortalVisit
 
 ACCESS_LOG_BATCH_SIZE = 100
-"""The number of subjects per API request, and of rows per page."""
+"""How many ids (of applications or accounts) go into one access log request, and how many rows are shown per page."""
 
 
 async def audit_page(visit: PortalVisit) -> Response:
@@ -59,10 +59,10 @@ async def person_access_log_page(visit: PortalVisit) -> Response:
 
 
 async def _render_access_log(visit: PortalVisit, back: str, title: str | None, subjects: Mapping[str, str]) -> Response:
-    """Render the list of accounts that opened these subjects, or with `?by=` one account's accesses by minute, newest
-    first.
+    """Render the access log of some applications, accounts or lists (`subjects`).
 
-    `subjects` maps each subject to the number that labels it, or to "" if it needs no label.
+    By default, list the accounts that opened them. With `?by=`, list the accesses of one account by minute, newest
+    first. `subjects` maps each id to the number shown as its label, or to "" for no label.
     """
     subject_ids, query = list(subjects), visit.request.query_params
     api_calls = (

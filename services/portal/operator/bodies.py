@@ -1,4 +1,6 @@
-"""The operator's pages for decision-making bodies: their seats, and the bodies that still have to be formed."""
+"""The operator's pages for commissions and councils: who holds which position, and which of them still have to be
+formed.
+"""
 
 import asyncio
 from typing import Any
@@ -20,12 +22,16 @@ async def commissions_and_councils_page(visit: PortalVisit) -> Response:
 
 
 def find_understaffed_commissions(all_bodies: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Return the bodies that cannot hold a sitting, because they lack a chair, a secretary or members."""
+    """Return the commissions and councils that cannot hold a sitting, because they lack a chair, a secretary or
+    members.
+    """
     return [b for b in all_bodies if not (b["today"]["chair"] and b["today"]["secretary"] and b["today"]["members"])]
 
 
 async def commission_or_council_page(visit: PortalVisit) -> Response:
-    """Show a body's seats with their current and former holders and the available commands."""
+    """Show the positions in a commission or council, with their current and former holders and the available
+    commands.
+    """
     path = f"{DECIDING_BODIES_API_PATH}/{visit.request.path_params['body']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
     current_seats = [seat for seat in details["seats"] if not seat["until"]]

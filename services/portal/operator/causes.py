@@ -1,6 +1,6 @@
-"""Arranges a subject's events as a causal tree.
+"""Arrange the events of one application, sitting or account as a tree of causes.
 
-Each event's parent is the newest event that caused it or that it depends on.
+Each event is placed under the most recent event that caused it or that it depends on.
 """
 
 from collections.abc import Mapping
@@ -13,7 +13,10 @@ EventsByParentEventId = dict[str | None, list[EventJson]]
 
 
 def group_events_by_cause(events: Mapping[str, EventJson]) -> EventsByParentEventId:
-    """Group events, given by id, under their parents. Each group is in the order of recording."""
+    """Group events by the id of the event that caused them.
+
+    `events` is keyed by event id. Each group is in the order of recording.
+    """
     order = {id: at for at, id in enumerate(sorted(events, key=lambda i: (events[i]["recorded_at"], i)))}
     children: EventsByParentEventId = {}
     for id in order:
@@ -22,9 +25,10 @@ def group_events_by_cause(events: Mapping[str, EventJson]) -> EventsByParentEven
 
 
 def _find_parent_event_id(event: EventJson, order: Mapping[str, int]) -> str | None:
-    """Return the id of the newest earlier event that caused this one or that it depends on.
+    """Return the id of the most recent earlier event that caused this event or that this event depends on.
 
-    A reaction reads the whole current case, so its recorded cause may be older than the event that it responds to.
+    The recorded cause alone is not enough. An event handler (reaction) reads the whole current case, so it may respond
+    to a newer event than the one that triggered it.
     """
     dependencies = [event["meta"].get("cause"), *(event["data"].get("step") or {}).get("rests_on", [])]
     earlier = [g for g in dependencies if order.get(g, len(order)) < order[event["id"]]]

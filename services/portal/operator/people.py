@@ -15,7 +15,10 @@ ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
 
 
 async def people_page(visit: PortalVisit) -> Response:
-    """List officials by name, or search by name or number. The search text is posted, so it never appears in a URL."""
+    """List officials by name, or search for a person by name or identification number.
+
+    The search text is sent by POST, so it never appears in a URL.
+    """
     search_text = (await visit.read_form()).get("who", "").strip()
     try:
         if search_text:
@@ -51,7 +54,10 @@ async def _render_people(
 
 
 def find_unfilled_roles(posts: list[dict[str, Any]]) -> list[tuple[str, dict[str, str]]]:
-    """Return the vacant roles of each workplace, each with the form value that grants the role."""
+    """Return the roles that nobody holds at each workplace.
+
+    Each comes with the value to submit in the form that grants the role.
+    """
     empty = [post for post in posts if not post["people"]]
     return [
         (place, {p["role_name"]: _encode_role_grant_for_form(p) for p in place_posts})

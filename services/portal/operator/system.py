@@ -48,7 +48,9 @@ async def system_status_page(visit: PortalVisit) -> Response:
 
 
 async def _retry_dead_letter(visit: PortalVisit, form: Mapping[str, str]) -> None:
-    """Retry a subject's dead-lettered events, or a Kafka record that could not be stored."""
+    """Retry the dead-lettered events of one subject (such as an application), or a Kafka record that could not be
+    stored.
+    """
     api = f"/api/{form.get('service')}/v1"
     if "record" in form:
         path = f"{api}/records/parked/{form['record']}/retry"
@@ -58,7 +60,7 @@ async def _retry_dead_letter(visit: PortalVisit, form: Mapping[str, str]) -> Non
 
 
 async def _fetch_service_status(visit: PortalVisit, name: str) -> ServiceStatus:
-    """Fetch a service's readiness and its stuck work: dead letters, deferred events and late checks."""
+    """Fetch a service's readiness and its stuck work: dead letters, deferred events and reported processing delays."""
     api = f"/api/{name}/v1"
     api_calls = (visit.api.get(f"{api}/{path}") for path in ("parked?waiting=true", "records/parked", "checks/late"))
     ready, responses = await asyncio.gather(

@@ -1,4 +1,6 @@
-"""The trace pages: a subject's events as a causal tree, with every failed or deferred delivery."""
+"""The trace pages: the events of one application, sitting or account as a tree of causes, with every failed or deferred
+delivery.
+"""
 
 import asyncio
 import re
@@ -21,7 +23,7 @@ EVENT_DELIVERY_GRACE_PERIOD = timedelta(seconds=5)
 
 
 async def trace_search_page(visit: PortalVisit) -> Response:
-    """Find a subject by case number, or by an id taken from a log line, an error or a span."""
+    """Find the events to trace, by case number or by an id copied from a log line, an error or a tracing span."""
     search_text = visit.request.query_params.get("of", "").strip()
     subjects, id_match = [], TRACE_ID_PATTERN.fullmatch(search_text.lower())
     if id_match:
@@ -91,7 +93,8 @@ def build_causal_chain(
 ) -> list[EventJson]:
     """Return the event followed by the longest chain of events that it caused.
 
-    Shorter chains are attached under `beside`, so that a long case is not indented off the page.
+    The main chain is flat, and only the shorter side chains are nested, under the key `beside`. This keeps the
+    indentation small for a long case.
     """
     chains = [build_causal_chain(other, children, event) for other in children.get(event["id"], [])]
     longest = max(chains, key=len, default=[])

@@ -21,9 +21,9 @@ PRINTABLE_TEXT_PATTERN = re.compile("[ -~\u00a0-\u017f\u0400-\u052f\u2010-\u2027
 
 
 def validate_printable_text(name: str) -> str:
-    """Raise CantBePrinted if the font lacks a character.
+    """Raise CantBePrinted if the name has a character that the PDF font lacks.
 
-    A body's name is signed and printed on its evaluation sheet.
+    A state body's name is signed and printed on its evaluation sheet.
     """
     if not PRINTABLE_TEXT_PATTERN.fullmatch(name):
         raise CantBePrinted
@@ -42,6 +42,8 @@ class GivenNames(Command):
 
 
 class RegisterBody(Command):
+    """Request to register a state body for evaluation, or to update its name and kind."""
+
     bin: Bin
     name: GivenNames
     kind: BodyKind

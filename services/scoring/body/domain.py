@@ -12,11 +12,11 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.procedure.basics import Names
 
 ID_NAMESPACE = UUID("6f0b1c58-2a64-5d3e-9d0c-47b1f2022047")
-"""UUID namespace for deterministic ids, so that a body or evaluation gets the same id whoever creates it."""
+"""UUID namespace for deterministic ids, so that the same state body or evaluation always gets the same id."""
 
 
 class BodyKind(StrEnum):
-    """Kinds of evaluated body, as named in the heading of the evaluation sheet (order 47, annex 2)."""
+    """Kinds of evaluated state body, as named in the heading of the evaluation sheet (order 47, annex 2)."""
 
     SECTOR_BODY = "sector-body"
     LOCAL_EXECUTIVE_BODY = "local-executive-body"
@@ -24,7 +24,9 @@ class BodyKind(StrEnum):
 
 
 class StateBody(Aggregate):
-    """An evaluated body: the authorised body of a sector, a local executive body, or an akim's (governor's) office."""
+    """A state body that is evaluated: the authority for a sector, a local executive body, or a governor's (akim's)
+    office.
+    """
 
     class Registered(Aggregate.Created):
         body: UUID
@@ -51,7 +53,7 @@ class StateBody(Aggregate):
         self.body, self.bin, self.name, self.kind = body, bin, name, kind
 
     def rename(self, name: Names, kind: BodyKind, at: datetime) -> None:
-        """Change the body's name and kind. Record no event if they are unchanged."""
+        """Change the state body's name and kind. Record no event if they are unchanged."""
         if (name, kind) != (self.name, self.kind):
             self._apply_renamed(name, kind, at)
 

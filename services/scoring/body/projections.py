@@ -29,7 +29,7 @@ class BodyShown(BaseModel):
 
 
 async def list_state_bodies(pool: DbPool, body_ids: list[UUID] | None) -> list[BodyShown]:
-    """Return the bodies with these ids, or all bodies for None, ordered by BIN."""
+    """Return the state bodies with these ids (all of them if None), ordered by business id (BIN)."""
     rows = await pool.fetch(LIST_STATE_BODIES_SQL, body_ids)
     return [BodyShown(**{**r, "name": Names.model_validate_json(r["name"])}) for r in rows]
 

@@ -11,6 +11,8 @@ from shared.texts.texts import get_display_name_for_code
 
 
 class BodyOption(BaseModel):
+    """A state body as an option of a form's drop-down list."""
+
     const: str = Field(description="Id of the state body")
     title: str = Field(examples=["Денсаулық сақтау басқармасы"])
 

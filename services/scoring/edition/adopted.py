@@ -1,4 +1,7 @@
-"""Store and load editions of the scoring scale. An edition is copied into the event store when first used."""
+"""Store and load editions (versions) of the scoring rules.
+
+An edition is copied into the event store when first used.
+"""
 
 import json
 from collections.abc import Iterable
@@ -11,7 +14,7 @@ from shared.kernel.store.event_store import EventStore
 
 
 async def store_edition_if_new(work: UnitOfWork, edition: ScoringRulesEdition) -> None:
-    """Save the edition in the event store, unless it is already there."""
+    """Save this edition of the scoring rules in the event store, unless it is already there."""
     if await work.find(AdoptedEdition, AdoptedEdition.create_id(edition.digest)) is None:
         work.save(AdoptedEdition(edition.digest, edition.text, work.now))
 
@@ -21,14 +24,14 @@ async def load_edition(work: UnitOfWork, digest: str) -> ScoringRulesEdition:
 
 
 async def load_editions(store: EventStore, digests: Iterable[str]) -> dict[str, ScoringRulesEdition]:
-    """Load the adopted editions with these digests, keyed by digest."""
+    """Load the stored editions of the scoring rules that have these digests, keyed by digest."""
     rows = await store.read_streams(map(AdoptedEdition.create_id, set(digests)))
     editions = [parse_edition(json.loads(row.data)["text"]) for row in rows]
     return {edition.digest: edition for edition in editions}
 
 
 def require_scored_sheet_row(edition: ScoringRulesEdition, part: str, row: str | None) -> None:
-    """Raise UnknownRow if `row` is given and is not a scored row of this part of the sheet."""
+    """Raise UnknownRow if `row` is given but is not a row that awards points in this part of the evaluation sheet."""
     numbers = [part_row.number for part_row in edition.get_scored_rows(part)]
     if row is not None and row not in numbers:
         raise UnknownRow(rows=numbers)

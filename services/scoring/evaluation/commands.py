@@ -21,7 +21,7 @@ class OpenEvaluation(Command):
 
 
 class OpenEvaluations(Command):
-    """Request to open an evaluation for every combination of the given bodies and parts."""
+    """Request to open an evaluation for every combination of the given state bodies and evaluation sheet parts."""
 
     period: int = Field(ge=1992, le=9998, examples=[2022])
     bodies: tuple[UUID, ...] = Field(min_length=1, max_length=200)
@@ -29,11 +29,13 @@ class OpenEvaluations(Command):
 
 
 class GiveReason(Command):
+    """Request body of a command that needs only a reason."""
+
     reason: Reason
 
 
 class Object(Command):
-    """Request to file an objection to the sheet, optionally about one row or one organisation."""
+    """Request to file an objection to the evaluation sheet, optionally about one row or one organisation."""
 
     ground: str = Field(max_length=64, examples=["fact-wrong"])
     words: NonEmptyInputText = Field(description="What is wrong. Do not name people")

@@ -1,7 +1,7 @@
-"""Compute an evaluation's sheet from the organisations' standings in the read model.
+"""Compute an evaluation sheet from each organisation's pass or fail results in the read model.
 
-Related queries run in one snapshot (`read_snapshot`). Otherwise the counts and the digest of the facts could describe
-different moments.
+Related queries run in one database snapshot (`open_read_snapshot`). Otherwise the counts and the digest of the reported
+facts could describe different points in time.
 """
 
 import json
@@ -23,17 +23,17 @@ from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
 from shared.kernel.postgres.pool import DbConnection, DbPool, Queryable
 
 MAX_LISTED_ORGANISATIONS = 100
-"""How many organisations a sheet response lists per row. The full list has its own paginated route."""
+"""How many organisations the API lists per row of an evaluation sheet. The full list has its own paginated route."""
 
 OrganisationResultPredicate = Callable[[CriterionResult, CriterionResult | None], bool]
 
 
 @dataclass(frozen=True)
 class SheetWithOrganisationCounts:
-    """A computed sheet with its number of organisations.
+    """A computed evaluation sheet with the number of organisations that it covers.
 
-    `missing_counts` gives, for each row that cannot be scored, how many organisations lack a fact (1 if there are no
-    organisations at all).
+    `missing_counts` gives, for each row that cannot be scored, how many organisations lack a required fact. The count
+    is 1 if there are no organisations at all.
     """
 
     sheet: Sheet
@@ -41,7 +41,10 @@ class SheetWithOrganisationCounts:
     missing_counts: dict[str, int]
 
     def to_signable_scores(self, facts_digest: str) -> Figures:
-        """Return the figures to store and sign. Raises FactsMissing, because a gap must never be scored silently."""
+        """Return the scores to store and sign.
+
+        Raises FactsMissing if required data is missing, because an incomplete evaluation must never be scored silently.
+        """
         if self.sheet.total is None:
             raise FactsMissing(rows=sorted(self.missing_counts), facts=sum(self.missing_counts.values()))
         rows = tuple(SignedRow.model_validate(row, from_attributes=True) for row in self.sheet.rows)
@@ -64,7 +67,10 @@ async def compute_sheet_from_read_model(
     evaluation: Evaluation,
     max_listed: int = MAX_LISTED_ORGANISATIONS,
 ) -> SheetWithOrganisationCounts:
-    """Compute the current sheet. Each row lists the first organisations that decided it or whose facts are missing."""
+    """Compute the evaluation sheet from the facts reported so far.
+
+    Each row lists the first few organisations that determined its score, or whose facts are missing.
+    """
     rows = edition.get_scored_rows(evaluation.part)
     groups = await projections.count_organisations_by_result(connection, evaluation.evaluation, rows, max_listed)
     tallies = {number: standings.sum_organisation_groups(row_groups) for number, row_groups in groups.items()}
@@ -98,8 +104,10 @@ async def compute_sheet_from_read_model(
 def _choose_listed_organisations_filter(
     row_outcome: SheetRowOutcome | None, tally: RowResultCounts
 ) -> OrganisationResultPredicate:
-    """Return the test for which organisations a row lists: those that decided it or, if unscored, those lacking a
-    fact.
+    """Return the predicate that selects the organisations to list in a row of the evaluation sheet.
+
+    A scored row lists the organisations that determined its score. An unscored row lists the organisations with missing
+    facts.
     """
     if row_outcome:
         return row_outcome.is_caused_by_results

@@ -1,9 +1,9 @@
-"""Evaluation aggregate: one state body, one period and one part of the sheet, from opening to approval.
+"""Evaluation aggregate: the evaluation of one state body for one year, in one part of the evaluation sheet.
 
-Facts are stored in each organisation's own stream. A report locks the evaluation's stream and checks its version, so
-reporting cannot race with closing.
+It lasts from opening to approval. Reported facts are stored in each organisation's own event stream. Reporting locks
+the evaluation's stream and checks its version, so it cannot race with closing the evaluation.
 
-Objections survive a reopening, so neither reopening nor recomputing the same figures can remove one.
+Objections are kept when an evaluation is reopened, so neither reopening nor recomputing the same scores can remove one.
 """
 
 # ruff: noqa: ARG002 (events carry more fields than the aggregate stores)
@@ -68,9 +68,9 @@ class FileTaken(BaseModel):
 
 
 class Evaluation(Aggregate):
-    """Evaluation of one state body: file imports, computed figures, the body's objections and the approvals.
+    """Evaluation of one state body: file imports, computed scores, the state body's objections and the approvals.
 
-    `name` is the body's name when the figures were computed.
+    `name` is the state body's name when the scores were computed.
     """
 
     is_lockable = True
@@ -125,7 +125,7 @@ class Evaluation(Aggregate):
         answer: Answer
 
     class Approved(Aggregate.Event):
-        """The sheet was approved.
+        """The evaluation sheet was approved.
 
         `text` stores exactly what was signed, since a later release might serialise it differently.
         """
@@ -189,7 +189,7 @@ class Evaluation(Aggregate):
     def begin_import(self, file: str, rows: int, at: datetime) -> None:
         """Record that the import of a file has started.
 
-        The same file may resume; any other file is refused meanwhile.
+        Until it is complete, the same file may be sent again to resume it, and any other file is refused.
         """
         self.require_open_for_reporting()
         self.require_no_other_import(file)
@@ -203,7 +203,8 @@ class Evaluation(Aggregate):
     def complete_import(self, taken: FileTaken, by: ReportingParty, at: datetime) -> FileTaken:
         """Record that a file was fully imported, and return the summary of its first import.
 
-        If the same side sends the file again, nothing changes, so later corrections are not overwritten.
+        If the same party (the evaluating authority or the evaluated state body) sends the file again, nothing changes.
+        This keeps later corrections from being overwritten.
         """
         if (by, taken.file) not in self.imported_files:
             self._apply_import_completed(taken, by, at)
@@ -215,7 +216,10 @@ class Evaluation(Aggregate):
             self._apply_import_abandoned(self.importing, reason, at)
 
     def close_reporting(self, at: datetime) -> None:
-        """Stop accepting facts. Do nothing if already closed; raise OtherImportUnderWay during an import."""
+        """Close the evaluation to new reported facts.
+
+        Do nothing if it is already closed. Raises OtherImportUnderWay during a file import.
+        """
         if self.stage is Stage.OPEN:
             if self.importing:
                 raise OtherImportUnderWay(file=self.importing)
@@ -224,7 +228,7 @@ class Evaluation(Aggregate):
     # -- rules: computing, sending and objecting
 
     def record_computed_scores(self, name: Names, figures: Figures, at: datetime) -> None:
-        """Record the computed figures. Recording the same figures again changes nothing."""
+        """Record the computed scores. Recording the same scores again changes nothing."""
         if self.stage is Stage.OPEN:
             raise StillOpen
         if (self.name, self.figures) != (name, figures):
@@ -233,7 +237,10 @@ class Evaluation(Aggregate):
             self._apply_scores_computed(name, figures, at)
 
     def send_for_objections(self, due: datetime, zone: str, at: datetime) -> None:
-        """Send the sheet to the body, which may object until `due`. The deadline is shown in the act's time `zone`."""
+        """Send the evaluation sheet to the evaluated state body, which may object until `due`.
+
+        `zone` is the legal act's time zone, in which the deadline is shown.
+        """
         if self.stage in (Stage.OPEN, Stage.CLOSED):
             raise NotComputed
         if self.stage is Stage.COMPUTED:
@@ -241,13 +248,16 @@ class Evaluation(Aggregate):
             self._apply_sent_for_objections(due, zone, at)
 
     def record_state_body_agreement(self, by: UUID, at: datetime) -> None:
-        """Record that the body has no objections, so that approval need not wait for the deadline."""
+        """Record that the evaluated state body has no objections, so that approval need not wait for the deadline."""
         self.require_sheet_sent()
         if not self.agreed:
             self._apply_state_body_agreed(by, at)
 
     def add_objection(self, objection: Objection) -> None:
-        """Record an objection. Repeating the same objection to the same sheet changes nothing."""
+        """Record an objection to the evaluation sheet.
+
+        Repeating the same objection to the same sheet changes nothing.
+        """
         self.require_sheet_sent()
         if any(objection.is_duplicate_of(existing) for existing in self.objections):
             return
@@ -269,17 +279,18 @@ class Evaluation(Aggregate):
     # -- rules: approving and reopening
 
     def reopen_for_reporting(self, by: UUID, reason: str, at: datetime) -> None:
-        """Reopen the evaluation for reporting.
+        """Reopen the evaluation, so that facts can be reported again.
 
-        The computed figures are discarded; objections and approved versions remain.
+        The computed scores are discarded; objections and approved versions remain.
         """
         if self.stage is not Stage.OPEN:
             self._apply_evaluation_reopened(by, reason, at)
 
     def approve_sheet(self, by: UUID, digest: str, at: datetime) -> None:
-        """Approve the sheet with exactly this digest.
+        """Approve the evaluation sheet that has exactly this digest.
 
-        Every objection must be answered, upheld ones must be corrected, and the objection period must be over.
+        The objection period must be over and every objection must be answered. If an objection was upheld, the scores
+        must have been corrected.
         """
         if self.stage is Stage.APPROVED and self.approvals[-1].digest == digest:
             return
@@ -296,7 +307,9 @@ class Evaluation(Aggregate):
     # -- reading
 
     def is_objection_period_over(self, at: datetime) -> bool:
-        """Return True if the body has agreed to the sent sheet or the deadline for objections has passed."""
+        """Return True if the state body has agreed to its evaluation sheet, or the deadline for objections has
+        passed.
+        """
         return self.agreed or (self.due is not None and at > self.due)
 
     @property
@@ -305,12 +318,14 @@ class Evaluation(Aggregate):
 
     @property
     def uncorrected_objections(self) -> list[int]:
-        """Numbers of the upheld objections whose challenged figures are still the current ones."""
+        """Numbers of the objections that were upheld (accepted), but whose disputed scores have not been corrected
+        yet.
+        """
         return [o.number for o in self.objections if o.upheld and self.figures_by_objection[o.number] == self.figures]
 
     @property
     def version_number(self) -> int:
-        """Number of the sheet version that is in progress or currently approved."""
+        """Version number of the evaluation sheet that is being prepared or is currently approved."""
         return len(self.approvals) + (self.stage is not Stage.APPROVED)
 
     @property
@@ -320,7 +335,10 @@ class Evaluation(Aggregate):
 
     @property
     def signed_sheet(self) -> SignedSheet:
-        """The sheet that was signed or is ready to be signed. Raises NotComputed if there are no figures."""
+        """The evaluation sheet that was signed or is ready to be signed.
+
+        Raises NotComputed if there are no scores yet.
+        """
         if self.approval:
             return self.approval.signed_sheet
         if self.figures is None or self.name is None:

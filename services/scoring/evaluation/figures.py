@@ -1,4 +1,4 @@
-"""The figures of a sheet as stored and signed. One digest covers the figures and the facts behind them."""
+"""The scores of an evaluation sheet as stored and signed. One digest covers the scores and the facts behind them."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -16,8 +16,10 @@ class FrozenModel(BaseModel):
 
 
 class Scored(FrozenModel):
-    """A scored row. `organisations` counts those that decided its outcome; `assumed` counts those with an assumed
-    fact.
+    """A row of the evaluation sheet with its points.
+
+    `organisations` is the number of organisations that determined the row's outcome. `assumed` is the number of
+    organisations for which a fact was assumed instead of reported.
     """
 
     number: str
@@ -32,13 +34,19 @@ class Scored(FrozenModel):
 
 
 class SignedRow(Scored):
-    """A scored row as signed. `named` holds the BINs of the first organisations that decided its outcome."""
+    """A scored row of the evaluation sheet, as signed.
+
+    `named` holds the business ids (BINs) of the first few organisations that determined the row's outcome.
+    """
 
     named: tuple[str, ...]
 
 
 class Figures(FrozenModel):
-    """A computed sheet. `facts` is a digest of the organisations' fact digests, in BIN order."""
+    """The computed scores of an evaluation sheet.
+
+    `facts` is one hash over the hashes of each organisation's reported facts, ordered by business id (BIN).
+    """
 
     rows: tuple[SignedRow, ...]
     total: int
@@ -48,9 +56,10 @@ class Figures(FrozenModel):
 
 
 class SignedSheet(FrozenModel):
-    """The content that is signed: body, period, edition and figures, and for a correction its target and reason.
+    """The signed content of an evaluation sheet: state body, period, edition of the scoring rules, and scores.
 
-    `body` is the body's BIN. `name` is its name when the figures were computed.
+    A corrected sheet also names the version that it corrects and the reason. `body` is the state body's business id
+    (BIN). `name` is its name when the scores were computed.
     """
 
     evaluation: UUID
@@ -66,7 +75,7 @@ class SignedSheet(FrozenModel):
 
     @property
     def text(self) -> str:
-        """Canonical JSON of the sheet. The digest is taken of exactly this text."""
+        """Canonical JSON of the evaluation sheet. The digest is the hash of exactly this text."""
         return canonical(self.model_dump(mode="json"))
 
     @property
@@ -76,7 +85,7 @@ class SignedSheet(FrozenModel):
 
 @dataclass(frozen=True)
 class Approval:
-    """An approved, immutable version of the sheet. `text` is exactly what was signed."""
+    """An approved, immutable version of the evaluation sheet. `text` is exactly what was signed."""
 
     number: int
     text: str
@@ -86,5 +95,5 @@ class Approval:
 
     @cached_property
     def signed_sheet(self) -> SignedSheet:
-        """The signed text, parsed with the current model."""
+        """The evaluation sheet, parsed from its signed JSON text with the current pydantic model."""
         return SignedSheet.model_validate_json(self.text)

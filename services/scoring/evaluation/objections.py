@@ -1,4 +1,7 @@
-"""Objections of the evaluated body. Their time limit and grounds are assumptions, configured in objections.yaml."""
+"""Objections of an evaluated state body to its evaluation sheet.
+
+The time limit and the allowed reasons (grounds) for objecting are assumptions, configured in objections.yaml.
+"""
 
 from datetime import datetime
 from functools import cache
@@ -17,7 +20,10 @@ from shared.procedure.basics import Names
 
 
 class ObjectionRules(BaseModel):
-    """The time limit for objections, in working days of the act's calendar, and the allowed grounds by code."""
+    """Rules for objecting to an evaluation: the time limit in working days, and the allowed reasons (grounds) by code.
+
+    Working days follow the legal act's calendar.
+    """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
@@ -26,7 +32,7 @@ class ObjectionRules(BaseModel):
     grounds: dict[str, Names]
 
     def calculate_deadline(self, sent: datetime, act: Act) -> Due:
-        """Return the deadline for objecting to a sheet that was sent at this time."""
+        """Return the deadline for objecting to an evaluation sheet that was sent at this time."""
         return compute_deadline(sent, Term(working_days=self.working_days), get_calendar(act.zone, act.calendar))
 
 
@@ -36,7 +42,10 @@ def load_objection_rules() -> ObjectionRules:
 
 
 class Answer(BaseModel):
-    """The authority's answer to an objection. If it is upheld, the figures must change before approval."""
+    """The evaluating authority's answer to an objection.
+
+    If the objection is upheld (accepted), the scores must change before approval.
+    """
 
     model_config = ConfigDict(frozen=True)
 
@@ -47,9 +56,10 @@ class Answer(BaseModel):
 
 
 class Objection(BaseModel):
-    """The body's objection to a row, an organisation or the whole sheet.
+    """A state body's objection to its evaluation sheet: to one row, one organisation or the whole sheet.
 
-    `against` is the digest of the sheet objected to. `title` is the ground's name at that time.
+    `against` is the digest of the disputed sheet. `title` is the name that the objection's reason (ground) had at that
+    time.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -70,5 +80,5 @@ class Objection(BaseModel):
         return self.answer is not None and self.answer.upheld
 
     def is_duplicate_of(self, other: "Objection") -> bool:
-        """Return True if both objections have the same content and target the same sheet."""
+        """Return True if both objections have the same content and dispute the same evaluation sheet."""
         return self.model_copy(update={"number": other.number, "at": other.at, "answer": other.answer}) == other

@@ -49,13 +49,14 @@ NEXT_STEP_BY_STAGE: dict[Stage, NextStep] = {
     Stage.APPROVED: "nothing",
 }
 STEPS_NEEDING_COMPLETE_DATA = ("closing", "computation")
-"""Steps that are shown as next only when no fact is missing."""
+"""Evaluation steps that are shown as the next step only after all required facts have been reported."""
 
 
 class Line(BaseModel):
-    """An evaluation in a list.
+    """One item in the list of evaluations.
 
-    `computed` is the current computed total; `total` and `max` are from the latest approval.
+    `computed` is the current total score. `total` and `max` are the total and the maximum score of the latest approved
+    version.
     """
 
     id: UUID
@@ -79,7 +80,10 @@ class Line(BaseModel):
 
 
 class Ranked(BaseModel):
-    """A body's rank among all approved evaluations of a period and part. Equal totals share a rank."""
+    """A state body's rank among all approved evaluations of one year and one part of the evaluation sheet.
+
+    Equal total scores share a rank.
+    """
 
     place: int
     body: UUID
@@ -92,7 +96,7 @@ class Ranked(BaseModel):
 
 
 class Period(BaseModel):
-    """A body's approved result for one period, with its scored rows."""
+    """A state body's approved evaluation result for one year, with the points of each row."""
 
     period: int
     evaluation: UUID
@@ -111,7 +115,7 @@ async def list_evaluations(
     limit: int,
     now: datetime,
 ) -> Page[Line]:
-    """Return one page of evaluations of these bodies (None for all), newest period first."""
+    """Return one page of the evaluations of these state bodies (None for all), newest period first."""
     after = decode_cursor(cursor, tuple[int, UUID]) if cursor else (None, None)
     rows = await pool.fetch(LIST_EVALUATIONS_SQL, bodies, period, part, stage, *after, limit + 1)
     items = [
@@ -128,7 +132,7 @@ async def list_evaluations(
 
 
 async def list_existing_evaluation_keys(pool: DbPool) -> set[tuple[int, UUID, str]]:
-    """Return the (period, body, part) of every evaluation."""
+    """Return the key of every existing evaluation: (year, state body id, evaluation sheet part)."""
     return {tuple(r) for r in await pool.fetch("select period, body, part from views.evaluations")}
 
 
@@ -150,7 +154,7 @@ async def rank_state_bodies(pool: DbPool, period: int | None, part: str) -> list
 
 
 async def list_approved_periods(pool: DbPool, body: UUID, part: str) -> list[Period]:
-    """Return a body's approved results in one part, oldest period first."""
+    """Return a state body's approved results in one part of the evaluation sheet, oldest year first."""
     records = await pool.fetch(APPROVED_PERIODS_SQL, body, part)
     return [
         Period(
@@ -179,9 +183,9 @@ def _derive_next_evaluation_step(evaluation: Evaluation) -> NextStep:
 def _adjust_next_step_for_data_and_deadline(
     line: Line, has_missing_facts: bool | None, now: datetime
 ) -> NextStep | None:
-    """Adjust the stored next step for missing facts and the clock.
+    """Return an evaluation's next step, taking account of missing facts and a passed objection deadline.
 
-    `has_missing_facts` is None without organisations.
+    `has_missing_facts` is None if the evaluation has no organisations yet.
     """
     if line.awaits in STEPS_NEEDING_COMPLETE_DATA and has_missing_facts is not False:
         return "missing-facts" if has_missing_facts else "facts"

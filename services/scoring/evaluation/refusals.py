@@ -20,7 +20,7 @@ class PeriodNotOver(Refused):
 
 
 class UnknownPart(Refused):
-    """The sheet has no such part."""
+    """The evaluation sheet has no part with this code."""
 
     status = 422
     field = "/part"
@@ -28,13 +28,13 @@ class UnknownPart(Refused):
 
 
 class ReportingClosed(Refused):
-    """The evaluation does not accept facts at its current stage."""
+    """Facts cannot be reported at the evaluation's current stage."""
 
     param_names = ("stage",)
 
 
 class StillOpen(Refused):
-    """Figures cannot be computed until reporting is closed."""
+    """Scores cannot be computed while the evaluation is still open for reporting facts."""
 
 
 class OtherImportUnderWay(Refused):
@@ -45,32 +45,38 @@ class OtherImportUnderWay(Refused):
 
 
 class FactsMissing(Refused):
-    """Some rows cannot be scored because facts are missing or contradictory. No default score is ever assumed."""
+    """Some rows of the evaluation sheet cannot be scored because reported facts are missing or contradictory.
+
+    No default score is ever assumed.
+    """
 
     param_names = ("rows", "facts")
     is_temporary = True
 
 
 class NotComputed(Refused):
-    """The figures have not been computed yet."""
+    """The evaluation's scores have not been computed yet."""
 
 
 class NotSent(Refused):
-    """The sheet has not been sent to the body yet."""
+    """The evaluation sheet has not been sent to the evaluated state body yet."""
 
 
 class SentAlready(Refused):
-    """The sheet was already sent to the body. To change the figures, reopen the evaluation with a reason."""
+    """The evaluation sheet was already sent to the state body.
+
+    To change the scores, reopen the evaluation with a reason.
+    """
 
 
 class ObjectionsOver(Refused):
-    """Objections are no longer accepted: the deadline has passed or the body has agreed."""
+    """Objections are no longer accepted: the deadline has passed, or the state body has agreed to its evaluation."""
 
     param_names = ("due",)
 
 
 class GroundNotListed(Refused):
-    """The objection's ground is not one of the configured grounds."""
+    """The reason (ground) given for the objection is not in the configured list of allowed reasons."""
 
     status = 422
     field = "/ground"
@@ -93,21 +99,21 @@ class ObjectionsUnanswered(Refused):
 
 
 class ObjectionUpheld(Refused):
-    """An objection was upheld, but the figures it challenged have not changed."""
+    """An objection was upheld (accepted), but the disputed scores have not been corrected."""
 
     param_names = ("numbers",)
     is_temporary = True
 
 
 class ObjectionsMayCome(Refused):
-    """The sheet cannot be approved yet: the objection period is still running and the body has not agreed."""
+    """The evaluation sheet cannot be approved yet: the state body has not agreed to it and still has time to object."""
 
     param_names = ("due",)
     is_temporary = True
 
 
 class FiguresChanged(Refused):
-    """The confirmed digest does not match the evaluation's current figures."""
+    """The digest confirmed for approval does not match the evaluation's current scores."""
 
     param_names = ("expected",)
 

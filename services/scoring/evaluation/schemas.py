@@ -15,7 +15,7 @@ from shared.texts.languages import Language
 
 
 class ApprovalShown(BaseModel):
-    """An approved version of the sheet. `digest` is the hash of exactly this `text`."""
+    """An approved version of the evaluation sheet. `digest` is the hash of exactly this `text`."""
 
     number: int
     digest: str
@@ -27,7 +27,10 @@ class ApprovalShown(BaseModel):
 
 
 class ObjectionShown(BaseModel):
-    """An objection of the body to this or an earlier version. Objections remain when an evaluation is reopened."""
+    """A state body's objection to the current or an earlier version of its evaluation sheet.
+
+    Objections remain when an evaluation is reopened.
+    """
 
     number: int
     by: UUID
@@ -42,7 +45,7 @@ class ObjectionShown(BaseModel):
 
 
 class ToSign(BaseModel):
-    """The computed sheet that awaits approval: its version number, digest and canonical text."""
+    """The computed evaluation sheet that awaits approval: its version number, digest and canonical text."""
 
     number: int
     digest: str
@@ -50,10 +53,10 @@ class ToSign(BaseModel):
 
 
 class EvaluationShown(BaseModel):
-    """One evaluation.
+    """One evaluation of a state body.
 
-    `version` is the value for If-Match. `importing` is the SHA-256 of a file whose import is unfinished. Reporters do
-    not see objections or unapproved figures.
+    `version` is the value for If-Match. `importing` is the SHA-256 of a file whose import is unfinished. Users with the
+    reporter role do not see objections or unapproved scores.
     """
 
     id: UUID
@@ -78,7 +81,7 @@ class EvaluationShown(BaseModel):
 def build_evaluation_response(
     evaluation: Evaluation, name: Names, now: datetime, language: Language, *, full_access: bool
 ) -> EvaluationShown:
-    """Build the response for one evaluation. Without `full_access`, objections and unapproved figures are left out."""
+    """Build the response for one evaluation. Without `full_access`, objections and unapproved scores are left out."""
     awaits_approval = evaluation.figures is not None and evaluation.stage is not Stage.APPROVED
     pending_sheet = evaluation.signed_sheet if awaits_approval and full_access else None
     return EvaluationShown(

@@ -232,7 +232,7 @@ async def get_score_comparison_chart(
     dependencies=[REQUIRE_FULL_EVALUATION_ACCESS],
 )
 async def get_state_body_ranking(part: str, request: Request, period: YearQuery = None) -> list[projections.Ranked]:
-    """Rank all bodies. Approved results are public, so evaluated bodies see each other's totals."""
+    """Rank all state bodies by total score. Approved results are public, so state bodies see each other's totals."""
     require_known_sheet_part(part)
     return await projections.rank_state_bodies(get_service_node(request).store.pool, period, part)
 
@@ -255,9 +255,9 @@ async def _load_printable_sheet(
 async def _load_all_printable_sheet_parts(
     request: Request, caller: Caller, evaluation: UUID, lang: Language | None
 ) -> list[PrintableSheet]:
-    """Return the form of every part of the sheet (annex 2) for this evaluation's body and period.
+    """Return the printable form of every part of the evaluation sheet (annex 2) for this state body and year.
 
-    Parts that were never opened are included, without points. Raises UnknownEvaluation.
+    Parts for which no evaluation was opened are included, without points. Raises UnknownEvaluation.
     """
     work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
     parts, language = (await load_edition(work, aggregate.edition)).evaluation.scale.parts, lang or caller.language

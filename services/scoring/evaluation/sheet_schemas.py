@@ -1,4 +1,6 @@
-"""Build an evaluation's sheet for API responses and documents, from the live count or from a stored version."""
+"""Build an evaluation sheet for API responses and documents, from the current reported facts or from a stored
+version.
+"""
 
 from typing import NamedTuple
 from uuid import UUID
@@ -26,11 +28,11 @@ from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 
 MAX_ORGANISATIONS_IN_DRAFT = 5_000
-"""How many organisations per row a document may list while the figures are not computed yet."""
+"""How many organisations per row a draft evaluation document may list, before the scores are computed and stored."""
 
 
 class SheetVersion(NamedTuple):
-    """Stored figures of a sheet. `approval` is None if they are not approved yet."""
+    """One stored version of an evaluation sheet's scores. `approval` is None if they are not approved yet."""
 
     signed: SignedSheet
     digest: str
@@ -38,13 +40,15 @@ class SheetVersion(NamedTuple):
 
     @property
     def sheet(self) -> Sheet:
-        """The sheet, rebuilt from the stored figures."""
+        """The evaluation sheet, rebuilt from the stored scores."""
         figures = self.signed.figures
         rows = tuple(SheetRow(**dict(row)) for row in figures.rows)
         return Sheet(self.signed.edition, self.signed.part, self.signed.period, rows, figures.max, ())
 
 
 class PartOption(BaseModel):
+    """A part of the evaluation sheet as an option of a form's drop-down list."""
+
     const: str = Field(examples=["state-enterprises"])
     title: str
     short: str = Field(description="Short, everyday name of the part", examples=["Enterprises"])
@@ -91,9 +95,9 @@ def build_sheet_part_option(part: str, language: Language) -> PartOption:
 async def build_sheet_response(
     work: UnitOfWork, evaluation: Evaluation, number: int | None, language: Language
 ) -> SheetShown:
-    """Return the approved version with this number. Raises NoSuchVersion.
+    """Return the approved version of the evaluation sheet with this number. Raises NoSuchVersion.
 
-    Without a number, return the computed figures or, if there are none yet, the live count.
+    Without a number, return the stored scores. If none are stored yet, calculate them from the facts reported so far.
     """
     version = _select_version(evaluation, number)
     if version:
@@ -124,7 +128,10 @@ async def build_sheet_response(
 async def build_printable_sheet(
     work: UnitOfWork, evaluation: Evaluation, number: int | None, language: Language
 ) -> PrintableSheet:
-    """Return the sheet in the official form, for rendering. Versions are chosen as in `build_sheet_response`."""
+    """Return the evaluation sheet in its official layout, for rendering.
+
+    The version is chosen as in `build_sheet_response`.
+    """
     edition, version = await load_edition(work, evaluation.edition), _select_version(evaluation, number)
     part, zone = edition.get_sheet_part(evaluation.part), ZoneInfo(edition.evaluation.act.zone)
     if version:
@@ -140,7 +147,10 @@ async def build_printable_sheet(
 async def build_blank_printable_sheet_part(
     work: UnitOfWork, sibling: Evaluation, part: str, language: Language
 ) -> PrintableSheet:
-    """Return an empty form for a part that was never opened. `sibling` is an evaluation of the same body and period."""
+    """Return a blank printable form for a part of the evaluation sheet for which no evaluation was opened.
+
+    `sibling` is another evaluation of the same state body and year.
+    """
     edition, body = await load_edition(work, sibling.edition), await load_state_body(work, sibling.body)
     computed_on = sibling.since.astimezone(ZoneInfo(edition.evaluation.act.zone)).date()
     empty = Sheet(edition.digest, part, sibling.period, (), edition.get_sheet_part(part).max, ())
@@ -150,7 +160,10 @@ async def build_blank_printable_sheet_part(
 
 
 def _build_sheet_metadata(evaluation: Evaluation, version: SheetVersion, zone: ZoneInfo) -> SheetMetadata:
-    """Return the metadata of a stored version. The body's name is the one in the signed text."""
+    """Return the metadata of a stored version of the evaluation sheet.
+
+    The state body's name comes from the signed text.
+    """
     name, approval = version.signed.name, version.approval
     if approval is None:
         due = evaluation.due.astimezone(zone).date() if evaluation.due else None
@@ -160,9 +173,10 @@ def _build_sheet_metadata(evaluation: Evaluation, version: SheetVersion, zone: Z
 
 
 def _select_version(evaluation: Evaluation, number: int | None) -> SheetVersion | None:
-    """Return the requested version, else the current approval, else the computed figures, else None.
+    """Choose the version of the evaluation sheet to show.
 
-    Raises NoSuchVersion.
+    In order of preference: the requested version, the currently approved one, or the unapproved computed scores. Return
+    None if there is none. Raises NoSuchVersion.
     """
     approval = evaluation.approval
     if number is not None:

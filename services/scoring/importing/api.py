@@ -1,4 +1,4 @@
-"""HTTP routes for importing a file of facts, following its progress and downloading the empty template."""
+"""HTTP routes for importing a file of data about organisations, following its progress and downloading the template."""
 
 import asyncio
 from typing import Annotated
@@ -47,9 +47,10 @@ router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}/imports", tags
 async def import_file(
     evaluation: UUID, request: Request, by: FactReporterCommandRequest, file: Annotated[UploadFile, File()]
 ) -> Imported:
-    """Import a file of facts. Sending an imported file again changes nothing and returns the first result with `again`.
+    """Import a file of facts about organisations.
 
-    Sending the file of an interrupted import resumes it.
+    If the file was already imported, nothing changes, and the first result is returned with the `again` flag set. If
+    its import was interrupted, the import is resumed.
     """
     if by.optional_key is None:
         await by.execute(handlers.complete_import, evaluation, DRY_RUN_IMPORT_SUMMARY)

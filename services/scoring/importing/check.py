@@ -1,4 +1,4 @@
-"""Validate a whole file of facts before any of it is imported."""
+"""Validate a whole uploaded file of facts about organisations before any of it is imported."""
 
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,6 +1,7 @@
 """Checks on a parsed import row: whether its organisation is allowed, and whether it agrees with earlier rows.
 
-An organisation may have several rows if they describe it identically and report no fact twice.
+An organisation may appear in several rows. These rows must give the same name, kind and region, and must not repeat a
+fact.
 """
 
 from typing import NamedTuple
@@ -13,7 +14,10 @@ from shared.tables.rows import TableRowReader
 
 
 class AllowedOrganisations(NamedTuple):
-    """The organisations that an import may cover: those of this `kind` and, unless `bins` is None, with these BINs."""
+    """The organisations that a file import may contain.
+
+    They must be of this `kind`. If `bins` is not None, their business id (BIN) must be in it.
+    """
 
     kind: str
     bins: tuple[str, ...] | None = None
@@ -27,9 +31,9 @@ class AllowedOrganisations(NamedTuple):
 
 
 class _SeenOrganisation(NamedTuple):
-    """Compact record of an organisation in earlier rows, small enough to keep for 100,000 of them.
+    """A compact record of an organisation seen earlier in an import file, small enough to keep 100,000 in memory.
 
-    It holds the first cell, a hash of the description, and one bit for each reported fact.
+    It holds the address of the first cell, a hash of the organisation's details, and one bit for each reported fact.
     """
 
     first_cell: str

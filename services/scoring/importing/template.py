@@ -1,4 +1,4 @@
-"""The empty XLSX template for importing facts."""
+"""The empty XLSX template for importing facts about organisations."""
 
 from functools import cache
 

@@ -43,7 +43,7 @@ class Imported(FileTaken):
 
 @dataclass(frozen=True)
 class FactFileUpload:
-    """One upload of a file of facts, with its caller and idempotency key."""
+    """One upload of a file with facts about organisations, together with its caller and idempotency key."""
 
     node: ServiceNode
     actor: EventActor

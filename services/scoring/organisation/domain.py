@@ -22,7 +22,7 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class ManagedOrganisation(Aggregate):
-    """An organisation that the evaluated body manages, with the facts of one period."""
+    """An organisation that the evaluated state body manages, with the facts reported about it for one year."""
 
     class AddedToEvaluation(Aggregate.Created):
         evaluation: UUID
@@ -46,9 +46,9 @@ class ManagedOrganisation(Aggregate):
         at: datetime
 
     class FactValueDecided(Aggregate.Event):
-        """The authority chose the one version of a fact that counts, and gave a reason.
+        """The evaluating authority chose the final value of a reported fact, and gave a reason.
 
-        It overrides all earlier and later reports of that fact, until the authority settles it again.
+        This value overrides all earlier and later reports of that fact, until the authority chooses another value.
         """
 
         fact: StoredFact
@@ -56,7 +56,10 @@ class ManagedOrganisation(Aggregate):
         at: datetime
 
     class Excluded(Aggregate.Event):
-        """The authority excluded the organisation because the body does not manage it. Its facts no longer count."""
+        """The evaluating authority excluded the organisation because the state body does not manage it.
+
+        Its facts no longer affect the scores.
+        """
 
         reason: str
         at: datetime
@@ -113,7 +116,10 @@ class ManagedOrganisation(Aggregate):
             self._apply_facts_reported(tuple(new), by, at)
 
     def set_final_fact_value(self, fact: Fact, reason: str, at: datetime) -> None:
-        """Set the one version of a fact that counts. Repeating the same settlement changes nothing."""
+        """Set the final value of a fact, which overrides all reports of it.
+
+        Repeating the same value changes nothing.
+        """
         current = self.settlements.get(fact.key)
         if current is None or not is_same_report(current, fact):
             self._apply_fact_value_decided(fact, reason, at)
@@ -130,7 +136,10 @@ class ManagedOrganisation(Aggregate):
 
     @property
     def scoring_input(self) -> sheet.Organisation:
-        """The organisation as input for the calculation: settlements replace reports, and facts are sorted by key."""
+        """The organisation's data as input for scoring, with its facts sorted by key.
+
+        Where the evaluating authority chose a fact's final value, that value replaces the reported ones.
+        """
         unsettled = {slot: fact for slot, fact in self.reports.items() if fact.key not in self.settlements}
         effective = unsettled | {(key,): fact for key, fact in self.settlements.items()}
         facts = tuple(fact for _, fact in sorted(effective.items()))
@@ -138,7 +147,7 @@ class ManagedOrganisation(Aggregate):
 
     @property
     def overruled_facts(self) -> list[Fact]:
-        """Reports, earlier or later, that contradict the settlement of the same fact."""
+        """The reported facts, earlier or later, that contradict the final value chosen by the evaluating authority."""
         settled = ((self.settlements.get(fact.key), fact) for _, fact in sorted(self.reports.items()))
         return [fact for settlement, fact in settled if settlement and settlement.content != fact.content]
 

@@ -31,7 +31,7 @@ def format_fact_columns(fact: Fact, fact_columns: FactColumns, language: Languag
 
 
 def format_source(fact: Fact, language: Language) -> str:
-    """Format a fact's source, or the reason for assuming the fact."""
+    """Format the source of a reported fact. For a fact that was assumed instead of reported, format the reason."""
     if fact.source is None:
         return _translate("assumed", language, reason=str(fact.assumed))
     return f"{load_table_format().get_preferred_words(fact.source.kind)[language]}: {fact.source.reference}"

@@ -1,6 +1,7 @@
-"""Read model of each organisation's standing in every row of its evaluation. Sheets are counted from it.
+"""Read model of each organisation's result (pass, fail, not applicable, data missing) in each evaluation sheet row.
 
-Each record also stores the stream version that it was projected from and a digest of the organisation's facts.
+Evaluation sheets are computed from it. Each record also stores the stream version that it was projected from and a
+digest of the organisation's facts.
 """
 
 import hashlib
@@ -93,7 +94,11 @@ FACT_DIGESTS_PER_QUERY = 5000
 
 
 class OrganisationLine(BaseModel):
-    """An organisation in a list, with the rows in which it costs points (`against`) or lacks facts (`missing`)."""
+    """One item in the list of an evaluation's organisations.
+
+    `against` lists the evaluation sheet rows whose criterion the organisation fails. `missing` lists the rows for which
+    its facts are missing.
+    """
 
     bin: str
     name: str
@@ -113,8 +118,8 @@ class OrganisationLine(BaseModel):
 class OrganisationFilter(NamedTuple):
     """Filter for listing organisations.
 
-    `bins` limits the list to these BINs (None for all). `set_aside` keeps only organisations with overruled reports.
-    `search_text` holds words that must occur in the name or BIN.
+    `bins` limits the list to these business ids (None for all). `set_aside` keeps only organisations with a reported
+    fact that the evaluating authority overruled. `search_text` holds words that must occur in the name or business id.
     """
 
     bins: list[str] | None
@@ -127,7 +132,7 @@ class OrganisationFilter(NamedTuple):
 async def load_scoring_editions_for_events(
     store: EventStore, _: KeyVault, rows: Sequence[EventRow]
 ) -> dict[str, ScoringRulesEdition]:
-    """Load the editions under which these organisations are evaluated, by digest."""
+    """Load the editions of the scoring rules under which these organisations are evaluated, keyed by digest."""
     digests = [json.loads(row.data)["edition"] for row in rows if row.version == 1]
     return await load_editions(store, digests)
 
@@ -188,7 +193,10 @@ async def list_organisations(
     cursor: str | None,
     limit: int,
 ) -> Page[OrganisationLine]:
-    """Return one page of an evaluation's organisations in BIN order, with their standing in the part's rows."""
+    """Return one page of an evaluation's organisations, with their results in the rows of the evaluation sheet.
+
+    They are ordered by business id (BIN).
+    """
     numbers, compared_rows = [row.number for row in part], await find_rows_needing_last_year(pool, evaluation, part)
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
     standings = build_encoded_results_regex(numbers, filters.standing, filters.row, compared_rows)
@@ -215,9 +223,9 @@ def _build_case_insensitive_patterns(search_text: str) -> list[str]:
 
 
 async def check_for_missing_facts(connection: Queryable, evaluations: Sequence[UUID]) -> dict[UUID, bool]:
-    """Return, for each evaluation that has organisations, whether any row lacks a fact.
+    """Return, for each evaluation that has organisations, whether any required fact is missing.
 
-    Last year's facts count only in the rows that `find_rows_needing_last_year` would return.
+    Last year's facts are required only in the sheet rows that `find_rows_needing_last_year` would return.
     """
     return {r["asked"]: r["lacks"] for r in await connection.fetch(HAS_MISSING_FACTS_SQL, evaluations)}
 
@@ -225,7 +233,7 @@ async def check_for_missing_facts(connection: Queryable, evaluations: Sequence[U
 async def count_organisations_by_result(
     connection: Queryable, evaluation: UUID, rows: Sequence[ScoredRowDefinition], max_listed: int
 ) -> dict[str, list[OrganisationGroupByResult]]:
-    """Return the organisations' standings, grouped and counted, by row number.
+    """Return, for each row of the evaluation sheet, how many organisations have each result (pass, fail and so on).
 
     `max_listed` is how many organisations the caller will list per row.
     """
@@ -240,9 +248,9 @@ async def count_organisations_by_result(
 async def find_rows_needing_last_year(
     connection: Queryable, evaluation: UUID, rows: Sequence[ScoredRowDefinition]
 ) -> set[str]:
-    """Return the numbers of the rows that also need last year's facts.
+    """Return the numbers of the evaluation sheet rows that also need last year's facts to be scored.
 
-    It matches `needs_last_year` without counting.
+    It gives the same answer as `needs_last_year_facts`, but does not count the organisations.
     """
     places = [row_index for row_index, row in enumerate(rows) if row.criterion.rule == "compared-with-last-year"]
     return {rows[r["place"]].number for r in await connection.fetch(ROWS_WITH_FAILURES_SQL, evaluation, places)}
@@ -273,7 +281,10 @@ def _get_stream_range(evaluation: UUID) -> tuple[str, str]:
 
 
 async def hash_all_facts(connection: DbConnection, evaluation: UUID) -> str:
-    """Return one SHA-256 over all organisations' fact digests in BIN order, reading them page by page."""
+    """Return one SHA-256 over the hashes of all organisations' facts.
+
+    The hashes are read page by page, ordered by business id (BIN).
+    """
     hasher = hashlib.sha256()
     digests = await connection.cursor(FACT_DIGESTS_SQL, evaluation)
     while page := await digests.fetch(FACT_DIGESTS_PER_QUERY):
@@ -288,12 +299,14 @@ async def fetch_first_organisations_in_groups(
     listed_groups: Sequence[OrganisationGroupByResult],
     max_listed: int,
 ) -> list[Any]:
-    """Return the first organisations, by BIN, in these groups of a row, with the facts that they lack.
+    """Return the first few organisations that have the given results in one sheet row, with their missing facts.
+
+    Organisations with the same result form a group. They are ordered by business id (BIN).
 
     A scan in BIN order quickly finds members of a large group, but may read a million records for a small one. Small
-    groups are therefore looked up by their standing strings. For a group of n, the lookup reads n records and the scan
-    about max_listed * all / n, so `GROUP_STANDINGS_SQL` supplies the strings while n² <= max_listed * all. In the scan,
-    `offset 0` forces BIN order: the planner cannot estimate the matches and would sort everything.
+    groups are therefore looked up by their encoded result strings. For a group of n, the lookup reads n records and the
+    scan about max_listed * all / n, so `GROUP_ORGANISATIONS_BY_RESULT_SQL` supplies the strings while n² <= max_listed
+    * all. In the scan, `offset 0` forces BIN order: the planner cannot estimate the matches and would sort everything.
     """
     if not listed_groups:
         return []

@@ -4,7 +4,7 @@ from shared.refusal import Forbidden, Refused
 
 
 class OtherKindOfOrganisation(Refused):
-    """The organisation is not of the kind that this part of the sheet covers."""
+    """The organisation's kind (legal form) is not the one that this part of the evaluation sheet covers."""
 
     status = 422
     param_names = ("organisation", "kind")
@@ -18,20 +18,23 @@ class SaidTwice(Refused):
 
 
 class MisplacedFact(Refused):
-    """The fact belongs to another period, or says that the organisation did not exist in the evaluated period."""
+    """The reported fact does not fit the evaluated year.
+
+    Either it belongs to another year, or it says that the organisation did not exist in the evaluated year.
+    """
 
     status = 422
     param_names = ("organisation", "fact", "period")
 
 
 class AssumedByOthers(Forbidden):
-    """Only the evaluating authority may assume a missing or contradictory fact."""
+    """Only the evaluating authority may enter an assumed value for a fact that is missing or contradictory."""
 
     param_names = ("organisation", "fact")
 
 
 class LeftOutCountsNowhere(Refused):
-    """The organisation is excluded, so changing its facts cannot affect the sheet."""
+    """The organisation is excluded from the evaluation, so changing its facts cannot affect the scores."""
 
     param_names = ("organisation",)
 

@@ -1,4 +1,7 @@
-"""Facts inside commands and events. They use the same strict models as a JSON file of facts."""
+"""Types for the facts about organisations that commands and events carry.
+
+They are validated with the same strict models as facts in a JSON file.
+"""
 
 from typing import Annotated, Any, Literal
 
@@ -8,7 +11,7 @@ from pydantic_core import to_json
 from services.scoring.sheet.facts import FACT_ADAPTER, Fact, Reported
 
 ReportingParty = Literal["authority", "evaluated"]
-"""The side that reports a fact: the evaluating authority, or the evaluated body and its organisations."""
+"""The party that reports a fact: the evaluating authority, or the evaluated state body and its organisations."""
 
 
 def parse_fact(value: Any) -> Fact:
@@ -27,9 +30,9 @@ StoredFact = Annotated[Fact, WrapValidator(_coerce_fact)]
 
 
 def get_fact_report_storage_key(fact: Fact, by: ReportingParty) -> tuple[str, ...]:
-    """Return the key under which a report is stored: the fact's key, its source and the reporting side.
+    """Return the key under which a reported fact is stored: the fact's key, its source and the reporting party.
 
-    A later report with the same key replaces the earlier one. Reports from another source or side are kept alongside.
+    A later report with the same key replaces the earlier one. Reports from another source or party are kept as well.
     """
     source_key = ("assumed",) if fact.source is None else (fact.source.kind, fact.source.reference)
     return fact.key, *source_key, by

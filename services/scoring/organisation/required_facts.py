@@ -1,4 +1,7 @@
-"""The facts that a part of the sheet requires of each organisation, with their titles and who can supply them."""
+"""The facts that must be reported about each organisation for a part of the evaluation sheet.
+
+Each has a title and names who can supply it.
+"""
 
 from collections.abc import Container, Iterable
 from typing import NamedTuple
@@ -11,7 +14,11 @@ from shared.procedure.basics import Names
 
 
 class RequiredFact(NamedTuple):
-    """A required fact. `rows` are the sheet rows that it decides; last year's fact is only compared and has none."""
+    """A fact that must be reported about each organisation.
+
+    `rows` are the evaluation sheet rows that are scored from it. They are empty for last year's fact, which is used
+    only for comparison.
+    """
 
     columns: FactColumns
     supplier: Names
@@ -19,7 +26,7 @@ class RequiredFact(NamedTuple):
 
 
 def list_required_facts(edition: ScoringRulesEdition, part: str, period: int) -> dict[str, RequiredFact]:
-    """Return the facts that a part of the sheet requires, by fact key, in the order of the import table."""
+    """Return the facts that a part of the evaluation sheet requires, by fact key, in the order of the import table."""
     rows: dict[str, tuple[str, ...]] = {}
     for row in edition.get_scored_rows(part):
         answer, *compared = list_fact_keys(row, period)
@@ -34,8 +41,9 @@ def list_required_facts(edition: ScoringRulesEdition, part: str, period: int) ->
 
 
 def summarise_missing_facts(gaps: Iterable[tuple[str, UnusableFact]], compared_rows: Container[str]) -> dict[str, str]:
-    """Return the reason why each needed fact is unusable, by fact key. `gaps` pairs each gap with its row number.
+    """Return, by fact key, why each required fact cannot be used: it is not reported, or its reports conflict.
 
-    Last year's facts are needed only for the rows in `compared_rows`.
+    `gaps` pairs each unusable fact with the number of its evaluation sheet row. Last year's facts are required only for
+    the rows in `compared_rows`.
     """
     return {gap.fact: gap.why for row, gap in gaps if not gap.before or row in compared_rows}

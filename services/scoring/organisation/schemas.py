@@ -1,4 +1,6 @@
-"""Response schemas for an organisation: its reported facts, its standing in each row and its history."""
+"""Response schemas for an organisation: its reported facts, its result in each evaluation sheet row, and its
+history.
+"""
 
 import json
 from collections.abc import Container, Sequence
@@ -25,9 +27,9 @@ from shared.texts.texts import get_display_name_for_code
 
 @published_as("services__scoring__organisation__reads__RowShown")
 class RowShown(BaseModel):
-    """An organisation's standing in one row of the sheet.
+    """An organisation's result in one row of the evaluation sheet.
 
-    `lacks` maps each missing or contradictory fact to the reason.
+    `lacks` maps each missing or contradictory fact to the reason why it cannot be used.
     """
 
     number: str
@@ -39,7 +41,7 @@ class RowShown(BaseModel):
 
 @published_as("services__scoring__organisation__shown__FactShown")
 class FactShown(BaseModel):
-    """A fact that this part of the sheet requires of every organisation."""
+    """A fact that must be reported about every organisation in this part of the evaluation sheet."""
 
     fact: str = Field(description="Key of the fact", examples=["audits:areas"])
     title: str = Field(examples=["Audits: areas"])
@@ -48,7 +50,7 @@ class FactShown(BaseModel):
 
 
 class ReportShown(BaseModel):
-    """One report of a fact, as translated text."""
+    """One reported value of a fact about an organisation, as text in the user's language."""
 
     fact: str
     told: str = Field(examples=["12 September 2022, violations: 0"])
@@ -58,7 +60,8 @@ class ReportShown(BaseModel):
 
 
 class Happened(BaseModel):
-    """One entry in an organisation's history, such as a report, settlement or exclusion.
+    """One entry in an organisation's history: for example, facts were reported, a final value was chosen, or it was
+    excluded.
 
     `recorded_at` is system time.
     """
@@ -74,9 +77,10 @@ class Happened(BaseModel):
 
 
 class OrganisationShown(BaseModel):
-    """One organisation with its facts, its standing in each row and its history, including old values.
+    """One organisation with its facts, its result in each evaluation sheet row, and its history, including old values.
 
-    `facts` are those that count. `set_aside` are reports overruled by a settlement. `reports` gives both as text.
+    `facts` are the facts used for scoring. `set_aside` are reported facts that the evaluating authority overruled.
+    `reports` gives both as text.
     """
 
     bin: str
@@ -114,7 +118,10 @@ def build_organisation_response(
     compared_rows: Container[str],
     language: Language,
 ) -> OrganisationShown:
-    """Build the response for one organisation. `compared_rows` are the rows that also need last year's facts."""
+    """Build the response for one organisation.
+
+    `compared_rows` are the evaluation sheet rows that also need last year's facts.
+    """
     scoring_input, set_aside = organisation.scoring_input, organisation.overruled_facts
     verdicts = {
         row.number: assess_organisation(row, scoring_input, organisation.period)

@@ -1,7 +1,7 @@
-"""Encode an organisation's standing in all rows as one short string, so that GROUP BY can count a million of them.
+"""Encode an organisation's results in all evaluation sheet rows as one short string.
 
-Each row of the part takes three characters: this year's standing, last year's standing, and whether an assumed fact was
-used.
+This lets GROUP BY count a million organisations. Each row takes three characters: this year's result, last year's
+result, and whether an assumed fact was used.
 """
 
 from collections.abc import Container, Iterable, Sequence
@@ -24,9 +24,10 @@ NO_ASSUMED_FACT_CHAR = "."
 ENCODED_CHARS_PER_SHEET_ROW = 3
 
 CriterionResultFilter = Literal["against", "missing"]
-"""List filter: organisations that cost points in a row, or that lack facts for it.
+"""Filter for listing organisations by their result in an evaluation sheet row.
 
-Filtering by row alone gives both.
+"against" selects those that fail the row's criterion, and "missing" those whose facts are missing. If only a row is
+given, both are listed.
 """
 ALL_CRITERION_RESULT_FILTERS: tuple[CriterionResultFilter, ...] = ("against", "missing")
 
@@ -41,9 +42,10 @@ def encode_criterion_results(verdicts: Iterable[OrganisationVerdict]) -> str:
 
 
 class OrganisationGroupByResult(NamedTuple):
-    """The number of organisations that have these three `signs` in one row.
+    """The number of organisations that have the same result in one row of the evaluation sheet.
 
-    `full_standings` holds their complete standing strings, but only if the group is small.
+    `signs` is that result, encoded as three characters. `full_standings` holds their encoded results for all rows, but
+    only if the group is small.
     """
 
     signs: str
@@ -67,16 +69,17 @@ class OrganisationGroupByResult(NamedTuple):
 
 
 def sum_organisation_groups(groups: Iterable[OrganisationGroupByResult]) -> RowResultCounts:
-    """Add up the groups of one row into its tally."""
+    """Add up the groups of organisations in one evaluation sheet row into the total count for each result."""
     return RowResultCounts.from_counts(group.result_count for group in groups)
 
 
 def build_encoded_results_regex(
     numbers: Sequence[str], standing: CriterionResultFilter | None, row: str | None, compared_rows: Container[str]
 ) -> str | None:
-    """Return a regex that matches standing strings with the given standing in the given row, or in any row.
+    """Return a regex that selects organisations by their encoded results in the evaluation sheet.
 
-    With a row but no standing, match both "against" and "missing". Return None if neither is given.
+    It matches the result `standing` in the given `row`, or in any row if no row is given. With only a row, it matches
+    both "against" and "missing". Return None if neither is given.
     """
     if standing is None and row is None:
         return None

@@ -1,4 +1,4 @@
-"""SVG charts of an evaluation, rendered with leather. The HTML page shows the same numbers in a table next to each.
+"""SVG charts of an evaluation, rendered with the `leather` library. The HTML page shows the same numbers in tables.
 
 The bar of awarded points is drawn over the bar of the maximum. A row with missing facts has no bar.
 """
@@ -30,7 +30,10 @@ for _name, _value in _THEME.items():
 
 
 class PeriodTotal(NamedTuple):
-    """A body's total in one part of the sheet for one period. `total` is None while facts are missing."""
+    """A state body's total score for one year in one part of the evaluation sheet.
+
+    `total` is None while facts are missing.
+    """
 
     period: int
     total: int | None
@@ -51,7 +54,7 @@ def render_points_chart(form: PrintableSheet) -> str:
 
 
 def render_periods_chart(periods: Sequence[PeriodTotal], language: Language) -> str:
-    """Render a column chart of each period's total against its maximum. `periods` must be ordered and not empty."""
+    """Render a column chart of each year's total score against the maximum. `periods` must be ordered and not empty."""
     chart = leather.Chart(translate_label("by-period", language))
     names = translate_label("max", language), translate_label("sum", language)
     for name, color, values in _build_series(names, [(period.total, period.max) for period in periods]):
@@ -64,9 +67,10 @@ def render_periods_chart(periods: Sequence[PeriodTotal], language: Language) -> 
 def _build_series(
     names: tuple[str, str], scores: Sequence[tuple[int | None, int]]
 ) -> Iterator[tuple[str, str, list[int | None]]]:
-    """Yield the series of maximums, then the series of points. Entries with unknown points are left out of both.
+    """Yield two chart series: the maximum points, then the awarded points.
 
-    If no points are known at all, the maximums are kept, because leather cannot draw an empty series.
+    Entries with unknown points are left out of both. If no points are known at all, the maximums are kept, because the
+    `leather` library cannot draw an empty series.
     """
     has_points = any(points is not None for points, _ in scores)
     yield (

@@ -1,4 +1,7 @@
-"""View model for sheet documents: the official form (order 47, annex 2) in one language, with each row's reasons."""
+"""View model for printed evaluation sheets: the official form (order 47, annex 2) in one language.
+
+It includes the explanation of each row's score.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -22,11 +25,11 @@ _LABELS_FILE = Path(__file__).with_name("words.yaml")
 
 @dataclass(frozen=True, slots=True)
 class SheetMetadata:
-    """Metadata printed on a sheet.
+    """Metadata printed on an evaluation sheet.
 
-    `drawn` is the legal date of the computation, and `objections` the deadline for objections. `behind` counts the
-    organisations whose latest facts are not counted yet. `approved`, `digest` and `version` are set once the sheet is
-    approved.
+    `drawn` is the official date of the computation, and `objections` the deadline for objections. `behind` is the
+    number of organisations whose latest facts are not included yet. `approved`, `digest` and `version` are set once the
+    sheet is approved.
     """
 
     body: Names
@@ -40,7 +43,7 @@ class SheetMetadata:
 
 @dataclass(frozen=True, slots=True)
 class PrintableSheetLine:
-    """A line of the form: a heading (`scored` is None), or a scored row with its points."""
+    """A line of the printed evaluation sheet: a heading (`scored` is None), or a row with its points."""
 
     number: str
     title: str
@@ -70,17 +73,23 @@ class PrintableSheet:
         return format_paragraph_reference(row.paragraph, self.language)
 
     def format_organisations(self, row: RowShown, limit: int) -> str:
-        """Format up to `limit` BINs of the organisations that decided a row, and how many more there are."""
+        """Format the business ids (BINs) of up to `limit` organisations that determined a row's score.
+
+        The text also says how many more there are.
+        """
         listed, more = row.organisations[:limit], self.count_unlisted_organisations(row, limit)
         return ", ".join([*listed, self.label("others", count=more)] if more else listed)
 
     def count_unlisted_organisations(self, row: RowShown, limit: int) -> int:
-        """Return how many organisations decided a row in addition to those listed, given the `limit`."""
+        """Return how many of the organisations that determined a row's score are not listed, given the `limit`."""
         return row.decided - min(len(row.organisations), limit)
 
 
 def build_sheet_view_model(sheet: Sheet, part: Part, metadata: SheetMetadata, language: Language) -> PrintableSheet:
-    """Build the form of a sheet. `part` supplies the headings and titles of its edition."""
+    """Build the printable view model of an evaluation sheet.
+
+    `part` supplies the headings and titles from the scoring rules.
+    """
     rows = {row.number: row.to_response(language) for row in sheet.rows}
     placeholder = translate_label(_choose_no_points_label_code(sheet), language)
     return PrintableSheet(
@@ -98,7 +107,11 @@ def build_sheet_view_model(sheet: Sheet, part: Part, metadata: SheetMetadata, la
 
 
 def _choose_no_points_label_code(sheet: Sheet) -> str:
-    """Return the code of the label shown instead of points: part not opened, no such organisation, or facts missing."""
+    """Return the code of the label that is printed when a row has no points.
+
+    The label says that this part of the evaluation was not opened, that there is no such organisation, or that facts
+    are missing.
+    """
     if not sheet.rows:
         return "not-opened"
     return "nobody" if {m.fact for m in sheet.missing} == {"organisation"} else "unknown"

@@ -17,7 +17,10 @@ figure{{margin:1rem 0}}svg{{max-width:100%;height:auto}}"""
 
 
 def render_sheet_html_page(form: PrintableSheet, periods: Sequence[PeriodTotal]) -> str:
-    """Render a self-contained HTML page without scripts. `periods` are the body's totals, in order."""
+    """Render an evaluation sheet as a self-contained HTML page without scripts.
+
+    `periods` are the state body's total scores by year, in order.
+    """
     title = escape(f"{form.label('sheet')}: {form.body}, {form.period}")
     return f"""<!doctype html>
 <html lang="{form.language}">

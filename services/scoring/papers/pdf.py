@@ -19,14 +19,14 @@ _TEMPLATE = Path(__file__).with_name("sheet.typ")
 _LABEL_CODES = ("form", "sheet", "body", "period", "number", "criterion", "points", "total", "max", "reasons", "paragraph",
          "because", "organisations", "missing", "row", "organisation", "what", "whom")  # fmt: skip
 MAX_LISTED_ORGANISATIONS = 12
-"""How many organisations per row the PDF lists. The workbook lists more."""
+"""How many organisations the PDF lists per row of the evaluation sheet. The XLSX workbook lists more."""
 MAX_LISTED_MISSING_FACTS = 200
 
 
 def render_pdf(*forms: PrintableSheet) -> bytes:
-    """Render the form and its reasons as a PDF, which takes about 30 ms of CPU time.
+    """Render an evaluation sheet and the explanations of its scores as a PDF. This takes about 30 ms of CPU time.
 
-    Several forms must be parts of one sheet, with the same body, period and language.
+    If several forms are given, they must be parts of one sheet, with the same state body, year and language.
     """
     computed_on = datetime.combine(max(form.computed_on for form in forms), time(), UTC)
     inputs = {

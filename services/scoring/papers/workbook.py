@@ -11,14 +11,17 @@ from services.scoring.papers.form import PrintableSheet
 from shared.tables.xlsx import new_workbook, set_column_widths, workbook_to_bytes, write_row
 
 MAX_LISTED_ORGANISATIONS = 5_000
-"""How many organisations per row are listed. If more decided the row, a last line gives their number."""
+"""How many organisations the workbook lists per row of the evaluation sheet.
+
+If more organisations determined the row's score, a last line gives their number.
+"""
 RowValues = Sequence[str | int]
 
 
 def render_workbook(*forms: PrintableSheet) -> bytes:
-    """Render the form as XLSX with deterministic output.
+    """Render an evaluation sheet as XLSX with deterministic output.
 
-    Several forms must be parts of one sheet, with the same body, period and language.
+    If several forms are given, they must be parts of one sheet, with the same state body, year and language.
     """
     book, first = new_workbook(), forms[0]
     book.properties.title, book.properties.language = first.label("sheet"), first.language
@@ -56,7 +59,7 @@ def _add_official_form_worksheet(book: Workbook, forms: Sequence[PrintableSheet]
 
 
 def _append_sheet_part_to_worksheet(sheet: Worksheet, form: PrintableSheet) -> None:
-    """Append one part of the form, with its total, below the worksheet's existing rows."""
+    """Append one part of the evaluation sheet, with its total score, below the worksheet's existing rows."""
     write_row(sheet, sheet.max_row + 1, ["", form.part], bold=True)
     write_row(sheet, sheet.max_row + 1, [form.label(w) for w in ("number", "criterion", "points")], bold=True)
     for line in form.lines:
@@ -65,7 +68,9 @@ def _append_sheet_part_to_worksheet(sheet: Worksheet, form: PrintableSheet) -> N
 
 
 def _add_detail_worksheets(book: Workbook, form: PrintableSheet, title_prefix: str) -> None:
-    """Add the worksheets that explain a part's points: reasons, organisations and missing facts."""
+    """Add the worksheets that explain the scores of one evaluation sheet part: reasons, organisations and missing
+    facts.
+    """
     headings = [form.label(w) for w in ("number", "points", "max", "paragraph", "because")]
     _add_table_worksheet(
         book, title_prefix + form.label("reasons"), headings, _build_score_explanation_rows(form), (8, 14, 10, 22, 100)

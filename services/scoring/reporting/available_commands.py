@@ -1,4 +1,8 @@
-"""Available commands for organisations: report facts in a form like the import table, settle, exclude, reinclude."""
+"""Lists the commands that a user can run on an organisation in an evaluation.
+
+They are: report facts (in a form like the import table), choose a fact's final value, exclude the organisation, and
+include it again.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
@@ -17,7 +21,7 @@ from shared.texts.texts import load_display_names
 from shared.web.available_commands.offer import Offer
 
 EXAMPLE_BUSINESS_ID = "010140000004"
-"""A valid BIN that belongs to no real organisation."""
+"""A valid business identification number (BIN) that belongs to no real organisation."""
 MONEY_FIELD = {"format": "money"}
 MULTILINE_FIELD = {"maxLength": 8000}
 FIELD_SCHEMA_BY_CELL_READER: Mapping[str, Mapping[str, Any]] = {
@@ -31,7 +35,10 @@ FIELD_SCHEMA_BY_CELL_READER: Mapping[str, Mapping[str, Any]] = {
     "submissions": MULTILINE_FIELD,
     "indicators": MULTILINE_FIELD,
 }
-"""JSON Schema additions for form fields that are not short text, by the name of the cell reader."""
+"""Extra JSON Schema keywords for form fields such as dates and amounts.
+
+The key is the name of the function that parses the field's table cell. Short text fields need no entry.
+"""
 
 
 def build_add_organisation_command(
@@ -41,9 +48,9 @@ def build_add_organisation_command(
     today: date,
     language: Language,
 ) -> Offer:
-    """Return the command for reporting a new organisation.
+    """Return the available command for adding a new organisation and its facts to an evaluation.
 
-    `own_bins` are a reporter's organisations, or None for any.
+    `own_bins` are the business ids (BINs) that the caller may report for, or None for any.
     """
     fixed_bin = {"bin": own_bins[0]} if own_bins and len(own_bins) == 1 else {}
     return Offer(
@@ -83,7 +90,7 @@ def list_organisation_commands(
 def _list_resolve_fact_conflict_commands(
     organisation: ManagedOrganisation, path_params: Mapping[str, object], language: Language
 ) -> Iterator[Offer]:
-    """Yield a command for each fact with conflicting reports, with which the evaluator chooses one of them."""
+    """Yield a command for each fact that has conflicting reported values. The evaluator uses it to choose one value."""
     columns = get_columns_by_fact_key(organisation.period)
     reports_by_key: dict[str, dict[str, Fact]] = {}
     # The version that currently counts is listed last.
@@ -116,7 +123,10 @@ def _build_facts_form_schema(
     today: date,
     language: Language,
 ) -> dict[str, Any]:
-    """Return a form with a field for each required column. Values in `current_facts` are shown as hints."""
+    """Return the schema of the form for reporting facts, with a field for each required column of the import table.
+
+    Values in `current_facts` are shown as hints.
+    """
     cells = {}
     for key, required in list_required_facts(edition, evaluation.part, evaluation.period).items():
         previous = format_fact_columns(current_facts[key], required.columns, language) if key in current_facts else {}

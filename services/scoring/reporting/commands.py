@@ -45,6 +45,8 @@ class ReportRow(Command):
 
 
 class SettleFact(Command):
+    """Request to set the final value of a fact, which overrides all reports of it."""
+
     fact: SubmittedFact
     reason: Reason
 

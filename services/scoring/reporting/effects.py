@@ -1,4 +1,7 @@
-"""What-if simulation: how one changed fact would alter the sheet. It adjusts the tallies instead of recounting."""
+"""What-if simulation: how one changed fact would alter the evaluation's scores.
+
+It adjusts the existing counts instead of counting all organisations again.
+"""
 
 from uuid import UUID
 
@@ -17,14 +20,14 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 class CameOut(BaseModel):
-    """A row's outcome and points. Both are null if there is not enough data."""
+    """The outcome and points of one evaluation sheet row. Both are null if there is not enough data."""
 
     outcome: str | None
     points: int | None
 
 
 class Changed(BaseModel):
-    """A row whose outcome or points would change."""
+    """An evaluation sheet row whose outcome or points would change in a what-if simulation."""
 
     row: str = Field(examples=["7.2"])
     before: CameOut
@@ -32,10 +35,10 @@ class Changed(BaseModel):
 
 
 async def simulate_fact_change(work: UnitOfWork, evaluation: UUID, bin: str, supposed: Supposed) -> list[Changed]:
-    """Return the rows that would change if this fact replaced all reports of the same fact.
+    """Return the evaluation sheet rows whose score would change if a fact had this hypothetical value.
 
-    Raises MisplacedFact or LeftOutCountsNowhere, or ViewBehind while the read model lacks the organisation's latest
-    facts.
+    The value replaces all reports of that fact. Raises MisplacedFact or LeftOutCountsNowhere. Raises ViewBehind while
+    the read model lacks the organisation's latest facts.
     """
     aggregate = await load_evaluation(work, evaluation)
     require_fact_in_period(aggregate, bin, supposed.fact)

@@ -59,7 +59,7 @@ async def _report_single_organisation(
 async def set_final_fact_value(
     work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: SettleFact
 ) -> str:
-    """Overrule all reports of a fact with one version, which ends any contradiction."""
+    """Set the final value of a fact. It overrides all reported values, which resolves any conflict between them."""
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
     _require_fact_may_be_reported(get_reporting_party(work.actor), aggregate, bin, command.fact)
     organisation.set_final_fact_value(_with_caller_as_reporter(acting, command.fact), command.reason, work.now)
@@ -85,9 +85,10 @@ async def reinclude_organisation(
 async def import_batch(
     work: UnitOfWork, acting: ActorContext, evaluation: UUID, file: str, rows: int, batch: Sequence[sheet.Organisation]
 ) -> str:
-    """Import one batch of a file that has `rows` rows. Return the BINs with new data, separated by spaces.
+    """Import one batch of organisations from a file. `rows` is the number of rows in the whole file.
 
-    A file that was already fully imported changes nothing.
+    Return the business ids (BINs) of the organisations with new data, separated by spaces. A file that was already
+    fully imported changes nothing.
     """
     streams = [ManagedOrganisation.create_id(evaluation, o.bin) for o in batch]
     await work.prefetch([], [Evaluation.create_id(evaluation), *streams])
@@ -180,8 +181,10 @@ def require_fact_in_period(evaluation: Evaluation, bin: str, fact: Fact) -> None
 
 
 def _require_fact_may_be_reported(by: ReportingParty, evaluation: Evaluation, bin: str, fact: Fact) -> None:
-    """Raise MisplacedFact for a fact of another period, or AssumedByOthers if anyone but the authority assumes a
-    fact.
+    """Check that this fact may be reported.
+
+    Raises MisplacedFact if it belongs to another year. Raises AssumedByOthers if it is an assumed value and does not
+    come from the evaluating authority.
     """
     require_fact_in_period(evaluation, bin, fact)
     if fact.assumed and by != "authority":

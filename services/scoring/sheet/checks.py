@@ -1,4 +1,4 @@
-"""Consistency checks for the scoring rules (scale and parts), beyond what the file format validates."""
+"""Consistency checks for the scoring scale and the evaluation sheet's parts, beyond what the file format validates."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
@@ -47,7 +47,9 @@ def validate_sheet_part(part: Part, scale: Scale) -> Iterator[RegulationFault]:
 
 
 def _check_numbering(name: str, entries: Iterable[Heading], heading_count: int) -> Iterator[RegulationFault]:
-    """Check that each row number is unique, matches its paragraph, and has a parent (3.1 needs a 3)."""
+    """Check that each row number is unique, matches its paragraph in the act, and has a parent (row 3.1 needs a row
+    3).
+    """
     listed = list(entries)
     occurrences = Counter(entry.number for entry in listed)
     for i, entry in enumerate(listed):
@@ -75,7 +77,9 @@ def _check_interpretation_choices(scale: Scale) -> Iterator[RegulationFault]:
 
 
 def _check_contradiction_interpretations(scale: Scale, headings: Iterable[Heading]) -> Iterator[RegulationFault]:
-    """Check that the reading in use for each contradiction is the one that the criteria and rows follow."""
+    """Check that the criteria and sheet rows follow the selected interpretation of each contradiction in the legal
+    text.
+    """
     followed: dict[str, set[str]] = {}
     for entry in headings:
         for code, reading in entry.follows.items():

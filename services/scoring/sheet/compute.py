@@ -1,4 +1,4 @@
-"""Compute an evaluation sheet, from organisations in memory or from tallies counted by the database."""
+"""Compute an evaluation sheet, from organisations in memory or from result counts that the database supplies."""
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -23,17 +23,19 @@ from shared.texts.languages import LANGUAGES, Language
 from shared.texts.paragraphs import format_paragraph_reference
 
 OrganisationsBehindOutcomeLookup = Callable[[ScoredRowDefinition, SheetRowOutcome], Iterable[str]]
-"""Function that returns, in order, the BINs of the organisations that decided a row's outcome."""
+"""Function that returns, in order, the business ids (BINs) of the organisations that determined a row's score."""
 MissingFactsLookup = Callable[[ScoredRowDefinition], Iterable[tuple[str, UnusableFact]]]
-"""Function that returns, in order, each missing fact of a row with the organisation's BIN."""
+"""Function that returns, in order, the facts that an evaluation sheet row lacks, each with its organisation's id
+(BIN).
+"""
 VerdictsByRowAndOrganisation = Mapping[str, Mapping[str, OrganisationVerdict]]
-"""Verdicts by row number, then by BIN."""
+"""Each organisation's result, by evaluation sheet row number and then by business id (BIN)."""
 
 
 def score_sheet_part(edition: ScoringRulesEdition, part: str, facts: Facts) -> Sheet:
-    """Compute one part of the sheet from organisations in memory, ignoring other kinds of organisation.
+    """Compute one part of the evaluation sheet from organisations in memory.
 
-    Raises PartNotFound.
+    Organisations of a kind that this part does not cover are ignored. Raises PartNotFound.
     """
     verdicts_by_row = assess_organisations(edition, part, facts)
 
@@ -58,12 +60,16 @@ def score_sheet_part(edition: ScoringRulesEdition, part: str, facts: Facts) -> S
 
 
 def count_verdicts_by_row(verdicts_by_row: VerdictsByRowAndOrganisation) -> dict[str, RowResultCounts]:
-    """Return the tally of each row's verdicts, by row number."""
+    """Count how many organisations have each result (pass, fail and so on), by evaluation sheet row number."""
     return {number: _count_row_verdicts(verdicts.values()) for number, verdicts in verdicts_by_row.items()}
 
 
 def assess_organisations(edition: ScoringRulesEdition, part: str, facts: Facts) -> VerdictsByRowAndOrganisation:
-    """Return the verdict of each organisation of the part's kind in each row, in BIN order. Raises PartNotFound."""
+    """Assess the organisations against each row's criterion in one part of the evaluation sheet.
+
+    Only organisations of the kind that the part covers are assessed. Results are ordered by business id (BIN). Raises
+    PartNotFound.
+    """
     kind, rows = edition.get_sheet_part(part).kind, edition.get_scored_rows(part)
     verdicts_by_row: dict[str, dict[str, OrganisationVerdict]] = {row.number: {} for row in rows}
     for organisation in sorted(merge_organisations_by_business_id(facts.organisations), key=lambda o: o.bin):
@@ -94,9 +100,9 @@ def build_sheet(
     get_deciding_bins: OrganisationsBehindOutcomeLookup,
     get_missing_facts: MissingFactsLookup,
 ) -> Sheet:
-    """Build one part of the sheet from the tallies by row number. A missing tally counts as empty.
+    """Build one part of the evaluation sheet from `tallies`, the counts of organisations' results by row number.
 
-    Raises PartNotFound.
+    A row without counts is treated as having no organisations. Raises PartNotFound.
     """
     scale = edition.evaluation.scale
     rows: list[SheetRow] = []
@@ -172,9 +178,9 @@ def _explain_row_score(
 def _list_missing_facts(
     row: ScoredRowDefinition, tally: RowResultCounts, get_missing_facts: MissingFactsLookup, scale: Scale
 ) -> Iterator[MissingFact]:
-    """Yield the facts that an unscored row needs.
+    """Yield the facts that must still be reported before a row of the evaluation sheet can be scored.
 
-    If the part has no organisations, or the row applies to none of them, yield one entry without an organisation.
+    If there are no organisations, or the row applies to none of them, yield one entry without an organisation.
     """
     asks = row.criterion.question.asks
     if not tally.count_organisations_missing_facts(needs_last_year_facts(tally)):

@@ -1,6 +1,7 @@
-"""Editions of the scoring rules: act, scale and parts as canonical JSON, identified by its SHA-256 digest.
+"""Editions (versions) of the scoring rules, each stored as canonical JSON and identified by its SHA-256 digest.
 
-Folders are only the source for importing an edition. A sheet refers to the digest of the edition that scored it.
+An edition holds the legal act, the scoring scale and the parts of the evaluation sheet. Folders are only the source for
+importing an edition. An evaluation sheet refers to the digest of the edition that scored it.
 """
 
 from collections.abc import Iterable, Mapping
@@ -24,11 +25,13 @@ class EditionNotFound(LookupError):
 
 
 class PartNotFound(LookupError):
-    """The sheet has no such part."""
+    """The evaluation sheet has no part with this code."""
 
 
 class EvaluationRules(RegulationModel):
-    """The published rules by which a sheet is scored: the act, its scale and the parts of the sheet."""
+    """The published rules for scoring an evaluation: the legal act, its scoring scale and the evaluation sheet's
+    parts.
+    """
 
     act: Act
     scale: Scale
@@ -37,8 +40,9 @@ class EvaluationRules(RegulationModel):
 
 @dataclass(frozen=True)
 class ScoredRowDefinition:
-    """A scored row of one part of the sheet, with the criterion that awards its points and the interpretations in
-    use.
+    """The definition of an evaluation sheet row that awards points.
+
+    It holds the row's criterion and the selected interpretations of the legal text.
     """
 
     line: PartLine
@@ -63,7 +67,7 @@ class ScoringRulesEdition:
     evaluation: EvaluationRules
 
     def get_sheet_part(self, code: str) -> Part:
-        """Return the part with this code. Raises PartNotFound."""
+        """Return the part of the evaluation sheet with this code. Raises PartNotFound."""
         found = next((part for part in self.evaluation.parts if part.code == code), None)
         if found is None:
             raise PartNotFound(
@@ -72,7 +76,7 @@ class ScoringRulesEdition:
         return found
 
     def get_scored_rows(self, code: str) -> tuple[ScoredRowDefinition, ...]:
-        """Return the scored rows of a part, in order. Raises PartNotFound."""
+        """Return, in order, the rows that award points in one part of the evaluation sheet. Raises PartNotFound."""
         return self._scored_rows_by_part[self.get_sheet_part(code).code]
 
     @cached_property
@@ -89,28 +93,34 @@ class ScoringRulesEdition:
 
 
 def create_edition(evaluation: EvaluationRules) -> ScoringRulesEdition:
-    """Create an edition from the rules' canonical JSON, with sorted keys and without unset defaults."""
+    """Create an edition of the scoring rules.
+
+    Its text is canonical JSON, with sorted keys and without unset defaults.
+    """
     data = evaluation.model_dump(mode="json", exclude_unset=True)
     return parse_edition(canonical(data))
 
 
 @lru_cache(maxsize=16)
 def parse_edition(text: str) -> ScoringRulesEdition:
-    """Parse an edition from its canonical text. The digest is taken of the text, not of the parsed model."""
+    """Parse an edition of the scoring rules from its canonical JSON. The digest is the hash of this text, not of the
+    model.
+    """
     return ScoringRulesEdition(digest_of(text), text, EvaluationRules.model_validate_json(text))
 
 
 def load_installed_editions() -> list[ScoringRulesEdition]:
-    """Load the scoring rules of every installed evaluation act. Raises InvalidRegulation."""
+    """Load the scoring rules of every installed legal act that defines an evaluation. Raises InvalidRegulation."""
     return [load_edition_from_folder(folder) for folder in find_all_act_folders() if get_scale_path(folder).is_file()]
 
 
 def find_edition_for_period(
     period: int, candidates: Iterable[ScoringRulesEdition] | None = None
 ) -> ScoringRulesEdition:
-    """Return the edition in force on the last day of the year. Raises EditionNotFound or InvalidRegulation.
+    """Return the edition of the scoring rules that is in force on the last day of the evaluated year.
 
-    This rule is an assumption: no act says which edition applies to a period.
+    This is an assumption: no legal act says which edition applies to a year. Raises EditionNotFound or
+    InvalidRegulation.
     """
     last = date(period, 12, 31)
     found = [
@@ -124,7 +134,7 @@ def find_edition_for_period(
 
 
 def get_scale_path(folder: Path) -> Path:
-    """Return the path of an act's scale.yaml. An act is an evaluation act if this file exists."""
+    """Return the path of scale.yaml in a legal act's folder. Only acts that define an evaluation have this file."""
     return folder / "evaluation" / "scale.yaml"
 
 

@@ -1,4 +1,4 @@
-"""What-if calculation: move one organisation's verdicts within the tallies, without recounting the others."""
+"""What-if calculation: change one organisation's results in the existing counts, without recounting the others."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -10,12 +10,12 @@ from services.scoring.sheet.rules import decide_row_outcome
 from services.scoring.sheet.tally import RowResultCounts
 
 RowScore = tuple[str | None, int | None]
-"""A row's outcome code and points. Both are None if there is not enough data."""
+"""The outcome code and points of an evaluation sheet row. Both are None if there is not enough data."""
 
 
 @dataclass(frozen=True, slots=True)
 class RowChange:
-    """A row whose outcome or points would change."""
+    """An evaluation sheet row whose outcome or points would change in a what-if simulation."""
 
     row: str
     before: RowScore
@@ -23,7 +23,7 @@ class RowChange:
 
 
 def replace_fact(organisation: Organisation, fact: Fact) -> Organisation:
-    """Return the organisation with this fact in place of all reports of the same fact."""
+    """Return a copy of the organisation in which this fact replaces all reported values with the same fact key."""
     other_facts = tuple(existing for existing in organisation.facts if existing.key != fact.key)
     return organisation.model_copy(update={"facts": (*other_facts, fact)})
 
@@ -36,7 +36,10 @@ def find_row_changes(
     old: Organisation,
     new: Organisation,
 ) -> tuple[RowChange, ...]:
-    """Return the rows that change if organisation `old`, counted in the tallies, becomes `new`. Raises PartNotFound."""
+    """Return the evaluation sheet rows whose score changes if an organisation's data changes from `old` to `new`.
+
+    The counts in `tallies` must include `old`. Raises PartNotFound.
+    """
 
     def iter_changes() -> Iterator[RowChange]:
         for row in edition.get_scored_rows(part):

@@ -1,7 +1,7 @@
-"""Resolve several reports of the same fact into the one that counts.
+"""Decide which value to use for scoring when the same fact about an organisation is reported several times.
 
 Identical reports count as one. Conflicting reports leave the fact unresolved, whichever came last; a correction must
-replace the wrong report. An assumption applies only to a missing or contradictory fact. Two different facts can
+replace the wrong report. An assumed value is used only for a missing or contradictory fact. Two different facts can
 conflict too: a plan without key indicators (annex 1 §7.1) cannot have measurable or strategy-linked ones (§6).
 """
 
@@ -10,13 +10,16 @@ from collections.abc import Iterable, Mapping, Sequence
 from services.scoring.sheet.facts import Fact, Indicators, PlanQuality
 
 EffectiveFacts = Mapping[str, Fact | None]
-"""The fact that counts for each key, or None where reports conflict and must be settled."""
+"""The value used for scoring, by fact key. It is None where reported values conflict and one must still be chosen."""
 PLAN_QUALITY_KEY = "plan-quality"
 INDICATORS_KEY = "indicators"
 
 
 def resolve_facts(facts: Iterable[Fact]) -> EffectiveFacts:
-    """Return the fact that counts for each reported key. The order of the reports does not matter."""
+    """Return the value to use for scoring for each reported fact, by fact key.
+
+    The order of the reports does not matter.
+    """
     by_key: dict[str, list[Fact]] = {}
     for fact in facts:
         by_key.setdefault(fact.key, []).append(fact)
@@ -41,7 +44,11 @@ def _get_unanimous_report(reports: Iterable[Fact]) -> Fact | None:
 
 
 def _has_plan_conflict(effective: EffectiveFacts) -> bool:
-    """Return True if a plan is reported to have measurable or tied indicators, but also to have no indicators."""
+    """Return True if the facts about a development plan contradict each other.
+
+    One fact says that its indicators are measurable or linked to the strategy, and another says that it has no
+    indicators.
+    """
     quality, indicators = effective.get(PLAN_QUALITY_KEY), effective.get(INDICATORS_KEY)
     if not isinstance(quality, PlanQuality) or not isinstance(indicators, Indicators):
         return False

@@ -17,7 +17,7 @@ MESSAGE_BY_REASON: dict[FactPeriodErrorReason, str] = {
 
 
 class FactPeriodError(NamedTuple):
-    """The reason why a fact does not fit a period, and the field at fault."""
+    """The reason why a reported fact does not fit the evaluated year, and the field that is wrong."""
 
     reason: FactPeriodErrorReason
     field: str
@@ -39,7 +39,9 @@ def find_fact_period_error(fact: Fact, period: int) -> FactPeriodError | None:
 
 
 def validate_facts(facts: Facts) -> Iterator[RegulationFault]:
-    """Yield a fault for each fact outside its period, and for each BIN listed twice with different details."""
+    """Yield an error for each fact outside the evaluated year, and for each organisation listed twice with different
+    details.
+    """
     first: dict[str, Organisation] = {}
     for i, organisation in enumerate(facts.organisations):
         earlier = first.setdefault(organisation.bin, organisation)
@@ -69,7 +71,10 @@ def _list_dates_required_within_period(fact: Fact) -> Iterable[tuple[str, list[d
 
 
 def _list_dates_of_completed_actions(fact: Fact) -> Iterable[tuple[str, list[date]]]:
-    """Yield, by field, the dates on which something was done. None may be later than the fact's own date."""
+    """Yield, by field, the dates of completed actions in a fact, such as a payment.
+
+    None of them may be later than the date as of which the fact is reported.
+    """
     match fact:
         case Audits():
             yield "audits", [audit.on for audit in fact.audits]

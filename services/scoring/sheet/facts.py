@@ -29,7 +29,10 @@ from shared.identity.number import TWELVE_DIGITS_PATTERN, Bin, parse_bin
 OrganisationKind = Literal["state-institution", "state-enterprise", "joint-stock-company", "llp"]
 """Legal form: state institution or enterprise, or a state-controlled joint-stock company or partnership (LLP)."""
 AuditedResourceNorm = Literal["areas", "cars", "telephones-furniture", "special-vehicles"]
-"""A norm that the state financial control bodies audit. The act that defines it depends on the organisation's kind."""
+"""A legal limit on resources, such as office space or cars, that the state financial control bodies audit.
+
+The legal act that defines the limit depends on the organisation's kind.
+"""
 
 TENGE_PATTERN = r"^-?(0|[1-9][0-9]{0,17})(\.[0-9]{1,2})?$"
 INDICATOR_VALUE_PATTERN = r"^-?(0|[1-9][0-9]{0,17})(\.[0-9]{1,6})?$"
@@ -86,9 +89,10 @@ class Source(StrictData):
 
 
 class Reported(StrictData):
-    """Fields common to all facts: source, date and reporter (an account or position, never a person's name).
+    """Fields common to all reported facts: source, date and reporter (an account or position, never a person's name).
 
-    `assumed` is the reason for assuming a missing or contradictory fact. Only an assumed fact may lack a source.
+    `assumed` is set if the value is an assumption that replaces missing or contradictory data; it holds the reason.
+    Only such a fact may lack a source.
     """
 
     model_config = ConfigDict(
@@ -161,14 +165,19 @@ class Transfer(Reported):
 
 
 class Audit(StrictData):
-    """One audit by a state financial control body: its date and the number of violations of the norm it found."""
+    """One audit by a state financial control body: its date and how many violations of the audited limit (norm) it
+    found.
+    """
 
     on: date
     violations: Count
 
 
 class Audits(Reported):
-    """All audits of one norm in the period. An empty list means that there was no audit."""
+    """All audits of one resource limit (norm), such as cars, in the period.
+
+    An empty list means that there was no audit.
+    """
 
     fact: Literal["audits"]
     norm: AuditedResourceNorm
@@ -191,14 +200,17 @@ class Objects(Reported):
 
 
 class Submission(StrictData):
-    """A plan or report owed to the state property register: its deadline and its submission date (null if never)."""
+    """A plan or report that must be submitted to the state property register.
+
+    It holds the deadline and the submission date, which is null if it was never submitted.
+    """
 
     due_by: date
     given_on: date | None
 
 
 class Plans(Reported):
-    """Approved or amended development plans owed to the register in the period.
+    """The approved or amended development plans that had to be submitted to the state property register in the period.
 
     An empty list means that none was due.
     """
@@ -208,16 +220,20 @@ class Plans(Reported):
 
 
 class Reports(Reported):
-    """Reports on the plans' execution owed to the register in the period. An empty list means that none was due."""
+    """The reports on development plans that had to be submitted to the state property register in the period.
+
+    They report how the plans were carried out. An empty list means that none was due.
+    """
 
     fact: Literal["reports"]
     submissions: Annotated[tuple[Submission, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
 
 class PlanQuality(Reported):
-    """Whether the approved plan's key indicators are measurable, and tied to the body's strategic or territorial plan.
+    """Whether the key indicators of the organisation's approved development plan are measurable and linked to strategy.
 
-    Without an approved plan, both are false.
+    `tied` means linked to the state body's strategic or territorial plan. Without an approved plan, both values are
+    false.
     """
 
     fact: Literal["plan-quality"]
@@ -238,7 +254,11 @@ class Indicator(StrictData):
 
 
 class Indicators(Reported):
-    """The key indicators of the period. An empty list means that the plan sets none, so none is measurable or tied."""
+    """The key performance indicators of the organisation's development plan for the period.
+
+    An empty list means that the plan has no indicators. They then cannot be reported as measurable or linked to
+    strategy.
+    """
 
     fact: Literal["indicators"]
     indicators: Annotated[tuple[Indicator, ...], AfterValidator(_sort_canonically)] = Field(strict=False)

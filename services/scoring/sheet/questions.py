@@ -1,6 +1,7 @@
-"""Decide from its facts whether one organisation meets the criterion of a row.
+"""Decide from its reported facts whether one organisation meets the criterion of an evaluation sheet row.
 
-Each question is a pure function of one fact. `judge_organisation` finds that fact, or reports it as missing.
+Each criterion is checked by a pure function of one fact. `assess_organisation` finds that fact, or reports it as
+missing.
 """
 
 from collections.abc import Callable, Mapping
@@ -30,14 +31,21 @@ InterpretationChoices = Mapping[str, str]
 
 
 def assess_net_financial_result(fact: NetResult, _: InterpretationChoices) -> CriterionResult:
-    """Return "against" for a loss, and "apart" (not applicable) if the organisation did not exist that year."""
+    """Assess an organisation's net financial result.
+
+    Return "against" (fails) for a loss, "apart" (not applicable) if it did not exist that year, and otherwise "for"
+    (passes).
+    """
     if fact.amount is None:
         return "apart"
     return "against" if fact.amount < 0 else "for"
 
 
 def assess_payments_to_budget(fact: Transfer, _: InterpretationChoices) -> CriterionResult:
-    """Return "for" if the payments made by the deadline cover the amount due, and "apart" if nothing was due."""
+    """Assess whether an organisation paid the amount due to the state budget by the deadline.
+
+    Return "for" (passes) if it did, "against" (fails) if not, and "apart" (not applicable) if nothing was due.
+    """
     if not fact.due or fact.due_by is None:
         return "apart"
     in_time = sum(payment.amount for payment in fact.payments if payment.on <= fact.due_by)
@@ -100,14 +108,18 @@ ASSESS_FUNCTION_BY_FACT_KIND: dict[FactKind, Callable[[Any, InterpretationChoice
 
 
 def assess_organisation(row: ScoredRowDefinition, organisation: Organisation, period: int) -> OrganisationVerdict:
-    """Return an organisation's verdict in one row, based only on its own facts."""
+    """Return an organisation's result in one row of the evaluation sheet, based only on its own facts."""
     return assess_resolved_facts(row, resolve_facts(organisation.facts), period)
 
 
 def assess_resolved_facts(
     row: ScoredRowDefinition, effective_facts: EffectiveFacts, period: int
 ) -> OrganisationVerdict:
-    """Return the verdict in one row from facts already resolved, so that all rows of an organisation can share them."""
+    """Return an organisation's result in one evaluation sheet row, from facts whose duplicate reports are already
+    resolved.
+
+    This lets the caller resolve an organisation's facts once for all rows.
+    """
     now = _assess_facts_of_one_year(row, effective_facts, period, before=False)
     if row.criterion.rule != "compared-with-last-year":
         return now
@@ -134,13 +146,16 @@ def _assess_facts_of_one_year(
 
 
 def get_fact_key(question: Question, year: int) -> str:
-    """Return the key of the fact that answers a question."""
+    """Return the key of the reported fact that a criterion's question asks for, such as `net-result:2022`."""
     if question.asks == "net-result":
         return f"{question.asks}:{year}"
     return f"{question.asks}:{question.norm}" if question.norm else question.asks
 
 
 def list_fact_keys(row: ScoredRowDefinition, period: int) -> tuple[str, ...]:
-    """Return the keys of all facts that a row may need: this year's first, then last year's if it is compared."""
+    """Return the keys of all facts that may be needed to score a row of the evaluation sheet.
+
+    This year's key comes first. Last year's key follows if the row compares the two years.
+    """
     years = (period, period - 1) if row.criterion.rule == "compared-with-last-year" else (period,)
     return tuple(get_fact_key(row.criterion.question, year) for year in years)

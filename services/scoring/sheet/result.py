@@ -1,4 +1,4 @@
-"""The computed sheet: one row for each scored criterion of a part, the total, and the missing facts."""
+"""One computed part of the evaluation sheet: a row for each scored criterion, the total, and the missing facts."""
 
 from dataclasses import dataclass
 from typing import Literal
@@ -10,10 +10,10 @@ from shared.texts.languages import Language
 
 @dataclass(frozen=True, slots=True)
 class MissingFact:
-    """A fact that must be reported or settled before a row can be scored.
+    """A fact that must be reported, or whose conflict must be resolved, before an evaluation sheet row can be scored.
 
-    `organisation` is a BIN, or None if there is no organisation at all. `fact` is the fact's key, and `whom` names who
-    can supply it.
+    `organisation` is a business id (BIN), or None if there is no organisation at all. `fact` is the fact's key, and
+    `whom` names who can supply it.
     """
 
     row: str
@@ -32,10 +32,11 @@ class MissingFact:
 
 @dataclass(frozen=True, slots=True)
 class SheetRow:
-    """One scored row. `outcome` and `points` are None if facts are missing. `paragraph` refers to the scale (annex 1).
+    """One scored row of the evaluation sheet. `outcome` and `points` are None if facts are missing.
 
-    `organisations` counts those that decided the outcome, and `named` holds the first of their BINs. `assumed` counts
-    those with an assumed fact.
+    `paragraph` refers to the scoring scale (annex 1). `organisations` is the number of organisations that determined
+    the outcome, and `named` holds the business ids (BINs) of the first few. `assumed` is the number of organisations
+    for which a fact was assumed instead of reported.
     """
 
     number: str
@@ -50,7 +51,10 @@ class SheetRow:
     assumed: int
 
     def to_response(self, language: Language, max_listed: int | None = None) -> RowShown:
-        """Return the row in one language. `max_listed` limits the number of BINs included."""
+        """Return the API response for this row in one language.
+
+        `max_listed` limits how many organisation ids it includes.
+        """
         return RowShown(
             number=self.number,
             criterion=getattr(self.criterion, language),
@@ -67,7 +71,10 @@ class SheetRow:
 
 @dataclass(frozen=True, slots=True)
 class Sheet:
-    """One part of the evaluation sheet for a period. `edition` is a digest; `total` is None while facts are missing."""
+    """One part of the evaluation sheet for one year.
+
+    `edition` is the digest of the scoring rules used. `total` is None while facts are missing.
+    """
 
     edition: str
     part: str

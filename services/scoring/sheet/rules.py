@@ -1,6 +1,7 @@
-"""Scoring rules: pure functions that turn a row's tally into its outcome. The scale's data selects them by name.
+"""Scoring rules: pure functions that turn the counts of passing and failing organisations into a row's outcome.
 
-They use only the counts, so a body with a million organisations takes no longer than one with ten.
+The scoring scale selects a rule by name. Rules use only the counts, so a state body with a million organisations takes
+no longer than one with ten.
 """
 
 from collections.abc import Callable
@@ -16,7 +17,11 @@ NOT_APPLICABLE_RESULTS: frozenset[CriterionResult] = frozenset({"apart"})
 
 
 def score_by_share_of_failing_organisations(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
-    """Return the first outcome whose limit covers the share of failing organisations among those the row applies to."""
+    """Score a row by the share of organisations that fail its criterion.
+
+    Only organisations to which the criterion applies are counted. Return the first outcome whose `at_most` limit is not
+    exceeded.
+    """
     if _is_unscorable_because_nothing_was_due(row, tally):
         return None
     failed, passed = tally.count_this_year("against"), tally.count_this_year("for")
@@ -36,15 +41,20 @@ def score_all_or_nothing(row: ScoredRowDefinition, tally: RowResultCounts) -> Sh
 
 
 def _is_unscorable_because_nothing_was_due(row: ScoredRowDefinition, tally: RowResultCounts) -> bool:
-    """Return True if nothing was due from any organisation and the scale treats that as not enough data."""
+    """Return True if the row's criterion applies to no organisation, and the scoring rules treat that as not enough
+    data.
+
+    This happens when no payment or submission was due.
+    """
     applies_to_none = 0 < tally.organisations == tally.count_this_year("apart")
     return applies_to_none and row.choices["nothing-due"] == "not-enough-data"
 
 
 def score_against_last_year(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
-    """Return whether no organisations failed, fewer than last year, or not fewer.
+    """Score a row by comparing the number of failing organisations with last year's.
 
-    Without last year's facts, only "none" can be decided.
+    The outcome is "none" (no failures), "fewer" or "not-fewer". If there are failures and last year's facts are
+    missing, return None.
     """
     failed = tally.count_this_year("against")
     if not failed:
@@ -76,9 +86,9 @@ SCORING_FUNCTION_BY_RULE: dict[
 
 
 def decide_row_outcome(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
-    """Return a row's outcome, or None if there is not enough data.
+    """Return the outcome of an evaluation sheet row, or None if there is not enough data.
 
-    One organisation with a missing fact blocks the row.
+    The row cannot be scored if even one organisation lacks a required fact.
     """
     if tally.count_this_year("missing") or (
         not tally.organisations and row.choices["no-organisation"] == "not-enough-data"

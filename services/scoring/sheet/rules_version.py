@@ -1,4 +1,4 @@
-"""Version of the calculation code. When it changes, the read model of stored verdicts is rebuilt."""
+"""Version of the scoring code. When it changes, the read model of the organisations' results is rebuilt."""
 
 import hashlib
 from functools import cache
@@ -9,7 +9,7 @@ from pathlib import Path
 def compute_rules_version(folder: Path = Path(__file__).parent) -> str:
     """Return a SHA-256 of this package's source files, except the response schemas.
 
-    The scale's data is versioned separately, by the digest of its edition.
+    The scoring scale's YAML data is not included: it is versioned by the digest of its own edition.
     """
     hasher = hashlib.sha256()
     for path in sorted(set(folder.glob("*.py")) - {folder / "schemas.py"}):

@@ -1,4 +1,6 @@
-"""File format of the scoring rules: the scale (order 47, annex 1) and the parts of the sheet (annex 2)."""
+"""File format of the scoring rules: the scoring scale (order 47, annex 1) and the evaluation sheet's parts (annex
+2).
+"""
 
 from decimal import Decimal
 from typing import Annotated, Literal, Self
@@ -16,7 +18,7 @@ FactKind = Literal[
 ScoringRule = Literal[
     "share-of-organisations", "all-or-nothing", "compared-with-last-year", "violated-none-or-not-audited"
 ]
-"""Name of the rule that turns the organisations' verdicts into a row's outcome."""
+"""Name of the rule that turns the organisations' pass or fail results into the outcome of an evaluation sheet row."""
 RowNumber = Annotated[str, StringConstraints(pattern=r"^[1-9]\d?(\.[1-9]\d?)?$")]
 
 OUTCOMES_BY_RULE: dict[ScoringRule, tuple[str, ...]] = {
@@ -24,7 +26,10 @@ OUTCOMES_BY_RULE: dict[ScoringRule, tuple[str, ...]] = {
     "compared-with-last-year": ("none", "fewer", "not-fewer"),
     "violated-none-or-not-audited": ("none", "not-audited", "violated"),
 }
-"""The possible outcomes of each rule, best first. The outcomes of a share rule are defined in the data."""
+"""The possible outcomes of each scoring rule, best first.
+
+The rule "share-of-organisations" takes its outcomes from the scoring scale's file instead.
+"""
 ALLOWED_INTERPRETATIONS: dict[str, frozenset[str]] = {
     "no-organisation": frozenset({"not-enough-data", "as-counted"}),
     "last-year-unknown": frozenset({"not-enough-data", "as-not-negative"}),
@@ -34,7 +39,10 @@ ALLOWED_INTERPRETATIONS: dict[str, frozenset[str]] = {
     "nothing-due": frozenset({"none-failed", "not-enough-data"}),
     "equal-counts": frozenset({"not-fewer", "fewer"}),
 }
-"""Questions of interpretation that the scale must answer, with the answers that the calculation supports."""
+"""The ambiguous points of the legal text, each with the interpretations that the scoring code supports.
+
+The scoring scale must select one interpretation for each point.
+"""
 SCORE_EXPLANATION_PLACEHOLDERS = ("outcome", "paragraph", "against", "kept", "apart", "missing", "before", "all")
 """Placeholders allowed in the text that explains a row's score."""
 
@@ -51,10 +59,10 @@ class Question(RegulationModel):
 
 
 class ScaleOutcome(RegulationModel):
-    """An outcome of a criterion with its points, as printed in the act.
+    """A possible outcome of a criterion, with its points, as printed in the legal act.
 
     `read_as` is the intended meaning if the printed text is evidently wrong. `at_most` is the highest share of failing
-    organisations, for a share rule.
+    organisations that gives this outcome; only the rule "share-of-organisations" uses it.
     """
 
     code: Code
@@ -65,9 +73,10 @@ class ScaleOutcome(RegulationModel):
 
 
 class Heading(RegulationModel):
-    """A numbered line of the scale or sheet.
+    """A numbered line of the scoring scale or of the evaluation sheet.
 
-    `follows` maps each contradiction that affects it to the reading it uses.
+    `follows` names, for each contradiction in the legal text that affects this line, the interpretation that the line
+    uses.
     """
 
     number: RowNumber
@@ -77,7 +86,10 @@ class Heading(RegulationModel):
 
 
 class Criterion(Heading):
-    """A criterion of annex 1: its question, rule and outcomes, best first. `cites` is the legal norm behind it."""
+    """A scoring criterion (annex 1): the fact that it asks for, its scoring rule, and its outcomes, best first.
+
+    `cites` is the legal provision behind it.
+    """
 
     cites: Names | None = None
     question: Question
@@ -126,11 +138,11 @@ class FactWords(RegulationModel):
 
 
 class Scale(RegulationModel):
-    """The scoring scale of annex 1, with the interpretations that its text leaves open.
+    """The scoring scale (annex 1), with the interpretations selected where the legal text is unclear.
 
-    `facts` describes each kind of fact; its `organisation` entry is used when there is no organisation at all.
-    `choices` are interpretations that the calculation reads. `contradictions` are those that the criteria and rows were
-    written to follow.
+    `facts` describes each kind of reported fact; its `organisation` entry is used when there is no organisation at all.
+    `choices` are interpretations that the scoring code reads at run time. `contradictions` are interpretations that are
+    already built into the criteria and rows.
     """
 
     parts: tuple[Code, ...] = Field(min_length=1)
@@ -143,7 +155,7 @@ class Scale(RegulationModel):
 
     @property
     def selected_interpretations(self) -> dict[str, str]:
-        """The selected answer for each question of interpretation, by its code."""
+        """The selected interpretation of each ambiguous point in the legal text, by the point's code."""
         return {choice.code: choice.in_use for choice in self.choices}
 
     def get_criterion(self, number: str) -> Criterion:
@@ -151,14 +163,17 @@ class Scale(RegulationModel):
 
 
 class PartLine(Heading):
-    """A row of the sheet. `scored_by` is the number of the criterion that awards its points, or None for a heading."""
+    """A row of the evaluation sheet.
+
+    `scored_by` is the number of the criterion that awards its points, or None for a heading.
+    """
 
     scored_by: RowNumber | None = None
     cites: Names | None = None
 
 
 class Part(RegulationModel):
-    """A part of the sheet, covering one kind of organisation. `max` is the highest possible total."""
+    """A part of the evaluation sheet, covering one kind of organisation. `max` is the highest possible total score."""
 
     code: Code
     kind: OrganisationKind

@@ -1,4 +1,4 @@
-"""Response schemas for a sheet's rows and its missing facts, in one language."""
+"""Response schemas for an evaluation sheet's rows and its missing facts, in one language."""
 
 from pydantic import BaseModel, Field
 
@@ -7,9 +7,10 @@ from shared.contracts.schema_names import published_as
 
 @published_as("services__scoring__evaluation__sheet_reads__RowShown")
 class RowShown(BaseModel):
-    """A scored row in the caller's language. `outcome` and `points` are null if there is not enough data.
+    """A scored row of the evaluation sheet, in the caller's language.
 
-    `decided` counts the organisations that decided the outcome, and `organisations` holds the first of their BINs.
+    `outcome` and `points` are null if there is not enough data. `decided` is the number of organisations that
+    determined the outcome, and `organisations` holds the business ids (BINs) of the first few.
     """
 
     number: str
@@ -25,7 +26,9 @@ class RowShown(BaseModel):
 
 
 class MissingShown(BaseModel):
-    """A fact that a row still needs: the organisation that it concerns and who can supply it."""
+    """A fact that must still be reported to score an evaluation sheet row, with its organisation and who can supply
+    it.
+    """
 
     row: str
     organisation: str | None

@@ -1,6 +1,6 @@
-"""An organisation's verdict in a row of the sheet, and the tally of all organisations' verdicts.
+"""An organisation's result in one row of the evaluation sheet, and the counts of all organisations' results.
 
-Verdicts are stored per organisation, so a row's tally is a GROUP BY over this year's and last year's standing.
+Results are stored per organisation, so a row's counts come from a GROUP BY over this year's and last year's result.
 """
 
 from collections import Counter
@@ -9,18 +9,18 @@ from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
 CriterionResult = Literal["for", "against", "apart", "missing"]
-"""An organisation's result in a row.
+"""An organisation's result for the criterion of one evaluation sheet row.
 
-"for": it meets the criterion. "against": it fails. "apart": the row does not apply (not audited, nothing due).
+"for": it meets the criterion. "against": it fails. "apart": the criterion does not apply (not audited, nothing due).
 "missing": its facts are insufficient.
 """
 OrganisationCountsByResult = Mapping[tuple[CriterionResult, CriterionResult | None], int]
 
 
 class UnusableFact(NamedTuple):
-    """A needed fact, by key, that is unusable because it was not reported or its reports conflict.
+    """A required fact that cannot be used for scoring, because it was not reported or its reports conflict.
 
-    `before` marks last year's fact, which is needed only when years are compared.
+    `before` is True for last year's fact, which is required only when two years are compared.
     """
 
     fact: str
@@ -29,9 +29,10 @@ class UnusableFact(NamedTuple):
 
 
 class OrganisationVerdict(NamedTuple):
-    """An organisation's standing in one row. `before` is last year's standing, if the row compares years.
+    """An organisation's result in one row of the evaluation sheet.
 
-    `lacks` are the unusable facts of both years. `assumed` are the keys of the assumed facts that were used.
+    `before` is last year's result, if the row compares years. `lacks` are the missing or contradictory facts of both
+    years. `assumed` are the keys of the facts whose values were assumed instead of reported.
     """
 
     standing: CriterionResult
@@ -41,8 +42,9 @@ class OrganisationVerdict(NamedTuple):
 
 
 class CriterionResultCount(NamedTuple):
-    """One GROUP BY result: how many organisations have these standings, and how many of them rely on an assumed
-    fact.
+    """One row of a GROUP BY query: how many organisations have this pair of results for this year and last year.
+
+    It also counts how many of these results rely on a fact that was assumed instead of reported.
     """
 
     standing: CriterionResult
@@ -53,7 +55,7 @@ class CriterionResultCount(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class RowResultCounts:
-    """Counts of all organisations' verdicts in one row of the sheet."""
+    """How many organisations have each result (pass, fail and so on) in one row of the evaluation sheet."""
 
     counts: OrganisationCountsByResult
     assumed: int = 0
@@ -68,7 +70,7 @@ class RowResultCounts:
         return cls(counts, assumed)
 
     def replace_verdict(self, old: OrganisationVerdict, new: OrganisationVerdict) -> "RowResultCounts":
-        """Return the tally after one organisation's verdict changes from `old` to `new`."""
+        """Return the updated counts after one organisation's result changes from `old` to `new`."""
         counts = Counter(self.counts)
         counts[old.standing, old.before] -= 1
         counts[new.standing, new.before] += 1
@@ -85,7 +87,10 @@ class RowResultCounts:
         return sum(n for (_, before), n in self.counts.items() if before == standing)
 
     def count_organisations_missing_facts(self, last_year_too: bool) -> int:
-        """Return how many organisations lack this year's fact or, if `last_year_too`, last year's."""
+        """Return how many organisations lack this year's fact.
+
+        With `last_year_too`, also count those that lack last year's.
+        """
         return sum(
             n for (now, before), n in self.counts.items() if now == "missing" or (last_year_too and before == "missing")
         )
@@ -93,16 +98,21 @@ class RowResultCounts:
 
 @dataclass(frozen=True, slots=True)
 class SheetRowOutcome:
-    """A row's outcome code, with the standings of this year (`now`) and last year (`before`) that decided it."""
+    """The outcome code of an evaluation sheet row, with the organisation results (such as "fails") that caused it.
+
+    `now` holds those results for this year, and `before` for last year.
+    """
 
     code: str
     now: frozenset[CriterionResult]
     before: frozenset[CriterionResult] = frozenset()
 
     def is_caused_by_results(self, standing: CriterionResult, before: CriterionResult | None) -> bool:
-        """Return True if an organisation with these standings is among those that decided the outcome."""
+        """Return True if an organisation with these results (this year's and last year's) contributed to the row's
+        outcome.
+        """
         return standing in self.now or before in self.before
 
     def count_organisations_behind_outcome(self, tally: RowResultCounts) -> int:
-        """Return how many organisations in the tally decided this outcome."""
+        """Return how many of the counted organisations contributed to this outcome of an evaluation sheet row."""
         return sum(n for (now, before), n in tally.counts.items() if self.is_caused_by_results(now, before))

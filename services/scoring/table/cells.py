@@ -1,4 +1,4 @@
-"""Cell readers for the import table, in addition to the shared ones. columns.yaml selects them by function name.
+"""Functions that parse cells of the import table, in addition to the shared ones. columns.yaml selects them by name.
 
 An unreadable cell is rejected, never guessed.
 """
@@ -22,13 +22,19 @@ PARSED_CELL_CACHE_SIZE = 4096
 MAX_CACHED_CELL_LENGTH = 100
 
 _BIN_WITHOUT_LEADING_ZEROS_PATTERN = re.compile(r"([1-9]?(0[1-9]|1[0-2])|[1-9])[4-6][0-9]{7}")
-"""A BIN from 2000 to 2009 whose leading zeros a spreadsheet dropped: year, month, entity type and seven more digits."""
+"""Matches a business id (BIN) issued in 2000-2009 after a spreadsheet has dropped its leading zeros.
+
+Its parts are the year, month, entity type and seven more digits.
+"""
 _NUMBER_PATTERN = re.compile(r"[-\u2212]?[0-9][0-9\s.,]*")
 ORGANISATION_KINDS: tuple[str, ...] = get_args(OrganisationKind)
 
 
 def number(cell: CellValue) -> Bin:
-    """Read a BIN, restoring dropped leading zeros. The check digit confirms that they were restored correctly."""
+    """Read a business id (BIN) from a cell, restoring leading zeros that a spreadsheet dropped.
+
+    The check digit confirms that they were restored correctly.
+    """
     return parse_bin(cells.read_iin_or_bin_digits(cell, _BIN_WITHOUT_LEADING_ZEROS_PATTERN))
 
 
@@ -87,7 +93,8 @@ def submissions(cell: CellValue) -> list[dict[str, Any]]:
 def indicators(cell: CellValue) -> list[dict[str, Any]]:
     """Read indicators written as `Patients: 100: 104: more is better; Waiting days: 9: 8: less is better`, or `none`.
 
-    The direction is required and never guessed.
+    Each has a name, a planned value, a reached value, and whether more or less is better. The last is required and
+    never guessed.
     """
     return [_parse_indicator(parts) for parts in _split_cell_into_items(cell)]
 

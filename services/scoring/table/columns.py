@@ -18,10 +18,10 @@ _COLUMNS_FILE = Path(__file__).with_name("columns.yaml")
 
 
 class Column(tables.ColumnDefinition):
-    """One column of the import table.
+    """One column of the table for importing facts about organisations.
 
-    `makes` holds the fixed values of the column's fact, and `field` is the fact's field that the column fills.
-    `optional` allows that field to be empty. `year` is 0 for the reporting year and -1 for the year before.
+    The column fills the field `field` of a fact; `makes` holds that fact's constant fields. `optional` allows the cell
+    to be empty. `year` is 0 for the reporting year and -1 for the year before.
     """
 
     makes: dict[str, str] = Field(default_factory=dict)
@@ -30,7 +30,7 @@ class Column(tables.ColumnDefinition):
 
 
 class ColumnGroup(RegulationModel):
-    """A group of columns whose facts share one source column."""
+    """A group of import table columns that share one column for the source (such as a document) of their data."""
 
     title: Names
     columns: tuple[Column, ...]
@@ -46,11 +46,17 @@ class TableFormat(RegulationModel):
 
     @property
     def default_source_column(self) -> Column:
-        """The column that gives the source for all facts of a row that have no source of their own."""
+        """The import table's default "source" column.
+
+        It applies to each fact in a row whose own source cell is empty.
+        """
         return next(column for column in self.report if column.reads == "source")
 
     def build_source_column(self, group: ColumnGroup) -> Column:
-        """Return the source column of a group, with a heading derived from the group's title."""
+        """Return the column that names the source (such as a document) for a group of columns.
+
+        Its heading is derived from the group's title.
+        """
         common = self.default_source_column
         headings = {
             language: f"{getattr(group.title, language)}: {_lowercase_heading(common, language)}"
@@ -65,7 +71,7 @@ class TableFormat(RegulationModel):
 
 
 class FactColumns(NamedTuple):
-    """The columns that together produce one fact, with its source column and its title."""
+    """The import table columns that together describe one fact, with the fact's title and the column for its source."""
 
     columns: tuple[Column, ...]
     source: Column
@@ -73,11 +79,14 @@ class FactColumns(NamedTuple):
 
     @property
     def fact(self) -> FactKind:
-        """The kind of fact."""
+        """The kind of reported fact that these columns describe, such as `solvency`."""
         return cast("FactKind", self.columns[0].makes["fact"])
 
     def key(self, period: int) -> str:
-        """Return the key of the fact that these columns produce for a period. It equals that fact's own `key`."""
+        """Return the key, such as `net-result:2022`, of the fact that these columns describe for the given year.
+
+        It equals the `key` property of that fact.
+        """
         first = self.columns[0]
         return ":".join([*first.makes.values(), *([str(period + first.year)] if first.year is not None else [])])
 
@@ -114,7 +123,7 @@ def list_fact_columns() -> tuple[FactColumns, ...]:
 
 @cache
 def get_columns_by_fact_key(period: int) -> Mapping[str, FactColumns]:
-    """Return each fact's columns by the fact's key for this period, in table order."""
+    """Return the import table columns of each fact for this year, keyed by fact key, in table order."""
     return {fact_columns.key(period): fact_columns for fact_columns in list_fact_columns()}
 
 

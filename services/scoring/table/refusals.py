@@ -26,7 +26,10 @@ class UnclearSource(Unimportable):
 
 
 class NoSource(Unimportable):
-    """A fact has no source: both its own source column and the row's source column are empty."""
+    """A reported fact names no source, such as a document.
+
+    Its own source cell and the row's default source cell are empty.
+    """
 
 
 class NotInParts(Unimportable):
@@ -40,7 +43,7 @@ class OutsidePeriod(Unimportable):
 
 
 class AfterItsDate(Unimportable):
-    """A date in a fact is later than the date as of which the facts are reported."""
+    """A date inside a reported fact, such as a payment date, is later than the "as of" date of the report."""
 
     param_names = ("date",)
 
@@ -52,6 +55,6 @@ class ReportedTwice(Unimportable):
 
 
 class DescribedOtherwise(Unimportable):
-    """An earlier row gives the organisation of this BIN another name, kind or region."""
+    """An earlier row has the same business id (BIN) but a different organisation name, kind or region."""
 
     param_names = ("earlier",)

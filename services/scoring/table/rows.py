@@ -35,7 +35,7 @@ def parse_organisation_row(row: TableRowReader, period: int) -> Organisation | N
 
 
 def _parse_fact(row: TableRowReader, fact_columns: FactColumns, report: Mapping[str, Any], period: int) -> Fact | None:
-    """Return the fact in these columns, or None if they are all empty or invalid."""
+    """Parse one fact from these columns of an import row. Return None if the cells are all empty or invalid."""
     if not any(column.code in row.cells for column in fact_columns.columns):
         return None
     error_count, values = len(row.errors), row.read_values((*fact_columns.columns, fact_columns.source))

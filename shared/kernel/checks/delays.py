@@ -1,7 +1,7 @@
 """Find what a service is waiting for, and since when.
 
-This covers silent sources, lagging subscriptions, gaps in copied streams, open transactions, and events that were lost
-by a restore.
+This covers other services that have stopped sending, subscriptions that lag, missing versions in streams copied from
+other services, open database transactions, and events that were lost when a backup was restored.
 """
 
 from collections.abc import Iterable
@@ -18,7 +18,7 @@ from shared.kernel.store.restore_guard import COUNT_MISSING_EVENTS_SQL
 from shared.kernel.subscriptions.subscription import find_checkpoint
 
 DELAY_THRESHOLD = timedelta(seconds=5)
-"""A shorter delay is normal and is not reported."""
+"""A service's delay that is shorter than this is normal and is not reported to the operator."""
 SELECT_NEXT_EVENT_TIME_SQL = (
     "select at from events where (tx, position) > ($1, $2) and tx < pg_snapshot_xmin(pg_current_snapshot())"
     f" and {INTEGRATION_EVENTS_FILTER} order by tx, position limit 1"
@@ -36,10 +36,11 @@ SELECT_OLDEST_TRANSACTION_SQL = """select pid, usename as role, application_name
 
 @dataclass(frozen=True, slots=True)
 class Late:
-    """A delay in a service.
+    """A delay in the delivery or processing of a service's events.
 
-    `kind` is `source` (another service is silent), `reader` (a subscription lags), `gap` (a stream version is missing)
-    or `log` (a restored event store lacks its own events and accepts no commands; `name` says how many).
+    `kind` is one of four values. `source`: another service has stopped sending. `reader`: a subscription lags. `gap`: a
+    version of a stream is missing. `log`: the event store was restored from a backup, lacks some of its own events and
+    accepts no commands; `name` then says how many are missing.
     """
 
     kind: Annotated[str, Field(examples=["source", "reader", "gap", "log"])]

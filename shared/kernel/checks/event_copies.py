@@ -29,7 +29,10 @@ class StreamVersion(NamedTuple):
 
 
 class Fact(NamedTuple):
-    """An event's identity and a digest of its stored content."""
+    """The id, stream and version of a stored event, with a hash of its content.
+
+    Used to compare copies between services.
+    """
 
     stream: str
     version: int
@@ -39,9 +42,9 @@ class Fact(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class EventRange:
-    """The events after one stream version, up to and including `until`.
+    """A range of events, sorted by stream and version, that ends at `until` (inclusive).
 
-    If `until` is None, the range runs to the end.
+    If `until` is None, the range runs to the last event.
     """
 
     events: list[Fact]
@@ -55,9 +58,9 @@ class EventRange:
 async def read_event_range(
     store: EventStore, source: str, after: StreamVersion, until: StreamVersion | None, limit: int
 ) -> EventRange:
-    """Return a range of the source's integration events as this service stores them, as originals or as copies.
+    """Return a range of the integration events that the service `source` published, as stored in this service.
 
-    If `until` is given, `limit` is ignored.
+    They are the originals if `source` is this service, and copies otherwise. If `until` is given, `limit` is ignored.
     """
     begin, end = after if after.stream else StreamVersion(f"{source}:"), until or StreamVersion(f"{source};")
     origin = None if source == store.service else source

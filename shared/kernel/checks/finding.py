@@ -6,12 +6,14 @@ from typing import Annotated
 from pydantic import Field
 
 CONSISTENCY_CHECK_TIMEOUT_SECONDS = 600.0
-"""How long a check may take to respond. Some checks scan the whole event store."""
+"""How long a data consistency check may take to respond. Some checks scan the whole event store."""
 
 
 @dataclass(frozen=True, slots=True)
 class Wrong:
-    """An inconsistency that a check found: the name of the check, the affected item and a description."""
+    """A problem that a data consistency check found: the check's name, the affected event or record, and a
+    description.
+    """
 
     check: Annotated[str, Field(examples=["stream"])]
     subject: Annotated[str, Field(examples=["intake:0f8fad5b-d9cb-469f-a165-70867728950e@3"])]

@@ -1,4 +1,4 @@
-"""Check that every reaction took effect exactly once: no effect was written twice and none is missing."""
+"""Check that every event handler (reaction) wrote its results exactly once: none is duplicated and none is missing."""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterable, Sequence
@@ -26,10 +26,10 @@ RECHECK_DELAY_SECONDS = 0.5
 
 
 async def find_duplicate_reaction_effects(store: EventStore) -> list[Wrong]:
-    """Report the events that were reacted to more than once.
+    """Report the events whose event handler (reaction) wrote its results more than once.
 
-    A restored event store no longer knows which events shared a transaction, so duplicates from before a restore are
-    not found.
+    The check compares transaction ids, which a restore from backup does not keep. Duplicates from before a restore are
+    therefore not found.
     """
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(DISABLE_TRANSACTION_TIMEOUT_SQL)
@@ -39,10 +39,10 @@ async def find_duplicate_reaction_effects(store: EventStore) -> list[Wrong]:
 
 
 async def find_missing_reaction_effects(node: ServiceNode, after: str, limit: int) -> tuple[list[Wrong], str | None]:
-    """Report reactions that still have something to write for the next page of subjects.
+    """Report event handlers (reactions) whose results are missing, for one page of subjects such as applications.
 
-    Each reaction runs again on a read-only store. It writes nothing if its effect already exists. Also return the
-    cursor of the next page, or None after the last page.
+    Each handler runs again on a read-only event store. If it tries to write an event, that result was missing. Also
+    return the cursor of the next page, or None after the last page.
     """
     reactor = node.reactor.name
     subjects = (
@@ -86,9 +86,9 @@ async def _find_missing_effects_by_subject(
 
 
 async def _rerun_reactions(node: ServiceNode, store: EventStore, subject: str) -> list[Wrong]:
-    """Run each reaction again with the last event that it handles.
+    """Run each event handler (reaction) again for one subject, such as an application, and report missing results.
 
-    Its effect depends on the current state of the case.
+    Each handler gets only the last event that it handles, because its result depends on the current state of the case.
     """
     rows = sorted(await store.read_integration_events_about([subject]), key=lambda r: r.global_position)
     if rows and rows[-1].global_position > (await find_checkpoint(store, node.reactor.name) or START_POSITION):

@@ -1,4 +1,6 @@
-"""Check that read models match their events: compare the stored rows with a fresh fold, subject by subject."""
+"""Check that read models match their events: recompute the rows from the events and compare them with the stored
+rows.
+"""
 
 import asyncio
 from collections.abc import Sequence
@@ -21,9 +23,9 @@ RECHECK_DELAY_SECONDS = 0.2
 
 
 async def check_read_model(projector: Projector, after: str, limit: int) -> tuple[list[Wrong], str | None]:
-    """Check the next page of subjects.
+    """Compare a read model with its events, for one page of subjects such as applications.
 
-    Return the differences and the cursor of the next page, or None after the last.
+    Return the differences and the cursor of the next page, or None after the last page.
     """
     pool, view = projector.store.pool, projector.projection.name
     stored_subjects = await projector.list_subjects(after, limit)
@@ -43,9 +45,9 @@ async def check_read_model(projector: Projector, after: str, limit: int) -> tupl
 
 
 async def _find_read_model_differences(projector: Projector, subjects: Sequence[str]) -> dict[str, str]:
-    """Return a description of the difference for each subject that has one.
+    """Describe how the stored read model rows differ from recomputed ones, for each subject (such as an application).
 
-    A subject that waits for an event keeps its old rows, which does not count as a difference.
+    A subject that waits for a missing event keeps its old rows. That does not count as a difference.
     """
     json_rows, holds = await projector.read_events_and_compute_rows(subjects)
     query = SELECT_SUBJECTS_WITH_WRONG_ROWS_SQL.format(view=projector.projection.name)

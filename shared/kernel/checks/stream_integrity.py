@@ -20,9 +20,10 @@ SELECT_EVENTS_PAGE_SQL = (
 
 
 class HashChainLink(NamedTuple):
-    """The last event that was checked.
+    """The last event that the stream integrity check has verified.
 
-    The next event of its stream must chain to its hash and come later in the store.
+    The next event of the same stream must continue the hash chain from this event, and must come later in the event
+    store.
     """
 
     stream: str = ""
@@ -35,9 +36,10 @@ class HashChainLink(NamedTuple):
 async def check_stream_integrity(
     store: EventStore, after: HashChainLink, limit: int
 ) -> tuple[list[Wrong], HashChainLink | None]:
-    """Check the next page of events, ordered by stream and version.
+    """Check one page of events for version gaps, wrong order and broken hash chains.
 
-    Return the problems found and the cursor of the next page, or None after the last page.
+    Events are sorted by stream and version. Return the problems found and the cursor of the next page, or None after
+    the last page.
     """
     rows = await store.pool.fetch(SELECT_EVENTS_PAGE_SQL, after.stream, after.version, limit)
     problems = list(find_stream_problems(rows, after))

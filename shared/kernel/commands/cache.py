@@ -20,13 +20,19 @@ from shared.kernel.store.vault import KeyRing, extract_person_ids
 
 EventT = TypeVar("EventT")
 CACHE_GENERATION_SECONDS = 30.0
-"""How often the cache starts a new generation. An unread entry is dropped after two generations."""
+"""How often the cache is rotated (starts a new generation).
+
+An entry that is not read is dropped after two rotations.
+"""
 MAX_CACHE_GENERATION_ENTRIES = 1_000
-"""A new generation also starts at this many entries. An event takes about 13 KB."""
+"""The cache is rotated early when its current generation has this many entries. A cached event takes about 13 KB."""
 
 EMPTY_KEY_RING = KeyRing({})
 BYPASS_CACHE = ContextVar("once", default=False)
-"""True where each event is read only once, as in a rebuild. Such reads are not cached, so they evict nothing."""
+"""True while code reads each event only once, as a read model rebuild does.
+
+Such reads skip the cache, so they do not push out useful entries.
+"""
 
 
 class _CachedEvent(NamedTuple):
@@ -120,7 +126,7 @@ def clear_cache() -> None:
 
 
 def rotate_cache_generations() -> None:
-    """Start a new generation, and drop the entries that were not read since the previous rotation."""
+    """Rotate the cache: drop the entries that were not read since the previous rotation, and start a new generation."""
     global _current_cache_generation, _previous_cache_generation
     _current_cache_generation, _previous_cache_generation = {}, _current_cache_generation
 
@@ -138,7 +144,7 @@ def _put_cache_entry(cache_key: UUID | str, entry: _CachedEvent | AggregateSnaps
 
 @cache
 def _start_cache_rotation_thread() -> Thread:
-    """Start the thread that expires entries, once.
+    """Start the thread that removes unused cache entries, unless it is already running.
 
     It is a thread because a process may have no event loop, or several.
     """

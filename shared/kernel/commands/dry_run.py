@@ -1,4 +1,6 @@
-"""Dry runs: a command reads, validates and decides as usual, but on read-only connections and a read-only vault."""
+"""Dry runs: a command is validated and run as usual, but cannot write, because the event store and key vault are
+read-only.
+"""
 
 import asyncio
 from collections.abc import Iterable
@@ -23,7 +25,7 @@ class DryRunSucceeded(Exception):
 
 
 class DryRunStores:
-    """The read-only event store and vault for a service's dry runs. The first dry run opens them."""
+    """The read-only event store and encryption key vault for a service's dry runs. The first dry run opens them."""
 
     def __init__(self, store: EventStore, vault: KeyVault) -> None:
         self._writable_store, self._vault = store, ReadOnlyVault(vault)

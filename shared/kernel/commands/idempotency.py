@@ -28,8 +28,9 @@ class IdempotencyKey:
 
 @dataclass(frozen=True, slots=True)
 class CommandResult:
-    """The result of a command: the id of the affected resource, and the read-your-writes token that the cabinet waits
-    for.
+    """The result of a command: the id of the affected resource, and a read-your-writes token.
+
+    The applicant's cabinet (personal account page) uses the token to wait until it can show the command's changes.
     """
 
     result: str
@@ -46,9 +47,9 @@ class DuplicateCommand(Exception):
 async def read_events_unless_duplicate_command(
     store: EventStore, key: IdempotencyKey | None, subjects: Sequence[str], streams: Mapping[str, int]
 ) -> dict[str, list[EventRow]]:
-    """Read the events of these subjects and streams, and check the idempotency key in the same query.
+    """Read the events that a command needs, and check its idempotency key in the same query.
 
-    Raises DuplicateCommand if the command has already run, or KeyReused if the key came with a different body.
+    Raises DuplicateCommand if the command has already run, or KeyReused if the key came with a different request body.
     """
     rows, record = await store.read_for_command(ReadRequest(subjects, streams, (key.scope, key.key) if key else None))
     if key and record:

@@ -14,7 +14,8 @@ from shared.kernel.store.vault import KeyRing
 class AggregateSnapshot(NamedTuple):
     """An aggregate's state after the event `last_event_id`.
 
-    `persons` have encrypted data in its events. `keys` are those of their keys that existed at the time.
+    `persons` lists the people whose encrypted data appears in the aggregate's events. `keys` holds their encryption
+    keys, as far as these existed when the snapshot was taken.
     """
 
     aggregate: Aggregate
@@ -23,10 +24,10 @@ class AggregateSnapshot(NamedTuple):
     keys: KeyRing
 
     def is_valid_for(self, rows: Sequence[EventRow], keys: KeyRing) -> bool:
-        """Return True if the rows continue this snapshot.
+        """Return True if this aggregate snapshot can be used as the starting point for replaying these event rows.
 
-        They do not if a person has since been erased, or if the store was restored to a point before the snapshot's
-        last event.
+        It cannot be used if a person's data has since been erased. It also cannot if the event store was restored to a
+        point before the snapshot's last event.
         """
         return bool(rows) and rows[0].id == self.last_event_id and keys.subset(self.persons) == self.keys
 

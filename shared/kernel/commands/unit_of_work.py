@@ -38,7 +38,9 @@ IntegrationEventT = TypeVar("IntegrationEventT", bound=PublicFact)
 
 @dataclass(frozen=True, slots=True)
 class EventActor:
-    """The actor recorded with every event: the account, its role and provider, and the person it acts for, if any."""
+    """Who caused an event: the account, its role, its service provider (government office), and the person it acts for,
+    if any.
+    """
 
     account: UUID | None
     role: Role
@@ -50,12 +52,14 @@ SYSTEM_ACTOR = EventActor(None, Role.SYSTEM)
 
 
 class SubjectNotRead(Exception):
-    """An event was recorded about an existing subject whose events had not been read first."""
+    """Code added an event about an existing subject (such as an application) without first reading that subject's
+    events.
+    """
 
 
 class EventObserver(Protocol):
-    """An object loaded in a unit of work that must be told about events that the same unit of work records for its
-    subject.
+    """An in-memory object, such as a case, that must be updated when the current unit of work records a new event about
+    it.
     """
 
     def add_event(self, event_id: UUID, version: int, event: PublicFact) -> None: ...
@@ -77,10 +81,11 @@ class ServiceDefinition:
 
 @dataclass(slots=True)
 class UnitOfWork:
-    """Collects what one command or reaction reads and writes, and commits the writes atomically.
+    """Collects what one command or event handler (reaction) reads and writes, and commits the writes atomically.
 
-    `now` is the legal time, read once. `cause` is the id of the event being reacted to. `idempotency_key` is set until
-    it has been checked for a duplicate. `loaded_subjects` holds the objects built from integration events, by subject.
+    `now` is the time used for legal deadlines, read once. `cause` is the id of the event being handled.
+    `idempotency_key` is set until it has been checked for a duplicate. `loaded_subjects` holds the objects built from
+    integration events, such as cases, keyed by their id.
     """
 
     store: EventStore
@@ -130,7 +135,10 @@ class UnitOfWork:
         return aggregate
 
     async def prefetch(self, subjects: Iterable[str], streams: Iterable[str] = ()) -> None:
-        """Read the events of these subjects and streams in one query. Later loads of any of them use the result."""
+        """Read in one query the events of these streams and subjects (such as applications).
+
+        Later loads reuse the result.
+        """
         new_subjects = [
             subject for subject in subjects if subject not in self.loaded_subjects and subject not in self._prefetched
         ]
@@ -141,9 +149,9 @@ class UnitOfWork:
             await self._fetch_events(new_subjects, new_streams)
 
     async def require_not_duplicate_command(self) -> None:
-        """Raise DuplicateCommand or KeyReused if the idempotency key was used before.
+        """Raise DuplicateCommand or KeyReused if the command's idempotency key was used before.
 
-        Any earlier read has already checked it.
+        If this unit of work has already read any events, the key was checked then.
         """
         if self.idempotency_key:
             await self._fetch_events([], [])
@@ -164,9 +172,9 @@ class UnitOfWork:
                 await self._fetch_events([], [stream])
 
     async def load_events(self, subject: str) -> list[EventRow]:
-        """Return every integration event about the subject that this service has.
+        """Return all of this service's integration events about one subject, such as an application.
 
-        This also fixes the version at which the service's own new events about the subject are appended.
+        This also remembers the stream version after which the service's own new events about that subject are appended.
         """
         if subject not in self._prefetched:
             await self._fetch_events([subject], [])
@@ -185,7 +193,9 @@ class UnitOfWork:
         )
 
     async def prepare_to_record_events(self, subject: str) -> None:
-        """Read an existing subject's events, so that new events about it are appended after them."""
+        """Read the stored events about a subject (such as an application), so that new events are appended after
+        them.
+        """
         await self.load_events(subject)
 
     async def load_person_keys(self, persons: Iterable[UUID]) -> None:
@@ -224,9 +234,9 @@ class UnitOfWork:
                 self.record(subject, stored_event)
 
     def record(self, subject: str, event: PublicFact) -> UUID:
-        """Queue an integration event about the subject and return its id.
+        """Queue an integration event for the commit, and return the event's id.
 
-        An existing subject's events must be read first.
+        `subject` is what the event is about, such as an application. If it already has events, they must be read first.
         """
         stream = self._get_integration_event_stream(subject)
         if stream not in self._stream_heads:
@@ -270,9 +280,10 @@ class UnitOfWork:
                 cache.cache_committed_aggregate(aggregate, rows, self._keys)
 
     async def require_existing_events_read(self) -> None:
-        """Raise SubjectNotRead if an event was recorded about an existing subject as if it were new.
+        """Raise SubjectNotRead if an event was recorded for an existing subject (such as an application) as if it were
+        new.
 
-        A retry would not help.
+        This is a bug in the handler, so a retry would not help.
         """
         if self._assumed_new_streams and (
             existing_stream := await self.store.find_existing_stream(self._assumed_new_streams)
@@ -297,15 +308,19 @@ class UnitOfWork:
         )
 
     def build_consistency_token(self) -> str:
-        """Return the last queued integration event as `service:subject@version`, or an empty string if there is
-        none.
+        """Return the read-your-writes token, `service:subject@version`, of the last queued integration event.
+
+        Return an empty string if no such event is queued.
         """
         return next((f"{r.stream}@{r.version}" for r in reversed(self.pending_rows) if r.subject), "")
 
     # -- internals
 
     def _take_prefetch_hint(self, stream: str) -> PrefetchHint:
-        """Return the prefetch hint if this is the first stream that is read, and an empty hint otherwise."""
+        """Return what to load in advance together with this stream.
+
+        Only the first stream that a unit of work reads gets such a hint. Later streams get an empty one.
+        """
         if self._first_stream:
             return PrefetchHint()
         self._first_stream = stream
@@ -328,9 +343,9 @@ class UnitOfWork:
         return registry.names[type(event)], registry.serialize_event(event, self._keys), event.class_version
 
     def _remember_stream_head(self, stream: str, rows: Sequence[EventRow]) -> None:
-        """Remember the stream's head from the first read only.
+        """Remember the stream's last version and hash, but only the first time that the stream is read.
 
-        New events must follow the state that the decision was based on.
+        New events must directly follow the state on which the command based its decision.
         """
         self._stream_heads.setdefault(stream, get_stream_head(rows))
 

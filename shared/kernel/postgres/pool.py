@@ -104,9 +104,10 @@ class Pool(Generic[RecordT]):
         self._slots.release()
 
     def _discard_idle_connections(self) -> None:
-        """Close all idle connections, because another one timed out or broke.
+        """Close all idle connections after one connection of the pool timed out or broke.
 
-        After a failover they are probably dead too, and each would make one more request wait for the full timeout.
+        After a database failover the idle ones are probably dead too. Each would make one more request wait for the
+        full timeout.
         """
         while self._idle:
             _, connection = self._idle.pop()

@@ -1,4 +1,7 @@
-"""Fold a subject's events into read model rows. Folding is pure, so it can run in worker processes."""
+"""Compute (fold) read model rows from the events about one subject, such as an application.
+
+The computation has no side effects, so it can run in worker processes.
+"""
 
 import gc
 import multiprocessing
@@ -20,9 +23,10 @@ from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, Dependenc
 
 ESCAPED_NUL = "\\u0000"
 WORKER_GC_THRESHOLD = 500_000
-"""How many objects a worker allocates before it collects garbage.
+"""How many objects a read model rebuild worker allocates before it collects garbage.
 
-A chunk's objects live until the chunk is folded. Collecting earlier frees nothing, and took a seventh of the time.
+The objects for one chunk of events stay in use until the whole chunk is processed. Collecting earlier frees nothing,
+and took a seventh of the time.
 """
 
 JsonRows = list[str]
@@ -40,7 +44,10 @@ class PicklableEventRow(namedtuple("Carried", ("tx", "position", *NewEventRow._f
 def fold_events_into_rows(
     fold: FoldFunction, subject: str, rows: Sequence[EventRow], context: Any
 ) -> tuple[JsonRows, HoldRequest | None]:
-    """Return the subject's read model rows as JSON, or a hold request that says why the subject cannot be folded."""
+    """Compute the read model rows of one subject (such as an application) from its events, and return them as JSON.
+
+    If they cannot be computed, return a HoldRequest with the reason instead.
+    """
     try:
         return _serialize_rows(fold(subject, sorted(rows, key=lambda r: (r.stream, r.version)), context)), None
     except DependencyMissing as waiting:
@@ -74,9 +81,9 @@ def to_picklable_events(events_by_subject: Mapping[str, Sequence[EventRow]]) -> 
 def compute_rows_in_worker(
     fold: FoldFunction, events_by_subject: Mapping[str, Sequence[tuple[Any, ...]]], context: Any
 ) -> tuple[JsonRows, list[HoldRequest]]:
-    """Fold several subjects inside a worker process.
+    """Compute the read model rows of several subjects (such as applications) inside a worker process.
 
-    Return their JSON rows and the hold requests of those that failed.
+    Return the rows as JSON, and a HoldRequest for each subject that failed.
     """
     json_rows: JsonRows = []
     holds: list[HoldRequest] = []
@@ -90,7 +97,10 @@ def compute_rows_in_worker(
 
 
 def _initialize_worker() -> None:
-    """Set up a fold worker: it ignores Ctrl-C, which is meant for the parent, and exits whenever the parent exits."""
+    """Set up a worker process for read model rebuilds.
+
+    The worker ignores Ctrl-C, which is meant for the parent, and exits whenever the parent exits.
+    """
     BYPASS_CACHE.set(True)
     gc.set_threshold(WORKER_GC_THRESHOLD)
     signal.signal(signal.SIGINT, signal.SIG_IGN)

@@ -1,4 +1,4 @@
-"""Projections: read model rows that are folded from all events about a subject.
+"""Projections: they compute (fold) read model rows from all events about one subject, such as an application.
 
 A read model can be dropped at any time and rebuilt from the service's own event store.
 
@@ -42,24 +42,24 @@ ProjectionContextLoader = Callable[[EventStore, KeyVault, Sequence[EventRow]], A
 
 
 async def load_no_projection_context(_log: EventStore, _vault: KeyVault, _rows: Sequence[EventRow]) -> None:
-    """Load no context. Use this for a fold that needs only the events."""
+    """Load nothing. Use this as the `prepare` function of a projection that needs only events to compute its rows."""
 
 
 @dataclass(frozen=True, slots=True)
 class Projection:
-    """The definition of one read model.
+    """The definition of one read model. Its rows are computed per subject, such as an application or an account.
 
     `table_ddl` creates its table, which needs a `subject` column. Write {table} for the table's name and {name} in
     index names. `person_column` is the uuid column that says whose personal data a row holds, if any.
 
-    `is_relevant` selects the events that belong to its subjects. `prepare` loads what the fold needs, such as keys and
-    editions, once for many subjects. `fold` is pure and may raise DependencyMissing.
+    `is_relevant` selects the events that belong to its subjects. `fold` computes a subject's rows from its events; it
+    is pure and may raise DependencyMissing. `prepare` loads what `fold` needs, such as encryption keys and editions of
+    regulations, once for many subjects.
 
-    Increase `fold_version` whenever the fold writes different values into the same columns; the next start then
-    rebuilds the read model. `inputs_version` identifies any other input of the rows, and a change in it also causes a
-    rebuild.
+    Increase `fold_version` whenever `fold` writes different values into the same columns; the next start then rebuilds
+    the read model. `inputs_version` identifies any other input of the rows, and a change in it also causes a rebuild.
 
-    Set `stream_kind` if the subjects are the service's private streams: `organisation` for `organisation:…`.
+    Set `stream_kind` if the subjects are the service's own aggregate streams: `organisation` for `organisation:…`.
     """
 
     name: str
@@ -74,15 +74,18 @@ class Projection:
 
     @property
     def event_filter(self) -> str:
-        """The SQL filter for this projection's subscription.
+        """The SQL condition that selects the events which this projection's subscription reads.
 
-        A projection of private streams reads all domain events, so that its checkpoint moves past the irrelevant ones
-        too.
+        A projection of aggregate streams reads all domain events, so that its checkpoint also moves past the irrelevant
+        ones.
         """
         return DOMAIN_EVENTS_SQL_FILTER if self.stream_kind else INTEGRATION_EVENTS_FILTER
 
     def get_subject(self, row: EventRow) -> str:
-        """Return the event's subject in this projection, or an empty string if the event does not belong to it."""
+        """Return the id of the subject (such as an application) whose read model rows this event affects.
+
+        Return an empty string if the event does not belong to this projection.
+        """
         if self.stream_kind is None:
             return row.subject or ""
         return row.stream if row.subject is None and row.stream.startswith(f"{self.stream_kind}:") else ""
@@ -96,7 +99,9 @@ class Projection:
 
 @dataclass(frozen=True, slots=True)
 class ProjectionInput:
-    """The input of a fold: the events of each subject, and the context that `prepare` loaded."""
+    """The data from which read model rows are computed: events grouped by subject, and the context loaded by
+    `prepare`.
+    """
 
     events_by_subject: EventsBySubject
     context: Any
@@ -104,29 +109,33 @@ class ProjectionInput:
 
 @dataclass(frozen=True, slots=True)
 class Projector:
-    """Reads, folds and writes one projection in one service's database."""
+    """Maintains one read model in a service's database: reads the events, computes the rows and writes them."""
 
     projection: Projection
     store: EventStore
     vault: KeyVault
 
     async def write_rows(self, table: str, json_rows: JsonRows, holds: list[HoldRequest]) -> None:
-        """Insert the rows into the table, and record the subjects that could not be folded."""
+        """Insert read model rows into the table, and record the subjects (such as applications) whose rows could not be
+        computed.
+        """
         async with self.store.pool.acquire() as connection, connection.transaction():
             await _insert_rows(connection, table, json_rows)
             await held_events.save_held_back_events(connection, table, holds)
 
     async def list_subjects(self, after: str, limit: int) -> list[str]:
-        """Return the next page of subjects in the event store, in sorted order."""
+        """Return the next page of subject ids (such as application ids) that have events in the event store, in sorted
+        order.
+        """
         if (kind := self.projection.stream_kind) is None:
             return [r["subject"] for r in await self.store.pool.fetch(SELECT_SUBJECTS_PAGE_SQL, after, limit)]
         rows = await self.store.pool.fetch(SELECT_STREAMS_PAGE_SQL, max(after, f"{kind}:"), limit, f"{kind};")
         return [r["subject"] for r in rows]
 
     async def read_events_and_compute_rows(self, subjects: Iterable[str]) -> tuple[JsonRows, list[HoldRequest]]:
-        """Fold these subjects from all their current events.
+        """Compute the read model rows of these subjects (such as applications) from all their current events.
 
-        Return the JSON rows and hold requests for those that failed.
+        Return the rows as JSON, and a HoldRequest for each subject that failed.
         """
         return await self.compute_read_model_rows(await self.load_projection_input(subjects))
 
@@ -137,7 +146,7 @@ class Projector:
         )
 
     async def load_events(self, subjects: Iterable[str]) -> EventsBySubject:
-        """Load all events about these subjects."""
+        """Load all events about the given subjects, such as applications or accounts."""
         events_by_subject: EventsBySubject = {}
         for row in await (
             self.store.read_streams(subjects)
@@ -148,7 +157,7 @@ class Projector:
         return events_by_subject
 
     def filter_relevant_subjects(self, stored_events: EventsBySubject) -> EventsBySubject:
-        """Keep only the subjects that have at least one event that is relevant to this projection."""
+        """Keep only the subjects (such as applications) that have at least one event that this projection uses."""
         return {
             s: rows
             for s, rows in stored_events.items()
@@ -171,7 +180,10 @@ class Projector:
         return json_rows, holds
 
     async def find_subjects_of_erased_persons(self, rows: Iterable[EventRow]) -> set[str]:
-        """Return the subjects whose rows hold data of a person whom these events erase."""
+        """Find the personal data erasures among these events.
+
+        Return the subjects (such as applications) whose read model rows still hold the erased persons' data.
+        """
         erased_ids = [r.subject for r in rows if r.type == ApplicantErased.name() and r.subject]
         if self.projection.person_column is None or not erased_ids:
             return set()

@@ -1,4 +1,4 @@
-"""Rebuild a read model into a shadow table, subject by subject.
+"""Rebuild a read model from the event store, in a temporary (shadow) table.
 
 The shadow table replaces the live one at the end, so readers never see a half-built read model.
 """
@@ -32,7 +32,10 @@ REBUILD_CHUNK_SIZE = 200
 MAX_CONCURRENT_QUERIES = 3
 """Limits a rebuild's queries, so that connections remain for commands and readers."""
 MIN_ROWS_FOR_WORKER_PROCESSES = 2_000
-"""Worker processes start only after this many rows. Fewer rows are folded faster than the workers can start."""
+"""A read model rebuild starts worker processes only after this many rows.
+
+Fewer rows are computed faster than the workers can start.
+"""
 
 
 async def ensure_read_model_built(projector: Projector) -> None:
@@ -57,7 +60,8 @@ async def rebuild_read_model(projector: Projector) -> int:
 
 
 async def _build_and_swap_read_model(projector: Projector) -> int:
-    """Fill a shadow table and swap it in. Return the number of rows.
+    """Build the read model in a temporary (shadow) table, replace the live table with it, and return the number of
+    rows.
 
     The checkpoint is reset to the position noted at the start, so the subscription replays the events that arrived
     meanwhile.
@@ -84,9 +88,9 @@ async def _build_and_swap_read_model(projector: Projector) -> int:
 
 
 async def _fill_shadow_table(projector: Projector, shadow_table: str) -> int:
-    """Fold all subjects into the shadow table and return the number of rows.
+    """Compute all rows of the read model, write them to the temporary (shadow) table and return their number.
 
-    Reading, folding and writing of different chunks overlap. Large read models are folded in worker processes.
+    Several chunks are read, computed and written at the same time. Large read models are computed in worker processes.
     """
     count, last, cores = 0, "", len(os.sched_getaffinity(0))
     query_slots, tasks = asyncio.Semaphore(MAX_CONCURRENT_QUERIES), deque[asyncio.Task[int]]()
@@ -115,7 +119,10 @@ async def _rebuild_chunk(
     query_slots: asyncio.Semaphore,
     workers: ProcessPoolExecutor | None,
 ) -> int:
-    """Read, fold and write one chunk of subjects. Return the number of rows. Each chunk runs in its own task."""
+    """Rebuild one chunk of a read model: read the events, compute the rows and write them.
+
+    Return the number of rows. Each chunk runs in its own task.
+    """
     BYPASS_CACHE.set(True)
     async with query_slots:
         fold_input = await projector.load_projection_input(subjects)

@@ -1,6 +1,6 @@
-"""Run a service's projections and reactions from a single read of the event store.
+"""Run a service's projections and event handlers (reactions) from a single read of the event store.
 
-All read models are updated first and committed together with their checkpoints. The reactions run afterwards.
+All read models are updated first and committed together with their checkpoints. The event handlers run afterwards.
 
 Why: docs/decisions/0026-share-one-subscription-per-service.md
 """
@@ -46,22 +46,25 @@ MOVE_CHECKPOINTS_SQL = """with ready as (
   delete from held using unnest($6::text[], $7::text[]) folded(reader, subject)
   where (held.reader, held.subject) = (folded.reader, folded.subject) and exists(select from moved)
 )"""
-"""Moves all checkpoints or none. If none moves, the rest of the statement writes nothing.
+"""SQL that moves the checkpoints of several subscriptions, either all or none.
 
-A concurrent writer of the same read model rows always leaves a new row version (`xmin`) of a checkpoint, even at the
-same position.
+If none moves, the rest of the statement writes nothing. A concurrent writer of the same read model rows is detected
+because it always changes the checkpoint's row version (`xmin`), even if the position stays the same.
 """
 REPLACE_READ_MODEL_ROWS_SQL = """, gone_{view} as (
   delete from views.{view} where subject = any(${gone}::text[]) and exists(select from moved) returning true
 ), come_{view} as (
   {insert} where exists(select from moved) and (select count(*) from gone_{view}) >= 0
 )"""
-"""Replaces subjects' rows in one read model. The count forces the delete to run before the insert."""
+"""SQL that deletes some rows of one read model and inserts new ones.
+
+Its `count` forces the delete to run before the insert.
+"""
 
 
 @dataclass(frozen=True, slots=True)
 class _ReadModelChange:
-    """The new rows that replace some subjects' rows in one read model."""
+    """New rows for one read model. They replace all old rows of the same subjects, such as applications."""
 
     projection_name: str
     deleted_subjects: list[str]
@@ -71,9 +74,9 @@ class _ReadModelChange:
 
 
 async def run_projections(projectors: Sequence[Projector], reactor: ReactionRunner | None = None) -> None:
-    """Keep the read models up to date and run the reactor after each batch. An error in any of them stops all.
+    """Keep the read models up to date, and run the event handlers (reactions) after each batch of events.
 
-    All projections must use the same event filter.
+    An error in any of them stops all. All projections must use the same event filter.
     """
     store, by_name = projectors[0].store, {p.projection.name: p for p in projectors}
     for projector in projectors:
@@ -107,9 +110,9 @@ async def run_projections(projectors: Sequence[Projector], reactor: ReactionRunn
 async def _apply_batch_to_read_models(
     store: EventStore, projectors: Sequence[Projector], batch: SubscriptionBatch, held_back: Sequence[HeldEvent]
 ) -> None:
-    """Apply a batch to these read models.
+    """Update these read models with a batch of events.
 
-    The checkpoints of the batch's other subscriptions move in the same commit.
+    The same commit moves the checkpoints of all subscriptions that the batch was read for.
     """
     with ExitStack() as spans:
         for projector in projectors:
@@ -121,7 +124,10 @@ async def _apply_batch_to_read_models(
 
 
 async def recompute_read_model_rows(projector: Projector, subject: str) -> None:
-    """Recompute one subject's rows. Raises CheckpointMoved, after which the caller should retry."""
+    """Recompute the read model rows of one subject, such as an application.
+
+    Raises CheckpointMoved, after which the caller should retry.
+    """
     store, name = projector.store, projector.projection.name
     after = await get_or_create_checkpoint(store, name)
     await _commit_read_model_changes(
@@ -156,9 +162,9 @@ async def _compute_rows_per_projection(
     subjects_by_projection: Mapping[str, set[str]],
     erased_by_projection: Mapping[str, set[str]],
 ) -> list[_ReadModelChange]:
-    """Fold the subjects of each projection.
+    """Compute each projection's new read model rows for the given subjects, such as applications.
 
-    A subject that fails keeps its old rows, unless they belong to an erased person.
+    If the computation fails for a subject, its old rows stay, unless they hold the data of an erased person.
     """
     if not projectors:
         return []
@@ -188,7 +194,10 @@ async def _compute_rows_per_projection(
 async def _load_projection_contexts(
     projectors: Sequence[Projector], events_per_projector: Iterable[EventsBySubject]
 ) -> dict[ProjectionContextLoader, Any]:
-    """Load the fold contexts, once for all projections that share a `prepare` function."""
+    """Load the extra data that projections need besides events, such as encryption keys.
+
+    Projections that share a `prepare` function share one load.
+    """
     subjects = dict[ProjectionContextLoader, EventsBySubject]()
     for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
         subjects.setdefault(projector.projection.prepare, {}).update(events_by_subject)

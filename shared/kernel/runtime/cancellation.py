@@ -5,9 +5,9 @@ from collections.abc import Coroutine
 from typing import Any
 
 CANCEL_RETRY_SECONDS = 15.0
-"""How long to wait before cancelling a task again.
+"""How long to wait before cancelling an asyncio task again.
 
-It exceeds the ten seconds that a closing client may wait for a request.
+It is longer than the ten seconds that a client may wait for a running request while it closes.
 """
 
 

@@ -1,4 +1,4 @@
-"""The adjustable legal clock of a demo installation."""
+"""The adjustable clock that a demo installation uses for legal deadlines."""
 
 from datetime import UTC, datetime, timedelta
 from time import monotonic
@@ -9,7 +9,8 @@ from shared.kernel.postgres.pool import Pool
 
 
 class DemonstrationClock:
-    """Legal time in a demo installation: system time plus an offset, which is stored in a separate database.
+    """The clock used for legal deadlines in a demo installation: system time plus an offset kept in a separate
+    database.
 
     Every call reads the offset, so all processes see a change at once. The clock keeps running after it is set. It
     stops while the installation is off, so a user who returns weeks later finds every case unchanged.
@@ -53,7 +54,7 @@ class DemonstrationClock:
         return datetime.now(UTC) + offset
 
     async def set_to(self, moment: datetime) -> None:
-        """Move legal time forwards or backwards to `moment`. System time does not change.
+        """Move the demo clock forwards or backwards to the given time. System time does not change.
 
         Raises ValueError if `moment` has no UTC offset.
         """

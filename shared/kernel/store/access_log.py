@@ -29,14 +29,20 @@ class Opening(BaseModel):
 
 
 async def record_personal_data_access(pool: DbPool, account: UUID, subjects: Iterable[UUID], route: str) -> None:
-    """Record that an account reads data about these subjects. Call this before the data is returned."""
+    """Write to the access log that an account reads data about these subjects (applications or accounts).
+
+    Call this before the data is returned.
+    """
     await pool.executemany(INSERT_ACCESS_LOG_ENTRY_SQL, [(account, str(subject), route) for subject in subjects])
 
 
 async def list_access_log_entries(
     pool: DbPool, subjects: Iterable[UUID] | None, cursor: str | None, limit: int
 ) -> Page[Opening]:
-    """Return a page of the access log, oldest first. If `subjects` is given, return only entries about them."""
+    """Return a page of the access log, oldest first.
+
+    If `subjects` is given, return only the entries about those applications or accounts.
+    """
     after = decode_cursor(cursor, tuple[AccessLogPosition])[0] if cursor else 0
     subject_ids = None if subjects is None else [*map(str, subjects)]
     rows = await pool.fetch(LIST_ACCESS_LOG_ENTRIES_SQL, after, subject_ids, limit + 1)

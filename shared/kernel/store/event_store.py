@@ -112,7 +112,9 @@ class EventRow(asyncpg.Record):
 
     @property
     def source(self) -> str:
-        """The service that published this event, taken from its public stream name `<service>:<subject>`."""
+        """The service that published this integration event, taken from the event's stream name,
+        `<service>:<subject>`.
+        """
         return self.stream.partition(":")[0]
 
 
@@ -141,10 +143,10 @@ class IdempotencyRecord(NamedTuple):
 
 
 class ReadRequest(NamedTuple):
-    """Everything that a command reads in one query.
+    """Everything that a command reads from the event store in one query.
 
-    `subjects` selects all integration events about these subjects. `streams` maps private streams to the first version
-    to read. `key` is the scope and key of the idempotency record to look up.
+    `subjects` lists ids, such as application ids, whose integration events are all read. `streams` maps aggregate
+    streams to the first version to read. `key` is the scope and key of the idempotency record to look up.
     """
 
     subjects: Sequence[str]
@@ -154,7 +156,10 @@ class ReadRequest(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class AppendBatch:
-    """Everything that one command writes atomically, and the streams to lock because its decision depends on them."""
+    """Everything that one command writes atomically.
+
+    It also lists the streams that must be locked, because the command's decision depends on them.
+    """
 
     rows: tuple[NewEventRow, ...]
     idempotency_records: tuple[IdempotencyRecord, ...] = ()
@@ -181,8 +186,8 @@ async def append_batches(connection: Queryable, batches: Sequence[AppendBatch]) 
 
 
 class EventStore:
-    """One service's event store: its connection pool, its events, and the wake-ups for subscriptions and waiting
-    readers.
+    """One service's event store. It owns the connection pool, and wakes subscriptions and waiting requests after a
+    commit.
 
     `subscriptions` lists this process's subscriptions by service and kind. Each value holds the store that keeps the
     checkpoint, the checkpoint's name and the event filter.
@@ -231,7 +236,7 @@ class EventStore:
             wakeup.set()
 
     async def append(self, batch: AppendBatch) -> None:
-        """Commit one command's events, grouped with those of concurrent commands.
+        """Commit one command's events, in one transaction with those of concurrent commands.
 
         Raises Conflict, or OutcomeUnknown if the connection was lost during the commit.
         """
@@ -239,9 +244,9 @@ class EventStore:
             await self.group_commit.write(batch)
 
     async def _commit_batch_group(self, group: list[AppendBatch]) -> list[Exception | None]:
-        """Commit a group of batches.
+        """Commit the event batches of several commands together.
 
-        If several write the same stream version, the first wins and the others get a conflict.
+        If several batches write the same stream version, the first wins and the others get a conflict.
         """
         claimed_versions, is_winner = set[tuple[str, int]](), list[bool]()
         for batch in group:
@@ -290,14 +295,18 @@ class EventStore:
         return await self.pool.fetch(READ_STREAMS_SQL, list(streams))
 
     async def read_integration_events_about(self, subjects: Iterable[str]) -> list[EventRow]:
-        """Return every integration event about these subjects that this service has, in no particular order."""
+        """Return all of this service's integration events about these subjects (such as applications), in no particular
+        order.
+        """
         return await self.pool.fetch(READ_EVENTS_BY_SUBJECT_SQL, list(subjects))
 
     async def read_for_command(
         self, read_request: ReadRequest
     ) -> tuple[dict[str, list[EventRow]], IdempotencyRecord | None]:
-        """Return the events of each requested subject and stream, sorted by version, and the idempotency record if
-        any.
+        """Read in one query everything that a command needs.
+
+        Return the events of each requested stream and subject (such as an application), sorted by version, and the
+        idempotency record if there is one.
         """
         matches, idempotency_records = await self._read_batcher.read(read_request)
         rows = {subject: [*matches.get(subject, ())] for subject in read_request.subjects}

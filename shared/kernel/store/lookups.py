@@ -19,7 +19,10 @@ SELECT_EVENTS_BY_TRACE_SQL = (
 
 
 async def find_application_numbers(store: EventStore, subjects: Iterable[str]) -> dict[str, str]:
-    """Return the application number of each subject that is an application whose registration event has arrived."""
+    """Return the application numbers for these ids.
+
+    An id is left out if it is not an application, or if its registration event has not arrived yet.
+    """
     return {r["subject"]: r["number"] for r in await store.pool.fetch(SELECT_APPLICATION_NUMBERS_SQL, list(subjects))}
 
 

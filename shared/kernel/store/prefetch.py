@@ -6,15 +6,20 @@ Hints are keyed by the aggregate that a command loaded first or created.
 from dataclasses import dataclass, field
 
 MAX_ENTRIES_PER_PREFETCH_HINT = 20
-"""A hint with more streams and subjects than this is dropped: it is too much to read on a guess."""
+"""A prefetch hint that lists more streams and subjects than this is dropped.
+
+It would load too much that may not be needed.
+"""
 MAX_PREFETCH_HINTS = 5_000
-"""Hints are remembered for at most this many aggregates."""
+"""Prefetch hints, which say what to load in advance with an aggregate, are kept for at most this many aggregates."""
 
 
 @dataclass(slots=True)
 class PrefetchHint:
-    """What one command read: the subjects of integration events, and the aggregates' streams, including the first
-    one.
+    """A record of what one command read, so that the next similar command can load it all in one query.
+
+    It lists the subjects (such as applications) of integration events, and all aggregate streams, including the one
+    read first.
     """
 
     subjects: list[str] = field(default_factory=list)

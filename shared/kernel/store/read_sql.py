@@ -1,7 +1,8 @@
-"""Build the single SQL query with which commands read events by subject, streams from a version, and idempotency
+"""Build the single SQL query that reads everything a command needs: integration events, streams and idempotency
 records.
 
-Idempotency records are returned as event rows without an id, so that one query can return both.
+Integration events are selected by subject (such as an application), and streams from a given version on. Idempotency
+records are returned as event rows without an id, so that one query can return both.
 """
 
 from collections.abc import Collection, Mapping
@@ -22,13 +23,14 @@ READ_EVENTS_WITH_ARRAY_PARAMS_SQL = f"""{READ_EVENTS_BY_SUBJECT_SQL}
   union all {SELECT_IDEMPOTENCY_RECORDS_SQL} where scope = any((select $4::text[])::text[]) \
 and key = any((select $5::text[])::text[])
   limit $6"""
-"""Reads any number of subjects, streams and idempotency records.
+"""The form of a command's read query that takes arrays, and so fits any number of subjects, streams and idempotency
+records.
 
-The limit is always null. A generic plan with a limit looks cheaper to PostgreSQL than one without, so it keeps that
+Its `limit` parameter is always null. It only makes the generic query plan look cheaper, so that PostgreSQL keeps that
 plan as the table grows.
 """
 MAX_VALUES_WITHOUT_SQL_ARRAYS = 2
-"""Up to this many subjects, and as many streams, are passed as plain SQL parameters.
+"""Up to this many subject ids, and as many stream names, are passed as separate SQL parameters instead of arrays.
 
 Arrays cost the client and the server more, but one statement then fits any number of values.
 """
@@ -37,7 +39,10 @@ Arrays cost the client and the server more, but one statement then fits any numb
 def build_read_query(
     subjects: Collection[str], first_versions: Mapping[str, int], keys: Collection[tuple[str, str]]
 ) -> SqlValues:
-    """Return the query followed by its arguments. `subjects` must not contain duplicates."""
+    """Return the SQL that reads a command's events, followed by its arguments.
+
+    `subjects` must not contain duplicates.
+    """
     if (
         (subjects or first_versions)
         and len(subjects) <= MAX_VALUES_WITHOUT_SQL_ARRAYS

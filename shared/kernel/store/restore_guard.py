@@ -24,7 +24,10 @@ class RestoredBehind(Refused):
 
 @dataclass
 class IncompleteRestoreGuard:
-    """Counts the service's own integration events that a restore lost. The count is refreshed every few seconds."""
+    """Blocks commands while a restore from backup has left some of the service's own integration events missing.
+
+    The missing events are counted again every few seconds.
+    """
 
     store: EventStore
     missing_count: int = 0

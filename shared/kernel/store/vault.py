@@ -32,9 +32,10 @@ PROVIDER_KEY_UUID_NAMESPACE = UUID("0d7f3c55-6f0e-4c1b-8d0c-5f6a0c1f4e2b")
 
 
 def derive_provider_key_id(provider: str) -> UUID:
-    """Return the id of the key that encrypts a provider's documents that concern no applicant.
+    """Return the id of the encryption key of a service provider (government office).
 
-    This key is never deleted, because the record of officials' work must remain.
+    The key encrypts the office's documents that are not about any applicant. It is never deleted, because the record of
+    officials' work must remain.
     """
     return uuid5(PROVIDER_KEY_UUID_NAMESPACE, provider)
 
@@ -47,9 +48,9 @@ def extract_person_ids(texts: Iterable[str]) -> set[UUID]:
 
 
 class KeyRing:
-    """The personal encryption keys that one unit of work uses.
+    """The per-person encryption keys that one unit of work has loaded.
 
-    It is a snapshot, so the next unit of work sees an erasure.
+    Each unit of work loads its own copy, so the next one notices if a key was deleted to erase a person's data.
     """
 
     def __init__(self, keys: dict[UUID, bytes]) -> None:
@@ -96,7 +97,10 @@ class KeyRing:
         return self._keys.keys()
 
     def subset(self, persons: Iterable[UUID]) -> "KeyRing":
-        """Return a key ring with only these persons' keys, as far as this one has them."""
+        """Return a new key ring with only these persons' encryption keys.
+
+        Persons whose key is not in this ring are skipped.
+        """
         return KeyRing({person: key for person in persons if (key := self._keys.get(person))})
 
     def contains_all_keys_of(self, other: "KeyRing") -> bool:
@@ -108,7 +112,10 @@ class KeyRing:
 
 
 class KeyVault:
-    """Reads, creates and deletes personal encryption keys. Database grants let only intake create and delete them."""
+    """Reads, creates and deletes per-person encryption keys.
+
+    Database permissions allow only the intake service to create and delete them.
+    """
 
     def __init__(self, pool: Pool[asyncpg.Record]) -> None:
         self.pool = pool

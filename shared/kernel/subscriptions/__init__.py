@@ -1,1 +1,3 @@
-"""Subscriptions to the event store: checkpoints, notifications, reactions, and deferred or dead-lettered events."""
+"""Subscriptions to the event store: checkpoints, notifications, event handlers (reactions), and deferred or failed
+events.
+"""

@@ -1,8 +1,8 @@
 """Events that a subscription holds back: deferred, dead-lettered ("parked"), or queued behind such an event.
 
 A deferred event waits for other events. A dead-lettered event failed with an error. The `held` table stores only a
-reference; the event itself stays in the event store. Later events of the same subject queue behind it, and other
-subjects continue.
+reference; the event itself stays in the event store. Later events about the same subject (such as an application) queue
+behind it. Events about other subjects are processed as usual.
 """
 
 import traceback
@@ -41,8 +41,10 @@ LIST_HELD_BACK_EVENTS_SQL = (
 
 
 class HoldRequest(NamedTuple):
-    """A request to hold an event back until one of `awaits` arrives or, if it has an `error`, until an operator retries
-    it.
+    """A request to postpone the processing of an event.
+
+    The event waits until one of the dependencies in `awaits` arrives. If `error` is set, it waits until an operator
+    retries it.
     """
 
     subject: str
@@ -54,9 +56,10 @@ class HoldRequest(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class HeldEvent:
-    """An event that a subscription holds back, and the reason.
+    """An event whose processing a subscription has postponed, and the reason.
 
-    With neither `awaits` nor `error`, the event is queued behind another held event of its subject.
+    If `awaits` and `error` are both empty, the event only waits behind an earlier postponed event about the same
+    subject, such as an application.
     """
 
     subscription: str
@@ -69,14 +72,21 @@ class HeldEvent:
 
 
 def get_dependency_keys(rows: Iterable[EventRow]) -> set[str]:
-    """Return the keys under which a subscription may be waiting for these events: their subjects and their ids."""
+    """Return the ids of these new events and of their subjects (such as applications).
+
+    Deferred events name what they wait for by these ids.
+    """
     return {key for r in rows for key in (r.subject or r.stream, str(r.id))}
 
 
 async def find_held_back_events_to_recheck(
     store: EventStore, subscriptions: Sequence[str], arrived_keys: Iterable[str]
 ) -> list[HeldEvent]:
-    """Return the subscriptions' held events for every subject that is in `arrived_keys` or waits for one of them."""
+    """Return the held-back events that these subscriptions should look at again because new events have arrived.
+
+    These are the held-back events of every subject (such as an application) that is in `arrived_keys` or waits for one
+    of them.
+    """
     return [
         _parse_held_event(r)
         for r in await store.pool.fetch(
@@ -99,7 +109,10 @@ async def save_held_back_events(connection: DbConnection, subscription: str, hol
 async def release_held_back_events(
     connection: DbConnection, subscription: str, positions: Sequence[GlobalPosition]
 ) -> bool:
-    """Release the held events at these positions. Return False if another worker released any of them first."""
+    """Remove the events at these positions from the list of held-back events.
+
+    Return False if another worker removed any of them first.
+    """
     status = await connection.execute(
         DELETE_HELD_BACK_EVENTS_SQL, subscription, [p.tx for p in positions], [p.position for p in positions]
     )
@@ -107,7 +120,10 @@ async def release_held_back_events(
 
 
 async def lock_dead_letters(connection: DbConnection, subscription: str, subjects: Iterable[str]) -> bool:
-    """Return True if all these subjects are still dead-lettered, and lock their rows until the transaction ends."""
+    """Lock the dead-letter rows of these subjects (such as applications) until the transaction ends.
+
+    Return True if every subject still has a dead-lettered event.
+    """
     wanted = sorted(set(subjects))
     return not wanted or {
         r["subject"] for r in await connection.fetch(LOCK_DEAD_LETTERS_SQL, subscription, wanted)
@@ -117,7 +133,9 @@ async def lock_dead_letters(connection: DbConnection, subscription: str, subject
 async def has_no_other_held_back_events(
     connection: DbConnection, subscription: str, subject: str, positions: Iterable[GlobalPosition]
 ) -> bool:
-    """Return True if the subject has no held events other than those at these positions."""
+    """Return True if the events at these positions are the only ones held back for this subject, such as an
+    application.
+    """
     return {
         GlobalPosition(r["tx"], r["position"])
         for r in await connection.fetch(SELECT_HELD_BACK_EVENT_POSITIONS_SQL, subscription, subject)
@@ -125,7 +143,7 @@ async def has_no_other_held_back_events(
 
 
 def describe_error(error: Exception) -> str:
-    """Return a refusal's code, or else the error's type and location.
+    """Describe an error for the operator: its error code if it is a `Refused`, or else its type and source location.
 
     The message is omitted: it may quote personal data.
     """

@@ -1,7 +1,8 @@
-"""Reactions: commands that a service runs exactly once in response to a stored event.
+"""Reactions: event handlers that a service runs exactly once for a stored event.
 
-The reactions to a batch share one unit of work, which is committed with the checkpoint. An event whose reaction fails
-is dead-lettered. An event whose dependencies have not arrived is deferred. Both block only their own subject.
+The reactions to a batch of events share one unit of work, which is committed with the checkpoint. An event whose
+reaction fails is dead-lettered. An event whose dependencies have not arrived is deferred. Both block only later events
+about the same subject, such as an application.
 """
 
 import json
@@ -36,14 +37,18 @@ UnitOfWorkFactory = Callable[[], Awaitable[UnitOfWork]]
 
 
 class _EventBatchMustRestart(Exception):
-    """The unit of work must be discarded: a failed reaction has changed it, or needs to read fresh data."""
+    """Signals that a batch of events must be handled again in a new unit of work.
+
+    Either a failed event handler (reaction) has already changed the current one, or it needs to read fresh data.
+    """
 
 
 @dataclass(slots=True)
 class _ReactionBatchOutcome:
-    """The result of reacting to a batch.
+    """The result of running the event handlers (reactions) on a batch of events.
 
-    `blocked_subjects` already had a dead-lettered event, and their new events are queued behind it.
+    `blocked_subjects` lists the subjects (such as applications) that already had a dead-lettered event. Their new
+    events are queued behind it.
     """
 
     work: UnitOfWork
@@ -54,7 +59,10 @@ class _ReactionBatchOutcome:
 
 @dataclass(frozen=True, slots=True)
 class ReactionRunner:
-    """Runs one service's reactions under one checkpoint. `reactions` maps event names to reaction functions."""
+    """Runs all of one service's event handlers (reactions) under one checkpoint.
+
+    `reactions` maps event names to handlers.
+    """
 
     name: str
     store: EventStore
@@ -65,7 +73,9 @@ class ReactionRunner:
         await run_subscription(self.store, self.name, self.handle_events, event_filter=INTEGRATION_EVENTS_FILTER)
 
     async def handle_events(self, rows: Sequence[EventRow]) -> HandlerResultWriter | None:
-        """React to these events and to the held events that were waiting for them."""
+        """Run the event handlers (reactions) for these events, and for the deferred events that were waiting for
+        them.
+        """
         held_back = await held_events.find_held_back_events_to_recheck(
             self.store, [self.name], held_events.get_dependency_keys(rows)
         )
@@ -77,7 +87,10 @@ class ReactionRunner:
     async def react_to_events(
         self, rows: Iterable[EventRow], held_back: Iterable[HeldEvent]
     ) -> HandlerResultWriter | None:
-        """React to these events and to this reactor's share of the held events. Return the effect to commit, if any."""
+        """Run the event handlers (reactions) for the new events and for this subscription's held-back events.
+
+        Return a function that writes the results, or None if there is nothing to write.
+        """
         new_rows, own_held = (
             [r for r in rows if r.type in self.reactions],
             [h for h in held_back if h.subscription == self.name],
@@ -88,9 +101,10 @@ class ReactionRunner:
         return lambda connection: self._write_reaction_results(connection, outcome)
 
     async def retry_held_back_events(self, subject: str, discard_event_id: UUID | None = None) -> None:
-        """Retry the subject's held events in order, skipping the event `discard_event_id` if given.
+        """Retry, in order, the deferred or failed events about one subject, such as an application.
 
-        Raises CheckpointMoved or Conflict, after which the caller should retry.
+        The event `discard_event_id` is skipped, if given. Raises CheckpointMoved or Conflict, after which the caller
+        should retry.
         """
         held_back = [
             h
@@ -145,7 +159,10 @@ class ReactionRunner:
     async def _react_to_event(
         self, work: UnitOfWork, row: EventRow, failures: dict[UUID, HoldRequest | None]
     ) -> HoldRequest | None:
-        """Run one reaction. Return None on success, or else a hold request, which is also recorded in `failures`."""
+        """Run the event handler (reaction) for one event, and return None on success.
+
+        On failure, return a request to hold the event back, and also record it in `failures`.
+        """
         work.cause, work.correlation = row.id, json.loads(row.meta).get("correlation", "")
         row_count_before = len(work.pending_rows)
         try:

@@ -1,8 +1,9 @@
-"""Subscriptions: the loop that reads a service's event store for reactions, projections, copying and the outbox relay.
+"""Subscriptions: the loop that reads a service's event store for event handlers, projections, copying and the outbox
+relay.
 
-A handler receives events and returns an effect. The effect and the checkpoint are committed together. The checkpoint is
-updated last, by compare-and-set, so a second worker changes nothing. Transient errors are retried forever, with
-backoff.
+A handler receives events and returns an effect, which is a function that writes its results. The effect and the
+checkpoint are committed together. The checkpoint is updated last, by compare-and-set, so a second worker changes
+nothing. Transient errors are retried forever, with backoff.
 
 `run_subscriptions` does the same for several subscriptions that read the same events, each with its own checkpoint.
 """
@@ -46,7 +47,10 @@ POLL_EVENTS_SQL = (
     f"select facts.*, hidden, holding from ({HAS_NOT_YET_READABLE_EVENTS_SQL}) h cross join ({HAS_HELD_BACK_EVENTS_SQL}) o"
     f" left join ({READ_AFTER_POSITION_SQL}) facts on true order by tx, position"
 )
-"""Reads the events and both flags from one snapshot, so an event that is not returned is always reported as hidden."""
+"""SQL that reads the next events, and whether any events are held back or hidden by an open transaction.
+
+It uses one database snapshot, so a committed event that cannot be read yet is always reported as hidden.
+"""
 MIN_POLL_SECONDS = 0.001
 MAX_POLL_SECONDS = 0.25
 IDLE_POLL_SECONDS = 1.0
@@ -64,7 +68,7 @@ EventBatchHandler = Callable[[list[EventRow]], Awaitable[HandlerResultWriter | N
 class DependencyMissing(Exception):
     """An event cannot be handled yet, because it depends on events that have not arrived.
 
-    `awaits` lists the missing subjects or event ids.
+    `awaits` lists the ids of the missing events or of their subjects, such as applications.
     """
 
     def __init__(self, *awaits: str) -> None:
@@ -121,7 +125,10 @@ class SubscriptionBatch:
 
 
 BatchProcessor = Callable[[SubscriptionBatch], Awaitable[None]]
-"""A function that commits a batch's effects together with the checkpoints. It may raise CheckpointMoved."""
+"""A function that handles a batch of events and commits the results with the checkpoints.
+
+It may raise CheckpointMoved.
+"""
 
 
 @dataclass(slots=True)
@@ -196,11 +203,11 @@ async def run_subscription(
     span_name: str | None = None,
     writes_events: bool = True,
 ) -> None:
-    """Pass the events of `source` to the handler, in order, starting after the checkpoint `name`.
+    """Pass the events of the store `source` to the handler, in order, starting after the checkpoint `name`.
 
     The checkpoint is stored in `target`, which defaults to `source`. `span_name` names the tracing span of each event;
-    omit it if the handler creates its own spans. `writes_events` says whether effects append events to the target, so
-    that its other subscriptions must be woken.
+    omit it if the handler creates its own spans. `writes_events` says whether the handler appends events to the target,
+    so that the target's other subscriptions must be woken.
 
     The loop ends only when the handler raises a non-transient error or a version conflict persists.
     """
@@ -265,14 +272,17 @@ def _register_subscriptions(source: EventStore, target: EventStore, names: Seque
 
 
 def _get_wakeup_signals(source: EventStore, event_filter: str) -> set[asyncio.Event]:
-    """Return the set of wakeups that the store signals when it commits events that match this filter."""
+    """Return the asyncio signals that the event store sets after it commits events that match this filter."""
     return source.own_event_wakeups if event_filter == OWN_INTEGRATION_EVENTS_FILTER else source.subscription_wakeups
 
 
 def _advance_checkpoints(
     checkpoints: Mapping[str, GlobalPosition], batch: SubscriptionBatch
 ) -> dict[str, GlobalPosition]:
-    """Return the checkpoints after this batch. Its subscriptions come last, so that the others get the next turn."""
+    """Return the subscriptions' checkpoints as they are after this batch of events.
+
+    The subscriptions that handled the batch are moved to the end, so that the others get the next turn.
+    """
     others = {name: position for name, position in checkpoints.items() if position != batch.after}
     return others | dict.fromkeys(batch.names, batch.last)
 
@@ -280,7 +290,10 @@ def _advance_checkpoints(
 def _build_subscription_batch(
     checkpoints: Mapping[str, GlobalPosition], after: GlobalPosition, rows: list[EventRow], has_held_events: bool
 ) -> SubscriptionBatch:
-    """Build a batch that stops at the next subscription's checkpoint, so that both subscriptions continue together."""
+    """Build the next batch of events for a subscription.
+
+    If another subscription is further ahead, the batch ends at its checkpoint. From there on, both can share one read.
+    """
     last = min([rows[-1].global_position, *(p for p in checkpoints.values() if p > after)]) if rows else after
     return SubscriptionBatch(
         [n for n, p in checkpoints.items() if p == after],
@@ -303,7 +316,11 @@ def _register_wakeup_signal(wakeups: set[asyncio.Event], wakeup: asyncio.Event) 
 async def _poll_events(
     source: EventStore, after: GlobalPosition, event_filter: str, limit: int
 ) -> tuple[list[EventRow], bool, bool]:
-    """Return the next events, whether an open transaction hides more, and whether any events are held back."""
+    """Return the next events and two flags.
+
+    The first flag says whether an open transaction hides more events. The second says whether any events are deferred
+    or dead-lettered.
+    """
     result_rows = await source.pool.fetch(POLL_EVENTS_SQL % event_filter, *after, limit)
     return [row for row in result_rows if row["id"]], result_rows[0]["hidden"], result_rows[0]["holding"]
 
@@ -311,7 +328,7 @@ async def _poll_events(
 async def commit_batch(
     target: EventStore, batch: SubscriptionBatch, effect: HandlerResultWriter | None, writes_events: bool = True
 ) -> None:
-    """Commit one subscription's effect together with its checkpoint. Raises CheckpointMoved."""
+    """Commit the results of a subscription's event handler together with its checkpoint. Raises CheckpointMoved."""
     failpoints.hit_failpoint("follower: before effect")
     async with target.pool.acquire() as connection, _transaction_if_needed(connection, effect):
         if effect:
@@ -328,5 +345,8 @@ async def commit_batch(
 def _transaction_if_needed(
     connection: DbConnection, effect: HandlerResultWriter | None
 ) -> AbstractAsyncContextManager[Any]:
-    """Open a transaction only if there is an effect. Moving a checkpoint alone is a single statement."""
+    """Open a transaction only if the event handler has results to write.
+
+    Moving a checkpoint alone is a single statement.
+    """
     return connection.transaction() if effect else nullcontext()

@@ -24,7 +24,10 @@ FetchPosition = tuple[int, int, int]
 
 @dataclass(frozen=True, slots=True)
 class _FetchSession:
-    """The positions that one broker remembers, by topic and partition. An id of 0 asks for a new session."""
+    """A Kafka fetch session: the read positions that one broker remembers, by topic and partition.
+
+    A session id of 0 asks the broker for a new session.
+    """
 
     id: int = 0
     epoch: int = 0

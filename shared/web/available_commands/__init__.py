@@ -24,15 +24,20 @@ from shared.web.available_commands.schemas import CommandShown, build_command_re
 HTTP_STATUSES_THAT_HIDE_COMMAND = frozenset({401, 403, 404})
 """A dry run with one of these statuses hides the command: this caller may never run it."""
 INVALID_EXAMPLE_HTTP_STATUS = 422
-"""A dry run with this status rejected only the example values, so the command itself is available."""
+"""The HTTP status of a dry run that failed only because of its made-up example values.
+
+The command is still available.
+"""
 
 
 async def filter_available_commands(
     request: Request, offers: Iterable[Offer], *cases: Case, zone: ZoneInfo | None = None
 ) -> list[CommandShown]:
-    """Return the commands that would change something now, and those that are only blocked for the moment.
+    """Return the commands to show to the caller: those that would change something now, and those that are temporarily
+    blocked.
 
-    `cases` are the cases whose steps the commands perform. If there is no case yet, pass the act's time zone as `zone`.
+    `cases` are the cases whose steps the commands perform. If there is no case yet, pass the regulation's time zone as
+    `zone`.
     """
     language = choose_locale(request.headers.get("accept-language"))
     zone = cases[0].calendar.zone if cases else zone

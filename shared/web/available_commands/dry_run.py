@@ -15,9 +15,10 @@ from shared.web.idempotency import DRY_RUN_HEADER
 
 FORWARDED_HEADERS = (b"authorization", b"accept-language")
 ASGI_SCOPE_KEYS_TO_DROP = ("starlette.exception_handlers", "route", "endpoint")
-"""ASGI scope entries that the inner request does not inherit.
+"""ASGI scope entries that a dry-run request does not inherit from the real request.
 
-Without exception handlers, a refusal propagates as raised.
+The exception handlers are dropped so that a command's error reaches the calling code as an exception, not as a
+response.
 """
 
 

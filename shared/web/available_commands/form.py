@@ -1,5 +1,6 @@
-"""Build a command's form: the JSON Schema of its body, with references inlined and with translated titles, hints and
-choices.
+"""Build a command's form: the JSON Schema of its request body, with references inlined and with translated texts.
+
+The translated texts are titles, hints and choices.
 """
 
 from collections.abc import Callable, Mapping
@@ -128,10 +129,10 @@ def _localize_field(name: str, schema: Mapping[str, Any], offer: Offer, language
 
 
 def _get_field_texts(name: str, schema: Mapping[str, Any], offer: Offer, language: Language) -> JsonSchemaDict:
-    """Return a field's translated title and hint.
+    """Return a form field's translated title and hint.
 
-    Only a field that the procedure defines, such as an expert's criterion, may have no translation and bring its own
-    title.
+    Fields normally need an entry in the translations. A field that a procedure defines, such as an expert's scoring
+    criterion, may instead bring its own title.
     """
     try:
         return get_command_field_texts(offer.name, name, language)

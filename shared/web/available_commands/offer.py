@@ -13,7 +13,7 @@ APPLICANT_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
 
 @dataclass(frozen=True)
 class Offer:
-    """A candidate command for one resource. A dry run decides whether the caller sees it.
+    """A command that a user might be able to run on one resource. A dry run decides whether the user sees it.
 
     `name` identifies the command for translations and frontends. `path_params` holds the parameters of the route's
     path.
@@ -23,8 +23,9 @@ class Offer:
     fully define, such as a procedure's data. These are required, except for a group whose `required` is []. `example`
     gives values for the dry run where the minimal ones might be refused.
 
-    `step_kind` is the kind of step that the command performs. `step` gives that step directly when no case has it.
-    `item` says which item the command is for when several have it, such as the applications before a body, or seats.
+    `step_kind` is the kind of procedure step that the command performs. `step` gives that step directly when no case
+    has it. `item` identifies the target when the same command is listed several times, for example once per application
+    on a commission's agenda, or once per seat.
 
     `summary_values` holds the values that the user agrees to, by field, shown before submitting. `documents_to_sign`
     lists the documents to sign, as (kind, URL) pairs.
@@ -49,8 +50,8 @@ class Offer:
 
 
 def forbid_backdating_for_applicant(caller: Caller) -> dict[str, None]:
-    """Return preset fields that fix `at` to now if the caller is an applicant.
+    """Return preset form fields that stop an applicant from backdating a command: `at` is fixed to the current time.
 
-    Only officials enter earlier paper actions.
+    Only officials may enter an earlier time, for an action that was first done on paper.
     """
     return {"at": None} if all(grant.role in APPLICANT_ROLES for grant in caller.grants) else {}

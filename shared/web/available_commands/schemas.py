@@ -56,7 +56,9 @@ class Blocked(BaseModel):
 
 
 class Said(BaseModel):
-    """One labelled value that the user agrees to by submitting a command."""
+    """A label and a value, such as an amount, that the user sees before submitting a command and agrees to by
+    submitting it.
+    """
 
     title: str
     value: str
@@ -118,7 +120,7 @@ def build_command_response(
 
 
 def format_confirmation_values(command: str, statements: Mapping[str, object], language: Language) -> list[Said]:
-    """Format the values that a user agrees to with a command, in the user's language."""
+    """Format, in the user's language, the values that the user is asked to confirm before submitting a command."""
     return [_format_confirmation_value(command, name, value, language) for name, value in statements.items()]
 
 

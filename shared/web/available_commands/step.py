@@ -13,7 +13,7 @@ from shared.texts.languages import Language
 
 @published_as("shared__web__offers__step__StepShown")
 class StepShown(BaseModel):
-    """The open step that a command performs, with its deadline."""
+    """The unfinished procedure step that a command would perform, with its deadline."""
 
     title: str
     paragraph: str | None
@@ -25,8 +25,10 @@ class StepShown(BaseModel):
 def describe_open_step(
     kind: str | None, item: str | None, cases: Sequence[Case], language: Language
 ) -> StepShown | None:
-    """Describe the open step of this kind in the item's case or, for a command about a whole sitting, in any of the
-    cases.
+    """Describe the unfinished procedure step of this kind and its deadline, or return None if there is none.
+
+    If `item` is an application id, look only in that application's case. If it is None, as for a command about a whole
+    commission sitting, look in all the cases.
     """
     relevant_cases = [c for c in cases if item in (None, c.subject)]
     candidates = ((c, o) for c in relevant_cases for o in c.progress.open_steps if o.step.kind == kind)

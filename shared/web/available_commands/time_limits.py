@@ -1,4 +1,4 @@
-"""Available commands that change a case's time limits. Every service that can have custody of a case lists them."""
+"""Available commands that change a case's time limits. Every service that can be responsible for a case lists them."""
 
 from collections.abc import Iterator
 

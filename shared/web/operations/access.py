@@ -18,6 +18,6 @@ REQUIRE_IDEMPOTENCY_KEY = [Depends(require_idempotency_key)]
 
 
 class Done(BaseModel):
-    """Confirms that an operation succeeded. `id` identifies the affected item."""
+    """The response to a successful operator action. `id` identifies what the action was applied to."""
 
     id: str

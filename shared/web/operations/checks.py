@@ -1,6 +1,6 @@
-"""The consistency check routes behind `reglament verify` and `reglament stuck`.
+"""The data consistency check routes that the commands `reglament verify` and `reglament stuck` call.
 
-Pages are bounded, however large the store.
+Each response is a page of limited size, however large the event store is.
 """
 
 from collections.abc import Iterable
@@ -30,7 +30,10 @@ PageLimitQueryParam = Annotated[int, Query(ge=1, le=EVENTS_PER_PAGE)]
 
 
 class Checked(BaseModel):
-    """One page of a check's results. `next` is the cursor of the next page, or null after the last."""
+    """One page of the results of a data consistency check.
+
+    `next` is the cursor of the next page, or null after the last.
+    """
 
     differences: list[Wrong]
     next: str | None = None
@@ -38,7 +41,10 @@ class Checked(BaseModel):
 
 @published_as("shared__web__operations__checks__Section")
 class Section(BaseModel):
-    """A range of one source's integration events. `digest` covers all of them; `facts` lists them only on request."""
+    """A range of the integration events that one service published, used to compare copies between services.
+
+    `digest` is a hash of all events in the range. `facts` lists the events, but only on request.
+    """
 
     count: int
     digest: str
@@ -47,7 +53,9 @@ class Section(BaseModel):
 
 
 class Lateness(BaseModel):
-    """The current delays in a service, and the oldest open transaction, which may be causing them."""
+    """The current delays in a service's event processing, and the oldest open database transaction, which may be
+    causing them.
+    """
 
     late: list[Late]
     oldest_transaction: Transaction | None
@@ -88,14 +96,14 @@ async def _check_duplicate_reaction_effects(request: Request, _: OperatorOrAudit
 async def _check_missing_reaction_effects(
     request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None
 ) -> Checked:
-    """Run every reaction again without writing, and report those that still have something to write."""
+    """Run every event handler (reaction) again without writing, and report those whose results are missing."""
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
     problems, last = await find_missing_reaction_effects(get_service_node(request), after, SUBJECTS_PER_PAGE)
     return _build_check_results_page(problems, encode_cursor(last) if last else None)
 
 
 async def _check_read_models(request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None) -> Checked:
-    """Compare the read models with a fresh fold of their events, one read model after another."""
+    """Recompute the rows of each read model from its events, and compare them with the stored rows."""
     projectors = get_service_node(request).projectors
     projector_index, after = decode_cursor(cursor, tuple[int, str]) if cursor else (0, "")
     if not 0 <= projector_index < len(projectors):
@@ -121,9 +129,10 @@ async def _get_event_digest(
     limit: PageLimitQueryParam = EVENTS_PER_PAGE,
     listed: bool = False,
 ) -> Section:
-    """Return a digest of the events after `after`, up to `until` or else up to `limit` events.
+    """Return a hash of a range of events, to compare with another service's copy.
 
-    `of` is this service or a source that it reads. With `listed`, the events are listed too.
+    The range starts after `after`. It ends at `until`, or else after `limit` events. `of` names the service that
+    published the events: this service, or one that it receives events from. With `listed`, the events are listed too.
     """
     event_range = await read_event_range(
         get_service_node(request).store,

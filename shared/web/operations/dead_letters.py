@@ -25,7 +25,7 @@ KafkaOffset = Annotated[int, Field(ge=0, lt=2**63)]
 
 
 class StillUnfit(Refused):
-    """The dead-lettered record still cannot be stored as an event."""
+    """The operator retried a dead-lettered Kafka record, but it still cannot be stored as an event."""
 
     param_names = ("reason",)
 
@@ -123,7 +123,9 @@ async def _list_held_events(
 
 
 async def _retry_held_events(request: Request, reader: str, subject: str, _: OperatorCaller) -> Done:
-    """Retry the events that a subscription holds back for a subject, in order."""
+    """Retry, in order, the deferred or failed events that a subscription holds back for one subject, such as an
+    application.
+    """
     await get_service_node(request).retry_held_events(reader, subject)
     return Done(id=subject)
 

@@ -80,7 +80,7 @@ def _build_event_response(row: EventRow, names_by_account: Mapping[str, str], la
 
 
 async def list_subject_events(node: ServiceNode, subject: str, language: Language) -> list[FactShown]:
-    """Return every integration event about a subject that this service has, oldest first."""
+    """Return all of this service's integration events about one subject (such as an application), oldest first."""
     return await _build_event_responses(node, await node.store.read_integration_events_about([subject]), language)
 
 
