@@ -1,4 +1,4 @@
-# Captions for the steps of a worked case in the demonstration, by kind of step.
+# Captions for the steps of an example case in the demonstration, by kind of step.
 register: {kk: "Құжаттар қабылданып, тіркеледі", ru: "Документы принимают и регистрируют", en: "The documents are received and registered"}
 assign: {kk: "Орындаушы тағайындалады", ru: "Назначают исполнителя", en: "An executor is assigned"}
 check: {kk: "Құжаттар тексеріледі", ru: "Документы проверяют", en: "The documents are checked"}

@@ -1,7 +1,7 @@
 """Load example cases (worked cases). Their results were calculated by hand, and they are stored next to each
 procedure's data.
 
-Why: docs/decisions/0008-use-worked-cases-for-demo-and-tests.md
+Why: docs/decisions/0008-use-example-cases-for-demo-and-tests.md
 """
 
 from functools import partial

@@ -20,6 +20,8 @@ GENERATED_PAGES = (ROOT / "tests" / "benchmarks" / "RESULTS.md",)
 CODE_BLOCK_PATTERN = re.compile(r"^ *```(\w*)\n(.*?)^ *```", re.MULTILINE | re.DOTALL)
 PATH_PATTERN = re.compile(rf"(?<![\w./-])(?:{'|'.join(TOP_FOLDERS)})/[\w./*-]*[\w*]")
 VARIABLE_PATTERN = re.compile(r"[A-Z][A-Z0-9_]+")
+POSTGRES_NAMES = {"pg_dumpall", "plan_cache_mode"}
+"""PostgreSQL's own names that only the docs mention."""
 CLI = get_command(app)
 
 
@@ -200,6 +202,16 @@ def test_walk_through_snippets_match_the_source() -> None:
     steps = [section for section in sections if "```python" in section]
     assert steps
     assert [line for step in steps for line in find_outdated_snippet_lines(step)] == []
+
+
+def test_python_names_in_the_docs_exist() -> None:
+    """Check the names that can be recognised as Python: `CamelCase`, `snake_case` and their dotted forms."""
+    files = find_files(".py", ".yaml", ".yml", ".sql", ".typ", ".properties", ".toml")
+    known = {word for path in files for word in re.findall(r"\w+", path.read_text())}
+    quoted = {name for page in PAGES for name in re.findall(r"`([\w.]+)`", strip_code_blocks(page.read_text()))}
+    names = {word for name in quoted for word in name.split(".") if re.search(r"[a-z][A-Z_]", word)}
+    assert names
+    assert names - known - {path.stem for path in files} - POSTGRES_NAMES == set()
 
 
 def test_configuration_page_lists_exactly_the_variables_in_use() -> None:
