@@ -47,4 +47,6 @@ async def visitors(installation: Installation, browser: Browser) -> AsyncIterato
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
 async def all_pages(installation: Installation, visitors: Visitors) -> dict[str, SamplePage]:
     """The sample data can be created only once per installation, so all tests share it, with markup as the user's text."""
-    return await prepare_sample_pages(installation, visitors.numbers, MARKUP_INPUT)
+    pages = await prepare_sample_pages(installation, visitors.numbers, MARKUP_INPUT)
+    await visitors.close()  # users whom earlier tests logged in must log in again to get their new roles
+    return pages
