@@ -160,7 +160,8 @@ def _check_vote_counts(worked_case: ExampleCase) -> Iterator[RegulationFault]:
                 ("acts", i, "absent"), f"the demo body has {len(COMMISSION_MEMBER_USERNAMES)} members"
             )
         elif min(act.in_favour, act.against) < 0 or act.in_favour + act.against > present_count:
-            message = f"{present_count} members can vote: the demo body has {len(COMMISSION_MEMBER_USERNAMES)}, with {absent} absent"
+            body_size = len(COMMISSION_MEMBER_USERNAMES)
+            message = f"{present_count} members can vote: the demo body has {body_size}, with {absent} absent"
             yield RegulationFault(("acts", i, "in_favour"), message)
 
 

@@ -182,19 +182,7 @@ def _build_certificate(
 ) -> Certificate:
     since, until = (x509.Time({"utc_time": at}) for at in validity)
     serial = int(hashlib.sha256(repr((subject, validity, key.public_key_info.dump())).encode()).hexdigest()[:30], 16)
-    extensions = [
-        {
-            "extn_id": "basic_constraints",
-            "critical": True,
-            "extn_value": {"ca": usage is CERTIFICATE_AUTHORITY_KEY_USAGE},
-        },
-        {"extn_id": "key_usage", "critical": True, "extn_value": set(usage)},
-        *({"extn_id": "extended_key_usage", "extn_value": [*purposes]} for _ in [purposes] if purposes),
-        *(
-            {"extn_id": mark, "critical": True, "extn_value": core.ParsableOctetString(b"\x05\0")}
-            for mark in marker_extensions
-        ),
-    ]
+    extensions = _build_certificate_extensions(usage, purposes, marker_extensions)
     body = x509.TbsCertificate(
         {
             "version": "v3",
@@ -213,6 +201,24 @@ def _build_certificate(
         "signature_value": issuer_key.sign(body.dump()),
     }
     return Certificate(x509.Certificate(signed).dump())
+
+
+def _build_certificate_extensions(
+    usage: Iterable[str], purposes: Iterable[str], marker_extensions: Iterable[str]
+) -> list[dict[str, Any]]:
+    return [
+        {
+            "extn_id": "basic_constraints",
+            "critical": True,
+            "extn_value": {"ca": usage is CERTIFICATE_AUTHORITY_KEY_USAGE},
+        },
+        {"extn_id": "key_usage", "critical": True, "extn_value": set(usage)},
+        *({"extn_id": "extended_key_usage", "extn_value": [*purposes]} for _ in [purposes] if purposes),
+        *(
+            {"extn_id": mark, "critical": True, "extn_value": core.ParsableOctetString(b"\x05\0")}
+            for mark in marker_extensions
+        ),
+    ]
 
 
 def _build_asn1_sequence(*parts: Any) -> core.Sequence:

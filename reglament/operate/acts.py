@@ -52,33 +52,30 @@ def _prompted_option(text: str, **more: Any) -> Any:
     return typer.Option(prompt=text, help=text, **more)
 
 
+def _prompted_text_option(prompt: str) -> Any:
+    """Return an option that prompts for a non-empty text if it is not given."""
+    return _prompted_option(prompt, parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
+
+
 @app.command("new")
 def create_legal_act(
     folder: Annotated[Path, typer.Argument(help="New folder. Its name is the act's code, such as abai-2027.")],
     source: SourceProcedureOption,
-    name_kk: Annotated[
-        str, _prompted_option("Provider's name in Kazakh", parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
-    ],
-    name_ru: Annotated[
-        str, _prompted_option("Provider's name in Russian", parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
-    ],
-    name_en: Annotated[
-        str, _prompted_option("Provider's name in English", parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
-    ],
+    name_kk: Annotated[str, _prompted_text_option("Provider's name in Kazakh")],
+    name_ru: Annotated[str, _prompted_text_option("Provider's name in Russian")],
+    name_en: Annotated[str, _prompted_text_option("Provider's name in English")],
     prefix: Annotated[
         str,
         _prompted_option(
             "Prefix of application numbers, such as ABA", parser=CASE_NUMBER_PREFIX_PARSER, metavar="LETTERS"
         ),
     ],
-    number: Annotated[str, _prompted_option("Number of the act", parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")],
+    number: Annotated[str, _prompted_text_option("Number of the act")],
     adopted: Annotated[datetime, _prompted_option("Adopted on, such as 2027-01-10", formats=DATE_FORMATS)],
     registered: Annotated[
         datetime, _prompted_option("Registered with the justice authorities on", formats=DATE_FORMATS)
     ],
-    registered_as: Annotated[
-        str, _prompted_option("Registration number", parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
-    ],
+    registered_as: Annotated[str, _prompted_text_option("Registration number")],
     since: Annotated[datetime, _prompted_option("First day in force", formats=DATE_FORMATS)],
     zone: TimeZoneOption = None,
     also: ExtraProceduresToCopyOption = None,

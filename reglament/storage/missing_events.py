@@ -16,7 +16,8 @@ LATEST_STREAM_VERSIONS_SQL = (
 FIND_LAGGING_STREAMS_SQL = """select stream from unnest($1::text[], $2::int[]) c(stream, head)
   where head > coalesce((select max(version) from events e where e.stream = c.stream), 0)"""
 STREAM_VERSIONS_SQL = "select stream, version from events where stream = any($1::text[])"
-RECORD_MISSING_EVENTS_SQL = """insert into missing select c.stream, c.version from unnest($1::text[], $2::int[]) c(stream, version)
+RECORD_MISSING_EVENTS_SQL = """insert into missing select c.stream, c.version \
+from unnest($1::text[], $2::int[]) c(stream, version)
   where not exists (select from events e where (e.stream, e.version) = (c.stream, c.version)) on conflict do nothing"""
 PAGE_SIZE = 10_000
 

@@ -70,7 +70,8 @@ def _csp_hash(text: str) -> str:
 NCALAYER_URL = "wss://127.0.0.1:13579"
 """The address of NCALayer, the signing program on the user's own machine. A demonstration simulates it."""
 PAGE_RESPONSE_HEADERS = {
-    "Content-Security-Policy": f"default-src 'none'; style-src {_csp_hash(INLINE_CSS)}; script-src {_csp_hash(INLINE_JAVASCRIPT)};"
+    "Content-Security-Policy": f"default-src 'none'; style-src {_csp_hash(INLINE_CSS)};"
+    f" script-src {_csp_hash(INLINE_JAVASCRIPT)};"
     f" img-src data:; connect-src 'self' {NCALAYER_URL}; frame-src 'self'; form-action 'self'; base-uri 'none';"
     " frame-ancestors 'none'",
     "Cache-Control": "private, no-store",

@@ -57,6 +57,11 @@ def list_commands_to_open_evaluations(
             },
             example={"period": period, "bodies": [str(body)], "parts": list(get_sheet_part_titles())},
         )
+    yield from _list_state_body_commands(state_bodies)
+
+
+def _list_state_body_commands(state_bodies: Sequence[BodyShown]) -> Iterator[Offer]:
+    """Yield the command to register a state body, then a command to rename each existing one."""
     yield Offer("register-body", bodies.register_or_update_state_body, {}, preset_fields={"must_be_new": True})
     for state_body in state_bodies:
         name_fields = {

@@ -38,16 +38,7 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
     definition = get_benefit_definition(procedure, benefit)
     title = {"what": definition.title.text_by_language}
     if benefit.renews:
-        title["what"] = {
-            language: _format_benefit_text(
-                "renews",
-                language,
-                what=title["what"][language],
-                number=benefit.renews,
-                first=format_day(benefit.first, language),
-            )
-            for language in LANGUAGES
-        }
+        title["what"] = _describe_renewed_benefit(title["what"], benefit)
     if benefit.last:
         days = {"last": benefit.last, "renew": benefit.renew}
         return {**title, **{name: _format_day_by_language(on) for name, on in days.items() if on}}
@@ -68,6 +59,20 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
         **({"reckoning": calculation} if benefit.figure else {}),
         **({"months": _describe_paid_months(benefit)} if benefit.every and benefit.payments else {}),
         "limit": _describe_benefit_amount_limit(definition, benefit),
+    }
+
+
+def _describe_renewed_benefit(name: TextByLanguage, benefit: Giving) -> TextByLanguage:
+    """Return the benefit's name with the number of the application that it renews and its first day."""
+    return {
+        language: _format_benefit_text(
+            "renews",
+            language,
+            what=name[language],
+            number=benefit.renews,
+            first=format_day(benefit.first, language),
+        )
+        for language in LANGUAGES
     }
 
 

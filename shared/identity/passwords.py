@@ -16,9 +16,7 @@ from argon2.exceptions import InvalidHashError, VerificationError
 _HASHER = PasswordHasher(time_cost=1, memory_cost=47_104, parallelism=1)
 _HASHING_THREAD_POOL = ThreadPoolExecutor(max_workers=2, thread_name_prefix="argon2")
 # The hash of a discarded random password. Checking it makes an unknown account take as long as a wrong password.
-_DUMMY_PASSWORD_HASH = (
-    "$argon2id$v=19$m=47104,t=1,p=1$J+lVc8f8vtZ9rJIACyuDfQ$ITF0+FG14iTVV4s9gwoaaRwQiZsA1snl2IE3gB1Y7DM"
-)
+_DUMMY_ARGON2_HASH = "$argon2id$v=19$m=47104,t=1,p=1$J+lVc8f8vtZ9rJIACyuDfQ$ITF0+FG14iTVV4s9gwoaaRwQiZsA1snl2IE3gB1Y7DM"
 
 
 async def hash_password(password: str) -> str:
@@ -32,7 +30,7 @@ async def verify_password(hashed: str | None, password: str) -> bool:
     For None (an unknown account), return False after the same delay.
     """
     matches = await asyncio.get_running_loop().run_in_executor(
-        _HASHING_THREAD_POOL, _password_matches_hash, hashed or _DUMMY_PASSWORD_HASH, password
+        _HASHING_THREAD_POOL, _password_matches_hash, hashed or _DUMMY_ARGON2_HASH, password
     )
     return matches and hashed is not None
 

@@ -15,21 +15,7 @@ from shared.texts.sentences import translate_message
 
 def check_benefit_definitions(procedure: Procedure) -> Iterator[RegulationFault]:
     kinds = {step.kind for _, step in procedure.steps.values()}
-    if procedure.means is None and "compute-income" in kinds:
-        yield RegulationFault(
-            ("actions",), translate_message("an income is computed, but nothing says how it is judged; add means")
-        )
-    if procedure.means:
-        if "compute-income" not in kinds:
-            yield RegulationFault(
-                ("means",), translate_message("nobody computes the income; add a step of kind compute-income")
-            )
-        if procedure.means.at_most.of not in load_reference_amounts():
-            message = "there is no figure {figure}; known: {known}; REGLAMENT_FIGURES names a file of your own"
-            yield RegulationFault(
-                ("means", "at_most", "of"),
-                translate_message(message, figure=procedure.means.at_most.of, known=load_reference_amounts()),
-            )
+    yield from _check_means_test(procedure)
     if bool(procedure.people) != ("pay" in kinds):
         message = translate_message(
             "a step of kind pay and a list of people must be used together: add the step, or leave it out"
@@ -40,9 +26,8 @@ def check_benefit_definitions(procedure: Procedure) -> Iterator[RegulationFault]
         if procedure.result == "assistance" or procedure.people:
             yield RegulationFault(("result",), translate_message("the procedure names no benefit; add gives"))
         return
-    yield from check_all_procedure_paths(
-        procedure
-    )  # Benefits are at stake, so run these checks on loading and not only in the linter.
+    # Benefits are at stake, so run these checks on loading and not only in the linter.
+    yield from check_all_procedure_paths(procedure)
     if "determine" not in kinds:
         yield RegulationFault(
             ("gives",), translate_message("nobody decides on the benefit: add a step of kind determine")
@@ -58,6 +43,26 @@ def check_benefit_definitions(procedure: Procedure) -> Iterator[RegulationFault]
         )
     yield from find_duplicate_codes([benefit.code for benefit in procedure.gives.what], "gives", "what")
     yield from find_duplicate_codes([stop.code for stop in procedure.gives.stops], "gives", "stops")
+
+
+def _check_means_test(procedure: Procedure) -> Iterator[RegulationFault]:
+    """Check that the means test and the step that computes the income come together, and that its figure exists."""
+    kinds = {step.kind for _, step in procedure.steps.values()}
+    if procedure.means is None and "compute-income" in kinds:
+        yield RegulationFault(
+            ("actions",), translate_message("an income is computed, but nothing says how it is judged; add means")
+        )
+    if procedure.means:
+        if "compute-income" not in kinds:
+            yield RegulationFault(
+                ("means",), translate_message("nobody computes the income; add a step of kind compute-income")
+            )
+        if procedure.means.at_most.of not in load_reference_amounts():
+            message = "there is no figure {figure}; known: {known}; REGLAMENT_FIGURES names a file of your own"
+            yield RegulationFault(
+                ("means", "at_most", "of"),
+                translate_message(message, figure=procedure.means.at_most.of, known=load_reference_amounts()),
+            )
 
 
 def _check_start_dates_are_available(procedure: Procedure) -> Iterator[RegulationFault]:

@@ -147,6 +147,21 @@ def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
     procedures = [model for model in models if isinstance(model, Procedure)]
     act_faults = (*act_checks.check_provider_codes(act, procedures), *act_checks.check_settlement_offices(act))
     errors = [add_line_number_to_fault(folder / "act.yaml", fault) for fault in act_faults]
+    errors += _check_procedure_files(act, paths, procedures)
+    errors += [
+        add_line_number_to_fault(folder / wording.DISPLAY_NAMES_FILE, fault)
+        for fault in wording.check_display_name_codes(load_act_display_names(folder), procedures)
+    ]
+    if errors:
+        raise InvalidRegulation(errors)
+    return [to_published_edition(Edition(act=act, procedure=procedure)) for procedure in procedures]
+
+
+def _check_procedure_files(
+    act: Act, paths: Iterable[Path], procedures: Iterable[Procedure]
+) -> list[RegulationFileFault]:
+    """Return the faults of an act's procedure files: duplicate codes, and errors in actors, steps and benefits."""
+    errors: list[RegulationFileFault] = []
     path_by_code: dict[str, Path] = {}
     for path, procedure in zip(paths, procedures, strict=True):
         if (other := path_by_code.setdefault(procedure.code, path)) != path:
@@ -167,13 +182,7 @@ def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
             *check_benefit_definitions(procedure),
         )
         errors += [add_line_number_to_fault(path, fault) for fault in procedure_faults]
-    errors += [
-        add_line_number_to_fault(folder / wording.DISPLAY_NAMES_FILE, fault)
-        for fault in wording.check_display_name_codes(load_act_display_names(folder), procedures)
-    ]
-    if errors:
-        raise InvalidRegulation(errors)
-    return [to_published_edition(Edition(act=act, procedure=procedure)) for procedure in procedures]
+    return errors
 
 
 def _find_misplaced_files(folder: Path) -> Iterator[RegulationFileFault]:

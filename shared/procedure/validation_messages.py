@@ -42,7 +42,9 @@ FORMAT_ERROR_MESSAGES_BY_REGEX = {
     KEBAB_CASE_CODE_PATTERN: (
         "'{written}' has the wrong format: a code is small Latin letters, digits and hyphens, such as new-business-ideas"
     ),
-    PARAGRAPH_REFERENCE_PATTERN: "'{written}' has the wrong format: write a paragraph as §5.3, or as annex 2 §8.2 if it is in another part",
+    PARAGRAPH_REFERENCE_PATTERN: (
+        "'{written}' has the wrong format: write a paragraph as §5.3, or as annex 2 §8.2 if it is in another part"
+    ),
     MONTH_DAY_PATTERN: "'{written}' has the wrong format: write the month, then the day, such as 02-15",
     r"^[A-Z]{2,6}$": "'{written}' has the wrong format: write two to six capital Latin letters, such as KRG",
 }

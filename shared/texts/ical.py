@@ -46,7 +46,8 @@ def render_ical(meeting: CalendarMeeting, now: datetime) -> str:
         f"SEQUENCE:{meeting.sequence}",
         f"DTSTAMP:{_format_instant(now)}",
         f"DTSTART:{_format_instant(meeting.starts_at)}",
-        f'ORGANIZER;CN="{meeting.title.translate(ICAL_QUOTED_VALUE_ESCAPES)}":urn:uuid:{meeting.id}',  # A body has no e-mail address.
+        # A body has no e-mail address.
+        f'ORGANIZER;CN="{meeting.title.translate(ICAL_QUOTED_VALUE_ESCAPES)}":urn:uuid:{meeting.id}',
         f"SUMMARY:{_escape_text(meeting.title)}",
         f"LOCATION:{_escape_text(meeting.place)}",
         f"STATUS:{'CANCELLED' if meeting.cancelled else 'CONFIRMED'}",

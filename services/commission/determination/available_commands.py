@@ -60,19 +60,15 @@ async def offer_determination_commands(work: UnitOfWork, case: Case, language: L
     If there is no benefit to choose, the grant command explains what prevents the grant.
     """
     correctable = case.get_latest_event(ApplicationDetermined) and not (case.progress.ended or case.procedure.people)
-    if not (
-        correctable or any(open_step.step.kind == OFFICIAL_DECISION_STEP_KIND for open_step in case.progress.open_steps)
-    ):
+    if not (correctable or _is_official_decision_step_open(case)):
         return []
     path_params, gives = {"application": case.application}, case.procedure.gives
     day = get_benefit_occasion_date(case) if case.procedure.people else case.calendar.to_local_date(work.now)
     summary = await _build_decision_summary(work, case, gives, day, language) if gives else {}
     form = _build_benefit_form(case.procedure, language)
     form["preset_fields"] |= {"total": summary.get("total")}
-    rights, grounds = (
-        await find_renewable_non_cash_benefits(work, case),
-        {"ground": get_refusal_ground_titles(case, language)},
-    )
+    rights = await find_renewable_non_cash_benefits(work, case)
+    grounds = {"ground": get_refusal_ground_titles(case, language)}
     if correctable:
         grant = Offer("grant-instead", api.replace_decision_with_grant, path_params, summary_values=summary, **form)
         return [
@@ -88,20 +84,22 @@ async def offer_determination_commands(work: UnitOfWork, case: Case, language: L
         explain_any_refusal="example" not in form,
         **form,
     )
-    offers = [
-        _add_renewal_choice(grant, rights, language),
-        Offer(
-            "refuse-service",
-            api.refuse_application,
-            path_params,
-            choices=grounds,
-            step_kind=OFFICIAL_DECISION_STEP_KIND,
-        ),
-    ]
+    refuse = Offer(
+        "refuse-service", api.refuse_application, path_params, choices=grounds, step_kind=OFFICIAL_DECISION_STEP_KIND
+    )
+    offers = [_add_renewal_choice(grant, rights, language), refuse]
     if gives and gives.budget:
-        budget_params = {"provider": case.registered.provider, "year": day.year}
-        offers.append(Offer("set-budget", entitlements.set_budget, budget_params, example={"amount": "1" + "0" * 12}))
+        offers.append(_build_set_budget_command(case, day.year))
     return offers
+
+
+def _is_official_decision_step_open(case: Case) -> bool:
+    return any(open_step.step.kind == OFFICIAL_DECISION_STEP_KIND for open_step in case.progress.open_steps)
+
+
+def _build_set_budget_command(case: Case, year: int) -> Offer:
+    budget_params = {"provider": case.registered.provider, "year": year}
+    return Offer("set-budget", entitlements.set_budget, budget_params, example={"amount": "1" + "0" * 12})
 
 
 def _add_renewal_choice(grant: Offer, rights: list[RenewableNonCashBenefit], language: Language) -> Offer:

@@ -74,16 +74,24 @@ async def grant_benefit(
     if gives.once_a_year:
         await _take_yearly_benefit_claims(work, case, gives, benefit, day.year)
     await reserve_in_budget(work, case, gives, benefit, day.year)
-    if entitlement := await work.find(Entitlement, Entitlement.create_id(case.application)):
-        entitlement.grant_benefit_again(benefit, get_budget_stream(case, day.year))
-        if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:
-            await release_in_budget(work, case, gives, stopped_amount, day.year)
-    else:
-        entitlement = Entitlement(case.application, benefit, at, get_budget_stream(case, day.year))
-    work.save(entitlement)
+    entitlement = await _save_granted_entitlement(work, case, gives, benefit, at, day.year)
     if applicant := await link_application_to_beneficiaries(work, case, definition):
         await apply_reasons_to_stop_benefit(work, case, entitlement, applicant.circumstances)
     return benefit
+
+
+async def _save_granted_entitlement(
+    work: UnitOfWork, case: Case, gives: Gives, benefit: Giving, at: datetime, year: int
+) -> Entitlement:
+    """Create the application's entitlement, or grant the existing one again and release the budget of stopped months."""
+    if entitlement := await work.find(Entitlement, Entitlement.create_id(case.application)):
+        entitlement.grant_benefit_again(benefit, get_budget_stream(case, year))
+        if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:
+            await release_in_budget(work, case, gives, stopped_amount, year)
+    else:
+        entitlement = Entitlement(case.application, benefit, at, get_budget_stream(case, year))
+    work.save(entitlement)
+    return entitlement
 
 
 async def revoke_benefit(work: UnitOfWork, case: Case, gives: Gives, at: datetime) -> None:

@@ -47,6 +47,12 @@ def offer_entitlement_commands(
             choices=stop_choices,
             explain_any_refusal=True,
         )
+    yield from _offer_repayment_commands(entitlement)
+
+
+def _offer_repayment_commands(entitlement: Entitlement) -> Iterator[Offer]:
+    """Yield the commands to record the repayment of an overpaid amount, and to cancel the last repayment."""
+    path_params = {"entitlement": entitlement.key}
     if entitlement.overpaid_amount:
         yield Offer("record-return", api.record_repayment, path_params, example={"sum": "0.01"})
     if entitlement.repayments:

@@ -69,11 +69,15 @@ async def _grant_recipient_batch(work: UnitOfWork, application: UUID, part: int,
         return
     if await work.find(GrantedRecipientBatch, GrantedRecipientBatch.create_id(application, part)):
         return
-    people, day, registered = (
-        await _load_people_in_batch(work, case, part),
-        get_benefit_occasion_date(case),
-        case.registered,
-    )
+    await _grant_to_people_in_batch(work, case, application, gives, determined.gives, part, granted_so_far)
+
+
+async def _grant_to_people_in_batch(
+    work: UnitOfWork, case: Case, application: UUID, gives: Gives, benefit: Giving, part: int, granted_so_far: int
+) -> None:
+    """Grant the benefit to each person in the batch who is not a duplicate, and release the budget of the duplicates."""
+    people = await _load_people_in_batch(work, case, part)
+    day, registered = get_benefit_occasion_date(case), case.registered
     recipients_by_mark = await load_recipients(work, registered.provider, [listed.mark for listed in people])
     duplicates = (
         _find_people_already_on_a_list(people, recipients_by_mark, case.procedure.code, day)
@@ -82,7 +86,7 @@ async def _grant_recipient_batch(work: UnitOfWork, application: UUID, part: int,
     )
     granted = {listed.person: recipients_by_mark[listed.mark] for listed in people if listed.person not in duplicates}
     if duplicates:
-        await release_in_budget(work, case, gives, Decimal(determined.gives.sum) * len(duplicates), day.year)
+        await release_in_budget(work, case, gives, Decimal(benefit.sum) * len(duplicates), day.year)
     total_granted = granted_so_far + len(granted)
     work.save(
         GrantedRecipientBatch(
@@ -90,7 +94,7 @@ async def _grant_recipient_batch(work: UnitOfWork, application: UUID, part: int,
             part,
             registered.number,
             day,
-            determined.gives,
+            benefit,
             tuple(granted),
             duplicates,
             total_granted,

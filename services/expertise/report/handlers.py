@@ -22,7 +22,7 @@ from shared.procedure.format import Step
 from shared.web.commands import ActorContext, BackdatableCommand
 
 REPORT_STEP_KIND = "report"
-FORWARD_DOCUMENTS_STEP_KIND = "pass-on"  # noqa: S105 - a step kind, not a password
+FORWARD_DOCUMENTS_STEP_KIND = "pass-on"
 REQUEST_MISSING_DOCUMENT_STEP_KIND = "inquire"
 COMPUTE_INCOME_STEP_KIND = "compute-income"
 

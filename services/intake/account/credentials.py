@@ -8,16 +8,16 @@ from uuid import UUID, uuid4
 
 from shared.kernel.postgres.pool import DbPool
 
-SELECT_PASSWORD_HASH_SQL = "select hash from credentials where id = $1"
-INSERT_PASSWORD_HASH_SQL = "insert into credentials(id, account, hash) values($1, $2, $3)"
-DELETE_UNUSED_PASSWORD_HASHES_SQL = (
+SELECT_CREDENTIAL_SQL = "select hash from credentials where id = $1"
+INSERT_CREDENTIAL_SQL = "insert into credentials(id, account, hash) values($1, $2, $3)"
+DELETE_UNUSED_CREDENTIALS_SQL = (
     "delete from credentials where account = $1 and id is distinct from $2 and at < now() - interval '1 hour'"
 )
-DELETE_ACCOUNT_PASSWORD_HASHES_SQL = "delete from credentials where account = $1"
+DELETE_ACCOUNT_CREDENTIALS_SQL = "delete from credentials where account = $1"
 
 
 async def fetch_password_hash(pool: DbPool, credential: UUID | None) -> str | None:
-    password_hash: str | None = await pool.fetchval(SELECT_PASSWORD_HASH_SQL, credential)
+    password_hash: str | None = await pool.fetchval(SELECT_CREDENTIAL_SQL, credential)
     return password_hash
 
 
@@ -27,10 +27,10 @@ async def store_password_hash(pool: DbPool, account: UUID, password_hash: str, c
     The account's other hashes are deleted once they are so old that no running command can still use them.
     """
     credential = uuid4()
-    await pool.execute(DELETE_UNUSED_PASSWORD_HASHES_SQL, account, current)
-    await pool.execute(INSERT_PASSWORD_HASH_SQL, credential, account, password_hash)
+    await pool.execute(DELETE_UNUSED_CREDENTIALS_SQL, account, current)
+    await pool.execute(INSERT_CREDENTIAL_SQL, credential, account, password_hash)
     return credential
 
 
 async def delete_account_password_hashes(pool: DbPool, account: UUID) -> None:
-    await pool.execute(DELETE_ACCOUNT_PASSWORD_HASHES_SQL, account)
+    await pool.execute(DELETE_ACCOUNT_CREDENTIALS_SQL, account)

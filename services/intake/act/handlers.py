@@ -267,21 +267,27 @@ async def announce_call_for_applications(
         raise UnknownCall
     opens, closes = (at.astimezone(zone).replace(tzinfo=None) for at in (command.opens, command.closes))
     call = Call(code=command.instead or str(opens.date()), opens=opens, closes=closes)
-    await publish_edition_as_latest(
-        work,
-        to_published_edition(copy_edition_with_application_call(edition_at_opening.edition, call, command.instead)),
-    )
-    if edition_at_opening.digest != known_editions[-1].digest:
-        last = known_editions[-1].edition
-        await publish_edition_as_latest(
-            work,
-            to_published_edition(
-                copy_edition_with_application_call(last, call, command.instead) if last.procedure.calls else last
-            ),
-        )
+    await _publish_editions_with_call(work, edition_at_opening, known_editions[-1], call, command.instead)
     aggregate.record_call_for_applications(procedure, call.code)
     work.save(aggregate)
     return procedure
+
+
+async def _publish_editions_with_call(
+    work: UnitOfWork, edition_at_opening: PublishedEdition, latest: PublishedEdition, call: Call, instead: str | None
+) -> None:
+    """Publish the call in the edition in force on its opening day, then publish the latest edition again if it is newer."""
+    await publish_edition_as_latest(
+        work, to_published_edition(copy_edition_with_application_call(edition_at_opening.edition, call, instead))
+    )
+    if edition_at_opening.digest != latest.digest:
+        last = latest.edition
+        await publish_edition_as_latest(
+            work,
+            to_published_edition(
+                copy_edition_with_application_call(last, call, instead) if last.procedure.calls else last
+            ),
+        )
 
 
 async def set_reference_amount(work: UnitOfWork, _: ActorContext, act: str, command: SetFigure) -> str:

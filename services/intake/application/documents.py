@@ -57,17 +57,6 @@ def build_application_form(case: Case, specimen: bool) -> PdfDocument:
     Rendering it again for the same case gives identical bytes.
     """
     registered, titles = case.registered, get_display_names(case.edition).documents
-    answers = StoredFormAnswers.model_validate(registered.project).as_flat_form_answers()
-    if registered.household:
-        answers["household"] = ", ".join(
-            f"{member.name.text} ({member.number.text})" for member in registered.household
-        )
-    unit = case.edition.act.units.get(registered.unit or "")
-    settlement_answer = (
-        [{"title": to_bilingual_text(get_form_field_title(case.edition, "unit")), "text": to_bilingual_text(unit)}]
-        if unit
-        else []
-    )
     representative = registered.representative
     values = {
         "number": None,
@@ -81,10 +70,7 @@ def build_application_form(case: Case, specimen: bool) -> PdfDocument:
             "until": representative.until and format_local_date(representative.until),
             "signs": representative.signs,
         },
-        "answers": [
-            *settlement_answer,
-            *(_build_form_answer_row(case, field, text) for field, text in answers.items()),
-        ],
+        "answers": _build_form_answer_rows(case),
         "documents": [
             to_bilingual_text(titles[d.code].title)
             for d in registered.documents
@@ -92,6 +78,23 @@ def build_application_form(case: Case, specimen: bool) -> PdfDocument:
         ],
     }
     return PdfDocument("application", case.edition, _local_date(case, registered.happened_at), values, specimen)
+
+
+def _build_form_answer_rows(case: Case) -> list[dict[str, Any]]:
+    """Return the rows of the application form: the settlement, the applicant's answers and the household."""
+    registered = case.registered
+    answers = StoredFormAnswers.model_validate(registered.project).as_flat_form_answers()
+    if registered.household:
+        answers["household"] = ", ".join(
+            f"{member.name.text} ({member.number.text})" for member in registered.household
+        )
+    unit = case.edition.act.units.get(registered.unit or "")
+    settlement_answer = (
+        [{"title": to_bilingual_text(get_form_field_title(case.edition, "unit")), "text": to_bilingual_text(unit)}]
+        if unit
+        else []
+    )
+    return [*settlement_answer, *(_build_form_answer_row(case, field, text) for field, text in answers.items())]
 
 
 def build_signed_application_form(case: Case, signed_application: SignedApplication, specimen: bool) -> PdfDocument:

@@ -52,19 +52,7 @@ def list_available_commands(draft: LoadedDraftApplication, language: Language) -
     )
     yield _build_attach_documents_command(draft, language)
     if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in edition.procedure.documents]:
-        preset = {
-            "digest": content.compute_content_digest("representative"),
-            "power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE,
-        }
-        field_schemas = get_request_body_schema(api.set_draft_representative)["properties"]["representative"]
-        representative_schema = {**_prefill_schema_defaults(field_schemas, content.representative), "required": []}
-        yield Offer(
-            "give-draft-representative",
-            api.set_draft_representative,
-            path_params,
-            preset,
-            schema={"representative": representative_schema},
-        )
+        yield _build_representative_command(draft)
     if not content.find_incomplete_sections(edition.procedure):
         preset, previews = (
             {"digest": content.compute_content_digest()},
@@ -80,6 +68,23 @@ def list_available_commands(draft: LoadedDraftApplication, language: Language) -
             explain_any_refusal=True,
         )
     yield Offer("discard-draft", api.discard_draft, path_params)
+
+
+def _build_representative_command(draft: LoadedDraftApplication) -> Offer:
+    path_params, content = {"draft": draft.id}, draft.content
+    preset = {
+        "digest": content.compute_content_digest("representative"),
+        "power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE,
+    }
+    field_schemas = get_request_body_schema(api.set_draft_representative)["properties"]["representative"]
+    representative_schema = {**_prefill_schema_defaults(field_schemas, content.representative), "required": []}
+    return Offer(
+        "give-draft-representative",
+        api.set_draft_representative,
+        path_params,
+        preset,
+        schema={"representative": representative_schema},
+    )
 
 
 def _build_applicant_details_command(draft: LoadedDraftApplication, language: Language) -> Offer:

@@ -61,14 +61,16 @@ FROM_PROCEDURE_STATE_GROUP_SQL = f"""from views.applications a
 ORDER_AND_LIMIT_SQL = "order by {at} {way}, subject {way} limit $5"
 KEYSET_PAGE_SQL = f"({{at}}, subject) {{beyond}} ($6, $7) and {{at}} < $8 {ORDER_AND_LIMIT_SQL}"
 LIST_APPLICATIONS_SQL = (
-    f"{PROCEDURE_STATE_GROUPS_CTE_SQL} select page.* from lane, lateral (select * {FROM_PROCEDURE_STATE_GROUP_SQL} and {KEYSET_PAGE_SQL}) page"
+    f"{PROCEDURE_STATE_GROUPS_CTE_SQL} select page.* from lane,"
+    f" lateral (select * {FROM_PROCEDURE_STATE_GROUP_SQL} and {KEYSET_PAGE_SQL}) page"
     f" {ORDER_AND_LIMIT_SQL}"
 )
 COUNT_APPLICATIONS_SQL = (
     f"{PROCEDURE_STATE_GROUPS_CTE_SQL} select\n"
     f"  (select count(*) from (select from lane, lateral (select {FROM_PROCEDURE_STATE_GROUP_SQL} limit $5) one limit $5)"
     " counted) as every,\n"
-    f"  (select count(*) from (select from lane, lateral (select {FROM_PROCEDURE_STATE_GROUP_SQL} and due < $6 limit $5) one limit $5)"
+    "  (select count(*) from (select from lane,"
+    f" lateral (select {FROM_PROCEDURE_STATE_GROUP_SQL} and due < $6 limit $5) one limit $5)"
     " counted) as overdue,\n"
     "  (select count(*) from (\n"
     f"    select from lane, lateral (select {FROM_PROCEDURE_STATE_GROUP_SQL} and due >= $6 and due < $7 limit $5) one limit $5)"

@@ -43,27 +43,7 @@ def list_account_commands(account: Account, editions: Iterable[Edition], languag
     )
     if account.credential is None:
         yield code_command  # listed first: without a password the account cannot be used
-    held = [grant for grant in account.grants if grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES]
-    selectable = list(
-        dict.fromkeys(
-            [
-                *list_required_staff_positions(editions),
-                *INSTALLATION_WIDE_GRANTS,
-                *(g for g in held if g.role is not Role.EVALUATED_BODY),
-            ]
-        )
-    )
-    example_grants = next(([*held, grant] for grant in selectable if grant not in held), [])
-    yield Offer(
-        "hold-roles",
-        api.set_account_roles,
-        path_params,
-        schema={
-            "grants": _build_role_selection_schema(selectable, editions, language)
-            | {"default": _serialize_grants(held)}
-        },
-        example={"grants": _serialize_grants(example_grants)},
-    )
+    yield _build_set_roles_command(account, editions, language)
     reporter = {"role": Role.REPORTER}
     choices = {"body": f"{EVALUATED_STATE_BODIES_URL}/options"}
     yield Offer(
@@ -78,6 +58,31 @@ def list_account_commands(account: Account, editions: Iterable[Edition], languag
         yield code_command
     yield Offer("call-otherwise", api.correct_account_holder_name, path_params)
     yield Offer("give-contact", accounts.set_account_contact_details, path_params)
+
+
+def _build_set_roles_command(account: Account, editions: list[Edition], language: Language) -> Offer:
+    path_params = {"account": account.account}
+    held = [grant for grant in account.grants if grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES]
+    selectable = list(
+        dict.fromkeys(
+            [
+                *list_required_staff_positions(editions),
+                *INSTALLATION_WIDE_GRANTS,
+                *(g for g in held if g.role is not Role.EVALUATED_BODY),
+            ]
+        )
+    )
+    example_grants = next(([*held, grant] for grant in selectable if grant not in held), [])
+    return Offer(
+        "hold-roles",
+        api.set_account_roles,
+        path_params,
+        schema={
+            "grants": _build_role_selection_schema(selectable, editions, language)
+            | {"default": _serialize_grants(held)}
+        },
+        example={"grants": _serialize_grants(example_grants)},
+    )
 
 
 def _build_role_selection_schema(

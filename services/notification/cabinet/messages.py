@@ -157,16 +157,8 @@ def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tu
                 "clerk": body.clerk.text or UNKNOWN_NAME_PLACEHOLDER,
                 "holder": body.holder.text or UNKNOWN_NAME_PLACEHOLDER,
             }
-        case WithdrawalRequested():
-            return "withdrawal-asked", {"asked_at": case.format_local_time(body.happened_at)}
-        case ApplicationWithdrawn():
-            return "withdrawal-granted", {"asked_at": case.format_local_time(body.asked_at)}
-        case WithdrawalDeclined():
-            template = "withdrawal-declined-contract" if body.contract_can_be_declined else "withdrawal-declined"
-            return template, {
-                "asked_at": case.format_local_time(body.asked_at),
-                "shut_at": case.format_local_time(body.shut_at),
-            }
+        case WithdrawalRequested() | ApplicationWithdrawn() | WithdrawalDeclined():
+            return _build_withdrawal_message(case, body)
         case ActionEscalated() | EscalationWithdrawn():
             outcome = {"outcome": load_display_names("outcomes")[body.outcome].model_dump()} if body.outcome else {}
             return _select_escalation_template(body), {
@@ -179,6 +171,22 @@ def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tu
         or _build_expert_review_message(case, body)
         or _build_commission_event_message(case, event, body)
     )
+
+
+def _build_withdrawal_message(
+    case: Case, body: WithdrawalRequested | ApplicationWithdrawn | WithdrawalDeclined
+) -> tuple[str, MessageTemplateParams]:
+    match body:
+        case WithdrawalRequested():
+            return "withdrawal-asked", {"asked_at": case.format_local_time(body.happened_at)}
+        case ApplicationWithdrawn():
+            return "withdrawal-granted", {"asked_at": case.format_local_time(body.asked_at)}
+        case WithdrawalDeclined():
+            template = "withdrawal-declined-contract" if body.contract_can_be_declined else "withdrawal-declined"
+            return template, {
+                "asked_at": case.format_local_time(body.asked_at),
+                "shut_at": case.format_local_time(body.shut_at),
+            }
 
 
 def _build_registration_correction_message(case: Case, event: CaseEvent) -> tuple[str, MessageTemplateParams] | None:

@@ -76,7 +76,8 @@ create index on {table}(remind_at) where remind_at is not null;
 """
 # Each lane (office, role, assignee) is one index range. An escalated task also appears in the queue of the role that it
 # was escalated to.
-VISIBLE_TASKS_SQL_TEMPLATE = """(select row.* from unnest($1::text[], $2::text[], $3::uuid[]) lane(office, role, holder), lateral (
+VISIBLE_TASKS_SQL_TEMPLATE = """(select row.* \
+from unnest($1::text[], $2::text[], $3::uuid[]) lane(office, role, holder), lateral (
   select * from views.queue q where q.office = lane.office and q.role = lane.role and q.holder = lane.holder
     and not (at_sitting and $4) and {own} order by first, subject, step, part limit $5) row
   union all select row.* from unnest($6::text[]) told(provider), lateral (

@@ -29,14 +29,18 @@ SELECT_EVALUATION_WITH_BODY_NAME_SQL = (
     "select e.*, b.name from views.evaluations e join views.state_bodies b on b.id = e.body"
 )
 LIST_EVALUATIONS_SQL = (
-    f"{SELECT_EVALUATION_WITH_BODY_NAME_SQL} where ($1::uuid[] is null or e.body = any($1)) and ($2::int is null or e.period = $2)"
+    f"{SELECT_EVALUATION_WITH_BODY_NAME_SQL}"
+    " where ($1::uuid[] is null or e.body = any($1)) and ($2::int is null or e.period = $2)"
     " and ($3::text is null or e.part = $3) and ($4::text is null or e.stage = $4)"
     " and ($5::int is null or (-e.period, e.id) > (-$5, $6::uuid)) order by e.period desc, e.id limit $7"
 )
 RANKING_SQL = f"""select *, rank() over (partition by period order by total desc) as place \
 from ({SELECT_EVALUATION_WITH_BODY_NAME_SQL}) named
   where ($1::int is null or period = $1) and part = $2 and total is not null order by period desc, total desc, bin"""
-APPROVED_PERIODS_SQL = f"{SELECT_EVALUATION_WITH_BODY_NAME_SQL} where e.body = $1 and e.part = $2 and e.total is not null order by e.period"
+APPROVED_PERIODS_SQL = (
+    f"{SELECT_EVALUATION_WITH_BODY_NAME_SQL}"
+    " where e.body = $1 and e.part = $2 and e.total is not null order by e.period"
+)
 SCORED_ROWS_ADAPTER = TypeAdapter(list[Scored])
 NextStep = Literal[
     "facts", "missing-facts", "closing", "computation", "sending", "body", "answer", "correction", "approval", "nothing"

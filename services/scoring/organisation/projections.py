@@ -65,10 +65,12 @@ sum(organisations)::bigint as organisations
     then array(select standings from texts \
 where substr(standings, {ENCODED_CHARS_PER_SHEET_ROW} * place + 1, {ENCODED_CHARS_PER_SHEET_ROW}) = signs) end as texts
   from groups order by place, signs"""
-FIRST_ORGANISATIONS_IN_LARGE_GROUPS_SQL = f"""select bin, lacks from (select bin, lacks, standings {FROM_INCLUDED_ORGANISATIONS_SQL} \
+FIRST_ORGANISATIONS_IN_LARGE_GROUPS_SQL = f"""select bin, lacks \
+from (select bin, lacks, standings {FROM_INCLUDED_ORGANISATIONS_SQL} \
 order by bin offset 0) by_bin
   where substr(standings, $2, {ENCODED_CHARS_PER_SHEET_ROW}) = any($3::text[]) limit $4"""
-FIRST_ORGANISATIONS_IN_SMALL_GROUPS_SQL = f"""with found as materialized (select bin, lacks {FROM_INCLUDED_ORGANISATIONS_SQL} and standings = any($2::text[]))
+FIRST_ORGANISATIONS_IN_SMALL_GROUPS_SQL = f"""with found as materialized \
+(select bin, lacks {FROM_INCLUDED_ORGANISATIONS_SQL} and standings = any($2::text[]))
   select bin, lacks from found order by bin limit $3"""
 ROWS_WITH_FAILURES_SQL = f"""select place from unnest($2::int[]) place
   where exists (select {FROM_INCLUDED_ORGANISATIONS_SQL} \

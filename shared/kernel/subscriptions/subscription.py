@@ -243,17 +243,9 @@ async def run_subscriptions(
             wakeup.clear()
             try:
                 checkpoints = checkpoints or await backoff.load_checkpoints(target, names)
-                after = next(iter(checkpoints.values()))
-                rows, has_hidden_events, has_held_events = await _poll_events(
-                    source, after, event_filter, backoff.batch_size
+                checkpoints, is_idle, has_hidden_events = await _poll_and_process_batch(
+                    source, checkpoints, process_batch, event_filter, backoff
                 )
-                batch = _build_subscription_batch(checkpoints, after, rows, has_held_events)
-                has_more = len(rows) >= backoff.batch_size or len(batch.rows) < len(rows)
-                if rows:
-                    await process_batch(batch)
-                    backoff.on_commit()
-                checkpoints = _advance_checkpoints(checkpoints, batch)
-                is_idle = not has_more and min(checkpoints.values()) >= batch.last
             except (CheckpointMoved, Conflict) as conflict:
                 checkpoints = {}
                 await backoff.on_conflict(conflict)
@@ -263,6 +255,29 @@ async def run_subscriptions(
             else:
                 if is_idle and await backoff.wait_for_events(wakeup, has_hidden_events):
                     checkpoints = {}  # a rebuild may have moved a checkpoint back
+
+
+async def _poll_and_process_batch(
+    source: EventStore,
+    checkpoints: dict[str, GlobalPosition],
+    process_batch: BatchProcessor,
+    event_filter: str,
+    backoff: _Backoff,
+) -> tuple[dict[str, GlobalPosition], bool, bool]:
+    """Read and process the next batch of the subscription that has waited longest.
+
+    Return the new checkpoints, whether all subscriptions have caught up, and whether the poll found hidden events.
+    """
+    after = next(iter(checkpoints.values()))
+    rows, has_hidden_events, has_held_events = await _poll_events(source, after, event_filter, backoff.batch_size)
+    batch = _build_subscription_batch(checkpoints, after, rows, has_held_events)
+    has_more = len(rows) >= backoff.batch_size or len(batch.rows) < len(rows)
+    if rows:
+        await process_batch(batch)
+        backoff.on_commit()
+    checkpoints = _advance_checkpoints(checkpoints, batch)
+    is_idle = not has_more and min(checkpoints.values()) >= batch.last
+    return checkpoints, is_idle, has_hidden_events
 
 
 def _register_subscriptions(source: EventStore, target: EventStore, names: Sequence[str], event_filter: str) -> None:
