@@ -41,8 +41,8 @@ except KeyboardInterrupt:
     print("still there:", server.owner_pid)
 """
 BROKER_SCRIPT = """
-from deploy.kafka.broker import Broker
-broker = Broker(root)
+from deploy.kafka.broker import LocalKafkaBroker
+broker = LocalKafkaBroker(root)
 try:
     broker.start()
 except KeyboardInterrupt:

@@ -21,9 +21,9 @@ ROOT = Path(__file__).parents[2]
 PARENT_SCRIPT = """
 import sys, time
 from pathlib import Path
-from deploy.kafka.broker import Broker
+from deploy.kafka.broker import LocalKafkaBroker
 
-broker = Broker(Path(sys.argv[1]))
+broker = LocalKafkaBroker(Path(sys.argv[1]))
 broker.start()
 print(broker.pid, flush=True)
 time.sleep(60)

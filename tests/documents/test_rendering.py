@@ -21,11 +21,11 @@ EDITION = load_all_editions()["karaganda-2019/new-business-ideas"].edition
 PRINT_DIGESTS_SCRIPT = """
 from hashlib import sha256
 from shared.documents.rendering import render_pdf
-from shared.documents.samples import build_sample
+from shared.documents.samples import build_sample_document
 from shared.documents.templates import DOCUMENT_KINDS
 from shared.procedure.editions import load_all_editions
 edition = load_all_editions()["karaganda-2019/new-business-ideas"].edition
-print(*(sha256(render_pdf(build_sample(edition, kind))).hexdigest() for kind in DOCUMENT_KINDS))
+print(*(sha256(render_pdf(build_sample_document(edition, kind))).hexdigest() for kind in DOCUMENT_KINDS))
 """
 
 

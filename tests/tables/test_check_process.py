@@ -22,10 +22,10 @@ PARENT_SCRIPT = """
 import asyncio, sys
 from functools import partial
 from pathlib import Path
-from shared.tables.check_process import check_in_subprocess
+from shared.tables.check_process import validate_table_in_subprocess
 from tests.tables.parcels import check_parcels
 
-asyncio.run(check_in_subprocess(partial(check_parcels, Path(sys.argv[1]), Path(sys.argv[2]))))
+asyncio.run(validate_table_in_subprocess(partial(check_parcels, Path(sys.argv[1]), Path(sys.argv[2]))))
 """
 TIMEOUT_SECONDS = 30.0
 
