@@ -19,7 +19,7 @@ STEP_KINDS_REQUIRING_OUTCOME = ("check", "inquire", "report", "compute-income", 
 
 
 def find_example_case_errors(
-    worked_case: ExampleCase, procedure: Procedure, in_force: InForce | None = None
+    example_case: ExampleCase, procedure: Procedure, in_force: InForce | None = None
 ) -> list[RegulationFault]:
     """Return all validation errors of an example case.
 
@@ -35,15 +35,15 @@ def find_example_case_errors(
         _check_expected_actions,
     )
     faults = [
-        *_check_chronology(worked_case),
-        *_check_vote_counts(worked_case),
-        *(fault for rule in rules for fault in rule(worked_case, procedure)),
+        *_check_chronology(example_case),
+        *_check_vote_counts(example_case),
+        *(fault for rule in rules for fault in rule(example_case, procedure)),
     ]
-    return [*faults, *(_check_legal_act_in_force(worked_case, in_force) if in_force else ())]
+    return [*faults, *(_check_legal_act_in_force(example_case, in_force) if in_force else ())]
 
 
-def _check_legal_act_in_force(worked_case: ExampleCase, in_force: InForce) -> Iterator[RegulationFault]:
-    first = worked_case.acts[0]
+def _check_legal_act_in_force(example_case: ExampleCase, in_force: InForce) -> Iterator[RegulationFault]:
+    first = example_case.acts[0]
     day = _parse_time(first.receipt or first.at).date()
     if not in_force.includes_day(day):
         until = f" until {in_force.until}" if in_force.until else ""
@@ -51,19 +51,19 @@ def _check_legal_act_in_force(worked_case: ExampleCase, in_force: InForce) -> It
         yield RegulationFault(("acts", 0, "receipt" if first.receipt else "at"), message)
 
 
-def _check_filing_channel(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
-    if worked_case.channel not in procedure.channels:
+def _check_filing_channel(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
+    if example_case.channel not in procedure.channels:
         yield RegulationFault(("channel",), f"the procedure's channels are: {', '.join(procedure.channels)}")
-    elif worked_case.channel == "portal" and worked_case.acts[0].receipt:
+    elif example_case.channel == "portal" and example_case.acts[0].receipt:
         yield RegulationFault(
             ("acts", 0, "receipt"), "an online application is received when it is registered: give only `at`"
         )
 
 
-def _check_scripted_actions(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
-    if worked_case.acts[0].do != "register":
+def _check_scripted_actions(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
+    if example_case.acts[0].do != "register":
         yield RegulationFault(("acts", 0, "do"), "a case begins with register")
-    for i, act in enumerate(worked_case.acts):
+    for i, act in enumerate(example_case.acts):
         yield from (
             RegulationFault(("acts", i, key), message) for key, message in _check_scripted_action(act, procedure)
         )
@@ -95,13 +95,13 @@ def _check_form_can_be_filled(_: ExampleCase, procedure: Procedure) -> Iterator[
             yield RegulationFault(("acts", 0, "do"), message)
 
 
-def _check_chronology(worked_case: ExampleCase) -> Iterator[RegulationFault]:
+def _check_chronology(example_case: ExampleCase) -> Iterator[RegulationFault]:
     """Check the times in an example case's script.
 
     Actions must be in time order, a backdated time must be in the past, and a sitting must be scheduled for the future.
     """
-    earlier = worked_case.acts[0].at
-    for i, act in enumerate(worked_case.acts):
+    earlier = example_case.acts[0].at
+    for i, act in enumerate(example_case.acts):
         if _parse_time(act.at) < _parse_time(earlier):
             yield RegulationFault(("acts", i, "at"), f"{act.at} is before {earlier}, the time of the previous action")
         for key, moment in (("stated", act.stated), ("receipt", act.receipt)):
@@ -112,14 +112,14 @@ def _check_chronology(worked_case: ExampleCase) -> Iterator[RegulationFault]:
         earlier = act.at
 
 
-def _check_step_prerequisites(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_step_prerequisites(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     """Check that no action in the script comes before a manual step that it depends on.
 
     That step must have been done earlier with the required outcome, or have been skipped.
     """
-    for i, act in enumerate(worked_case.acts):
-        done = {a.do: a.outcome for a in worked_case.acts[:i]}
-        skipped = _find_skipped_steps(worked_case.acts[:i], procedure)
+    for i, act in enumerate(example_case.acts):
+        done = {a.do: a.outcome for a in example_case.acts[:i]}
+        skipped = _find_skipped_steps(example_case.acts[:i], procedure)
         for after in (a for step in _find_unique_step(procedure, act.do) for a in step.after):
             before = procedure.steps[after.step][1]
             if before.automatic or before.code in skipped or len(_find_steps_of_kind(procedure, before.kind)) > 1:
@@ -150,9 +150,9 @@ def _find_skipped_steps(acts: Sequence[ScriptedCaseAction], procedure: Procedure
     return skipped
 
 
-def _check_vote_counts(worked_case: ExampleCase) -> Iterator[RegulationFault]:
+def _check_vote_counts(example_case: ExampleCase) -> Iterator[RegulationFault]:
     absent = 0
-    for i, act in enumerate(worked_case.acts):
+    for i, act in enumerate(example_case.acts):
         absent = act.absent if act.do == "sit" else absent
         present_count = len(COMMISSION_MEMBER_USERNAMES) - absent
         if not 0 <= absent <= len(COMMISSION_MEMBER_USERNAMES):
@@ -165,8 +165,8 @@ def _check_vote_counts(worked_case: ExampleCase) -> Iterator[RegulationFault]:
             yield RegulationFault(("acts", i, "in_favour"), message)
 
 
-def _check_call_for_applications_is_open(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
-    first = worked_case.acts[0]
+def _check_call_for_applications_is_open(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
+    first = example_case.acts[0]
     if procedure.calls and not procedure.calls.find_application_period_at_local_time(
         _parse_time(first.receipt or first.at)
     ):
@@ -175,56 +175,58 @@ def _check_call_for_applications_is_open(worked_case: ExampleCase, procedure: Pr
         yield RegulationFault(("acts", 0, key), f"applications are accepted only during a call: {announced}")
 
 
-def _check_expected_outcome(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
-    chosen = [OUTCOME_BY_OPTIONAL_ACTION[act.do] for act in worked_case.acts if act.do in OUTCOME_BY_OPTIONAL_ACTION]
+def _check_expected_outcome(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
+    chosen = [OUTCOME_BY_OPTIONAL_ACTION[act.do] for act in example_case.acts if act.do in OUTCOME_BY_OPTIONAL_ACTION]
     possible_outcomes = chosen[-1:] or ["refused", procedure.result]
-    if worked_case.expect.outcome not in possible_outcomes:
+    if example_case.expect.outcome not in possible_outcomes:
         message = (
-            f"this case cannot have the outcome {worked_case.expect.outcome}; write {' or '.join(possible_outcomes)}"
+            f"this case cannot have the outcome {example_case.expect.outcome}; write {' or '.join(possible_outcomes)}"
         )
         yield RegulationFault(("expect", "outcome"), message)
 
 
-def _check_expected_actions(worked_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_expected_actions(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     """Check that an example case's list of expected actions agrees with its script.
 
     The script must start every action in the list. Every action that the script completes must be in the list.
     """
-    expected = [action.code for action in worked_case.expect.actions]
+    expected = [action.code for action in example_case.expect.actions]
     actions_by_code = {action.code: action for action in procedure.actions}
     for i, code in enumerate(expected):
         if code not in actions_by_code:
             message = f"there is no action {code}; there are: {', '.join(actions_by_code)}"
             yield RegulationFault(("expect", "actions", i, "code"), message)
-        elif not _is_action_started(actions_by_code[code], worked_case):
+        elif not _is_action_started(actions_by_code[code], example_case):
             kinds = " or ".join(step.kind for step in actions_by_code[code].steps)
             yield RegulationFault(
                 ("expect", "actions", i, "code"), f"{code} can't be complete: no scripted action does {kinds}"
             )
     for action in procedure.actions:
-        if action.code not in expected and _is_action_completed(action, worked_case, procedure):
+        if action.code not in expected and _is_action_completed(action, example_case, procedure):
             yield RegulationFault(("expect", "actions"), f"{action.code} is missing, although the script completes it")
 
 
-def _is_action_started(action: Action, worked_case: ExampleCase) -> bool:
-    done = {act.do for act in worked_case.acts}
+def _is_action_started(action: Action, example_case: ExampleCase) -> bool:
+    done = {act.do for act in example_case.acts}
     return any(step.automatic or step.kind in done for step in action.steps)
 
 
-def _is_action_completed(action: Action, worked_case: ExampleCase, procedure: Procedure) -> bool:
+def _is_action_completed(action: Action, example_case: ExampleCase, procedure: Procedure) -> bool:
     """Return True if the procedure action has a time limit and the script certainly performs all of its steps.
 
     Steps that cannot happen, because of the outcome of an earlier step, are ignored.
     """
-    done = {act.do: act.outcome for act in worked_case.acts}
+    done = {act.do: act.outcome for act in example_case.acts}
     timed = action.term is not None and action.term_for is None
     reachable_steps = [step for step in action.steps if not _is_step_ruled_out_by_outcome(step, done, procedure)]
     begun = any(step.kind in done for step in reachable_steps)
-    return timed and begun and all(_does_script_complete_step(step, worked_case, procedure) for step in reachable_steps)
+    return (
+        timed and begun and all(_does_script_complete_step(step, example_case, procedure) for step in reachable_steps)
+    )
 
 
-def _does_script_complete_step(step: Step, worked_case: ExampleCase, procedure: Procedure) -> bool:
-    times = sum(act.do == step.kind for act in worked_case.acts)
+def _does_script_complete_step(step: Step, example_case: ExampleCase, procedure: Procedure) -> bool:
+    times = sum(act.do == step.kind for act in example_case.acts)
     return step.automatic or (times >= max(1, len(step.parts)) and len(_find_steps_of_kind(procedure, step.kind)) == 1)
 
 

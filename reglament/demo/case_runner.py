@@ -26,7 +26,7 @@ async def run_example_case(
     url: str,
     token: str,
     published: PublishedEdition,
-    worked_case: ExampleCase,
+    example_case: ExampleCase,
     on_state: CaseStateCallback,
     by_certificate: bool = False,
 ) -> dict[str, Any]:
@@ -38,9 +38,9 @@ async def run_example_case(
     async with opened(url, 30) as http:
         stage = DemoEnvironment(http, Client(http, token), published)
         await stage.prepare_demo_data(
-            parse_local_time(worked_case.acts[0].receipt or worked_case.acts[0].at, stage.time_zone)
+            parse_local_time(example_case.acts[0].receipt or example_case.acts[0].at, stage.time_zone)
         )
-        driver = ExampleCaseDriver(stage, worked_case, on_state, by_certificate)
+        driver = ExampleCaseDriver(stage, example_case, on_state, by_certificate)
         state = await driver.play_all_actions()
     return build_case_report(state, published, time.monotonic() - started_at)
 
@@ -65,25 +65,25 @@ def build_case_report(state: dict[str, Any], published: PublishedEdition, second
 
 
 def compare_case_with_expected_result(
-    result: dict[str, Any], published: PublishedEdition, worked_case: ExampleCase
+    result: dict[str, Any], published: PublishedEdition, example_case: ExampleCase
 ) -> list[str]:
     """Return the differences between an example case's actual result and its expected result, which was calculated by
     hand.
     """
     zone, differences = (
         published.edition.act.zone,
-        [f"outcome {result['outcome']}, expected {worked_case.expect.outcome}"],
+        [f"outcome {result['outcome']}, expected {example_case.expect.outcome}"],
     )
-    differences = [] if result["outcome"] == worked_case.expect.outcome else differences
+    differences = [] if result["outcome"] == example_case.expect.outcome else differences
     escalations = [
-        (e.event, e.action, parse_local_time(e.due_at, zone).isoformat()) for e in worked_case.expect.escalations
+        (e.event, e.action, parse_local_time(e.due_at, zone).isoformat()) for e in example_case.expect.escalations
     ]
     if escalations and escalations != (actual := [(e["event"], e["action"], e["due"]) for e in result["escalations"]]):
         differences.append(f"escalations {actual}, expected {escalations}")
     codes = [a["code"] for a in result["actions"]]
-    if codes != [e.code for e in worked_case.expect.actions]:
-        return [*differences, f"actions {codes}, expected {[e.code for e in worked_case.expect.actions]}"]
-    for action, expected in zip(result["actions"], worked_case.expect.actions, strict=True):
+    if codes != [e.code for e in example_case.expect.actions]:
+        return [*differences, f"actions {codes}, expected {[e.code for e in example_case.expect.actions]}"]
+    for action, expected in zip(result["actions"], example_case.expect.actions, strict=True):
         for key in ("started_at", "due_at", "completed_at"):
             actual, expected_time = action[key][:16], parse_local_time(getattr(expected, key), zone).isoformat()[:16]
             differences += (

@@ -45,7 +45,7 @@ class ExampleCaseDriver:
     """
 
     stage: DemoEnvironment
-    worked: ExampleCase
+    example_case: ExampleCase
     seen: CaseStateCallback = lambda _: None
     by_certificate: bool = False
     applicant: FictionalApplicant = field(init=False)
@@ -60,14 +60,14 @@ class ExampleCaseDriver:
 
     @property
     def is_filed_online(self) -> bool:
-        return self.worked.channel == "portal"
+        return self.example_case.channel == "portal"
 
     async def play_all_actions(self) -> dict[str, Any]:
         """Perform every action in the example case's script and return the final state of the case, as the applicant
         sees it.
         """
         state: dict[str, Any] = {}
-        for act in self.worked.acts:
+        for act in self.example_case.acts:
             state = await self.perform_action(act)
             self.seen(state)
         return state

@@ -59,13 +59,13 @@ def load_example_case(code: str, name: str, channel: str = "paper") -> tuple[Pub
     if named := cases.get(f"{channel}-{name}") or cases.get(name):
         return published[code], read_example_case(named, procedure)
     matching = [
-        worked_case
+        example_case
         for path in cases.values()
-        if (worked_case := read_example_case(path, procedure)).expect.outcome == name
+        if (example_case := read_example_case(path, procedure)).expect.outcome == name
     ]
     if not matching:
         raise UnknownExampleCase(f"{code} has no worked case {name}; there are: {', '.join(cases) or 'none'}")
-    return published[code], min(matching, key=lambda worked_case: worked_case.channel != channel)
+    return published[code], min(matching, key=lambda example_case: example_case.channel != channel)
 
 
 def read_example_case(path: Path, procedure: Procedure, in_force: InForce | None = None) -> ExampleCase:
@@ -74,14 +74,14 @@ def read_example_case(path: Path, procedure: Procedure, in_force: InForce | None
     Raises InvalidRegulation if the file is invalid, does not fit the procedure, or has dates on which the legal act is
     not in force.
     """
-    worked_case = read_regulation_file(path, ExampleCase)
+    example_case = read_regulation_file(path, ExampleCase)
     text = path.read_text()
     if file_faults := [
         build_regulation_file_fault(path, text, fault.loc, fault.message)
-        for fault in find_example_case_errors(worked_case, procedure, in_force)
+        for fault in find_example_case_errors(example_case, procedure, in_force)
     ]:
         raise InvalidRegulation(file_faults)
-    return worked_case
+    return example_case
 
 
 def validate_example_cases(folder: Path, editions: list[Edition]) -> None:

@@ -57,7 +57,7 @@ class CasePlayback:
     """
 
     published: PublishedEdition
-    worked_case: ExampleCase
+    example_case: ExampleCase
     autoplay: bool
     language: Language
     id: UUID = field(default_factory=uuid4)
@@ -103,11 +103,11 @@ class CasePlayback:
 
     async def _perform_scripted_actions(self, operator: Client) -> None:
         stage = DemoEnvironment(operator.http, operator, self.published)
-        first = self.worked_case.acts[0]
+        first = self.example_case.acts[0]
         await stage.prepare_demo_data(parse_local_time(first.receipt or first.at, stage.time_zone))
         await stage.add_user(DEMO_APPLICANT.handle, DEMO_APPLICANT.number, "")
-        driver = CasePlaybackDriver(stage, self.worked_case)
-        for act in self.worked_case.acts:
+        driver = CasePlaybackDriver(stage, self.example_case)
+        for act in self.example_case.acts:
             await self._wait_for_next_action()
             if self.state == "stopped":
                 return

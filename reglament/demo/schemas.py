@@ -125,14 +125,14 @@ class PlayShown(BaseModel):
         return cls(
             id=play.id,
             procedure=play.published.edition.code,
-            title=getattr(play.worked_case.title, language),
+            title=getattr(play.example_case.title, language),
             state=play.state,
             by_itself=play.autoplay,
             application=play.application,
             number=play.number,
             problem=play.problem,
             acts=[
-                _build_action_response(play, index, act, language) for index, act in enumerate(play.worked_case.acts)
+                _build_action_response(play, index, act, language) for index, act in enumerate(play.example_case.acts)
             ],
         )
 
@@ -143,7 +143,7 @@ def _build_action_response(play: CasePlayback, index: int, act: ScriptedCaseActi
         ActorShown(
             handle=person.handle, name=person.name, role=get_display_name_for_code("roles", person.roles[-1], language)
         )
-        for person in list_demo_users_for_action(act, edition.procedure, play.worked_case.channel)
+        for person in list_demo_users_for_action(act, edition.procedure, play.example_case.channel)
     ]
     return ActShown(
         title=get_action_title(act.do, language),

@@ -126,17 +126,17 @@ def _select_demo(procedure: str, channel: str, case: str, console: Console) -> t
         return partial(_run_and_print_evaluation, sample, console), partial(
             evaluation.compare_scores_with_expected, sample=sample
         )
-    published, worked_case = load_example_case(procedure, case, channel)
+    published, example_case = load_example_case(procedure, case, channel)
     if channel not in (channels := published.edition.procedure.channels):
         raise UnknownExampleCase(
             f"{procedure} does not support the channel {channel}; it supports: {', '.join(channels)}"
         )
-    if worked_case.channel != channel:
+    if example_case.channel != channel:
         raise UnknownExampleCase(
-            f"the case {case} uses the channel {worked_case.channel}: add --channel {worked_case.channel}"
+            f"the case {case} uses the channel {example_case.channel}: add --channel {example_case.channel}"
         )
-    shows = partial(_run_and_print_example_case, published=published, worked_case=worked_case, console=console)
-    return shows, partial(compare_case_with_expected_result, published=published, worked_case=worked_case)
+    shows = partial(_run_and_print_example_case, published=published, example_case=example_case, console=console)
+    return shows, partial(compare_case_with_expected_result, published=published, example_case=example_case)
 
 
 async def _run_demo_at_url(url: str, home: InstallationHome, show: DemoRunner) -> dict[str, Any]:
@@ -205,7 +205,7 @@ async def _run_and_print_example_case(
     url: str,
     home: InstallationHome,
     published: PublishedEdition,
-    worked_case: ExampleCase,
+    example_case: ExampleCase,
     console: Console,
     by_certificate: bool = False,
 ) -> dict[str, Any]:
@@ -216,7 +216,7 @@ async def _run_and_print_example_case(
         show(state)
 
     result = await run_example_case(
-        url, home.issue_operator_token(), published, worked_case, on_case_state, by_certificate
+        url, home.issue_operator_token(), published, example_case, on_case_state, by_certificate
     )
     show.end(last)
     return result

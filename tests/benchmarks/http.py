@@ -71,7 +71,7 @@ async def measure(scale: RunOptions) -> Report:
     amounts = {1: scale.pick_int(500, 50), 16: scale.pick_int(1500, 100)}
     with server() as postgres:
         async with town(postgres) as system:
-            application = await system.run_worked_case()
+            application = await system.run_example_case()
             await system.quiet()
             seed, payload = (
                 await load_registered_template(system.get_store("intake"), application),

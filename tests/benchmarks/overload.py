@@ -95,7 +95,7 @@ async def measure(scale: RunOptions) -> Report:
     amount, seconds, rates = scale.pick_int(1500, 150), scale.pick_float(5, 3), list[float]()
     with server() as postgres:
         async with town(postgres) as system:
-            application = await system.run_worked_case()
+            application = await system.run_example_case()
             await system.quiet()
             bearer = make_access_token(system.keys.private_key, UUID(system.stage.accounts["executor"]), Role.EXECUTOR)
             seed, seeded_count = (

@@ -69,18 +69,18 @@ async def _wait_for_url(folder: Path) -> str:
 
 async def _run_list_case(http: httpx.AsyncClient, operator: Client, count: int) -> list[float]:
     """Run the list case and return the seconds of each phase: import, grant, pay list and visibility."""
-    published, worked = load_example_case(LIST_PROCEDURE, "granted")
+    published, example_case = load_example_case(LIST_PROCEDURE, "granted")
     stage = await DemoEnvironment(http, operator, published).prepare_demo_data(
-        parse_local_time(worked.acts[0].at, published.edition.act.zone)
+        parse_local_time(example_case.acts[0].at, published.edition.act.zone)
     )
     budget = f"/api/commission/v1/budgets/{published.edition.procedure.provider.code}/2016"
     await (await stage.get_client("head")).command(budget, {"amount": "1000000000.00"}, method="PUT")
-    case = ExampleCaseDriver(stage, worked)
+    case = ExampleCaseDriver(stage, example_case)
     object.__setattr__(case.applicant, "people", tuple(_generate_people(count)))
-    parts = [await _time_awaitable(case.register(worked.acts[0]))]
-    await case.check(worked.acts[1])
+    parts = [await _time_awaitable(case.register(example_case.acts[0]))]
+    await case.check(example_case.acts[1])
     started_at = time.perf_counter()
-    await case.determine(worked.acts[2])
+    await case.determine(example_case.acts[2])
     executor, at_list = await stage.get_client("executor"), f"/api/commission/v1/lists/{case.application}"
     commands_path = f"/api/commission/v1/applications/{case.application}/commands"
     while not any(
@@ -107,14 +107,14 @@ async def _time_awaitable(work: Any) -> float:
 
 async def _register_continuously(http: httpx.AsyncClient, operator: Client, durations: list[float]) -> None:
     """Register applications on the list's date and record each duration, until cancelled."""
-    (published, worked), (_, listed) = (
+    (published, example_case), (_, listed) = (
         load_example_case(BACKGROUND_PROCEDURE, "granted"),
         load_example_case(LIST_PROCEDURE, "granted"),
     )
     stage = DemoEnvironment(http, operator, published)
     await stage.prepare_demo_data(parse_local_time(listed.acts[0].at, published.edition.act.zone))
     while True:
-        durations.append(await _time_awaitable(ExampleCaseDriver(stage, worked).register(listed.acts[0])))
+        durations.append(await _time_awaitable(ExampleCaseDriver(stage, example_case).register(listed.acts[0])))
         await asyncio.sleep(0.1)
 
 

@@ -48,7 +48,7 @@ async def measure(scale: RunOptions) -> Report:
     line = Metric("rebuild", "events/s", Goal(0.3, 0.45))
     with server() as postgres:
         async with town(postgres) as system:
-            application = await system.run_worked_case()
+            application = await system.run_example_case()
             await system.quiet()
             store, vault = system.get_store("notification"), system.vaults["notification"]
             seed = await load_public_template(store, application)

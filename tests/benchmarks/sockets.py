@@ -106,7 +106,7 @@ async def measure(scale: RunOptions) -> Report:
 
 async def _seed_cabinets(system: InProcessSystem, amount: int) -> Path:
     """Seed applications of distinct accounts, and return the file with each client's first message."""
-    application = await system.run_worked_case()
+    application = await system.run_example_case()
     await system.quiet()
     store, dsn = system.get_store("notification"), system.postgres.build_database_dsn("reglament_notification")
     seed = await load_public_template(store, application, "ApplicationRegistered")

@@ -70,7 +70,7 @@ class SeededDeadlines:
     async def create(
         cls, postgres: EmbeddedPostgres, system: InProcessSystem, total: int, due: int
     ) -> "SeededDeadlines":
-        application = await system.run_worked_case()
+        application = await system.run_example_case()
         await system.quiet()
         deadlines = cls(postgres, system, total, due)
         seed = await load_public_template(deadlines.store, application, "ApplicationRegistered", owner="intake")

@@ -88,14 +88,14 @@ class InProcessSystem:
     vaults: dict[str, KeyVault]
     http: httpx.AsyncClient
     stage: BenchmarkEnvironment
-    worked: ExampleCase
+    example_case: ExampleCase
 
     def get_store(self, service: str) -> EventStore:
         return self.nodes[service].store
 
-    async def run_worked_case(self) -> UUID:
+    async def run_example_case(self) -> UUID:
         """Run one worked case through the APIs, from registration to the signed contract, and return its id."""
-        driver = ExampleCaseDriver(self.stage, self.worked)
+        driver = ExampleCaseDriver(self.stage, self.example_case)
         await driver.play_all_actions()
         return UUID(driver.application)
 
@@ -131,7 +131,7 @@ class InProcessSystem:
 @asynccontextmanager
 async def town(postgres: EmbeddedPostgres) -> AsyncIterator[InProcessSystem]:
     """Start all services in this process without Kafka. The clock shows 25 November 2019, 09:00 in Karaganda."""
-    published, worked = load_example_case(PROCEDURE, "granted")
+    published, example_case = load_example_case(PROCEDURE, "granted")
     keys, hands = BenchmarkKeys(), ManualClock(datetime.fromisoformat("2019-11-25T09:00:00+06:00"))
     await stores.prepare_databases(postgres, demonstration=False)
     vaults = {service: await stores.open_vault(postgres, service) for service in SERVICES}
@@ -151,7 +151,7 @@ async def town(postgres: EmbeddedPostgres) -> AsyncIterator[InProcessSystem]:
         )
         stage = BenchmarkEnvironment(http, operator, published, hands=hands)
         await stage.prepare_demo_data(hands.at)
-        yield InProcessSystem(postgres, hands, keys, nodes, vaults, http, stage, worked)
+        yield InProcessSystem(postgres, hands, keys, nodes, vaults, http, stage, example_case)
     for node in nodes.values():
         await node.stop()
         await node.store.close()

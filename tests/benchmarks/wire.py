@@ -96,7 +96,7 @@ async def _measure_route(
     with server() as postgres, temporary_broker() as kafka:
         await create_topics(KafkaCluster(kafka.bootstrap))
         async with town(postgres) as system, baseline_database(postgres) as dsn:
-            application = await system.run_worked_case()
+            application = await system.run_example_case()
             await system.quiet()
             seed = await load_public_template(system.get_store(source), application, owner=source)
             size = int(await system.get_store(source).pool.fetchval(AVERAGE_EVENT_SIZE_SQL)) + HEADER_BYTES

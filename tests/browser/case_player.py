@@ -41,12 +41,12 @@ class BrowserCasePlayer:
 
     installation: Installation
     stage: DemoEnvironment
-    worked: ExampleCase
+    example_case: ExampleCase
     walker: PageWalker
     driver: ExampleCaseDriver = field(init=False)
 
     def __post_init__(self) -> None:
-        self.driver = ExampleCaseDriver(self.stage, self.worked)
+        self.driver = ExampleCaseDriver(self.stage, self.example_case)
         applicant_data = self.driver.applicant.to_payload()
         self.walker.answers = {
             "numeric": applicant_data["number"],
@@ -57,7 +57,7 @@ class BrowserCasePlayer:
 
     async def play(self) -> dict[str, Any]:
         """Perform each act of the worked case at its time, and return the final state of the case."""
-        for act in self.worked.acts:
+        for act in self.example_case.acts:
             await self.stage.move_clock(self.driver.parse_local_time(act.at))
             self.prepare_answers(act)
             await self.perform_act(act)

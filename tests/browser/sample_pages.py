@@ -158,10 +158,12 @@ async def _get_verification_code(installation: Installation, case: ExampleCaseDr
 
 async def create_paid_list_case(installation: Installation) -> ExampleCaseDriver:
     """Play a case for a list of people until it is paid, so that everyone on the list has a letter."""
-    published, worked = load_example_case(LIST_PROCEDURE, "granted")
+    published, example_case = load_example_case(LIST_PROCEDURE, "granted")
     case = ExampleCaseDriver(
-        await installation.get_stage(LIST_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)),
-        worked,
+        await installation.get_stage(
+            LIST_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
+        ),
+        example_case,
     )
     await case.play_all_actions()
     return case
@@ -185,8 +187,8 @@ async def create_waiting_case(
     installation: Installation, user_text: str = "Наубайхана", acts: int = 1
 ) -> ExampleCaseDriver:
     """Play the first `acts` acts of the worked case. By default the case is registered and waits for its check."""
-    _, worked = load_example_case(PROCEDURE, "granted")
-    case = ExampleCaseDriver(installation.stage, worked.model_copy(update={"acts": worked.acts[:acts]}))
+    _, example_case = load_example_case(PROCEDURE, "granted")
+    case = ExampleCaseDriver(installation.stage, example_case.model_copy(update={"acts": example_case.acts[:acts]}))
     project = {**case.applicant.project, "title": user_text}
     case.applicant = replace(case.applicant, name=user_text, project=project)
     await case.play_all_actions()

@@ -95,27 +95,29 @@ async def play_and_compare(
     if (code, name) == CASE_WITHOUT_JAVASCRIPT:
         visitors = Visitors(visitors.browser, installation.url, {"java_script_enabled": False})
     hands = KeyboardInput() if (code, name) == CASE_BY_KEYBOARD else PointerInput()
-    published, worked = load_example_case(code, name)
-    first = worked.acts[0]
+    published, example_case = load_example_case(code, name)
+    first = example_case.acts[0]
     stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
-    state = await BrowserCasePlayer(installation, stage, worked, PageWalker(visitors, look, hands)).play()
-    assert compare_case_with_expected_result(build_case_report(state, published, seconds=0), published, worked) == []
-    assert state["status"]["code"] == worked.expect.outcome
+    state = await BrowserCasePlayer(installation, stage, example_case, PageWalker(visitors, look, hands)).play()
+    assert (
+        compare_case_with_expected_result(build_case_report(state, published, seconds=0), published, example_case) == []
+    )
+    assert state["status"]["code"] == example_case.expect.outcome
 
 
 @pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
-class TestWorkedCase:
+class TestExampleCase:
     @pytest.mark.parametrize(("code", "name", "look"), with_display_settings(EMBEDDED_SAMPLE), ids=str)
-    async def test_worked_case_played_in_a_browser_gives_the_expected_result(
+    async def test_example_case_played_in_a_browser_gives_the_expected_result(
         self, installation: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
     ) -> None:
         await play_and_compare(installation, visitors, code, name, look)
 
 
 @pytest.mark.parametrize("mode", ["kafka"], indirect=True, scope="session")
-class TestWorkedCaseOverKafka:
+class TestExampleCaseOverKafka:
     @pytest.mark.parametrize(("code", "name", "look"), with_display_settings(KAFKA_SAMPLE), ids=str)
-    async def test_worked_case_played_over_kafka_gives_the_expected_result(
+    async def test_example_case_played_over_kafka_gives_the_expected_result(
         self, installation: Installation, visitors: Visitors, code: str, name: str, look: DisplaySettings
     ) -> None:
         await play_and_compare(installation, visitors, code, name, look)

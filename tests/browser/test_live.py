@@ -37,8 +37,8 @@ async def test_hidden_page_disconnects_and_catches_up_when_shown_again(installat
 
 
 async def test_ballot_appears_on_a_members_open_page_after_the_discussion(installation, visitors):
-    case, (_, worked) = await create_waiting_case(installation, acts=3), load_example_case(PROCEDURE, "granted")
-    await installation.stage.move_clock(case.parse_local_time(worked.acts[3].at))
+    case, (_, example_case) = await create_waiting_case(installation, acts=3), load_example_case(PROCEDURE, "granted")
+    await installation.stage.move_clock(case.parse_local_time(example_case.acts[3].at))
     sitting = f"/api/commission/v1/sittings/{case.sitting}"
     await case.send_command(
         "secretary",

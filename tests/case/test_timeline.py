@@ -9,18 +9,18 @@ from tests.procedure.simulation import SimulatedCase
 BUSINESS_IDEAS_PROCEDURE = "karaganda-2019/new-business-ideas"
 
 
-def build_worked_timeline(
+def build_example_timeline(
     name: str, act_count: int | None = None, code: str = BUSINESS_IDEAS_PROCEDURE
 ) -> list[dict[str, object]]:
     """Return the timeline of a worked example after its first `act_count` acts, or after all of them."""
-    published, worked = load_example_case(code, name)
+    published, example_case = load_example_case(code, name)
     return build_action_timeline(
-        SimulatedCase(published, worked.model_copy(update={"acts": worked.acts[:act_count]})).case
+        SimulatedCase(published, example_case.model_copy(update={"acts": example_case.acts[:act_count]})).case
     )
 
 
 def get_action_states(name: str, act_count: int | None = None) -> dict[object, object]:
-    return {stop["action"]: stop["state"] for stop in build_worked_timeline(name, act_count)}
+    return {stop["action"]: stop["state"] for stop in build_example_timeline(name, act_count)}
 
 
 class TestTimelineAfterRegistration:
@@ -29,7 +29,7 @@ class TestTimelineAfterRegistration:
         assert get_action_states("granted", 1) == {"register": "done", "check": "now"} | dict.fromkeys(ahead, "ahead")
 
     def test_open_action_shows_a_deadline_and_later_ones_a_time_limit(self) -> None:
-        _, check, convene, *_ = build_worked_timeline("granted", 1)
+        _, check, convene, *_ = build_example_timeline("granted", 1)
         # registered on Monday 25 November: two working days; the agenda has one, from the check
         assert (check["due"], check["paragraph"]) == ("2019-11-27T18:30:00+06:00", "§5.2")
         assert (convene["due"], convene["term"]) == (
@@ -51,5 +51,5 @@ class TestTimelineOfEndedCase:
         assert {
             stop["state"]
             for name in ("granted", "refused", "withdrawn")
-            for stop in build_worked_timeline(name, code=code)
+            for stop in build_example_timeline(name, code=code)
         } == {"done"}

@@ -17,7 +17,7 @@ from tests.faults.journal import Journal, RetryingTransport
 from tests.faults.story import RealTimeDriver
 from tests.support.waiting import eventually
 
-WORKED_CASE_NAMES = ("granted", "refused", "withdrawn")
+EXAMPLE_CASE_NAMES = ("granted", "refused", "withdrawn")
 
 
 @dataclass
@@ -31,7 +31,7 @@ class FaultRun:
     async def inject_while_cases_run(self, inject_fault: Callable[[], Awaitable[None]]) -> None:
         """Play one case of each kind concurrently, inject the fault while they run, and wait until all have ended."""
         stories = [
-            RealTimeDriver(self.in_process.stage, load_example_case(PROCEDURE, name)[1]) for name in WORKED_CASE_NAMES
+            RealTimeDriver(self.in_process.stage, load_example_case(PROCEDURE, name)[1]) for name in EXAMPLE_CASE_NAMES
         ]
         playing = [asyncio.ensure_future(story.play_all_actions()) for story in stories]
         await eventually(lambda: asyncio.sleep(0, any(story.application for story in stories)))

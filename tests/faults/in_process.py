@@ -44,7 +44,7 @@ class InProcessSystem:
     async def play_acts(self, *acts: str, driver: ExampleCaseDriver | None = None) -> ExampleCaseDriver:
         """Play these acts of a granted case, on a new case or on `driver`'s. Do not wait for their effects."""
         story = driver or RealTimeDriver(self.stage, load_example_case(PROCEDURE, "granted")[1])
-        for act in (a for a in story.worked.acts if a.do in acts):
+        for act in (a for a in story.example_case.acts if a.do in acts):
             now = (await self.stage.now()).astimezone(story.parse_local_time("2019-11-25").tzinfo).replace(tzinfo=None)
             await story.get_action_method(act.do)(act.model_copy(update={"at": now.isoformat(), "receipt": None}))
         return story

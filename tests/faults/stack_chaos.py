@@ -24,7 +24,7 @@ from tests.faults.journal import Journal, RetryingTransport
 from tests.faults.outcomes import find_deviations
 from tests.faults.stack import AdministratorAccess, StackProcess
 from tests.faults.story import RealTimeDriver, SharedStage
-from tests.faults.system_chaos import WORKED_CASE_NAMES, open_nodes
+from tests.faults.system_chaos import EXAMPLE_CASE_NAMES, open_nodes
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 CLIENT_COUNT = 4
@@ -100,7 +100,7 @@ class StackChaosRun:
 
     async def _run_client(self, first: int) -> None:
         """Play one case after another, cycling through the worked cases."""
-        for name in islice(cycle(WORKED_CASE_NAMES), first, None):
+        for name in islice(cycle(EXAMPLE_CASE_NAMES), first, None):
             if self.finished.is_set():
                 return
             story = RealTimeDriver(self.stage, load_example_case(PROCEDURE, name)[1])

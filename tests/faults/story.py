@@ -49,7 +49,7 @@ class RealTimeDriver(ExampleCaseDriver):
 
     async def play_all_actions(self) -> dict[str, Any]:
         state: dict[str, Any] = {}
-        for act in self.worked.acts:
+        for act in self.example_case.acts:
             now = self._format_local_time(await self.stage.now())
             state = await self.wait_for_automatic_steps(
                 await self.get_action_method(act.do)(act.model_copy(update={"at": now, "receipt": None}))

@@ -32,7 +32,7 @@ from tests.faults.process import SystemProcess
 from tests.faults.story import RealTimeDriver, SharedStage
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-WORKED_CASE_NAMES = ("granted", "refused-by-commission", "refused", "withdrawn", "declined")
+EXAMPLE_CASE_NAMES = ("granted", "refused-by-commission", "refused", "withdrawn", "declined")
 CLIENT_COUNT = 5
 WHOLE_SYSTEM_TARGETS = ("everything", "everything", "everything while it starts")
 PROCESS_TARGETS = {
@@ -75,7 +75,7 @@ class SystemChaosRun:
 
     async def _run_client(self, first: int) -> None:
         """Play one case after another, cycling through the worked cases."""
-        for name in islice(cycle(WORKED_CASE_NAMES), first, None):
+        for name in islice(cycle(EXAMPLE_CASE_NAMES), first, None):
             if self.finished.is_set():
                 return
             story = RealTimeDriver(self.stage, load_example_case(PROCEDURE, name)[1])

@@ -31,13 +31,13 @@ REMOVAL_GROUNDS = dict.fromkeys(IINS[100:103], "death") | {IINS[700]: "moved-awa
 
 
 async def approve_list(
-    stage: DemoEnvironment, worked: ExampleCase, numbers: Sequence[str], struck: Mapping[str, str]
+    stage: DemoEnvironment, example_case: ExampleCase, numbers: Sequence[str], struck: Mapping[str, str]
 ) -> ExampleCaseDriver:
     """Play a list's case up to its approval, which starts the granting of the benefit."""
-    case = ExampleCaseDriver(stage, worked)
+    case = ExampleCaseDriver(stage, example_case)
     case.applicant = replace(case.applicant, people=tuple((number, "Адам") for number in numbers))
     executor = await stage.get_client("executor")
-    for act in worked.acts[:3]:
+    for act in example_case.acts[:3]:
         await stage.move_clock(case.parse_local_time(act.at))
         if act.do == "check":
             for number, ground in struck.items():
@@ -73,17 +73,17 @@ async def test_each_person_on_a_list_is_paid_once_despite_kills(mode: str, tmp_p
 
     The other 1 198 are paid 12 704 790 tenge in total.
     """
-    published, worked = load_example_case("sozak-2015/memorial-days", "granted")
+    published, example_case = load_example_case("sozak-2015/memorial-days", "granted")
     with SystemProcess(tmp_path / "home", mode) as system:
         await system.wait_until_ready()
         async with httpx.AsyncClient(base_url=system.url, timeout=60) as http:
             operator = Client(http, InstallationHome.open(system.home).issue_operator_token())
             stage = await DemoEnvironment(http, operator, published).prepare_demo_data(
-                parse_local_time(worked.acts[0].at, published.edition.act.zone)
+                parse_local_time(example_case.acts[0].at, published.edition.act.zone)
             )
-            assert await pay_list(await approve_list(stage, worked, IINS[200:202], {})) == IINS[200:202]
+            assert await pay_list(await approve_list(stage, example_case, IINS[200:202], {})) == IINS[200:202]
             before = await read_reserved_amount(stage)
-            case = await approve_list(stage, worked, IINS, REMOVAL_GROUNDS)
+            case = await approve_list(stage, example_case, IINS, REMOVAL_GROUNDS)
             for pause in (0, 0.3, 1):
                 await asyncio.sleep(pause)
                 system.kill()

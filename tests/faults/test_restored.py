@@ -41,17 +41,17 @@ class Installation:
 
     def __init__(self, system: SystemProcess, http: httpx.AsyncClient) -> None:
         self.system, self.http = system, http
-        self.published, self.worked = load_example_case(PROCEDURE, "granted")
+        self.published, self.example_case = load_example_case(PROCEDURE, "granted")
 
     async def begin(self) -> None:
         await self.system.wait_until_ready()
         operator = Client(self.http, InstallationHome.open(self.system.home).issue_operator_token())
         self.stage = SharedStage(self.http, operator, self.published)
         await self.stage.begin(parse_local_time("2019-11-25 09:00", self.stage.time_zone))
-        self.story = RealTimeDriver(self.stage, self.worked)
+        self.story = RealTimeDriver(self.stage, self.example_case)
 
     async def play_acts(self, *acts: str) -> None:
-        for act in (a for a in self.worked.acts if a.do in acts):
+        for act in (a for a in self.example_case.acts if a.do in acts):
             await self.story.wait_for_automatic_steps(
                 await self.story.get_action_method(act.do)(await self._date_act_now(act))
             )
@@ -203,7 +203,7 @@ class TestRestoreFromOldBackup:
         await installation.clear_restore_guard()
         await eventually(installation.is_ready)
         await installation.story.get_action_method("convene")(
-            installation.worked.acts[2]
+            installation.example_case.acts[2]
         )  # again, as if it had never happened
 
         await eventually(installation.has_forked)

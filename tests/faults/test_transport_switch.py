@@ -56,7 +56,7 @@ def failing_subjects(monkeypatch: pytest.MonkeyPatch) -> set[str]:
 
 
 async def play_acts(story: RealTimeDriver, *acts: str) -> None:
-    for act in (a for a in story.worked.acts if a.do in acts):
+    for act in (a for a in story.example_case.acts if a.do in acts):
         at = story._format_local_time(await story.stage.now())
         await story.wait_for_automatic_steps(
             await story.get_action_method(act.do)(act.model_copy(update={"at": at, "receipt": None}))
@@ -89,19 +89,19 @@ class TestSwitchMidCase:
     async def test_dead_letter_half_signed_protocol_and_idempotency_key_survive_switch(
         self, own_postgres: EmbeddedPostgres, kafka: str, failing_subjects: set[str], tmp_path: Path
     ) -> None:
-        published, worked = load_example_case(PROCEDURE, "granted")
+        published, example_case = load_example_case(PROCEDURE, "granted")
         transport, key = SwitchableTransport(own_postgres), str(uuid4())
         async with httpx.AsyncClient(base_url="http://house", transport=transport, timeout=60) as http:
             async with transport.run_system():
                 operator = Client(http, InstallationHome.open(own_postgres.home).issue_operator_token())
                 stage = SharedStage(http, operator, published)
                 await stage.begin(parse_local_time("2019-11-25 09:00", stage.time_zone))
-                signed, unlucky, fresh = (RealTimeDriver(stage, worked) for _ in range(3))
+                signed, unlucky, fresh = (RealTimeDriver(stage, example_case) for _ in range(3))
                 await play_acts(signed, *ACTS_UNTIL_PROTOCOL)
                 await sign(signed, slice(1))
                 await play_acts(unlucky, "register")
                 failing_subjects.add(unlucky.application)
-                await unlucky.check(next(a for a in worked.acts if a.do == "check"))
+                await unlucky.check(next(a for a in example_case.acts if a.do == "check"))
                 await eventually(lambda: is_parked(operator, unlucky))
                 await play_acts(fresh, "register")
                 admitted = await admit(http, fresh, key)

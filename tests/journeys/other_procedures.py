@@ -53,11 +53,11 @@ class StepwiseDriver(ExampleCaseDriver):
 
     async def play_until(self, act: str) -> Json:
         """Play all remaining acts up to and including this one, and return the case's state."""
-        names = [a.do for a in self.worked.acts]
-        played, original = self.worked.acts[: names.index(act) + 1], self.worked
-        self.worked = original.model_copy(update={"acts": played})
+        names = [a.do for a in self.example_case.acts]
+        played, original = self.example_case.acts[: names.index(act) + 1], self.example_case
+        self.example_case = original.model_copy(update={"acts": played})
         state = await self.play_all_actions()
-        self.worked = original.model_copy(update={"acts": original.acts[len(played) :]})
+        self.example_case = original.model_copy(update={"acts": original.acts[len(played) :]})
         return state
 
 
@@ -68,10 +68,10 @@ async def prepare_case(
     published = load_all_editions()[code]
     overrides = {name.replace("_", "-"): details for name, details in changed.items()}
     case_acts = tuple(ScriptedCaseAction.model_validate({**act, **overrides.get(act["do"], {})}) for act in acts)
-    worked = ExampleCase(
+    example_case = ExampleCase(
         title=PLACEHOLDER_TITLE, channel="paper", acts=case_acts, expect=ExpectedCaseResult(outcome="-", actions=())
     )
     stage = await installation.get_stage(
         code, parse_local_time(case_acts[0].receipt or case_acts[0].at, published.edition.act.zone)
     )
-    return StepwiseDriver(stage, worked)
+    return StepwiseDriver(stage, example_case)

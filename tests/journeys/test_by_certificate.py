@@ -63,10 +63,10 @@ async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterato
             yield running
 
 
-async def prepare_worked_case(installation: Installation, code: str, name: str) -> ExampleCaseDriver:
-    published, worked = load_example_case(code, name)
-    stage = await installation.get_stage(code, parse_local_time(worked.acts[0].at, published.edition.act.zone))
-    return ExampleCaseDriver(stage, worked, by_certificate=True)
+async def prepare_example_case(installation: Installation, code: str, name: str) -> ExampleCaseDriver:
+    published, example_case = load_example_case(code, name)
+    stage = await installation.get_stage(code, parse_local_time(example_case.acts[0].at, published.edition.act.zone))
+    return ExampleCaseDriver(stage, example_case, by_certificate=True)
 
 
 async def download_signed_documents(case: ExampleCaseDriver) -> dict[str, bytes]:
@@ -88,11 +88,11 @@ def count_valid_signatures(papers: dict[str, bytes]) -> dict[str, int]:
 
 
 @pytest.mark.parametrize(("code", "name"), variations(PORTAL_CASES, always=FROM_HOME_SAMPLE), ids=str)
-async def test_portal_case_matches_its_worked_example_and_its_result_is_signed(
+async def test_portal_case_matches_its_example_case_and_its_result_is_signed(
     installation: Installation, code: str, name: str
 ) -> None:
-    case = await prepare_worked_case(installation, code, name)
-    await play_and_compare(case.stage.published, case.worked, case)
+    case = await prepare_example_case(installation, code, name)
+    await play_and_compare(case.stage.published, case.example_case, case)
     papers = await download_signed_documents(case)
     assert [kind for kind, paper in papers.items() if "без ЭЦП" in extract_pdf_text(paper)] == []
     papers.pop("protocol", None)
@@ -100,7 +100,7 @@ async def test_portal_case_matches_its_worked_example_and_its_result_is_signed(
         "application": 1,
         **({"refusal": 1} if "refused" in name else SIGNATURE_COUNTS[code]),
     }
-    if any(act.do == "examine" for act in case.worked.acts):
+    if any(act.do == "examine" for act in case.example_case.acts):
         head = await case.stage.get_client("institute-head")
         [filed] = (await head.get(f"/api/expertise/v1/expertises/{case.application}"))["conclusions"]
         signed, _ = Evidence.model_validate(filed["eds"]).verify_at_signing_time(filed["text"])
@@ -114,7 +114,7 @@ async def test_portal_case_matches_its_worked_example_and_its_result_is_signed(
 async def test_reports_and_decisions_of_single_officials_are_signed(
     installation: Installation, code: str, signed: tuple[str, ...]
 ) -> None:
-    case = await prepare_worked_case(installation, code, "granted")
+    case = await prepare_example_case(installation, code, "granted")
     await case.play_all_actions()
     assert count_valid_signatures(await download_signed_documents(case)).items() >= dict.fromkeys(signed, 1).items()
 
@@ -128,9 +128,9 @@ async def test_first_demo_case_signs_with_certificates(installation: Installatio
 
 async def test_counter_and_portal_give_the_same_events_cabinet_and_documents(installation: Installation) -> None:
     """The only difference is the application form, which we generate only if it was filled in on the portal."""
-    _, worked = load_example_case(PROCEDURE, "portal-refused")
+    _, example_case = load_example_case(PROCEDURE, "portal-refused")
     cases = [
-        ExampleCaseDriver(installation.stage, worked.model_copy(update={"channel": way}), by_certificate=True)
+        ExampleCaseDriver(installation.stage, example_case.model_copy(update={"channel": way}), by_certificate=True)
         for way in ("paper", "portal")
     ]
     results = []
@@ -159,10 +159,10 @@ async def test_counter_and_portal_give_the_same_events_cabinet_and_documents(ins
 async def test_signers_must_use_their_own_key_and_documents_show_signatures(
     installation: Installation, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    case = await prepare_worked_case(installation, PROCEDURE, "granted")
+    case = await prepare_example_case(installation, PROCEDURE, "granted")
     (tmp_path / "r.yaml").write_text(f"providers: {{{case.stage.provider_code}: {{provider: {{bin: '{BIN}'}}}}}}")
     monkeypatch.setenv("REGLAMENT_REQUISITES", str(tmp_path / "r.yaml"))
-    for act in case.worked.acts:
+    for act in case.example_case.acts:
         await installation.set_clock(act.at)
         if act.do == "sign-protocol":
             await _sign_protocol_with_dissent(installation, case)

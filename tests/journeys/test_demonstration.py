@@ -129,11 +129,11 @@ class TestDemoPlay:
         await installation.http.post(f"{play}/resume")
         await self.wait_for_act_states(installation, play, "done", "done")
 
-    async def test_unknown_worked_case_is_refused(self, installation: Installation) -> None:
+    async def test_unknown_example_case_is_refused(self, installation: Installation) -> None:
         request = {"procedure": PROCEDURE, "case": "nobody"}
         assert (await installation.http.post(f"{DEMONSTRATION}/plays", json=request)).status_code == 404
 
-    async def test_worked_case_is_listed_with_its_title(self, installation: Installation) -> None:
+    async def test_example_case_is_listed_with_its_title(self, installation: Installation) -> None:
         listed = (await installation.http.get(f"{DEMONSTRATION}/cases", headers=RUSSIAN)).json()
         [own] = [each["cases"] for each in listed if each["procedure"] == PROCEDURE]
         assert {"name": "granted", "title": "Грант предоставлен"} in own

@@ -36,10 +36,11 @@ async def installation(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterato
             yield running
 
 
-async def prepare_worked_case(installation: Installation, code: str, name: str = "granted") -> ExampleCaseDriver:
-    published, worked = load_example_case(code, name)
+async def prepare_example_case(installation: Installation, code: str, name: str = "granted") -> ExampleCaseDriver:
+    published, example_case = load_example_case(code, name)
     return ExampleCaseDriver(
-        await installation.get_stage(code, parse_local_time(worked.acts[0].at, published.edition.act.zone)), worked
+        await installation.get_stage(code, parse_local_time(example_case.acts[0].at, published.edition.act.zone)),
+        example_case,
     )
 
 
@@ -47,8 +48,8 @@ async def play_until_before(
     installation: Installation, code: str, kind: str, name: str = "granted"
 ) -> ExampleCaseDriver:
     """Play a worked case up to, but not including, its first act of this kind."""
-    case = await prepare_worked_case(installation, code, name)
-    for act in case.worked.acts[: [act.do for act in case.worked.acts].index(kind)]:
+    case = await prepare_example_case(installation, code, name)
+    for act in case.example_case.acts[: [act.do for act in case.example_case.acts].index(kind)]:
         await case.perform_action(act)
     await installation.wait_until_consistent(case.application)
     return case
@@ -68,9 +69,9 @@ async def get_available_commands(case: ExampleCaseDriver, handle: str, service: 
         (GREENHOUSE, "400\N{NO-BREAK SPACE}000,50 tenge, every half-year, payments: 2"),
     ],
 )
-async def test_case_ends_as_in_its_worked_example(installation: Installation, code: str, given: str, name: str) -> None:
-    case = await prepare_worked_case(installation, code, name)
-    state, expected = await case.play_all_actions(), case.worked.expect
+async def test_case_ends_as_in_its_example_case(installation: Installation, code: str, given: str, name: str) -> None:
+    case = await prepare_example_case(installation, code, name)
+    state, expected = await case.play_all_actions(), case.example_case.expect
     assert state["result"]["outcome"] == expected.outcome
     assert [a["due_at"] for a in state["actions"]] == [
         f"{a.due_at}:00+05:00".replace(" ", "T") for a in expected.actions
@@ -109,13 +110,13 @@ class TestApplicantsTurn:
         case = await play_until_before(installation, GUEST_HOUSE, "bring")
         message = (await case.fetch_case_state(""))["messages"][-1]
         assert message["text"].startswith("What is needed: Receipt for the fee. Due: 28 March 2024, 18:30.")
-        await case.perform_action(next(act for act in case.worked.acts if act.do == "bring"))
+        await case.perform_action(next(act for act in case.example_case.acts if act.do == "bring"))
         assert (await case.fetch_case_state(""))["messages"][-2] == message
 
     async def test_applicant_is_not_asked_for_documents_if_the_step_is_skipped(
         self, installation: Installation
     ) -> None:
-        state = await (await prepare_worked_case(installation, GUEST_HOUSE, "refused")).play_all_actions()
+        state = await (await prepare_example_case(installation, GUEST_HOUSE, "refused")).play_all_actions()
         assert "papers-asked" not in [message["template"] for message in state["messages"]]
 
 
@@ -181,12 +182,12 @@ class TestReportCorrection:
 
 async def apply_again(first: ExampleCaseDriver, day: str) -> ExampleCaseDriver:
     """File another application for the same person, and play all acts before the determination on this day."""
-    case = ExampleCaseDriver(first.stage, first.worked)
+    case = ExampleCaseDriver(first.stage, first.example_case)
     case.applicant, case._cabinet = (
         replace(case.applicant, number=first.applicant.number),
         await first.get_applicant_client(),
     )
-    for hour, act in enumerate(first.worked.acts[:-2], 10):
+    for hour, act in enumerate(first.example_case.acts[:-2], 10):
         await case.perform_action(act.model_copy(update={"at": f"{day} {hour}:00", "receipt": None}))
     return case
 
@@ -197,7 +198,7 @@ def determination_path(case: ExampleCaseDriver) -> str:
 
 async def notify_applicant(installation: Installation, case: ExampleCaseDriver) -> dict[str, Any]:
     await installation.wait_until_consistent(case.application)
-    state = await case.fetch_case_state(await case.notify(case.worked.acts[-1]))
+    state = await case.fetch_case_state(await case.notify(case.example_case.acts[-1]))
     await installation.wait_until_consistent(case.application)
     return state
 
@@ -265,7 +266,7 @@ class TestDeterminationCorrection:
     ) -> None:
         case = await play_until_before(installation, GREENHOUSE, "notify")
         async with installation.system.links.cut():
-            await case.notify(case.worked.acts[-1])
+            await case.notify(case.example_case.acts[-1])
             await case.send_command(
                 "head", f"{determination_path(case)}/corrections/grant", SUBSIDY_REQUEST | CORRECTION_REASON
             )
@@ -278,7 +279,7 @@ async def test_payment_before_the_notice_arrives_is_refused_with_retry_after(ins
     case = await play_until_before(installation, GREENHOUSE, "notify")
     executor, path = await case.stage.get_client("executor"), f"{COMMISSION}/entitlements/{case.application}/payments"
     async with installation.system.links.cut():
-        await case.notify(case.worked.acts[-1])
+        await case.notify(case.example_case.acts[-1])
         early = await installation.send(executor, path, {})
     assert (early.status_code, early.json()["code"], early.headers["Retry-After"]) == (409, "not-told-yet", "1")
     paid = await case.send_command("executor", path, {})
@@ -306,7 +307,7 @@ async def test_renewed_permit_starts_when_the_old_one_ends_and_renews_it_once(in
 
     The renewal runs until 10 April 2027.
     """
-    first = await prepare_worked_case(installation, WELL)
+    first = await prepare_example_case(installation, WELL)
     number, head = (await first.play_all_actions())["number"], await first.stage.get_client("head")
     early, second, third = [await apply_again(first, f"2026-03-{day}") for day in (11, 12, 13)]
     renewing = {"what": "permit", "renews": number}

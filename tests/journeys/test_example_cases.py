@@ -27,21 +27,21 @@ from tests.support.variations import variations
 
 pytestmark = pytest.mark.own_installation
 
-ALL_WORKED_CASES = [
+ALL_EXAMPLE_CASES = [
     (code, name) for code in sorted(load_all_editions()) for name in sorted(find_example_case_files(code))
 ]
-PORTAL_CASES = [(code, name) for code, name in ALL_WORKED_CASES if name.startswith("portal-")]
+PORTAL_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name.startswith("portal-")]
 """The cases filed through the portal. In embedded mode, test_by_certificate.py plays them."""
-BASIC_CASES = [(code, name) for code, name in ALL_WORKED_CASES if name in ("granted", "refused")]
-AT_THE_COUNTER = [case for case in ALL_WORKED_CASES if case not in PORTAL_CASES]
+BASIC_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name in ("granted", "refused")]
+AT_THE_COUNTER = [case for case in ALL_EXAMPLE_CASES if case not in PORTAL_CASES]
 EMBEDDED_SAMPLE = {
-    *((code, name) for code, name in ALL_WORKED_CASES if name == "granted"),
+    *((code, name) for code, name in ALL_EXAMPLE_CASES if name == "granted"),
     *{name: (code, name) for code, name in AT_THE_COUNTER}.values(),
     ("karaganda-2019/new-business-ideas", "refused"),
 }
 """`make test` plays the granted case of every procedure, and each other kind of case in one procedure."""
 KAFKA_CASES = variations(
-    ALL_WORKED_CASES,
+    ALL_EXAMPLE_CASES,
     always=[
         ("karaganda-2019/infrastructure", "refused"),
         ("karaganda-2019/innovation-projects", "granted"),
@@ -97,32 +97,32 @@ async def installation(
         yield running
 
 
-async def check_worked_case(
+async def check_example_case(
     installation: Installation, code: str, name: str, driver_class: Callable[..., ExampleCaseDriver] = ExampleCaseDriver
 ) -> None:
-    published, worked = load_example_case(code, name)
-    first = worked.acts[0]
+    published, example_case = load_example_case(code, name)
+    first = example_case.acts[0]
     stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
-    await play_and_compare(published, worked, driver_class(stage, worked))
+    await play_and_compare(published, example_case, driver_class(stage, example_case))
 
 
-async def play_and_compare(published: PublishedEdition, worked: ExampleCase, driver: ExampleCaseDriver) -> None:
+async def play_and_compare(published: PublishedEdition, example_case: ExampleCase, driver: ExampleCaseDriver) -> None:
     result = build_case_report(await driver.play_all_actions(), published, seconds=0)
-    assert compare_case_with_expected_result(result, published, worked) == []
-    assert result["cabinet"]["status"] == worked.expect.outcome
+    assert compare_case_with_expected_result(result, published, example_case) == []
+    assert result["cabinet"]["status"] == example_case.expect.outcome
 
 
 @pytest.mark.parametrize("mode", ["embedded"], indirect=True, scope="session")
-class TestEveryWorkedCase:
+class TestEveryExampleCase:
     @pytest.mark.parametrize(("code", "name"), variations(AT_THE_COUNTER, always=EMBEDDED_SAMPLE), ids=str)
-    async def test_case_matches_its_worked_example(
+    async def test_case_matches_its_example_case(
         self, installation: Installation, code: str, name: str, exhaustive: bool
     ) -> None:
         """Along the way, every offered command must be accepted, and other commands must be refused or change
         nothing.
         """
         problems: list[str] = []
-        await check_worked_case(
+        await check_example_case(
             installation, code, name, choose_driver((code, name), installation, problems, exhaustive)
         )
         assert problems == []
@@ -151,10 +151,10 @@ TABLE_DOCUMENTS = {"pay-list"}
 async def test_every_document_of_an_ended_case_can_be_rendered(
     installation: Installation, code: str, name: str
 ) -> None:
-    published, worked = load_example_case(code, name)
-    first = worked.acts[0]
+    published, example_case = load_example_case(code, name)
+    first = example_case.acts[0]
     stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
-    application = (await ExampleCaseDriver(stage, worked).play_all_actions())["id"]
+    application = (await ExampleCaseDriver(stage, example_case).play_all_actions())["id"]
     documents = dict[str, bytes]()
     for handle in ("clerk", "secretary"):
         client = await stage.get_client(handle)
@@ -169,8 +169,10 @@ async def test_every_document_of_an_ended_case_can_be_rendered(
         urls = [f"/api/{service}/v1/papers/codes/{printed_code}/file" for service in SERVICES]
         answers = [await installation.http.get(url) for url in urls]
         assert sorted(answer.status_code for answer in answers) == [200, 404, 404, 404]
-    sitting_documents = {"protocol", "protocol-annex"} if any(act.do == "sit" for act in worked.acts) else set()
-    report_documents = {REPORT_DOCUMENTS_BY_ACT[act.do] for act in worked.acts if act.do in REPORT_DOCUMENTS_BY_ACT}
+    sitting_documents = {"protocol", "protocol-annex"} if any(act.do == "sit" for act in example_case.acts) else set()
+    report_documents = {
+        REPORT_DOCUMENTS_BY_ACT[act.do] for act in example_case.acts if act.do in REPORT_DOCUMENTS_BY_ACT
+    }
     assert documents.keys() == {
         "receipt",
         *sitting_documents,
@@ -180,12 +182,12 @@ async def test_every_document_of_an_ended_case_can_be_rendered(
 
 
 @pytest.mark.parametrize("mode", ["kafka"], indirect=True, scope="session")
-class TestWorkedCaseOverKafka:
+class TestExampleCaseOverKafka:
     @pytest.mark.parametrize(("code", "name"), KAFKA_CASES, ids=str)
-    async def test_case_matches_its_worked_example_over_kafka(
+    async def test_case_matches_its_example_case_over_kafka(
         self, installation: Installation, code: str, name: str
     ) -> None:
-        await check_worked_case(installation, code, name)
+        await check_example_case(installation, code, name)
 
 
 async def test_act_uploaded_as_an_archive_needs_no_local_folder(installation: Installation, tmp_path: Path) -> None:
@@ -198,12 +200,13 @@ async def test_act_uploaded_as_an_archive_needs_no_local_folder(installation: In
     file = {"file": ("tobyl.zip", zip_act(folder), "application/zip")}
     await installation.operator.command("/api/intake/v1/acts", files=file)
     published = to_published_edition(load_procedures_for_lint(folder)[0].edition)
-    worked = read_example_case(TOBYL_ACT_DIR / "cases/startups/granted.yaml", published.edition.procedure)
+    example_case = read_example_case(TOBYL_ACT_DIR / "cases/startups/granted.yaml", published.edition.procedure)
     stage = DemoEnvironment(installation.http, installation.operator, published)
     case = ExampleCaseDriver(
-        await stage.prepare_demo_data(parse_local_time(worked.acts[0].receipt, published.edition.act.zone)), worked
+        await stage.prepare_demo_data(parse_local_time(example_case.acts[0].receipt, published.edition.act.zone)),
+        example_case,
     )
-    await play_and_compare(published, worked, case)
+    await play_and_compare(published, example_case, case)
     clerk = await stage.get_client("clerk")
     papers = await clerk.get(f"/api/commission/v1/applications/{case.application}/papers")
     [extract] = [paper["href"] for paper in papers if paper["kind"] == "extract"]

@@ -15,7 +15,7 @@ async def test_running_case_uses_figures_entered_after_it_began(
     """
     async with run_installation(mode, bootstrap, tmp_path) as installation:
         case = await prepare_hardship_case(installation)
-        first, *rest = case.worked.acts
+        first, *rest = case.example_case.acts
         state = await case.perform_action(first)
         for figure, tenge in (("mci", "2000"), ("minimum-south-kazakhstan", "30000")):
             request = {"figure": figure, "tenge": tenge, "since": "2015-11-25", "source": "an invented law"}

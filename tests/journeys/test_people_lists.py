@@ -30,26 +30,26 @@ def build_table_upload(*people: tuple[str, str]) -> dict[str, Any]:
 
 
 async def propose_list(installation: Installation, *people: tuple[str, str]) -> ExampleCaseDriver:
-    published, worked = load_example_case(MEMORIAL_DAYS_PROCEDURE, "granted")
+    published, example_case = load_example_case(MEMORIAL_DAYS_PROCEDURE, "granted")
     case = ExampleCaseDriver(
         await installation.get_stage(
-            MEMORIAL_DAYS_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)
+            MEMORIAL_DAYS_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
         ),
-        worked,
+        example_case,
     )
     case.applicant = replace(case.applicant, people=people)
-    await case.perform_action(worked.acts[0])
+    await case.perform_action(example_case.acts[0])
     return case
 
 
 async def approve_list(case: ExampleCaseDriver) -> None:
-    for act in case.worked.acts[1:3]:
+    for act in case.example_case.acts[1:3]:
         await case.perform_action(act)
 
 
 async def pay_list(installation: Installation, case: ExampleCaseDriver) -> dict[str, Any]:
     """Pay the list and wait for all services. The cabinet may learn of it before intake, which shows the list."""
-    state = await case.perform_action(case.worked.acts[3])
+    state = await case.perform_action(case.example_case.acts[3])
     for subject in (case.application, f"{case.application}:1"):
         await installation.wait_until_consistent(subject)
     return state
@@ -109,12 +109,12 @@ async def test_interrupted_list_import_is_offered_again_until_complete(
         offered = await clerk.get(f"{INTAKE}/applications/{case.application}/commands")
         return "propose-people" in [command["name"] for command in offered]
 
-    published, worked = load_example_case(MEMORIAL_DAYS_PROCEDURE, "granted")
+    published, example_case = load_example_case(MEMORIAL_DAYS_PROCEDURE, "granted")
     case = ExampleCaseDriver(
         await installation.get_stage(
-            MEMORIAL_DAYS_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)
+            MEMORIAL_DAYS_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
         ),
-        worked,
+        example_case,
     )
     case.applicant, clerk = (
         replace(case.applicant, people=((installation.new_iin(), "Айгүл"),)),
@@ -123,7 +123,7 @@ async def test_interrupted_list_import_is_offered_again_until_complete(
     with monkeypatch.context() as patch:
         patch.setattr(handlers, "import_recipient_batch", fail_import)
         with pytest.raises(Answered):
-            await case.perform_action(worked.acts[0])
+            await case.perform_action(example_case.acts[0])
     assert await is_import_offered()
     file = {"table": ("list.csv", case.applicant.build_beneficiary_csv(), "text/csv")}
     await clerk.command(f"{INTAKE}/applications/{case.application}/people", files=file)

@@ -19,14 +19,14 @@ EXPERTISE = "/api/expertise/v1"
 
 async def play_until_income_report(installation: Installation) -> ExampleCaseDriver:
     """Play the worked case up to and including the income report, which is below the threshold."""
-    published, worked = load_example_case(HARDSHIP_PROCEDURE, "granted")
+    published, example_case = load_example_case(HARDSHIP_PROCEDURE, "granted")
     case = ExampleCaseDriver(
         await installation.get_stage(
-            HARDSHIP_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)
+            HARDSHIP_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
         ),
-        worked,
+        example_case,
     )
-    for act in worked.acts[:5]:
+    for act in example_case.acts[:5]:
         await case.perform_action(act)
     return case
 

@@ -24,20 +24,21 @@ async def prepare_hardship_case(
     """Return a driver for the worked case `granted`, optionally proposing the benefit `what` instead of the original
     one.
     """
-    published, worked = load_example_case(HARDSHIP_PROCEDURE, "granted")
+    published, example_case = load_example_case(HARDSHIP_PROCEDURE, "granted")
     acts = [
-        act.model_copy(update={"what": what, "count": count} if what and act.do == "sit" else {}) for act in worked.acts
+        act.model_copy(update={"what": what, "count": count} if what and act.do == "sit" else {})
+        for act in example_case.acts
     ]
     stage = await installation.get_stage(
-        HARDSHIP_PROCEDURE, parse_local_time(worked.acts[0].at, published.edition.act.zone)
+        HARDSHIP_PROCEDURE, parse_local_time(example_case.acts[0].at, published.edition.act.zone)
     )
-    return ExampleCaseDriver(stage, ExampleCase(**{**dict(worked), "acts": tuple(acts)}))
+    return ExampleCaseDriver(stage, ExampleCase(**{**dict(example_case), "acts": tuple(acts)}))
 
 
 async def play_acts(driver: ExampleCaseDriver, until: str | None = None) -> dict[str, Any]:
     """Play the worked case's acts, stopping before the first act named `until`, and return the last state."""
     state: dict[str, Any] = {}
-    for act in driver.worked.acts:
+    for act in driver.example_case.acts:
         if act.do == until:
             break
         state = await driver.perform_action(act)
@@ -99,7 +100,7 @@ async def test_decision_made_on_paper_last_year_uses_last_years_index(installati
     await case.stage.move_clock(case.parse_local_time("2016-01-12 10:00"))
     head, path = await case.stage.get_client("head"), f"/api/commission/v1/determinations/{case.application}/grant"
     await head.command(path, {"at": case.parse_local_time("2015-12-04 10:00").isoformat()})
-    state = await case.perform_action(case.worked.acts[-1].model_copy(update={"at": "2016-01-12 12:00"}))
+    state = await case.perform_action(case.example_case.acts[-1].model_copy(update={"at": "2016-01-12 12:00"}))
     assert state["given"]["gives"]["sum"] == "118\N{NO-BREAK SPACE}920 tenge"
     [received] = await (await case.get_applicant_client()).get("/api/cabinet/v1/received")
     assert received["most"] == "594600.00"  # 300 × 1 982
@@ -122,7 +123,7 @@ async def test_impossible_or_future_event_date_is_refused(installation: Installa
     case = await prepare_hardship_case(installation)
     case.applicant = replace(case.applicant, project={**case.applicant.project, "happened_on": day})
     with pytest.raises(Answered) as refused:
-        await case.perform_action(case.worked.acts[0])
+        await case.perform_action(case.example_case.acts[0])
     assert "no-such-day" in str(refused.value.problem)
 
 
@@ -131,7 +132,7 @@ async def test_vote_cannot_be_closed_before_a_benefit_is_proposed(installation: 
     """Otherwise a later correction of the votes could grant an application that has no benefit to give."""
     case = await prepare_hardship_case(installation)
     await play_acts(case, until="sit")
-    sits = next(act for act in case.worked.acts if act.do == "sit")
+    sits = next(act for act in case.example_case.acts if act.do == "sit")
     await case.stage.move_clock(case.parse_local_time(sits.at))
     at, present_accounts = (
         f"/api/commission/v1/sittings/{case.sitting}",

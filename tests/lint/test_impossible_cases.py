@@ -106,13 +106,13 @@ class TestImpossibleGrantedCase:
     @pytest.mark.parametrize(
         ("case_name", "change", "location", "message"), IMPOSSIBLE_CHANGES, ids=[g[0] for g in IMPOSSIBLE_CHANGES]
     )
-    def test_impossible_worked_case_is_reported_with_its_location(
+    def test_impossible_example_case_is_reported_with_its_location(
         self, case_name: str, change: Change, location: str, message: str
     ) -> None:
         assert (location, message) in faults_after_change("karaganda-2019", "granted", change)
 
 
-class TestWorkedCaseWithCall:
+class TestExampleCaseWithCall:
     def test_case_filed_before_the_call_opens_is_reported_with_the_call_dates(self) -> None:
         ((location, message),) = faults_after_change(
             "shymkent-2019", "refused", lambda c: c["acts"][0].update(receipt="2019-11-04 08:50")

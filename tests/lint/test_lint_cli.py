@@ -233,7 +233,7 @@ class TestLintOfAFolder:
         assert "there is no act.yaml" in result.stderr
 
 
-class TestLintOfWorkedCases:
+class TestLintOfExampleCases:
     BREAKING_EDITS = (
         ("do: check,", "do: ceck,", "acts.1.do: unknown action ceck; known: register, assign, check"),
         ("do: check,", "do: assign,", "acts.1.do: no action of this procedure has a step of the kind assign"),
@@ -256,7 +256,7 @@ class TestLintOfWorkedCases:
     )
 
     @pytest.mark.parametrize(("old", "new", "expected"), BREAKING_EDITS, ids=[w[2] for w in BREAKING_EDITS])
-    def test_invalid_worked_case_is_reported_with_file_line_and_fix(
+    def test_invalid_example_case_is_reported_with_file_line_and_fix(
         self, act_copy: Path, old: str, new: str, expected: str
     ) -> None:
         case = act_copy / "cases/new-business-ideas/refused.yaml"

@@ -29,14 +29,14 @@ UNUSED_REGISTRATION = cast("ApplicationRegistered", None)
 class SimulatedCase:
     """The events of a worked example case, each attributed to the service that performs its step."""
 
-    def __init__(self, published: PublishedEdition, worked: ExampleCase) -> None:
+    def __init__(self, published: PublishedEdition, example_case: ExampleCase) -> None:
         self.published, self.events, self.decision = published, list[CaseEvent](), ""
         self.zone = published.edition.act.zone
-        first = worked.acts[0]
+        first = example_case.acts[0]
         self._append(
             "intake", CaseFact(happened_at=self.parse_instant(first.at), moments=self._registration_moments(first))
         )
-        for act in worked.acts:
+        for act in example_case.acts:
             if act.do == WAIT_FOR_ESCALATION_ACTION:
                 continue
             self._perform_act(act)

@@ -46,15 +46,15 @@ class TestDocumentedExample:
 
     def test_documented_example_case_has_the_expected_outcome_and_deadlines(self, example_act: Path) -> None:
         (published,) = load_editions_from_act_folder(example_act)
-        worked = read_example_case(example_act / "cases/support/refused.yaml", published.edition.procedure)
-        simulated = SimulatedCase(published, worked)
+        example_case = read_example_case(example_act / "cases/support/refused.yaml", published.edition.procedure)
+        simulated = SimulatedCase(published, example_case)
         ended = simulated.case.progress.ended
         assert ended
-        assert ended.outcome == worked.expect.outcome
+        assert ended.outcome == example_case.expect.outcome
         completed = list_completed_actions(published.edition.procedure, simulated.events, simulated.case.progress)
         assert [(a.action.code, a.started_at, a.due_at, a.completed_at) for a in completed] == [
             (e.code, *(simulated.parse_instant(at) for at in (e.started_at, e.due_at, e.completed_at)))
-            for e in worked.expect.actions
+            for e in example_case.expect.actions
         ]
 
 

@@ -20,11 +20,11 @@ from tests.procedure.simulation import SimulatedCase
 def test_deadline_of_an_application_received_on_28_december(
     code: str, benefit_code: str | None, last: str, due: str
 ) -> None:
-    published, worked = load_example_case(f"sozak-2015/{code}", "granted")
-    before = worked.acts[: [act.do for act in worked.acts].index(last)]
+    published, example_case = load_example_case(f"sozak-2015/{code}", "granted")
+    before = example_case.acts[: [act.do for act in example_case.acts].index(last)]
     changes = {"receipt": None, "at": "2015-12-28 10:00", "what": benefit_code}
     simulated = SimulatedCase(
-        published, worked.model_copy(update={"acts": [act.model_copy(update=changes) for act in before]})
+        published, example_case.model_copy(update={"acts": [act.model_copy(update=changes) for act in before]})
     )
     [opened] = simulated.case.progress.open_steps
     limit = simulated.case.calculate_deadline(opened)

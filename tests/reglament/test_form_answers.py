@@ -36,10 +36,10 @@ def test_demo_applicant_can_fill_every_built_in_form():
 
 
 def test_lint_names_the_question_that_needs_an_example():
-    published, worked = load_example_case("karaganda-2019/new-business-ideas", "granted")
+    published, example_case = load_example_case("karaganda-2019/new-business-ideas", "granted")
     procedure = published.edition.procedure
     schema = procedure.form.project["properties"] | {"plot": {"type": "string", "pattern": "^[A-Z]{3}-[0-9]$"}}
     project = procedure.form.project | {"properties": schema, "required": ["title", "amount", "plot"]}
     other = procedure.model_copy(update={"form": procedure.form.model_copy(update={"project": project})})
-    [fault] = find_example_case_errors(worked, other)
+    [fault] = find_example_case_errors(example_case, other)
     assert "has no answer to plot" in fault.message

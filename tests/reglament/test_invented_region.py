@@ -55,7 +55,7 @@ class TestDistrictWithoutCommission:
             exhaustive_case("market-stall", "refused", "refused", None),
         ],
     )
-    def test_mysal_worked_case_runs_to_its_expected_outcome(
+    def test_mysal_example_case_runs_to_its_expected_outcome(
         self, act_folder: Path, service: str, case: str, outcome: str, last_valid_day: str | None
     ) -> None:
         """`last_valid_day` is when the granted right ends: three years after the decision of 26 March 2024."""
@@ -78,7 +78,7 @@ class TestFictionalRegion:
         ("case", "outcome"),
         [("granted", "extract"), exhaustive_case("refused", "refused"), exhaustive_case("corrected", "refused")],
     )
-    def test_tobyl_worked_case_runs_to_its_expected_outcome(self, act_folder: Path, case: str, outcome: str) -> None:
+    def test_tobyl_example_case_runs_to_its_expected_outcome(self, act_folder: Path, case: str, outcome: str) -> None:
         result = run_reglament(act_folder, "demo", "--json", "--procedure", PROCEDURE, "--case", case)
         assert result.returncode == 0, result.stderr
         assert json.loads(result.stdout.splitlines()[-1])["outcome"] == outcome
