@@ -92,7 +92,7 @@ def demo(
     procedure: Annotated[str, typer.Option(help="Code of the procedure to run.")] = "karaganda-2019/new-business-ideas",
     channel: Annotated[str, typer.Option(help="How the application is filed: paper or portal.")] = "paper",
     outcome: Annotated[str, typer.Option(help="How the case ends: granted or refused.")] = "granted",
-    case: Annotated[str | None, typer.Option(help="Name of a worked case to run. Overrides --outcome.")] = None,
+    case: Annotated[str | None, typer.Option(help="Name of an example case to run. Overrides --outcome.")] = None,
     mode: Annotated[str, typer.Option(help="embedded, or kafka (one process, events go via Kafka).")] = "embedded",
     url: Annotated[str | None, typer.Option(help="URL of the running demo that uses this data folder.")] = None,
     as_json: JsonOutputOption = False,

@@ -98,7 +98,7 @@ def _add_clock_routes(router: APIRouter, demonstration: DemoSession) -> None:
 
 
 def _add_case_playback_routes(router: APIRouter, demonstration: DemoSession) -> None:
-    @router.get("/cases", name="cases", summary="List the worked cases of every procedure", tags=["cases"])
+    @router.get("/cases", name="cases", summary="List the example cases of every procedure", tags=["cases"])
     async def get_example_cases(language: RequestLanguage) -> list[CasesShown]:
         return list_example_cases(language)
 
@@ -106,7 +106,7 @@ def _add_case_playback_routes(router: APIRouter, demonstration: DemoSession) -> 
     async def list_case_playbacks(language: RequestLanguage) -> list[PlayShown]:
         return [PlayShown.from_playback(play, language) for play in demonstration.plays.recent]
 
-    @router.post("/plays", name="begin", status_code=201, summary="Play a worked case", tags=["cases"])
+    @router.post("/plays", name="begin", status_code=201, summary="Play an example case", tags=["cases"])
     async def start_case_playback(what: Begin, address: ServerUrl, language: RequestLanguage) -> PlayShown:
         try:
             play = CasePlayback(

@@ -183,6 +183,7 @@ class ExampleCaseDriver:
     # -- intake
 
     async def register(self, act: ScriptedCaseAction) -> str:
+        """File the application, online or at the counter."""
         return await (
             self._file_application_online() if self.is_filed_online else self._file_application_at_counter(act)
         )
@@ -226,6 +227,7 @@ class ExampleCaseDriver:
         return str(result["after"])
 
     async def check(self, act: ScriptedCaseAction) -> str:
+        """Admit the application after the document check, or refuse it on the scripted ground."""
         path = f"/api/intake/v1/applications/{self.application}"
         if act.outcome == "admitted":
             return await self.send_command(
@@ -239,17 +241,20 @@ class ExampleCaseDriver:
         )
 
     async def assign(self, act: ScriptedCaseAction) -> str:
+        """Assign the application to the demo executor."""
         path = f"/api/intake/v1/applications/{self.application}/executor"
         return await self.send_command(
             self.find_username_for_step_kind("assign"), path, {"executor": self.stage.accounts["executor"]}
         )
 
     async def send(self, act: ScriptedCaseAction) -> str:
+        """Send the application's materials to the next participant."""
         return await self.send_command(
             self.find_username_for_step_kind("send"), f"/api/intake/v1/applications/{self.application}/materials", {}
         )
 
     async def ask_for_corrections(self, act: ScriptedCaseAction) -> str:
+        """Ask the applicant to correct the first document of the application."""
         procedure = self.stage.published.edition.procedure
         assert procedure.corrections, "the procedure does not allow corrections"
         path = f"/api/intake/v1/applications/{self.application}/correction-requests"
@@ -261,6 +266,7 @@ class ExampleCaseDriver:
         return await self._submit_documents("corrected-documents", self.applicant.documents[0][0])
 
     async def bring(self, act: ScriptedCaseAction) -> str:
+        """Submit the requested documents as the applicant, or record that the applicant did not bring them."""
         if act.outcome == "missed":
             return await self.send_command(
                 "executor", f"/api/intake/v1/applications/{self.application}/missed-documents", {}
@@ -282,6 +288,7 @@ class ExampleCaseDriver:
         return str((await cabinet.command(path, {"documents": documents}))["after"])
 
     async def withdraw(self, act: ScriptedCaseAction) -> str:
+        """Ask to withdraw the application, as the applicant."""
         result = await (await self.get_applicant_client()).command(
             f"/api/intake/v1/applications/{self.application}/withdrawal", {}
         )
@@ -304,6 +311,7 @@ class ExampleCaseDriver:
         return await self.send_signed_command(EXPERT_USERNAMES[0], f"{path}/conclusion", payload)
 
     async def report(self, act: ScriptedCaseAction) -> str:
+        """File the signed report of a report step, with the scripted outcome."""
         step = self.find_step_for_action(act)
         payload = {"step": step.code, "outcome": act.outcome, "findings": "Үй-жай орнында қаралды."}
         return await self.send_signed_command(
@@ -311,11 +319,13 @@ class ExampleCaseDriver:
         )
 
     async def pass_on(self, act: ScriptedCaseAction) -> str:
+        """Forward the case's documents to the next participant."""
         step = self.find_step_for_action(act)
         path = f"/api/expertise/v1/applications/{self.application}/passed-papers"
         return await self.send_command(DEMO_USERNAME_BY_ROLE[step.role], path, {"step": step.code})
 
     async def inquire(self, act: ScriptedCaseAction) -> str:
+        """Record that a missing document was requested, or that no request was needed."""
         payload = {"asked": "Мұрағаттан тұрғын үй туралы анықтама сұратылды."} if act.outcome == "asked" else {}
         return await self.send_command(
             self.find_username_for_step_kind("inquire"),
@@ -349,6 +359,7 @@ class ExampleCaseDriver:
     # -- commission
 
     async def convene(self, act: ScriptedCaseAction) -> str:
+        """Schedule a commission sitting with the application on its agenda."""
         starts_at = self.parse_local_time(act.sitting or act.at).isoformat()
         agenda = {"body": self.stage.body, "starts_at": starts_at, "place": "3-кабинет", "agenda": [self.application]}
         executor = await self.stage.get_client(self.find_username_for_step_kind("convene"))
@@ -357,6 +368,7 @@ class ExampleCaseDriver:
         return ""
 
     async def sit(self, act: ScriptedCaseAction) -> str:
+        """Hold the sitting: record attendance, a note on the application and the proposed benefit, if any."""
         self.present = COMMISSION_MEMBER_USERNAMES[: len(COMMISSION_MEMBER_USERNAMES) - act.absent]
         present_accounts = [self.stage.accounts[m] for m in self.present]
         await self.send_command("secretary", f"{self._sitting_api_path}/roll-call", {"present": present_accounts})
@@ -367,6 +379,7 @@ class ExampleCaseDriver:
         return result
 
     async def decide(self, act: ScriptedCaseAction) -> str:
+        """Cast the members' scripted votes and record the commission's decision."""
         voters = [member for member in VOTING_ORDER if member in self.present]
         for index, member in enumerate(voters):
             choice = "for" if index < act.in_favour else "against" if index < act.in_favour + act.against else "abstain"
@@ -376,11 +389,13 @@ class ExampleCaseDriver:
         )
 
     async def draw_protocol(self, act: ScriptedCaseAction) -> str:
+        """Draw up the sitting's protocol (minutes), as the secretary."""
         return await self.send_command(
             "secretary", f"{self._sitting_api_path}/protocol", self.build_backdating_field(act)
         )
 
     async def sign_protocol(self, act: ScriptedCaseAction) -> str:
+        """Sign the sitting's protocol as each signer, or record that the signer was absent."""
         protocol, after = await self._fetch_sitting_protocol(), ""
         for signer in protocol["signers"]:
             after = await self.sign_or_record_absence(signer["member"], protocol["digest"])
@@ -400,12 +415,14 @@ class ExampleCaseDriver:
         return await self.send_command("secretary", f"{self._sitting_api_path}/protocol/refusals", absent)
 
     async def approve_protocol(self, act: ScriptedCaseAction) -> str:
+        """Approve the sitting's protocol, as the chair."""
         payload = {"digest": (await self._fetch_sitting_protocol())["digest"]}
         return await self.send_signed_command(
             "chair", f"{self._sitting_api_path}/protocol/approval", {**payload, **self.build_backdating_field(act)}
         )
 
     async def sign_contract(self, act: ScriptedCaseAction) -> str:
+        """Sign the contract as the scripted party. An applicant who filed at the counter signs on paper."""
         contract = await (await self.stage.get_client("head")).get(f"{self._contract_path}")
         payload = {"party": act.party, "digest": contract["digest"]}
         if act.party != "applicant":
@@ -418,15 +435,18 @@ class ExampleCaseDriver:
         return await self.send_command("clerk", f"{self._contract_path}/paper-signature", data=signed, files=file)
 
     async def decline(self, act: ScriptedCaseAction) -> str:
+        """Decline the contract, as the applicant."""
         result = await (await self.get_applicant_client()).command(f"{self._contract_path}/decline", {})
         return str(result["after"])
 
     async def close(self, act: ScriptedCaseAction) -> str:
+        """Close the case because the contract was not signed in time."""
         return await self.send_command(
             "head", f"{self._contract_path}/closure", {"reason": "Мерзімі өтті, шартқа қол қойылмады."}
         )
 
     async def determine(self, act: ScriptedCaseAction) -> str:
+        """Record the official's decision to grant or refuse the application."""
         path, procedure = (
             f"/api/commission/v1/determinations/{self.application}",
             self.stage.published.edition.procedure,
@@ -440,16 +460,19 @@ class ExampleCaseDriver:
         return await self.send_signed_command(self.find_username_for_step_kind("determine"), f"{path}/grant", payload)
 
     async def pay(self, act: ScriptedCaseAction) -> str:
+        """Record the payment to the people on the list of recipients."""
         return await self.send_command(
             self.find_username_for_step_kind("pay"), f"/api/commission/v1/lists/{self.application}/payment", {}
         )
 
     async def prepare_result(self, act: ScriptedCaseAction) -> str:
+        """Prepare the result documents, and sign them if the procedure has no separate signing step."""
         steps = self.stage.published.edition.procedure.steps.values()
         give = self.send_command if any(step.kind == "sign-result" for _, step in steps) else self.send_signed_command
         return await give(self.find_username_for_step_kind("prepare-result"), self._case_result_api_path, {})
 
     async def sign_result(self, act: ScriptedCaseAction) -> str:
+        """Sign the prepared result documents."""
         documents = (await (await self.stage.get_client("clerk")).get(self._case_result_api_path))["papers"]
         payload = {"papers": {paper["paper"]: paper["digest"] for paper in documents}}
         return await self.send_signed_command(
@@ -457,11 +480,13 @@ class ExampleCaseDriver:
         )
 
     async def register_result(self, act: ScriptedCaseAction) -> str:
+        """Register the result documents."""
         return await self.send_command(
             self.find_username_for_step_kind("register-result"), f"{self._case_result_api_path}/registration", {}
         )
 
     async def issue(self, act: ScriptedCaseAction) -> str:
+        """Issue the result to the applicant, in the cabinet or on paper."""
         return await self.send_command(
             self.find_username_for_step_kind("issue"),
             f"{self._case_result_api_path}/issue",
@@ -471,6 +496,7 @@ class ExampleCaseDriver:
     # -- notification
 
     async def notify(self, act: ScriptedCaseAction) -> str:
+        """Send the applicant a signed notice of the decision, in the cabinet or on paper."""
         path = f"/api/notification/v1/applications/{self.application}/notices"
         return await self.send_signed_command(
             self.find_username_for_step_kind("notify"), path, {"channel": self._delivery_channel}

@@ -1,4 +1,4 @@
-"""Load example cases (worked cases). Their results were calculated by hand, and they are stored next to each
+"""Load example cases. Their results were calculated by hand, and they are stored next to each
 procedure's data.
 
 Why: docs/decisions/0008-use-example-cases-for-demo-and-tests.md
@@ -64,7 +64,7 @@ def load_example_case(code: str, name: str, channel: str = "paper") -> tuple[Pub
         if (example_case := read_example_case(path, procedure)).expect.outcome == name
     ]
     if not matching:
-        raise UnknownExampleCase(f"{code} has no worked case {name}; there are: {', '.join(cases) or 'none'}")
+        raise UnknownExampleCase(f"{code} has no example case {name}; there are: {', '.join(cases) or 'none'}")
     return published[code], min(matching, key=lambda example_case: example_case.channel != channel)
 
 

@@ -1,4 +1,4 @@
-"""Composition root of the scoring service: builds its runtime (`Node`) and its FastAPI app."""
+"""Composition root of the scoring service: builds its runtime (`ServiceNode`) and its FastAPI app."""
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 from fastapi import FastAPI
@@ -27,7 +27,7 @@ SERVICE = ServiceDefinition("scoring", EVENT_NAMES, publish)
 
 
 def build(store: EventStore, vault: KeyVault, clock: Clock) -> ServiceNode:
-    """Build the scoring service's runtime (`Node`), with its projections, on the given event store."""
+    """Build the scoring service's runtime (`ServiceNode`), with its projections, on the given event store."""
     return ServiceNode(
         SERVICE,
         store,

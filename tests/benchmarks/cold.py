@@ -39,7 +39,7 @@ async def measure(scale: RunOptions) -> Report:
         "Cold start to the first finished case, and memory use",
         "",
         "The command runs in a new home folder. It creates and starts the servers, migrates the databases, starts "
-        "the services and runs the worked case `granted` through the API.",
+        "the services and runs the example case `granted` through the API.",
         lines,
         [
             f"Memory (proportional set size) with all services in one process over Kafka: {_format_memory(memory)}.",

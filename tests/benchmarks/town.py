@@ -94,7 +94,7 @@ class InProcessSystem:
         return self.nodes[service].store
 
     async def run_example_case(self) -> UUID:
-        """Run one worked case through the APIs, from registration to the signed contract, and return its id."""
+        """Run one example case through the APIs, from registration to the signed contract, and return its id."""
         driver = ExampleCaseDriver(self.stage, self.example_case)
         await driver.play_all_actions()
         return UUID(driver.application)

@@ -1,4 +1,4 @@
-"""Play a worked case in the browser: at each step, the actors open their work list and do what it offers."""
+"""Play an example case in the browser: at each step, the actors open their work list and do what it offers."""
 
 from dataclasses import dataclass, field
 from itertools import chain, repeat
@@ -37,7 +37,7 @@ NAME_BY_HANDLE = {person.handle: person.name for person in DEMO_OFFICIALS}
 
 @dataclass
 class BrowserCasePlayer:
-    """Plays one worked case through the web pages. `driver` supplies the stage and the times in the act's time zone."""
+    """Plays one example case through the web pages. `driver` supplies the stage and the times in the act's time zone."""
 
     installation: Installation
     stage: DemoEnvironment
@@ -56,7 +56,7 @@ class BrowserCasePlayer:
         self.walker.answers["decimal"] = "3000000"
 
     async def play(self) -> dict[str, Any]:
-        """Perform each act of the worked case at its time, and return the final state of the case."""
+        """Perform each act of the example case at its time, and return the final state of the case."""
         for act in self.example_case.acts:
             await self.stage.move_clock(self.driver.parse_local_time(act.at))
             self.prepare_answers(act)

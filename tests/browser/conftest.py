@@ -1,4 +1,4 @@
-"""Fixtures for the browser tests: one browser per worker, and one installation shared by all but the worked cases."""
+"""Fixtures for the browser tests: one browser per worker, and one installation shared by all but the example cases."""
 
 from collections.abc import AsyncIterator
 

@@ -186,7 +186,7 @@ async def _create_returned_payment(list_case: ExampleCaseDriver) -> str:
 async def create_waiting_case(
     installation: Installation, user_text: str = "Наубайхана", acts: int = 1
 ) -> ExampleCaseDriver:
-    """Play the first `acts` acts of the worked case. By default the case is registered and waits for its check."""
+    """Play the first `acts` acts of the example case. By default the case is registered and waits for its check."""
     _, example_case = load_example_case(PROCEDURE, "granted")
     case = ExampleCaseDriver(installation.stage, example_case.model_copy(update={"acts": example_case.acts[:acts]}))
     project = {**case.applicant.project, "title": user_text}

@@ -1,4 +1,4 @@
-"""Play each procedure's hand-calculated worked cases in a browser and compare the results with the expected ones."""
+"""Play each procedure's hand-calculated example cases in a browser and compare the results with the expected ones."""
 
 from collections.abc import AsyncIterator, Iterator
 from datetime import UTC, datetime
@@ -30,7 +30,7 @@ ALL_COUNTER_CASES = [
     for name in sorted(find_example_case_files(code))
     if not name.startswith("portal-")
 ]
-"""All worked cases that start at the counter. Online filing is covered by test_filing.py."""
+"""All example cases that start at the counter. Online filing is covered by test_filing.py."""
 CASE_WITH_EXPERTISE = ("karaganda-2019/innovation-projects", "granted")
 CASE_WITHOUT_JAVASCRIPT = ("karaganda-2019/new-business-ideas", "granted")
 CASE_BY_KEYBOARD = ("shymkent-2019/new-business-ideas", "granted")
@@ -72,7 +72,7 @@ def slow_time() -> Iterator[None]:
 async def installation(
     mode: str, bootstrap: str | None, slow_time: None, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[Installation]:
-    """An installation whose clock is moved only by the worked cases."""
+    """An installation whose clock is moved only by the example cases."""
     async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("clicked")) as installation:
         yield installation
 

@@ -12,7 +12,7 @@ BUSINESS_IDEAS_PROCEDURE = "karaganda-2019/new-business-ideas"
 def build_example_timeline(
     name: str, act_count: int | None = None, code: str = BUSINESS_IDEAS_PROCEDURE
 ) -> list[dict[str, object]]:
-    """Return the timeline of a worked example after its first `act_count` acts, or after all of them."""
+    """Return the timeline of an example case after its first `act_count` acts, or after all of them."""
     published, example_case = load_example_case(code, name)
     return build_action_timeline(
         SimulatedCase(published, example_case.model_copy(update={"acts": example_case.acts[:act_count]})).case

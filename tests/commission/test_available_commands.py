@@ -1,6 +1,6 @@
 """The commands available to each participant, from admission to contract.
 
-The worked cases test that they are accepted.
+The example cases test that they are accepted.
 """
 
 from datetime import timedelta

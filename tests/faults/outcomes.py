@@ -1,4 +1,4 @@
-"""The expected end state of each worked case, calculated by hand: its outcome, its integration events and its votes."""
+"""The expected end state of each example case, calculated by hand: its outcome, its integration events and its votes."""
 
 from collections import Counter
 from typing import Any
@@ -31,7 +31,7 @@ EXPECTED_EVENTS: dict[str, dict[str, int]] = {
         "ContractDeclined": 1,
     },
 }
-"""The integration events of each worked case, counted by hand from its acts."""
+"""The integration events of each example case, counted by hand from its acts."""
 EXPECTED_VOTES = {"granted": 4, "refused-by-commission": 4, "declined": 5}
 EXPECTED_OUTCOMES = {"granted": "contract", "refused-by-commission": "refused"}
 COUNT_OWN_EVENTS_SQL = "select type, count(*) from events where subject = $1 and origin is null group by type"
@@ -41,7 +41,7 @@ COUNT_VOTES_SQL = "select count(*), count(distinct (stream, data)) from events w
 async def find_deviations(stores: dict[str, EventStore], states: list[tuple[str, str, dict[str, Any]]]) -> list[str]:
     """Describe how the cases differ from the expected results.
 
-    Each state is (worked case, application, cabinet state).
+    Each state is (example case, application, cabinet state).
     """
     deviations = [line for case in states for line in [*check_outcome(*case), *await check_event_counts(stores, *case)]]
     return deviations + await check_votes(stores["commission"], [name for name, _, _ in states])

@@ -99,7 +99,7 @@ class StackChaosRun:
         return differences
 
     async def _run_client(self, first: int) -> None:
-        """Play one case after another, cycling through the worked cases."""
+        """Play one case after another, cycling through the example cases."""
         for name in islice(cycle(EXAMPLE_CASE_NAMES), first, None):
             if self.finished.is_set():
                 return

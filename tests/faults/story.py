@@ -1,4 +1,4 @@
-"""Drive worked cases through the API during fault injection, on a legal clock that only moves forward."""
+"""Drive example cases through the API during fault injection, on a legal clock that only moves forward."""
 
 import asyncio
 from dataclasses import dataclass, field
@@ -43,7 +43,7 @@ class SharedStage(DemoEnvironment):
 
 
 class RealTimeDriver(ExampleCaseDriver):
-    """Plays a worked case, dating each act at the current legal time instead of its scripted time."""
+    """Plays an example case, dating each act at the current legal time instead of its scripted time."""
 
     stage: SharedStage
 

@@ -46,7 +46,7 @@ PROCESS_TARGETS = {
 class SystemChaosRun:
     """One chaos run. `journal` records the clients' responses.
 
-    `cases` pairs each case with the worked case that it follows.
+    `cases` pairs each case with the example case that it follows.
     """
 
     system: SystemProcess
@@ -74,7 +74,7 @@ class SystemChaosRun:
         await wait_until_caught_up_in_home(self.system.home)
 
     async def _run_client(self, first: int) -> None:
-        """Play one case after another, cycling through the worked cases."""
+        """Play one case after another, cycling through the example cases."""
         for name in islice(cycle(EXAMPLE_CASE_NAMES), first, None):
             if self.finished.is_set():
                 return

@@ -1,4 +1,4 @@
-"""Checks during a worked case that each role's available commands are accepted, and that other commands are not.
+"""Checks during an example case that each role's available commands are accepted, and that other commands are not.
 
 The attempts leave no trace: while they run, no user's command reaches an event store (see `discard_user_writes`).
 """
@@ -149,7 +149,7 @@ def discard_user_writes(installation: Installation) -> Iterator[list[AppendBatch
 
 @dataclass
 class CommandCheckingDriver(ExampleCaseDriver):
-    """Plays a worked case and checks that each act was an available command of its actor.
+    """Plays an example case and checks that each act was an available command of its actor.
 
     After each act, people try the commands offered to them and those offered to others.
     """

@@ -1,6 +1,6 @@
 """Fixtures that run the whole system, once per transport mode, with real PostgreSQL, Kafka, HTTP and WebSocket.
 
-All end-to-end tests share that installation, except the worked cases.
+All end-to-end tests share that installation, except the example cases.
 """
 
 from collections.abc import AsyncIterator

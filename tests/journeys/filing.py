@@ -1,6 +1,6 @@
 """Test drivers for an application and a sitting. Each method sets the legal clock and sends one HTTP command.
 
-The dates are those of the worked case "granted", from Monday 25 November to December 2019.
+The dates are those of the example case "granted", from Monday 25 November to December 2019.
 """
 
 from collections.abc import Iterable, Mapping

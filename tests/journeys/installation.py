@@ -51,7 +51,7 @@ class Installation:
     _next_iin_base: int = field(default=70010130000)
 
     async def set_clock(self, moment: str) -> None:
-        """Set the legal clock to this Karaganda time. This bypasses HTTP; the worked cases cover the HTTP route."""
+        """Set the legal clock to this Karaganda time. This bypasses HTTP; the example cases cover the HTTP route."""
         clock = self.system.nodes["intake"].clock
         assert isinstance(clock, DemonstrationClock)
         await clock.set_to(parse_karaganda_time(moment))

@@ -1,4 +1,4 @@
-"""The demo API: one-click login to a role, moving the legal clock, and playing worked cases."""
+"""The demo API: one-click login to a role, moving the legal clock, and playing example cases."""
 
 import asyncio
 from datetime import datetime, timedelta

@@ -47,7 +47,7 @@ async def prepare_example_case(installation: Installation, code: str, name: str 
 async def play_until_before(
     installation: Installation, code: str, kind: str, name: str = "granted"
 ) -> ExampleCaseDriver:
-    """Play a worked case up to, but not including, its first act of this kind."""
+    """Play an example case up to, but not including, its first act of this kind."""
     case = await prepare_example_case(installation, code, name)
     for act in case.example_case.acts[: [act.do for act in case.example_case.acts].index(kind)]:
         await case.perform_action(act)

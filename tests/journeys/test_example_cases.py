@@ -92,7 +92,7 @@ def choose_driver(
 async def installation(
     mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[Installation]:
-    """A fresh installation in which nothing else has happened, as the worked cases assume."""
+    """A fresh installation in which nothing else has happened, as the example cases assume."""
     async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("cases")) as running:
         yield running
 

@@ -18,7 +18,7 @@ EXPERTISE = "/api/expertise/v1"
 
 
 async def play_until_income_report(installation: Installation) -> ExampleCaseDriver:
-    """Play the worked case up to and including the income report, which is below the threshold."""
+    """Play the example case up to and including the income report, which is below the threshold."""
     published, example_case = load_example_case(HARDSHIP_PROCEDURE, "granted")
     case = ExampleCaseDriver(
         await installation.get_stage(

@@ -21,7 +21,7 @@ HARDSHIP_PROCEDURE = "sozak-2015/hardship"
 async def prepare_hardship_case(
     installation: Installation, what: str | None = None, count: str | None = None
 ) -> ExampleCaseDriver:
-    """Return a driver for the worked case `granted`, optionally proposing the benefit `what` instead of the original
+    """Return a driver for the example case `granted`, optionally proposing the benefit `what` instead of the original
     one.
     """
     published, example_case = load_example_case(HARDSHIP_PROCEDURE, "granted")
@@ -36,7 +36,7 @@ async def prepare_hardship_case(
 
 
 async def play_acts(driver: ExampleCaseDriver, until: str | None = None) -> dict[str, Any]:
-    """Play the worked case's acts, stopping before the first act named `until`, and return the last state."""
+    """Play the example case's acts, stopping before the first act named `until`, and return the last state."""
     state: dict[str, Any] = {}
     for act in driver.example_case.acts:
         if act.do == until:

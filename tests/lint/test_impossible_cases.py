@@ -1,4 +1,4 @@
-"""Tests that an impossible worked case is rejected before it runs, with the error's location and how to fix it."""
+"""Tests that an impossible example case is rejected before it runs, with the error's location and how to fix it."""
 
 from collections.abc import Callable
 from datetime import date
@@ -25,7 +25,7 @@ def load_ideas_procedure(act: str) -> Procedure:
 
 
 def faults_after_change(act: str, name: str, change: Change) -> list[tuple[str, str]]:
-    """Apply a change to a copy of a worked case and return the location and message of each fault."""
+    """Apply a change to a copy of an example case and return the location and message of each fault."""
     case_data = yaml.safe_load((BUILT_IN_ACTS_DIR / act / "cases" / IDEAS / f"{name}.yaml").read_text())
     change(case_data)
     case_faults = find_example_case_errors(ExampleCase.model_validate(case_data), load_ideas_procedure(act))

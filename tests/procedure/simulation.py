@@ -1,4 +1,4 @@
-"""Simulates a worked example case without any service, by turning each of its acts into events."""
+"""Simulates an example case without any service, by turning each of its acts into events."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -27,7 +27,7 @@ UNUSED_REGISTRATION = cast("ApplicationRegistered", None)
 
 
 class SimulatedCase:
-    """The events of a worked example case, each attributed to the service that performs its step."""
+    """The events of an example case, each attributed to the service that performs its step."""
 
     def __init__(self, published: PublishedEdition, example_case: ExampleCase) -> None:
         self.published, self.events, self.decision = published, list[CaseEvent](), ""

@@ -23,7 +23,7 @@ def string_literals(node: ast.AST) -> Iterator[str]:
 
 
 def translated_templates(source: Source) -> Iterator[str]:
-    """Yield each template passed to `translate`, as a literal or through a variable of the same function."""
+    """Yield each template passed to `translate_message`, as a literal or through a variable of the same function."""
     for function in source.functions():
         assignments = [
             n for n in ast.walk(function) if isinstance(n, ast.Assign) and isinstance(n.targets[0], ast.Name)

@@ -98,7 +98,7 @@ def _strip_personal_texts(decision: dict[str, Any], annex: str) -> dict[str, Any
 
 
 PROTOCOL_FILE_KEY = "protocol"
-"""The key of the protocol's own document in `Protocol.files`; the other keys are those of its annexes."""
+"""The key of the protocol's own document in `SittingProtocol.files`; the other keys are those of its annexes."""
 PROTOCOL_BUILDERS_BY_FORMAT: dict[int, Callable[[SittingMeeting, SittingProtocol], dict[str, Any]]] = {
     1: _build_protocol_content_v1,
     2: _build_protocol_content_v2,

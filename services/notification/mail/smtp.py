@@ -101,7 +101,7 @@ class SmtpConnection:
             raise MailServerUnavailable(type(error).__name__) from None
 
     async def send_email(self, mail: EmailMessage) -> None:
-        """Send the e-mail. Raise SendFailed if the server does not accept it."""
+        """Send the e-mail. Raise EmailSendFailed if the server does not accept it."""
         try:
             await asyncio.to_thread(self._connection.send_message, mail, to_addrs=[str(mail["To"])])
         except smtplib.SMTPRecipientsRefused as refused:
