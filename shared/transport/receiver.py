@@ -4,7 +4,6 @@ It runs no business logic. Projections and reactions read the stored events afte
 """
 
 import asyncio
-from collections.abc import Callable
 
 from aiokafka import AIOKafkaConsumer
 from faststream import AckPolicy, ExceptionMiddleware
@@ -28,6 +27,7 @@ from shared.transport.workarounds.batch_subscriber import (
 )
 from shared.transport.workarounds.consumer_health import close_connections
 from shared.transport.workarounds.fetch_sessions import enable_fetch_sessions
+from shared.transport.workarounds.poll_errors import report_poll_errors
 from shared.transport.workarounds.undecodable_records import replace_undecodable_records
 
 MAX_BATCH_RECORDS = 500
@@ -60,7 +60,7 @@ class _KafkaEventReceiver:
             cluster,
             consumer_only=True,
             middlewares=[ExceptionMiddleware({Exception: self._back_off})],
-            logger=_ErrorLogger(self._on_error),
+            logger=None,  # FastStream's messages may quote personal data from a record
             metadata_max_age_ms=int(METADATA_REFRESH_SECONDS * 1000),
             request_timeout_ms=10000,
         )
@@ -88,6 +88,7 @@ class _KafkaEventReceiver:
                 await self._broker.start()
                 consumer: AIOKafkaConsumer = self._subscriber.consumer
                 enable_fetch_sessions(consumer)
+                report_poll_errors(consumer, self._back_off)  # the first poll starts at the next `await`
                 await run_until_first_exits(
                     self._seeker.run(consumer, self._back_off),
                     self._inbox.watermark_tracker.run(consumer),
@@ -104,32 +105,15 @@ class _KafkaEventReceiver:
                 await self._inbox.store_records(records)
 
     async def _back_off(self, error: Exception) -> None:
-        raise_if_cancelled()
-        self._on_error(error)
-        await asyncio.sleep(RETRY_DELAY_SECONDS)
-
-    def _on_error(self, error: Exception) -> None:
-        """Report the error, and move the Kafka consumer back to the stored offsets.
+        """Report the error, move the Kafka consumer back to the stored offsets, and wait before the next attempt.
 
         After a failed poll or batch, the consumer is ahead of those offsets and would skip records.
         """
+        raise_if_cancelled()
         self._seeker.invalidate_consumer_position()
         log_failure("receiving-failed", error, service=self._service)
         BACKGROUND_LOOP_FAILURES_COUNTER.labels(self._service, "receiver").inc()
-
-
-class _ErrorLogger:
-    """A FastStream logger that passes errors to a callback. FastStream reports a failed poll only to its logger.
-
-    The messages are dropped, because they may quote personal data from a record.
-    """
-
-    def __init__(self, on_error: Callable[[Exception], None]) -> None:
-        self._on_error = on_error
-
-    def log(self, _level: int, _message: object, /, *, exc_info: object = None, **_: object) -> None:
-        if isinstance(exc_info, Exception):
-            self._on_error(exc_info)
+        await asyncio.sleep(RETRY_DELAY_SECONDS)
 
 
 async def _get_raw_kafka_records(message: StreamMessage[ConsumerRecordBatch]) -> ConsumerRecordBatch:

@@ -12,8 +12,10 @@ from aiokafka.errors import CorruptRecordException
 from shared.contracts.watermark import watermark_topic
 from shared.kernel.store.event_store import EventStore
 from shared.telemetry.metrics import BACKGROUND_LOOP_FAILURES_COUNTER
+from shared.transport import receiver
 from shared.transport.offsets import ConsumerOffsets, OffsetSeeker
 from shared.transport.wire import encode_event
+from shared.transport.workarounds.batch_subscriber import parse_without_headers
 from tests.kafka.poison import build_valid_record
 from tests.kafka.running import KafkaLink, run_loops, wait_for_copies
 from tests.kafka.sample_events import append_sample_events
@@ -49,26 +51,48 @@ class TestPublishing:
 
 
 class TestPolling:
-    async def test_records_dropped_by_a_failed_poll_arrive_again(
-        self, commission: EventStore, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
+    @pytest.mark.parametrize("error", [CorruptRecordException, RuntimeError])
+    async def test_records_dropped_by_repeatedly_failing_polls_arrive_again(
+        self, commission: EventStore, link: KafkaLink, monkeypatch: pytest.MonkeyPatch, error: type[Exception]
     ) -> None:
         getmany = AIOKafkaConsumer.getmany
         failures = BACKGROUND_LOOP_FAILURES_COUNTER.labels("commission", "receiver")
+        pending_errors: list[type[Exception]] = []
 
-        async def fail_once(consumer: AIOKafkaConsumer, **options: Any) -> Any:
-            await getmany(consumer, **options)
-            monkeypatch.undo()
-            raise CorruptRecordException
+        async def drop_records_and_fail(consumer: AIOKafkaConsumer, **options: Any) -> Any:
+            records = await getmany(consumer, **options)
+            if pending_errors:
+                raise pending_errors.pop()
+            return records
 
+        monkeypatch.setattr(AIOKafkaConsumer, "getmany", drop_records_and_fail)
         async with run_loops(link.receive(commission)):
             await link.send(build_valid_record(subject=uuid4()), partition=0)
             await wait_for_copies(commission, 1)
             failures_before = failures._value.get()
-            monkeypatch.setattr(AIOKafkaConsumer, "getmany", fail_once)
-            for count in (2, 3):  # the poll that is already waiting takes the first record, and the next poll fails
+            for count in (2, 3):
+                pending_errors.append(error)
                 await link.send(build_valid_record(subject=uuid4()), partition=0)
                 await wait_for_copies(commission, count)
-        assert failures._value.get() > failures_before
+        assert failures._value.get() >= failures_before + 2
+
+    async def test_records_of_a_batch_that_failed_to_parse_arrive_again(
+        self, commission: EventStore, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        pending_errors: list[type[Exception]] = []
+
+        async def parse_or_fail(records: Any, default_parser: Any) -> Any:
+            if pending_errors:
+                raise pending_errors.pop()
+            return await parse_without_headers(records, default_parser)
+
+        monkeypatch.setattr(receiver, "parse_without_headers", parse_or_fail)
+        async with run_loops(link.receive(commission)):
+            for count in (1, 2):
+                await link.send(build_valid_record(subject=uuid4()), partition=0)
+                await wait_for_copies(commission, count)
+                assert pending_errors == []
+                pending_errors.append(RuntimeError)
 
     async def test_no_other_task_runs_between_the_poll_and_the_handler(
         self, commission: EventStore, link: KafkaLink, monkeypatch: pytest.MonkeyPatch

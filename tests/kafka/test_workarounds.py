@@ -22,6 +22,7 @@ from aiokafka.errors import KafkaConnectionError, KafkaError, KafkaTimeoutError
 from aiokafka.producer.sender import Sender
 from aiokafka.protocol.fetch import FetchRequest
 from aiokafka.structs import BrokerMetadata
+from faststream import ExceptionMiddleware
 from faststream.kafka import KafkaBroker
 
 from shared.transport.broker import create_broker
@@ -132,6 +133,17 @@ class TestFetchSessions:
         monkeypatch.setattr(consumer._client, "send", recording_send)
         await wait_until(fetched_three_times)
         assert set(session_ids) == {0}
+
+
+class TestPollErrors:
+    async def test_a_failed_poll_reaches_no_middleware(self) -> None:
+        errors: list[Exception] = []
+        broker = KafkaBroker(middlewares=[ExceptionMiddleware({Exception: errors.append})], logger=None)
+        subscriber = broker.subscriber(TOPIC, batch=True)
+        subscriber.running = True
+        with pytest.raises(RuntimeError):
+            await subscriber._run_consume_loop(AsyncMock(getmany=AsyncMock(side_effect=RuntimeError)))
+        assert errors == []
 
 
 class TestProducerShutdown:
