@@ -4,6 +4,7 @@
 
 import asyncio
 import json
+import ssl
 from collections.abc import Callable
 from typing import Any
 
@@ -11,6 +12,7 @@ from websockets.asyncio.client import connect
 from websockets.exceptions import ConnectionClosed, InvalidHandshake
 
 from reglament.client.connection import application, connected, has_another, known, may_go_by_proxy
+from shared.tls import allow_self_made_certificate_authority
 
 TOKEN_OVER = 4401
 """WebSocket close code for an expired access token."""
@@ -30,7 +32,7 @@ async def watch(number: str, seen: Callable[[dict[str, Any]], None]) -> None:
     while True:
         address, token = _build_socket_url(), known()[1]
         try:
-            async with connect(address, proxy=True if may_go_by_proxy(address) else None) as socket:
+            async with _open_socket(address) as socket:
                 await socket.send(
                     json.dumps({"token": token, "application": application_id, "cursor": cursor, "language": "en"})
                 )
@@ -47,6 +49,12 @@ async def watch(number: str, seen: Callable[[dict[str, Any]], None]) -> None:
         except (OSError, InvalidHandshake):  # The server is unreachable or busy: retry.
             pass
         await asyncio.sleep(AGAIN)
+
+
+def _open_socket(address: str) -> connect:
+    uses_tls = address.startswith("wss:")
+    ssl_context = allow_self_made_certificate_authority(ssl.create_default_context()) if uses_tls else None
+    return connect(address, ssl=ssl_context, proxy=True if may_go_by_proxy(address) else None)
 
 
 def _build_socket_url() -> str:

@@ -16,7 +16,9 @@ from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric.ec import SECP256R1, generate_private_key
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
+from websockets.exceptions import InvalidStatus
 
+from reglament.client import watch
 from reglament.client.connection import opened
 from services.notification.mail.smtp import MailServerUnavailable, MailSettings, SmtpConnection
 from shared.eds import trust
@@ -140,6 +142,12 @@ async def test_command_line_client(server: TlsServer, trusted: bool) -> None:
         else:
             with pytest.raises(httpx.ConnectError, match="CERTIFICATE_VERIFY_FAILED"):
                 await http.get("/")
+
+
+async def test_watch_command_websocket(server: TlsServer, trusted: bool) -> None:
+    """The server is no WebSocket server, so a client that trusts it gets as far as the HTTP status."""
+    with pytest.raises(InvalidStatus if trusted else ssl.SSLCertVerificationError):
+        await watch._open_socket(f"wss://{HOST}:{server.port}")
 
 
 def test_trace_exporter(server: TlsServer, trusted: bool) -> None:
