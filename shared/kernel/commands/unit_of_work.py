@@ -289,7 +289,7 @@ class UnitOfWork:
             existing_stream := await self.store.find_existing_stream(self._assumed_new_streams)
         ):
             raise SubjectNotRead(
-                f"{existing_stream} isn't new: `await work.prepare_to_record(subject)` before recording"
+                f"{existing_stream} isn't new: `await work.prepare_to_record_events(subject)` before recording"
             )
 
     def has_changes(self, row_count_before: int) -> bool:
