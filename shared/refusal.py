@@ -12,9 +12,11 @@ from typing import Any, ClassVar, Self
 class Refused(Exception):
     """The base class of all errors that reject a request because a rule forbids it.
 
-    A subclass's name, in kebab-case, is the error code, and its docstring gives the reason. `status` is the HTTP
-    status. `param_names` lists the values that its message shows in three languages. These values may be logged, so
-    they must never be personal data. `paragraph` cites the part of the act that the rule comes from.
+    A subclass's name, in kebab-case, is the error code, and its docstring gives the reason. A class that was renamed
+    keeps its released code with `class NewName(Refused, code="old-name")`.
+
+    `status` is the HTTP status. `param_names` lists the values that its message shows in three languages. These values
+    may be logged, so they must never be personal data. `paragraph` cites the part of the act that the rule comes from.
     """
 
     status: ClassVar[int] = 409
@@ -44,6 +46,11 @@ class Refused(Exception):
     signer_bin: str | None = None
     """The business id (BIN) of the organisation on whose behalf the user must sign, if a signature is missing."""
 
+    _code: ClassVar[str] = "refused"
+
+    def __init_subclass__(cls, code: str | None = None) -> None:
+        cls._code = code or re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "-", cls.__name__).lower()
+
     def __init__(self, *, paragraph: str | None = None, retry_after: int | None = None, **params: object) -> None:
         if set(params) != set(self.param_names):
             raise TypeError(f"{type(self).__name__} takes {sorted(self.param_names)}, given {sorted(params)}")
@@ -64,8 +71,8 @@ class Refused(Exception):
 
     @classmethod
     def code(cls) -> str:
-        """Return the error code, which is the class name in kebab-case: `NotYourProvider` gives `not-your-provider`."""
-        return re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "-", cls.__name__).lower()
+        """Return the error code, such as `not-your-provider`."""
+        return cls._code
 
 
 def raise_combined_refusals(refusals: Iterable[Refused]) -> None:

@@ -1,7 +1,7 @@
-"""Stable OpenAPI names for models that share a class name.
+"""Stable names for models in OpenAPI documents and JSON Schemas.
 
-When two models in one OpenAPI document have the same class name, Pydantic names each by its module path. Clients generate
-code from those names, so they must not change when a module is renamed. `published_as` pins such a name.
+Pydantic names a model's schema after its class or, if two models share a class name, after its module path. Clients
+generate code from those names, so a released name must survive renaming the class or its module. `published_as` pins it.
 """
 
 import json
@@ -9,27 +9,31 @@ import re
 from collections.abc import Callable
 from typing import Any, TypeVar
 
-_ModelClassT = TypeVar("_ModelClassT", bound=type)
+_Model = TypeVar("_Model", bound=type)
 
 PINNED_NAMES: dict[str, str] = {}
-"""Maps the name that Pydantic derives from a model's current module to its published name."""
+"""Maps the name that Pydantic derives from a model's current class name or module path to its published name."""
+SCHEMA_NAME_PATTERN = re.compile(r"\b\w+__\w+|(?<![A-Za-z0-9])[A-Z][A-Za-z0-9]+")
+"""Matches a module path such as `shared__web__Page`, or a class name, including the one inside `Page_Name_`."""
 
 
-def published_as(name: str) -> Callable[[_ModelClassT], _ModelClassT]:
-    """Use `name` for the decorated model wherever OpenAPI would otherwise name it by its module path.
+def published_as(name: str) -> Callable[[_Model], _Model]:
+    """Keep `name` as the decorated model's schema name. The name is released, so never edit it.
 
-    The name is released. Never edit it, even if the module path that it resembles no longer exists.
+    A name with double underscores replaces the module path that Pydantic uses for models that share a class name. Any
+    other name replaces the class name, which must then be unique in the code base.
     """
 
-    def pin_model_name(model: _ModelClassT) -> _ModelClassT:
-        PINNED_NAMES[f"{model.__module__}.{model.__qualname__}".replace(".", "__")] = name
+    def pin(model: _Model) -> _Model:
+        module_path = f"{model.__module__}.{model.__qualname__}".replace(".", "__")
+        PINNED_NAMES[module_path if "__" in name else model.__name__] = name
         return model
 
-    return pin_model_name
+    return pin
 
 
 def apply_pinned_names(document: dict[str, Any]) -> dict[str, Any]:
-    """Return a copy of an OpenAPI document with the pinned names in its schema keys and references."""
-    text = re.sub(r"\b\w+__\w+", lambda match: PINNED_NAMES.get(match[0], match[0]), json.dumps(document))
+    """Return a copy of an OpenAPI document or JSON Schema with the pinned names in its keys, references and titles."""
+    text = SCHEMA_NAME_PATTERN.sub(lambda match: PINNED_NAMES.get(match[0], match[0]), json.dumps(document))
     renamed: dict[str, Any] = json.loads(text)
     return renamed

@@ -24,6 +24,8 @@ from shared.identity.roles import Grant, Role
 from shared.refusal import Forbidden, Unauthenticated
 from shared.texts.languages import Language
 
+ACCESS_TOKEN_LIFETIME = timedelta(minutes=15)
+"""How long the access token from a login is valid. The client then gets a new one with its refresh token."""
 _JWT_ALGORITHM = "EdDSA"
 _JWT_ISSUER = "reglament"
 # The issue time is not verified, because machines' clocks differ. The expiry is checked on every use, outside the

@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 from typing import Any
 
+from shared.contracts.schema_names import apply_pinned_names
 from shared.procedure.act import Act
 from shared.procedure.editions import BUILT_IN_ACTS_DIR
 from shared.procedure.format import Procedure
@@ -14,9 +15,11 @@ JSON_SCHEMA_DIALECT_URL = "https://json-schema.org/draft/2020-12/schema"
 def render_schema_files() -> dict[Path, str]:
     """Return the path and the expected content of each published schema file."""
     return {
-        BUILT_IN_ACTS_DIR / "act.schema.json": _dump_schema(Act.model_json_schema(mode="validation")),
+        BUILT_IN_ACTS_DIR / "act.schema.json": _dump_schema(
+            apply_pinned_names(Act.model_json_schema(mode="validation"))
+        ),
         BUILT_IN_ACTS_DIR / "procedure.schema.json": _dump_schema(
-            _make_step_code_optional(Procedure.model_json_schema(mode="validation"))
+            _make_step_code_optional(apply_pinned_names(Procedure.model_json_schema(mode="validation")))
         ),
     }
 

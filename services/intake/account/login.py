@@ -19,7 +19,7 @@ from services.intake.account.refusals import LoginFailed
 from services.intake.account.schemas import Session
 from shared.identity.digests import compute_iin_or_bin_digest
 from shared.identity.passwords import verify_password
-from shared.identity.tokens import issue_token
+from shared.identity.tokens import ACCESS_TOKEN_LIFETIME, issue_token
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -32,7 +32,7 @@ class Authenticator:
 
     key: Ed25519PrivateKey
     secret: bytes
-    token_lifetime: timedelta = timedelta(minutes=15)
+    token_lifetime: timedelta = ACCESS_TOKEN_LIFETIME
     attempts: AttemptLimiter = field(default_factory=AttemptLimiter)
 
     async def log_in(self, work: UnitOfWork, command: LogIn, device: LoginDevice) -> Session:

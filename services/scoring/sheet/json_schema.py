@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 
 from services.scoring.sheet.facts import Facts
+from shared.contracts.schema_names import apply_pinned_names
 from shared.procedure.editions import BUILT_IN_ACTS_DIR
 from shared.procedure.schema import JSON_SCHEMA_DIALECT_URL
 
@@ -12,5 +13,5 @@ SCHEMA_PATH = BUILT_IN_ACTS_DIR / "evaluation-2022" / "facts.schema.json"
 
 def generate_schema_files() -> dict[Path, str]:
     """Return the expected content of the published schema file, by path."""
-    schema = {"$schema": JSON_SCHEMA_DIALECT_URL, **Facts.model_json_schema(mode="validation")}
+    schema = {"$schema": JSON_SCHEMA_DIALECT_URL, **apply_pinned_names(Facts.model_json_schema(mode="validation"))}
     return {SCHEMA_PATH: json.dumps(schema, ensure_ascii=False, indent=2) + "\n"}

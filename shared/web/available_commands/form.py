@@ -11,6 +11,7 @@ from typing import Any, get_type_hints
 from fastapi.params import File, Form
 from pydantic import BaseModel, TypeAdapter
 
+from shared.contracts.schema_names import apply_pinned_names
 from shared.eds.trust import SignaturePolicy
 from shared.texts.commands import get_choice_titles, get_command_field_texts
 from shared.texts.languages import Language
@@ -61,7 +62,7 @@ def get_request_body_media_type(offer: Offer) -> str:
 def get_request_body_schema(endpoint: Callable[..., Any]) -> JsonSchemaDict:
     for name, hint in get_type_hints(endpoint).items():
         if name != "return" and isinstance(hint, type) and issubclass(hint, BaseModel):
-            schema = hint.model_json_schema()
+            schema = apply_pinned_names(hint.model_json_schema())
             properties = {
                 name: _simplify_schema(field_schema, schema)
                 for name, field_schema in schema.get("properties", {}).items()
