@@ -22,14 +22,14 @@ def exit_with_parent(death_signal: signal.Signals, switch_user: Callable[[], Non
     _require_main_thread()
     parent = os.getpid()
 
-    def prepare_child() -> None:
+    def prepare_child_process() -> None:
         if switch_user is not None:
             switch_user()
         _libc.prctl(_PR_SET_PDEATHSIG, death_signal)
         if os.getppid() != parent:  # the parent exited before the signal was armed
             os._exit(1)
 
-    return prepare_child
+    return prepare_child_process
 
 
 @contextlib.contextmanager

@@ -44,7 +44,9 @@ def _add_help_section(heading: str, commands: typer.Typer | None = None, **group
 _add_help_section("Cases", cases.app)
 _add_help_section("Cases", documents.app)
 _add_help_section("Regulations", law.app, procedures=law.procedures_app, act=acts.app)
-_add_help_section("Accounts and organisations", account=accounts.app, provider=bodies.provider_app, body=bodies.app)
+_add_help_section(
+    "Accounts and organisations", account=accounts.app, provider=bodies.service_provider_cli_app, body=bodies.app
+)
 _add_help_section("Installation", installation.app, clock=clock.app, evaluation=evaluations.app)
 _add_help_section("Health and diagnostics", health.app, parked=parked.app, eds=eds.app)
 _add_help_section("Distributed deployment", processes.app, process=distributed.app)

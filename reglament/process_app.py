@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, FastAPI, WebSocket
 from reglament.demo import ncalayer
 from reglament.demo.api import build_demo_router as demonstration
 from reglament.demo.certificate_authority import DemoCertificateAuthority
-from reglament.demo.legal_clock import LegalTime
+from reglament.demo.legal_clock import DemoClockTime
 from reglament.service_apps import TokenSigningKeys
 from shared.calendar.clock import Clock
 from shared.identity.roles import Role
@@ -57,12 +57,12 @@ def _build_clock_router(clock: DemonstrationClock) -> APIRouter:
     operators = [Depends(allow_roles(Role.OPERATOR)), Depends(allow_without_idempotency_key)]
 
     @router.get("/clock", name="read", summary="Get the legal time", dependencies=[Depends(allow_anyone)])
-    async def get_demo_clock_time() -> LegalTime:
-        return LegalTime(now=await clock.now())
+    async def get_demo_clock_time() -> DemoClockTime:
+        return DemoClockTime(now=await clock.now())
 
     @router.put("/clock", name="move", summary="Set the legal time, forwards or backwards", dependencies=operators)
-    async def set_demo_clock_time(to: LegalTime) -> LegalTime:
-        await clock.set_to(to.now)
-        return LegalTime(now=await clock.now())
+    async def set_demo_clock_time(to: DemoClockTime) -> DemoClockTime:
+        await clock.set_time(to.now)
+        return DemoClockTime(now=await clock.now())
 
     return router

@@ -65,7 +65,7 @@ def _create_apps(node: ServiceNode, keys: TokenSigningKeys) -> dict[str, FastAPI
         case "notification":
             return {
                 "/api/notification/v1": notification.create_notification_app(node, keys.public_key, keys.secret),
-                "/api/cabinet/v1": notification.create_applicant_cabinet_app(node, keys.public_key, keys.secret),
+                "/api/cabinet/v1": notification.create_applicant_account_api_app(node, keys.public_key, keys.secret),
             }
         case unknown:
             raise ValueError(f"unknown service {unknown}")

@@ -7,7 +7,7 @@ from fastapi import Query
 from pydantic import BaseModel, Field, TypeAdapter
 from pydantic_core import to_json
 
-from shared.refusal import BadCursor
+from shared.refusal import InvalidPaginationCursor
 
 ItemT = TypeVar("ItemT")
 
@@ -35,4 +35,4 @@ def decode_cursor(text: str, key_type: type[ItemT]) -> ItemT:
     try:
         return TypeAdapter(key_type).validate_json(urlsafe_b64decode(text + "=" * (-len(text) % 4)))
     except ValueError as error:
-        raise BadCursor from error
+        raise InvalidPaginationCursor from error

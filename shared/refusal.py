@@ -75,7 +75,7 @@ class Refused(Exception):
         return cls._code
 
 
-def raise_combined_refusals(refusals: Iterable[Refused]) -> None:
+def raise_combined_request_errors(refusals: Iterable[Refused]) -> None:
     """Raise the first of these errors, with the others attached to it. Do nothing if there are none."""
     reasons = list(refusals)
     if reasons:
@@ -102,39 +102,39 @@ class Unauthenticated(Refused):
     headers: ClassVar[Mapping[str, str]] = {"WWW-Authenticate": "Bearer"}
 
 
-class Stale(Refused):
+class StaleResourceVersion(Refused, code="stale"):
     """The version in If-Match is no longer the current one."""
 
     status = 412
     param_names = ("current",)
 
 
-class BadVersion(Refused):
+class InvalidIfMatchHeader(Refused, code="bad-version"):
     """The If-Match header is malformed. It must contain quoted whole numbers, as returned in ETag."""
 
     status = 400
 
 
-class KeyNeeded(Refused):
+class IdempotencyKeyRequired(Refused, code="key-needed"):
     """The command has no valid Idempotency-Key, so a retry could not be distinguished from a new command."""
 
     status = 400
 
 
-class KeyReused(Refused):
+class IdempotencyKeyReused(Refused, code="key-reused"):
     """The Idempotency-Key was already used with a different request body."""
 
     status = 422
 
 
-class NotOpenYet(Refused):
+class ProcedureStepNotOpenYet(Refused, code="not-open-yet"):
     """The procedure step cannot be performed yet, because events from another service have not arrived."""
 
     status = 409
     default_retry_after = 1
 
 
-class TooLarge(Refused):
+class RequestBodyTooLarge(Refused, code="too-large"):
     """The request body is larger than this route accepts. `megabytes` is the limit."""
 
     status = 413
@@ -147,20 +147,20 @@ class InvalidInput(Refused):
     status = 422
 
 
-class Malformed(Refused):
+class MalformedRequestBody(Refused, code="malformed"):
     """The request body cannot be parsed as its Content-Type."""
 
     status = 400
 
 
-class OtherMediaType(Refused):
+class UnsupportedMediaType(Refused, code="other-media-type"):
     """The request body has a media type that this route does not accept."""
 
     status = 415
     param_names = ("expected",)
 
 
-class BadCursor(Refused):
+class InvalidPaginationCursor(Refused, code="bad-cursor"):
     """The pagination cursor was not issued by this route."""
 
     status = 400
@@ -178,7 +178,7 @@ class MethodNotAllowed(Refused):
     status = 405
 
 
-class BadAfter(Refused):
+class InvalidAfterQueryParameter(Refused, code="bad-after"):
     """The `after` query parameter is invalid. It must be a token returned in the response to an earlier command."""
 
     status = 400
@@ -191,7 +191,7 @@ class TooManyRequests(Refused):
     default_retry_after = 10
 
 
-class Overloaded(Refused):
+class ServiceOverloaded(Refused, code="overloaded"):
     """The service is overloaded and did not start to process this request."""
 
     status = 503
@@ -205,7 +205,7 @@ class InternalError(Refused):
     param_names = ("correlation",)
 
 
-class Unavailable(Refused):
+class DatabaseUnavailable(Refused, code="unavailable"):
     """The database is not responding. Retry with the same Idempotency-Key to learn whether the command ran."""
 
     status = 503

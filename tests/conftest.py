@@ -125,5 +125,5 @@ def _run_local_broker(root: Path) -> Iterator[str]:
         broker.start()
     except KafkaUnavailable as reason:
         pytest.fail(f"No Kafka to test with: KAFKA_BOOTSTRAP isn't set, no Docker engine answers. {reason}")
-    yield broker.bootstrap
+    yield broker.bootstrap_servers
     broker.kill()  # a clean stop would take ten seconds to close all partitions

@@ -43,7 +43,7 @@ _ALL_ACLS_FILTER = AclBindingFilter(
 _SCRAM_CREDENTIAL_INFO = ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096)
 _MANAGED_USER_MARKER_GROUP = "reglament.users"
 """A consumer group that is never used. Permission to describe it marks a user as created by Reglament."""
-_USER_OF_OTHER_SYSTEM_MESSAGE = (
+_KAFKA_USER_NAME_CONFLICT_MESSAGE = (
     "Kafka has a user {} that isn't Reglament's. Set a prefix for the names of Reglament's own users, topics and groups, or"
     " give that user's password as the secret of this name."
 )
@@ -65,10 +65,10 @@ async def sync_users_and_acls(
     """
     users = {admin.prefix + name: passwords[name] for name in (*SERVICES, *agencies)}
     client = create_admin_client(admin)
-    for user in await asyncio.to_thread(_find_users_without_marker_acl, client, admin.prefix, users):
+    for user in await asyncio.to_thread(_find_unmanaged_kafka_users, client, admin.prefix, users):
         if user == admin.user or not await _can_log_in(replace(admin, user=user, password=users[user])):
-            raise ConfigurationError(f"KAFKA_PREFIX: {_USER_OF_OTHER_SYSTEM_MESSAGE.format(user)}")
-    marker_acls = {_build_managed_user_marker_acl(admin.prefix, user) for user in users}
+            raise ConfigurationError(f"KAFKA_PREFIX: {_KAFKA_USER_NAME_CONFLICT_MESSAGE.format(user)}")
+    marker_acls = {_build_acl_marking_user_as_managed(admin.prefix, user) for user in users}
     wanted = {*_build_service_acls(admin.prefix), *_build_agency_acls(admin.prefix, agencies), *marker_acls}
     await asyncio.to_thread(_apply_users_and_acls, client, admin.prefix, users, wanted)
 
@@ -91,7 +91,7 @@ def _build_agency_acls(prefix: str, agencies: Mapping[str, Sequence[str]]) -> It
         yield _build_allow_acl(user, AclOperation.READ, ResourceType.GROUP, f"{user}.", ResourcePatternType.PREFIXED)
 
 
-def _build_managed_user_marker_acl(prefix: str, user: str) -> AclBinding:
+def _build_acl_marking_user_as_managed(prefix: str, user: str) -> AclBinding:
     return _build_allow_acl(user, AclOperation.DESCRIBE, ResourceType.GROUP, prefix + _MANAGED_USER_MARKER_GROUP)
 
 
@@ -109,7 +109,7 @@ def _build_allow_acl(
     return AclBinding(kind, name, pattern, f"User:{user}", "*", operation, AclPermissionType.ALLOW)
 
 
-def _find_users_without_marker_acl(client: AdminClient, prefix: str, users: Iterable[str]) -> list[str]:
+def _find_unmanaged_kafka_users(client: AdminClient, prefix: str, users: Iterable[str]) -> list[str]:
     """Return the existing Kafka users that lack the ACL which marks a user as created by Reglament.
 
     They belong to other systems, or were created by a release that did not set this ACL. The permission to list users
@@ -120,7 +120,9 @@ def _find_users_without_marker_acl(client: AdminClient, prefix: str, users: Iter
         raise ClusterAuthorizationFailedError
     (existing,) = wait_for_results([client.describe_user_scram_credentials()])  # type: ignore[list-item]  # a request for all users returns a single future
     granted = _list_acls(client)
-    return [user for user in users if user in existing and _build_managed_user_marker_acl(prefix, user) not in granted]
+    return [
+        user for user in users if user in existing and _build_acl_marking_user_as_managed(prefix, user) not in granted
+    ]
 
 
 async def _can_log_in(user: KafkaCluster) -> bool:

@@ -35,7 +35,7 @@ class LocalKafkaBroker:
         self.stop()
 
     @property
-    def bootstrap(self) -> str:
+    def bootstrap_servers(self) -> str:
         """The address for clients. Raises RuntimeError before the first start."""
         if self._ports is None:
             raise RuntimeError("the broker hasn't been started")

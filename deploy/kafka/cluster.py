@@ -47,7 +47,7 @@ class BrokerCluster:
         return tuple(port for port, _ in self._read_ports())
 
     @property
-    def bootstrap(self) -> str:
+    def bootstrap_servers(self) -> str:
         """The comma-separated addresses for clients. Raises FileNotFoundError before the first start."""
         return ",".join(f"127.0.0.1:{port}" for port in self.ports)
 

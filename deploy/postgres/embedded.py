@@ -44,7 +44,7 @@ REQUIRED_DISK_MEGABYTES = 150
 """The disk space that a new installation needs."""
 
 
-class AlreadyRunning(RuntimeError):
+class PostgresAlreadyRunning(RuntimeError):
     """Another process is already running PostgreSQL in this home directory."""
 
     def __init__(self, home: Path, owner: int | None) -> None:
@@ -151,7 +151,7 @@ class EmbeddedPostgres:
             # If the owner was killed, its server is shutting down, so it is worth waiting.
             timeout_seconds = 1 if owner and Path(f"/proc/{owner}").exists() else 20
             if time.monotonic() - started_at > timeout_seconds:
-                raise AlreadyRunning(self.home, owner)
+                raise PostgresAlreadyRunning(self.home, owner)
             time.sleep(0.02)
         lock.truncate(0)
         lock.write(str(os.getpid()))

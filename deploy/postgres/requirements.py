@@ -63,7 +63,7 @@ async def check_postgres_requirements(cluster: PostgresCluster, names: Sequence[
         *_check_server(server_info),
         await _check_collation(cluster, existing),
         _check_clock_skew(clock_skew),
-        _check_other_systems_transactions(blocking_transaction),
+        _check_for_long_foreign_transactions(blocking_transaction),
     ]
 
 
@@ -146,7 +146,7 @@ def _check_clock_skew(clock_skew: timedelta) -> ServerRequirement:
     )
 
 
-def _check_other_systems_transactions(blocking_transaction: Any) -> ServerRequirement:
+def _check_for_long_foreign_transactions(blocking_transaction: Any) -> ServerRequirement:
     message = (
         "no transaction delays the services"
         if blocking_transaction is None

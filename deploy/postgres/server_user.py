@@ -14,7 +14,7 @@ _libc = ctypes.CDLL(None, use_errno=True)
 _NOBODY_OS_USER = pwd.getpwnam("nobody")
 
 
-class UserHasNoName(ServerStartFailed):
+class OsUserHasNoName(ServerStartFailed):
     """The current user id has no name in /etc/passwd, which PostgreSQL's `initdb` requires."""
 
     def __init__(self) -> None:
@@ -37,14 +37,14 @@ def choose_os_user_switch_function(*folders: Path) -> Callable[[], None] | None:
         return None
     try:
         with defer_signals():
-            subprocess.run(["/bin/true"], preexec_fn=enter_namespace_as_nobody, check=True)
+            subprocess.run(["/bin/true"], preexec_fn=enter_user_namespace_as_unprivileged_user, check=True)
     except (subprocess.SubprocessError, OSError):
         if os.geteuid() != 0:
-            raise UserHasNoName from None
+            raise OsUserHasNoName from None
         change_owner(folders, _NOBODY_OS_USER.pw_uid, _NOBODY_OS_USER.pw_gid)
         return switch_to_user_nobody
     change_owner(folders, os.geteuid(), os.getegid())
-    return enter_namespace_as_nobody
+    return enter_user_namespace_as_unprivileged_user
 
 
 def _has_user_name() -> bool:
@@ -59,7 +59,7 @@ def get_allowed_owner_ids() -> set[int]:
     return {os.geteuid()} if os.geteuid() != 0 else {0, _NOBODY_OS_USER.pw_uid}
 
 
-def enter_namespace_as_nobody() -> None:
+def enter_user_namespace_as_unprivileged_user() -> None:
     """Enter a user namespace in which this process is `nobody`. Raises OSError if namespaces are forbidden."""
     user, group = os.geteuid(), os.getegid()
     if _libc.unshare(_CLONE_NEWUSER) != 0:

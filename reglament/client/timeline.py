@@ -24,7 +24,7 @@ class Show:
         if not self.told:
             self._print_line(f"\n[bold]{state['number']}[/]  {state['procedure']['title']}")
             self._print_line(f"[dim]{state['provider']['title']}; total due {_format_time(state['total_due'])}[/]\n")
-        for _, duplicates in groupby(self._find_unprinted_timeline_entries(state), _get_action_grouping_key):
+        for _, duplicates in groupby(self._find_unprinted_timeline_entries(state), _get_timeline_action_grouping_key):
             entry, *others = duplicates
             times = f" ×{len(others) + 1}" if others else ""
             self._print_action(entry, times) if "fact" in entry else self._print_message(entry)
@@ -92,7 +92,7 @@ def _parse_entry_time(entry: dict[str, Any]) -> datetime:
     return datetime.fromisoformat(entry["at"])
 
 
-def _get_action_grouping_key(entry: dict[str, Any]) -> tuple[object, ...]:
+def _get_timeline_action_grouping_key(entry: dict[str, Any]) -> tuple[object, ...]:
     """Return a key that is equal for identical actions of several people, such as members who sign a protocol."""
     return tuple(entry.get(key) for key in ("at", "title", "outcome", "role_name", "standing"))
 

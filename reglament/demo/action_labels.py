@@ -26,7 +26,7 @@ DEMO_USER_BY_OPTIONAL_ACTION = {
     "close": "head",
 }
 """Which demo user performs each optional action, such as withdrawing. The procedure names no role for these actions."""
-DEMO_USERS_BY_MULTI_USER_ACTION = {
+DEMO_USERS_BY_GROUP_ACTION = {
     "examine": EXPERT_USERNAMES,
     "decide": COMMISSION_MEMBER_USERNAMES,
     "sign-protocol": COMMISSION_MEMBER_USERNAMES,
@@ -58,7 +58,7 @@ def list_demo_users_for_action(act: ScriptedCaseAction, procedure: Procedure, ch
         return [DEMO_APPLICANT, DEMO_USERS["clerk"]]
     return [
         DEMO_USERS[handle]
-        for handle in DEMO_USERS_BY_MULTI_USER_ACTION.get(act.do) or (_find_demo_user_for_action(act, procedure),)
+        for handle in DEMO_USERS_BY_GROUP_ACTION.get(act.do) or (_find_demo_user_for_action(act, procedure),)
     ]
 
 

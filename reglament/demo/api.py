@@ -14,9 +14,15 @@ from reglament.demo import legal_clock
 from reglament.demo.demonstration import DemoSession
 from reglament.demo.example_case_loading import UnknownExampleCase, load_example_case
 from reglament.demo.people import DEMO_PASSWORD, DEMO_USERS
-from reglament.demo.playback import CasePlayback
-from reglament.demo.schemas import CasesShown, PersonShown, PlayShown, list_example_cases
+from reglament.demo.playback import ExampleCasePlayback
+from reglament.demo.schemas import (
+    DemoUserResponse,
+    ExampleCasePlaybackResponse,
+    ProcedureExampleCasesResponse,
+    list_example_cases,
+)
 from reglament.demo.seed_data import create_accounts
+from shared.contracts.schema_names import published_as
 from shared.refusal import NotFound
 from shared.texts.languages import Language, choose_locale
 from shared.web.access import allow_anyone
@@ -25,7 +31,8 @@ from shared.web.idempotency import allow_without_idempotency_key
 SESSIONS_PATH = "/api/intake/v1/sessions"
 
 
-class Begin(BaseModel):
+@published_as("Begin")
+class StartExampleCasePlayback(BaseModel):
     """Request to start playing an example case in the demo.
 
     If `by_itself` is true, the actions run automatically. Otherwise each action waits for a `step` request.
@@ -62,9 +69,9 @@ def build_demo_router(prefix: str, get_operator_token: Callable[[], str]) -> API
 
 def _add_demo_user_routes(router: APIRouter, demonstration: DemoSession) -> None:
     @router.get("/people", name="people", summary="List the demo users", tags=["people"])
-    async def list_demo_people(address: ServerUrl, language: RequestLanguage) -> list[PersonShown]:
+    async def list_demo_people(address: ServerUrl, language: RequestLanguage) -> list[DemoUserResponse]:
         demonstration.start_seeding_demo_data(address, language)
-        return [PersonShown.from_user(person, language) for person in DEMO_USERS.values()]
+        return [DemoUserResponse.from_user(person, language) for person in DEMO_USERS.values()]
 
     @router.post("/people/{handle}/sessions", name="log_in", summary="Log in as a demo user", tags=["people"])
     async def log_in_as_demo_user(
@@ -85,55 +92,59 @@ def _add_demo_user_routes(router: APIRouter, demonstration: DemoSession) -> None
 
 def _add_clock_routes(router: APIRouter, demonstration: DemoSession) -> None:
     @router.get("/clock/next", name="following", summary="Get the next deadline or sitting", tags=["clock"])
-    async def get_next_deadline(address: ServerUrl, language: RequestLanguage) -> legal_clock.Coming | None:
+    async def get_next_deadline(
+        address: ServerUrl, language: RequestLanguage
+    ) -> legal_clock.NextDeadlineOrSittingResponse | None:
         async with demonstration.operator_client(address, language) as operator:
             return await legal_clock.find_next_deadline_or_sitting(operator, language)
 
     @router.post("/clock/moves", name="move", summary="Move the legal clock forward", tags=["clock"])
     async def advance_clock(
-        by: legal_clock.Move, address: ServerUrl, language: RequestLanguage
-    ) -> legal_clock.LegalTime:
+        by: legal_clock.AdvanceDemoClock, address: ServerUrl, language: RequestLanguage
+    ) -> legal_clock.DemoClockTime:
         async with demonstration.operator_client(address, language) as operator:
-            return await legal_clock.move_clock(operator, by, language)
+            return await legal_clock.move_demo_clock(operator, by, language)
 
 
 def _add_case_playback_routes(router: APIRouter, demonstration: DemoSession) -> None:
     @router.get("/cases", name="cases", summary="List the example cases of every procedure", tags=["cases"])
-    async def get_example_cases(language: RequestLanguage) -> list[CasesShown]:
+    async def get_example_cases(language: RequestLanguage) -> list[ProcedureExampleCasesResponse]:
         return list_example_cases(language)
 
     @router.get("/plays", name="plays", summary="List recent playbacks, newest first", tags=["cases"])
-    async def list_case_playbacks(language: RequestLanguage) -> list[PlayShown]:
-        return [PlayShown.from_playback(play, language) for play in demonstration.plays.recent]
+    async def list_case_playbacks(language: RequestLanguage) -> list[ExampleCasePlaybackResponse]:
+        return [ExampleCasePlaybackResponse.from_playback(play, language) for play in demonstration.plays.recent]
 
     @router.post("/plays", name="begin", status_code=201, summary="Play an example case", tags=["cases"])
-    async def start_case_playback(what: Begin, address: ServerUrl, language: RequestLanguage) -> PlayShown:
+    async def start_case_playback(
+        what: StartExampleCasePlayback, address: ServerUrl, language: RequestLanguage
+    ) -> ExampleCasePlaybackResponse:
         try:
-            play = CasePlayback(
+            play = ExampleCasePlayback(
                 *load_example_case(what.procedure, what.case), autoplay=what.by_itself, language=language
             )
         except UnknownExampleCase:
             raise NotFound from None
-        return PlayShown.from_playback(
+        return ExampleCasePlaybackResponse.from_playback(
             demonstration.plays.start_playback(play, demonstration.operator_client_with_demo_data(address, language)),
             language,
         )
 
     @router.get("/plays/{play}", name="one", summary="Get the progress of a playback", tags=["cases"])
-    async def get_case_playback(play: UUID, language: RequestLanguage) -> PlayShown:
-        return PlayShown.from_playback(demonstration.plays.find_playback(play), language)
+    async def get_case_playback(play: UUID, language: RequestLanguage) -> ExampleCasePlaybackResponse:
+        return ExampleCasePlaybackResponse.from_playback(demonstration.plays.find_playback(play), language)
 
     @router.post("/plays/{play}/step", name="step", summary="Play the next action, then pause", tags=["cases"])
-    async def play_next_case_action(play: UUID, language: RequestLanguage) -> PlayShown:
+    async def play_next_case_action(play: UUID, language: RequestLanguage) -> ExampleCasePlaybackResponse:
         (playback := demonstration.plays.find_playback(play)).play_next_action()
-        return PlayShown.from_playback(playback, language)
+        return ExampleCasePlaybackResponse.from_playback(playback, language)
 
     @router.post("/plays/{play}/resume", name="resume", summary="Resume automatic playback", tags=["cases"])
-    async def resume_case_playback(play: UUID, language: RequestLanguage) -> PlayShown:
+    async def resume_case_playback(play: UUID, language: RequestLanguage) -> ExampleCasePlaybackResponse:
         (playback := demonstration.plays.find_playback(play)).resume()
-        return PlayShown.from_playback(playback, language)
+        return ExampleCasePlaybackResponse.from_playback(playback, language)
 
     @router.post("/plays/{play}/stop", name="stop", summary="Stop playback and leave the case open", tags=["cases"])
-    async def stop_case_playback(play: UUID, language: RequestLanguage) -> PlayShown:
+    async def stop_case_playback(play: UUID, language: RequestLanguage) -> ExampleCasePlaybackResponse:
         await (playback := demonstration.plays.find_playback(play)).stop()
-        return PlayShown.from_playback(playback, language)
+        return ExampleCasePlaybackResponse.from_playback(playback, language)

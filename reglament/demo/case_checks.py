@@ -9,9 +9,9 @@ from datetime import datetime
 from reglament.demo.example_case import BACKDATABLE_ACTIONS, OUTCOME_BY_OPTIONAL_ACTION, ExampleCase, ScriptedCaseAction
 from reglament.demo.form_answers import find_valid_answer
 from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
-from shared.procedure.act import InForce
+from shared.procedure.act import LegalActValidityPeriod
 from shared.procedure.checks import RegulationFault
-from shared.procedure.format import Action, After, Procedure, Step
+from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, StepPrecondition
 from shared.procedure.kinds import STEP_KINDS
 
 STEP_KINDS_REQUIRING_OUTCOME = ("check", "inquire", "report", "compute-income", "determine")
@@ -19,14 +19,14 @@ STEP_KINDS_REQUIRING_OUTCOME = ("check", "inquire", "report", "compute-income", 
 
 
 def find_example_case_errors(
-    example_case: ExampleCase, procedure: Procedure, in_force: InForce | None = None
+    example_case: ExampleCase, procedure: Procedure, in_force: LegalActValidityPeriod | None = None
 ) -> list[RegulationFault]:
     """Return all validation errors of an example case.
 
     If `in_force` is given, also check that the legal act is in force on the day when the application is filed.
     """
     rules = (
-        _check_filing_channel,
+        _check_application_filing_channel,
         _check_scripted_actions,
         _check_form_can_be_filled,
         _check_step_prerequisites,
@@ -35,14 +35,14 @@ def find_example_case_errors(
         _check_expected_actions,
     )
     faults = [
-        *_check_chronology(example_case),
+        *_check_actions_in_time_order(example_case),
         *_check_vote_counts(example_case),
         *(fault for rule in rules for fault in rule(example_case, procedure)),
     ]
     return [*faults, *(_check_legal_act_in_force(example_case, in_force) if in_force else ())]
 
 
-def _check_legal_act_in_force(example_case: ExampleCase, in_force: InForce) -> Iterator[RegulationFault]:
+def _check_legal_act_in_force(example_case: ExampleCase, in_force: LegalActValidityPeriod) -> Iterator[RegulationFault]:
     first = example_case.acts[0]
     day = _parse_time(first.receipt or first.at).date()
     if not in_force.includes_day(day):
@@ -51,7 +51,7 @@ def _check_legal_act_in_force(example_case: ExampleCase, in_force: InForce) -> I
         yield RegulationFault(("acts", 0, "receipt" if first.receipt else "at"), message)
 
 
-def _check_filing_channel(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_application_filing_channel(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
     if example_case.channel not in procedure.channels:
         yield RegulationFault(("channel",), f"the procedure's channels are: {', '.join(procedure.channels)}")
     elif example_case.channel == "portal" and example_case.acts[0].receipt:
@@ -95,7 +95,7 @@ def _check_form_can_be_filled(_: ExampleCase, procedure: Procedure) -> Iterator[
             yield RegulationFault(("acts", 0, "do"), message)
 
 
-def _check_chronology(example_case: ExampleCase) -> Iterator[RegulationFault]:
+def _check_actions_in_time_order(example_case: ExampleCase) -> Iterator[RegulationFault]:
     """Check the times in an example case's script.
 
     Actions must be in time order, a backdated time must be in the past, and a sitting must be scheduled for the future.
@@ -206,37 +206,43 @@ def _check_expected_actions(example_case: ExampleCase, procedure: Procedure) -> 
             yield RegulationFault(("expect", "actions"), f"{action.code} is missing, although the script completes it")
 
 
-def _is_action_started(action: Action, example_case: ExampleCase) -> bool:
+def _is_action_started(action: PrescribedAction, example_case: ExampleCase) -> bool:
     done = {act.do for act in example_case.acts}
     return any(step.automatic or step.kind in done for step in action.steps)
 
 
-def _is_action_completed(action: Action, example_case: ExampleCase, procedure: Procedure) -> bool:
+def _is_action_completed(action: PrescribedAction, example_case: ExampleCase, procedure: Procedure) -> bool:
     """Return True if the procedure action has a time limit and the script certainly performs all of its steps.
 
     Steps that cannot happen, because of the outcome of an earlier step, are ignored.
     """
     done = {act.do: act.outcome for act in example_case.acts}
     timed = action.term is not None and action.term_for is None
-    reachable_steps = [step for step in action.steps if not _is_step_ruled_out_by_outcome(step, done, procedure)]
+    reachable_steps = [
+        step for step in action.steps if not _is_step_skipped_due_to_earlier_outcome(step, done, procedure)
+    ]
     begun = any(step.kind in done for step in reachable_steps)
     return (
-        timed and begun and all(_does_script_complete_step(step, example_case, procedure) for step in reachable_steps)
+        timed
+        and begun
+        and all(_is_step_completed_by_example_case(step, example_case, procedure) for step in reachable_steps)
     )
 
 
-def _does_script_complete_step(step: Step, example_case: ExampleCase, procedure: Procedure) -> bool:
+def _is_step_completed_by_example_case(step: ProcedureStep, example_case: ExampleCase, procedure: Procedure) -> bool:
     times = sum(act.do == step.kind for act in example_case.acts)
     return step.automatic or (times >= max(1, len(step.parts)) and len(_find_steps_of_kind(procedure, step.kind)) == 1)
 
 
-def _is_step_ruled_out_by_outcome(step: Step, done: Mapping[str, str | None], procedure: Procedure) -> bool:
+def _is_step_skipped_due_to_earlier_outcome(
+    step: ProcedureStep, done: Mapping[str, str | None], procedure: Procedure
+) -> bool:
     return any(
         _differs_from_required_outcome(after, done.get(procedure.steps[after.step][1].kind)) for after in step.after
     )
 
 
-def _differs_from_required_outcome(after: After, outcome: str | None) -> bool:
+def _differs_from_required_outcome(after: StepPrecondition, outcome: str | None) -> bool:
     """Return True if a step's outcome differs from the outcome that a later step requires.
 
     Return False if either is not stated.
@@ -244,11 +250,11 @@ def _differs_from_required_outcome(after: After, outcome: str | None) -> bool:
     return None not in (after.outcome, outcome) and after.outcome != outcome
 
 
-def _find_steps_of_kind(procedure: Procedure, kind: str) -> list[Step]:
+def _find_steps_of_kind(procedure: Procedure, kind: str) -> list[ProcedureStep]:
     return [step for _, step in procedure.steps.values() if step.kind == kind]
 
 
-def _find_unique_step(procedure: Procedure, kind: str) -> list[Step]:
+def _find_unique_step(procedure: Procedure, kind: str) -> list[ProcedureStep]:
     """Return `[step]` if the procedure has exactly one step of this kind, or else an empty list.
 
     If there are several, only running the case shows which one the script performs.

@@ -12,7 +12,7 @@ from reglament.demo.certificates import CertificateWithKey, GostKey, create_root
 from reglament.demo.people import DEMO_APPLICANT, DEMO_USERS
 from shared.calendar.clock import Clock
 from shared.eds.notary import SignatureVerifier
-from shared.eds.trust import DEMO_EXTENSION_OID, TrustConfig, load_trust_config
+from shared.eds.trust import DEMO_EXTENSION_OID, SignatureTrustConfig, load_trust_config
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 
 DEMO_CERTIFICATE_AUTHORITY_NAME = "КӨРСЕТІЛІМНІҢ КУӘЛАНДЫРУШЫ ОРТАЛЫҒЫ"
@@ -35,8 +35,8 @@ class DemoCertificateAuthority:
         )
 
     @property
-    def trust_configuration(self) -> TrustConfig:
-        return TrustConfig("either", (self.root.certificate,), self.answer_ocsp_request)
+    def trust_configuration(self) -> SignatureTrustConfig:
+        return SignatureTrustConfig("either", (self.root.certificate,), self.answer_ocsp_request)
 
     async def answer_ocsp_request(self, request: bytes) -> bytes:
         return self.root.build_ocsp_response(request, await self.clock.now(), {"good": core.Null()})

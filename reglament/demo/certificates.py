@@ -11,8 +11,8 @@ from asn1crypto import cms, core, keys, ocsp, x509
 
 from shared.eds import gost
 from shared.eds.certificates import GOST_KEY_OID, Certificate
-from shared.eds.streebog import compute_streebog_digest
-from shared.identity.digests import keyed_digest
+from shared.eds.streebog import compute_streebog_hash
+from shared.identity.digests import compute_keyed_digest
 
 DEFAULT_CERTIFICATE_VALIDITY = datetime(2010, 1, 1, tzinfo=UTC), datetime(2049, 12, 31, tzinfo=UTC)
 """Default validity period of a demo certificate.
@@ -57,18 +57,18 @@ class GostKey:
         return keys.PublicKeyInfo.load(_build_asn1_sequence(kind, core.OctetBitString(key.dump())).dump())
 
     def digest(self, content: bytes) -> bytes:
-        return compute_streebog_digest(content)
+        return compute_streebog_hash(content)
 
     def sign(self, content: bytes) -> bytes:
         nonce = self._derive_secret_integer(hashlib.sha256(content).hexdigest())
         r = gost.multiply_and_add_curve_points(nonce, gost.CURVE_BASE_POINT).affine_point.x % gost.CURVE_GROUP_ORDER
-        s = (r * self._derive_secret_integer() + nonce * gost.digest_to_scalar(content)) % gost.CURVE_GROUP_ORDER
+        s = (r * self._derive_secret_integer() + nonce * gost.digest_to_curve_scalar(content)) % gost.CURVE_GROUP_ORDER
         return b"".join(part.to_bytes(gost.CURVE_INTEGER_SIZE_BYTES, "little") for part in (r, s))
 
     def _derive_secret_integer(self, label: str = "") -> int:
         """Derive a number from the secret, the key's name and a label. It cannot be guessed without the secret."""
         return (
-            int("".join(keyed_digest(self.secret, "eds", self.name, label, half) for half in "12"), 16)
+            int("".join(compute_keyed_digest(self.secret, "eds", self.name, label, half) for half in "12"), 16)
             % gost.CURVE_GROUP_ORDER
         )
 

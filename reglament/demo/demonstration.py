@@ -11,8 +11,13 @@ import httpx
 
 from reglament.client.client import Answered, Client
 from reglament.demo.people import DEMO_USERS
-from reglament.demo.playback import CasePlaybackRegistry
-from reglament.demo.seed_data import create_accounts, ensure_budgets, ensure_commission_or_council, list_provider_codes
+from reglament.demo.playback import ExampleCasePlaybackRegistry
+from reglament.demo.seed_data import (
+    create_accounts,
+    ensure_commission_or_council_exists,
+    ensure_demo_budgets_exist,
+    list_provider_codes,
+)
 from reglament.storage.demonstration_start import get_demo_start_time
 from shared.procedure.editions import PublishedEdition, load_all_editions
 from shared.texts.languages import Language
@@ -35,7 +40,7 @@ class DemoSession:
     """
 
     token: Callable[[], str]
-    plays: CasePlaybackRegistry = field(default_factory=CasePlaybackRegistry)
+    plays: ExampleCasePlaybackRegistry = field(default_factory=ExampleCasePlaybackRegistry)
     _is_seeded: bool = False
     _seeding_task: asyncio.Task[None] | None = None
     _seeding_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
@@ -80,7 +85,10 @@ async def _seed_demo_data(operator: Client, procedures: list[PublishedEdition]) 
     sitting = [(p.edition.procedure.body, p) for p in latest_first]
     firsts = {(body.kind, p.edition.procedure.provider.code): p for body, p in sitting if body}.values()
     await asyncio.gather(
-        *(ensure_commission_or_council(operator, accounts, p.edition.procedure, get_demo_start_time(p)) for p in firsts)
+        *(
+            ensure_commission_or_council_exists(operator, accounts, p.edition.procedure, get_demo_start_time(p))
+            for p in firsts
+        )
     )
     for published in procedures:
-        await ensure_budgets(operator, published.edition, get_demo_start_time(published))
+        await ensure_demo_budgets_exist(operator, published.edition, get_demo_start_time(published))

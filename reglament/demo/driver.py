@@ -26,7 +26,7 @@ from reglament.demo.people import (
     VOTING_ORDER,
 )
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
-from shared.procedure.format import Step
+from shared.procedure.format import ProcedureStep
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 
 CaseStateCallback = Callable[[dict[str, Any]], None]
@@ -78,7 +78,7 @@ class ExampleCaseDriver:
         """
         # The clock keeps running, so setting the same minute again would move it back.
         if act.at != self._last_action_time:
-            await self.stage.move_clock(self.parse_local_time(act.at))
+            await self.stage.move_demo_clock(self.parse_local_time(act.at))
         self._last_action_time = act.at
         return await self.wait_for_automatic_steps(await self.get_action_method(act.do)(act))
 
@@ -119,7 +119,7 @@ class ExampleCaseDriver:
     def parse_local_time(self, text: str) -> datetime:
         return parse_local_time(text, self.stage.time_zone)
 
-    def build_backdating_field(self, act: ScriptedCaseAction) -> dict[str, str]:
+    def build_backdated_time_field(self, act: ScriptedCaseAction) -> dict[str, str]:
         """Return `{"at": time}` if the scripted action is recorded later than it really happened, or else an empty
         dict.
         """
@@ -160,7 +160,7 @@ class ExampleCaseDriver:
         done = await cabinet.command(path, await signing.add_signature(cabinet, self.applicant.number, path, body))
         return str(done["after"])
 
-    def find_step_for_action(self, act: ScriptedCaseAction) -> Step:
+    def find_step_for_action(self, act: ScriptedCaseAction) -> ProcedureStep:
         """Return the procedure step that a scripted action performs."""
         steps = self.stage.published.edition.procedure.steps.values()
         return next(s for _, s in steps if s.kind == act.do and act.step in (None, s.code))
@@ -231,13 +231,13 @@ class ExampleCaseDriver:
         path = f"/api/intake/v1/applications/{self.application}"
         if act.outcome == "admitted":
             return await self.send_command(
-                self.find_username_for_step_kind("check"), f"{path}/admission", self.build_backdating_field(act)
+                self.find_username_for_step_kind("check"), f"{path}/admission", self.build_backdated_time_field(act)
             )
         reasons = "Топтамада бизнес-жоспардың сметасы жоқ."
         return await self.send_signed_command(
             self.find_username_for_step_kind("check"),
             f"{path}/refusal",
-            {"ground": act.ground, "reasons": reasons, **self.build_backdating_field(act)},
+            {"ground": act.ground, "reasons": reasons, **self.build_backdated_time_field(act)},
         )
 
     async def assign(self, act: ScriptedCaseAction) -> str:
@@ -371,7 +371,9 @@ class ExampleCaseDriver:
         """Hold the sitting: record attendance, a note on the application and the proposed benefit, if any."""
         self.present = COMMISSION_MEMBER_USERNAMES[: len(COMMISSION_MEMBER_USERNAMES) - act.absent]
         present_accounts = [self.stage.accounts[m] for m in self.present]
-        await self.send_command("secretary", f"{self._sitting_api_path}/roll-call", {"present": present_accounts})
+        await self.send_command(
+            "secretary", f"{self._commission_sitting_api_path}/roll-call", {"present": present_accounts}
+        )
         noted = {"note": "Жоба таныстырылды, сұрақтарға жауап берілді."}
         result = await self.send_command("secretary", f"{self._agenda_item_path}/note", noted)
         if self.stage.published.edition.procedure.gives:
@@ -391,12 +393,12 @@ class ExampleCaseDriver:
     async def draw_protocol(self, act: ScriptedCaseAction) -> str:
         """Draw up the sitting's protocol (minutes), as the secretary."""
         return await self.send_command(
-            "secretary", f"{self._sitting_api_path}/protocol", self.build_backdating_field(act)
+            "secretary", f"{self._commission_sitting_api_path}/protocol", self.build_backdated_time_field(act)
         )
 
     async def sign_protocol(self, act: ScriptedCaseAction) -> str:
         """Sign the sitting's protocol as each signer, or record that the signer was absent."""
-        protocol, after = await self._fetch_sitting_protocol(), ""
+        protocol, after = await self._fetch_commission_sitting_minutes(), ""
         for signer in protocol["signers"]:
             after = await self.sign_or_record_absence(signer["member"], protocol["digest"])
         return after
@@ -409,16 +411,18 @@ class ExampleCaseDriver:
         handle = next(h for h, account in self.stage.accounts.items() if account == member)
         if handle in (*self.present, "secretary"):
             return await self.send_signed_command(
-                handle, f"{self._sitting_api_path}/protocol/signatures", {"digest": digest}
+                handle, f"{self._commission_sitting_api_path}/protocol/signatures", {"digest": digest}
             )
         absent = {"member": member, "reason": "Отырысқа қатысқан жоқ."}
-        return await self.send_command("secretary", f"{self._sitting_api_path}/protocol/refusals", absent)
+        return await self.send_command("secretary", f"{self._commission_sitting_api_path}/protocol/refusals", absent)
 
     async def approve_protocol(self, act: ScriptedCaseAction) -> str:
         """Approve the sitting's protocol, as the chair."""
-        payload = {"digest": (await self._fetch_sitting_protocol())["digest"]}
+        payload = {"digest": (await self._fetch_commission_sitting_minutes())["digest"]}
         return await self.send_signed_command(
-            "chair", f"{self._sitting_api_path}/protocol/approval", {**payload, **self.build_backdating_field(act)}
+            "chair",
+            f"{self._commission_sitting_api_path}/protocol/approval",
+            {**payload, **self.build_backdated_time_field(act)},
         )
 
     async def sign_contract(self, act: ScriptedCaseAction) -> str:
@@ -509,12 +513,12 @@ class ExampleCaseDriver:
     # -- API paths
 
     @property
-    def _sitting_api_path(self) -> str:
+    def _commission_sitting_api_path(self) -> str:
         return f"/api/commission/v1/sittings/{self.sitting}"
 
     @property
     def _agenda_item_path(self) -> str:
-        return f"{self._sitting_api_path}/items/{self.application}"
+        return f"{self._commission_sitting_api_path}/items/{self.application}"
 
     @property
     def _contract_path(self) -> str:
@@ -524,5 +528,7 @@ class ExampleCaseDriver:
     def _case_result_api_path(self) -> str:
         return f"/api/commission/v1/results/{self.application}"
 
-    async def _fetch_sitting_protocol(self) -> dict[str, Any]:
-        return dict(await (await self.stage.get_client("secretary")).get(f"{self._sitting_api_path}/protocol"))
+    async def _fetch_commission_sitting_minutes(self) -> dict[str, Any]:
+        return dict(
+            await (await self.stage.get_client("secretary")).get(f"{self._commission_sitting_api_path}/protocol")
+        )

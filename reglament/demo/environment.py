@@ -18,9 +18,9 @@ from reglament.demo.form_answers import fill_project_form
 from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD, make_valid_iin_or_bin
 from reglament.demo.seed_data import (
     create_accounts,
-    ensure_budgets,
-    ensure_commission_or_council,
-    ensure_subsistence_minimum,
+    ensure_commission_or_council_exists,
+    ensure_demo_budgets_exist,
+    ensure_subsistence_minimum_is_set,
     list_provider_codes,
 )
 from shared.procedure.editions import PublishedEdition
@@ -56,13 +56,13 @@ class DemoEnvironment:
         Existing data is reused.
         """
         edition = self.published.edition
-        await self.move_clock(day)
+        await self.move_demo_clock(day)
         self.accounts |= await create_accounts(self.operator, DEMO_OFFICIALS, list_provider_codes(edition))
         self._numbers |= {person.handle: person.number for person in DEMO_OFFICIALS}
         if edition.procedure.body:
-            self.body = await ensure_commission_or_council(self.operator, self.accounts, edition.procedure, day)
-        await ensure_budgets(self.operator, edition, day)
-        await ensure_subsistence_minimum(self.operator, edition, day)
+            self.body = await ensure_commission_or_council_exists(self.operator, self.accounts, edition.procedure, day)
+        await ensure_demo_budgets_exist(self.operator, edition, day)
+        await ensure_subsistence_minimum_is_set(self.operator, edition, day)
         return self
 
     async def get_client(self, handle: str) -> Client:
@@ -76,7 +76,7 @@ class DemoEnvironment:
         """Register a user whose account was created elsewhere, such as the applicant."""
         self._numbers[handle], self.accounts[handle] = number, account
 
-    async def move_clock(self, to: datetime) -> None:
+    async def move_demo_clock(self, to: datetime) -> None:
         await self.operator.put("/api/demonstration/v1/clock", {"now": to.isoformat()})
 
 

@@ -18,9 +18,9 @@ from reglament.client.client import PATIENCE, Client
 from reglament.client.connection import NotServing, opened
 from reglament.demo.example_case_loading import UnknownExampleCase
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
-from services.scoring.sheet.edition import ScoringRulesEdition, load_installed_editions
+from services.scoring.sheet.edition import ScoringRulesEdition, load_installed_scoring_rules_editions
 from shared.procedure.basics import RegulationModel
-from shared.procedure.editions import find_all_act_folders, read_act_code
+from shared.procedure.editions import find_all_legal_act_folders, read_legal_act_code
 
 SCORING_API_PATH = "/api/scoring/v1"
 EXAMPLES_FOLDER = "examples"
@@ -62,12 +62,12 @@ class SampleEvaluation:
 
 def load_sample_evaluations() -> dict[str, SampleEvaluation]:
     """Return all sample evaluations, keyed by code. Raises InvalidRegulation if their files are invalid."""
-    editions_by_act = {edition.evaluation.act.code: edition for edition in load_installed_editions()}
+    editions_by_act = {edition.evaluation.act.code: edition for edition in load_installed_scoring_rules_editions()}
     tables = {
         table: code
-        for folder in find_all_act_folders()
-        if (code := read_act_code(folder)) in editions_by_act
-        for table in _list_sample_tables(folder)
+        for folder in find_all_legal_act_folders()
+        if (code := read_legal_act_code(folder)) in editions_by_act
+        for table in _list_sample_spreadsheets(folder)
     }
     found = [
         SampleEvaluation(editions_by_act[code], table.stem, table, _load_expected_evaluation_sheet(table))
@@ -76,7 +76,7 @@ def load_sample_evaluations() -> dict[str, SampleEvaluation]:
     return {sample.code: sample for sample in found}
 
 
-def _list_sample_tables(folder: Path) -> list[Path]:
+def _list_sample_spreadsheets(folder: Path) -> list[Path]:
     return [path for path in sorted((folder / EXAMPLES_FOLDER).glob("*")) if path.suffix in (".csv", ".xlsx")]
 
 
@@ -148,7 +148,7 @@ class EvaluationScenario:
         )
         payload = {"body": body["id"], "period": self.sample.expect.period, "part": self.sample.part}
         path = f"{SCORING_API_PATH}/evaluations/{(await authority.command(f'{SCORING_API_PATH}/evaluations', payload))['id']}"
-        await self._import_table(authority, path)
+        await self._import_evaluation_spreadsheet(authority, path)
         for actor, step in (
             (authority, "closing"),
             (authority, "computation"),
@@ -188,7 +188,7 @@ class EvaluationScenario:
         await self.operator.command("/api/intake/v1/accounts", account)
         return await self.operator.log_in(number, DEMO_PASSWORD)
 
-    async def _import_table(self, authority: Client, path: str) -> None:
+    async def _import_evaluation_spreadsheet(self, authority: Client, path: str) -> None:
         table = await asyncio.to_thread(self.sample.table.read_bytes)
         result = await authority.command(f"{path}/imports", files={"file": (self.sample.table.name, table)})
         self.on_progress(f"import of {result['rows']} organisations, {result['facts']} facts")

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from pydantic import AfterValidator, Field
 
 from shared.procedure.basics import Code, RegulationModel
-from shared.procedure.format import Names
+from shared.procedure.format import TrilingualName
 from shared.procedure.kinds import STEP_KINDS
 
 OUTCOME_BY_OPTIONAL_ACTION = {"withdraw": "withdrawn", "decline": "declined", "close": "closed"}
@@ -107,7 +107,7 @@ class ExampleCase(RegulationModel):
     act.
     """
 
-    title: Names
+    title: TrilingualName
     channel: Literal["paper", "portal"]
     acts: tuple[ScriptedCaseAction, ...] = Field(min_length=1)
     expect: ExpectedCaseResult

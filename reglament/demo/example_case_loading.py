@@ -9,15 +9,15 @@ from pathlib import Path
 
 from reglament.demo.case_checks import find_example_case_errors
 from reglament.demo.example_case import ExampleCase
-from shared.procedure.act import Edition, InForce
+from shared.procedure.act import LegalActValidityPeriod, RegulationEdition
 from shared.procedure.editions import (
     InvalidRegulation,
     PublishedEdition,
     RegulationFileFault,
     build_regulation_file_fault,
-    find_all_act_folders,
+    find_all_legal_act_folders,
     load_all_editions,
-    read_act_code,
+    read_legal_act_code,
     read_regulation_file,
     run_loaders_and_collect_errors,
 )
@@ -33,8 +33,8 @@ def find_example_case_files(code: str) -> dict[str, Path]:
     act, _, procedure = code.partition("/")
     return {
         p.stem: p
-        for folder in find_all_act_folders()
-        if read_act_code(folder) == act
+        for folder in find_all_legal_act_folders()
+        if read_legal_act_code(folder) == act
         for p in list_example_case_files_in_folder(folder, procedure)
     }
 
@@ -68,7 +68,7 @@ def load_example_case(code: str, name: str, channel: str = "paper") -> tuple[Pub
     return published[code], min(matching, key=lambda example_case: example_case.channel != channel)
 
 
-def read_example_case(path: Path, procedure: Procedure, in_force: InForce | None = None) -> ExampleCase:
+def read_example_case(path: Path, procedure: Procedure, in_force: LegalActValidityPeriod | None = None) -> ExampleCase:
     """Read and validate an example case file.
 
     Raises InvalidRegulation if the file is invalid, does not fit the procedure, or has dates on which the legal act is
@@ -84,7 +84,7 @@ def read_example_case(path: Path, procedure: Procedure, in_force: InForce | None
     return example_case
 
 
-def validate_example_cases(folder: Path, editions: list[Edition]) -> None:
+def validate_example_cases(folder: Path, editions: list[RegulationEdition]) -> None:
     """Validate every example case in the folder of a legal act. Raises InvalidRegulation with all errors found."""
     procedure_codes = {e.procedure.code for e in editions}
     orphans = [case_folder for case_folder in sorted(folder.glob("cases/*")) if case_folder.name not in procedure_codes]

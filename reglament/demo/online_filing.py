@@ -4,12 +4,12 @@ from typing import Any
 
 from reglament.client.client import Client
 from reglament.demo.environment import FictionalApplicant
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 
 DRAFTS_PATH = "/api/intake/v1/drafts"
 
 
-async def fill_draft_application(caller: Client, applicant: FictionalApplicant, edition: Edition) -> str:
+async def fill_draft_application(caller: Client, applicant: FictionalApplicant, edition: RegulationEdition) -> str:
     """Create a draft application, fill in all required data and attachments, and return the draft's id."""
     draft = str((await caller.command(DRAFTS_PATH, {"procedure": edition.code}))["id"])
     own_data = {name: value for name, value in applicant.to_payload().items() if name != "number"}

@@ -21,21 +21,21 @@ PAUSE_BETWEEN_ACTIONS_SECONDS = 1.0
 """How long the demo pauses before each action of an example case, and again while that action is highlighted as the
 current one.
 """
-MAX_PLAYBACKS_KEPT = 20
+MAX_DEMO_PLAYBACKS_KEPT = 20
 
 OperatorClientContextManager = AbstractAsyncContextManager[Client]
 """Context manager that yields the operator's client, which creates the demo data."""
-CasePlaybackState = Literal["playing", "ended", "stopped", "failed"]
+ExampleCasePlaybackState = Literal["playing", "ended", "stopped", "failed"]
 
 
-class CaseUnderWay(Refused):
+class AnotherExampleCaseAlreadyPlaying(Refused, code="case-under-way"):
     """Another example case is already being played in the demo.
 
     Only one can run at a time, because both would move the same simulated clock.
     """
 
 
-class CasePlaybackDriver(ExampleCaseDriver):
+class ExampleCasePlaybackDriver(ExampleCaseDriver):
     """Plays an example case with the standard demo applicant, so that a user who watches the demo can log in as that
     applicant.
     """
@@ -49,7 +49,7 @@ class CasePlaybackDriver(ExampleCaseDriver):
 
 
 @dataclass
-class CasePlayback:
+class ExampleCasePlayback:
     """One demo run of an example case.
 
     `done` counts the completed actions. If an action fails, `problem` says why, in the `language` of the user who
@@ -61,7 +61,7 @@ class CasePlayback:
     autoplay: bool
     language: Language
     id: UUID = field(default_factory=uuid4)
-    state: CasePlaybackState = "playing"
+    state: ExampleCasePlaybackState = "playing"
     done: int = 0
     is_performing: bool = False
     application: str | None = None
@@ -71,7 +71,7 @@ class CasePlayback:
     _task: asyncio.Task[None] | None = None
 
     def start(self, operator: OperatorClientContextManager) -> None:
-        self._task = asyncio.create_task(self._play_case(operator))
+        self._task = asyncio.create_task(self._play_example_case(operator))
 
     def play_next_action(self) -> None:
         """Perform the example case's next action now, then pause until this method is called again."""
@@ -91,7 +91,7 @@ class CasePlayback:
             self._wake_up.set()
             await asyncio.wait({self._task})
 
-    async def _play_case(self, operator: OperatorClientContextManager) -> None:
+    async def _play_example_case(self, operator: OperatorClientContextManager) -> None:
         try:
             async with operator as client:
                 await self._perform_scripted_actions(client)
@@ -106,7 +106,7 @@ class CasePlayback:
         first = self.example_case.acts[0]
         await stage.prepare_demo_data(parse_local_time(first.receipt or first.at, stage.time_zone))
         await stage.add_user(DEMO_APPLICANT.handle, DEMO_APPLICANT.number, "")
-        driver = CasePlaybackDriver(stage, self.example_case)
+        driver = ExampleCasePlaybackDriver(stage, self.example_case)
         for act in self.example_case.acts:
             await self._wait_for_next_action()
             if self.state == "stopped":
@@ -126,20 +126,20 @@ class CasePlayback:
 
 
 @dataclass
-class CasePlaybackRegistry:
+class ExampleCasePlaybackRegistry:
     """The most recent demo runs of example cases in this process, newest first."""
 
-    recent: list[CasePlayback] = field(default_factory=list)
+    recent: list[ExampleCasePlayback] = field(default_factory=list)
 
-    def start_playback(self, play: CasePlayback, operator: OperatorClientContextManager) -> CasePlayback:
+    def start_playback(self, play: ExampleCasePlayback, operator: OperatorClientContextManager) -> ExampleCasePlayback:
         """Register and start a demo run of an example case. Raises CaseUnderWay if another run is in progress."""
         if any(p.state == "playing" for p in self.recent):
-            raise CaseUnderWay
-        self.recent = [play, *self.recent][:MAX_PLAYBACKS_KEPT]
+            raise AnotherExampleCaseAlreadyPlaying
+        self.recent = [play, *self.recent][:MAX_DEMO_PLAYBACKS_KEPT]
         play.start(operator)
         return play
 
-    def find_playback(self, play: UUID) -> CasePlayback:
+    def find_playback(self, play: UUID) -> ExampleCasePlayback:
         """Return the demo run with this id. Raises NotFound if there is none."""
         if found := next((p for p in self.recent if p.id == play), None):
             return found

@@ -11,19 +11,22 @@ from reglament.demo.action_labels import get_action_title, list_demo_users_for_a
 from reglament.demo.example_case import ScriptedCaseAction, parse_local_time
 from reglament.demo.example_case_loading import find_example_case_files
 from reglament.demo.people import DemoUser
-from reglament.demo.playback import CasePlayback, CasePlaybackState
+from reglament.demo.playback import ExampleCasePlayback, ExampleCasePlaybackState
+from shared.contracts.schema_names import published_as
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
 
-class RoleShown(BaseModel):
+@published_as("RoleShown")
+class DemoUserRoleResponse(BaseModel):
     code: str = Field(examples=["executor"])
     title: str
 
 
-class PersonShown(BaseModel):
+@published_as("PersonShown")
+class DemoUserResponse(BaseModel):
     """A fictional user available for login in the demo.
 
     `number` is the user's IIN (personal identification number), for forms that ask for it.
@@ -32,42 +35,45 @@ class PersonShown(BaseModel):
     handle: str = Field(examples=["clerk"])
     name: str
     number: str
-    roles: list[RoleShown]
+    roles: list[DemoUserRoleResponse]
 
     @classmethod
-    def from_user(cls, person: DemoUser, language: Language) -> "PersonShown":
+    def from_user(cls, person: DemoUser, language: Language) -> "DemoUserResponse":
         roles = [
-            RoleShown(code=role, title=get_display_name_for_code("roles", role, language)) for role in person.roles
+            DemoUserRoleResponse(code=role, title=get_display_name_for_code("roles", role, language))
+            for role in person.roles
         ]
         return cls(handle=person.handle, name=person.name, number=person.number, roles=roles)
 
 
-class CaseShown(BaseModel):
+@published_as("CaseShown")
+class ExampleCaseListItem(BaseModel):
     name: str = Field(examples=["granted"])
     title: str
 
 
-class CasesShown(BaseModel):
+@published_as("CasesShown")
+class ProcedureExampleCasesResponse(BaseModel):
     """The example cases that the demo can play for one procedure."""
 
     procedure: str = Field(examples=["karaganda-2019/new-business-ideas"])
     title: str
     short: str = Field(description="Short, everyday name of the procedure")
     provider: str
-    cases: list[CaseShown]
+    cases: list[ExampleCaseListItem]
 
 
 @cache
-def list_example_cases(language: Language) -> list[CasesShown]:
+def list_example_cases(language: Language) -> list[ProcedureExampleCasesResponse]:
     """Return the example cases of every procedure that has any."""
     found = ((published.edition, _load_case_titles(code)) for code, published in load_all_editions().items())
     return [
-        CasesShown(
+        ProcedureExampleCasesResponse(
             procedure=edition.code,
             title=getattr(edition.procedure.title, language),
             short=getattr(get_display_names(edition).short, language),
             provider=getattr(get_display_names(edition).provider, language),
-            cases=[CaseShown(name=name, title=title[language]) for name, title in cases.items()],
+            cases=[ExampleCaseListItem(name=name, title=title[language]) for name, title in cases.items()],
         )
         for edition, cases in found
         if cases
@@ -85,13 +91,15 @@ def _load_case_titles(procedure: str) -> dict[str, dict[str, str]]:
     }
 
 
-class ActorShown(BaseModel):
+@published_as("ActorShown")
+class DemoActionActorResponse(BaseModel):
     handle: str
     name: str
     role: str
 
 
-class ActShown(BaseModel):
+@published_as("ActShown")
+class ScriptedDemoActionResponse(BaseModel):
     """One action in the script of an example case that the demo is playing.
 
     `at` is its time on the simulated clock. `by` lists the users who perform it, and is empty if the action only waits
@@ -101,10 +109,11 @@ class ActShown(BaseModel):
     title: str
     at: AwareDatetime
     state: Literal["done", "now", "next", "later"]
-    by: list[ActorShown]
+    by: list[DemoActionActorResponse]
 
 
-class PlayShown(BaseModel):
+@published_as("PlayShown")
+class ExampleCasePlaybackResponse(BaseModel):
     """A running or finished demo run of an example case.
 
     `application` is set once the case's application is registered.
@@ -113,15 +122,15 @@ class PlayShown(BaseModel):
     id: UUID
     procedure: str
     title: str
-    state: CasePlaybackState
+    state: ExampleCasePlaybackState
     by_itself: bool = Field(description="Whether playback advances automatically")
     application: str | None
     number: str | None = Field(examples=["KRG/2019/000001"])
     problem: str | None = Field(description="Why the playback failed")
-    acts: list[ActShown]
+    acts: list[ScriptedDemoActionResponse]
 
     @classmethod
-    def from_playback(cls, play: CasePlayback, language: Language) -> "PlayShown":
+    def from_playback(cls, play: ExampleCasePlayback, language: Language) -> "ExampleCasePlaybackResponse":
         return cls(
             id=play.id,
             procedure=play.published.edition.code,
@@ -137,15 +146,17 @@ class PlayShown(BaseModel):
         )
 
 
-def _build_action_response(play: CasePlayback, index: int, act: ScriptedCaseAction, language: Language) -> ActShown:
+def _build_action_response(
+    play: ExampleCasePlayback, index: int, act: ScriptedCaseAction, language: Language
+) -> ScriptedDemoActionResponse:
     edition = play.published.edition
     by = [
-        ActorShown(
+        DemoActionActorResponse(
             handle=person.handle, name=person.name, role=get_display_name_for_code("roles", person.roles[-1], language)
         )
         for person in list_demo_users_for_action(act, edition.procedure, play.example_case.channel)
     ]
-    return ActShown(
+    return ScriptedDemoActionResponse(
         title=get_action_title(act.do, language),
         at=parse_local_time(act.at, edition.act.zone),
         state=_get_action_state(play, index),
@@ -153,7 +164,7 @@ def _build_action_response(play: CasePlayback, index: int, act: ScriptedCaseActi
     )
 
 
-def _get_action_state(play: CasePlayback, index: int) -> Literal["done", "now", "next", "later"]:
+def _get_action_state(play: ExampleCasePlayback, index: int) -> Literal["done", "now", "next", "later"]:
     if index < play.done:
         return "done"
     if index > play.done:

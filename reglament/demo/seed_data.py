@@ -8,14 +8,14 @@ from typing import Any
 
 from reglament.client.client import Answered, Client
 from reglament.demo.people import COMMISSION_MEMBER_USERNAMES, DEMO_OFFICIALS, DEMO_PASSWORD, DEMO_USERS, DemoUser
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.figures import load_reference_amounts
 from shared.procedure.format import Procedure
 
 DEMO_BUDGET_TENGE = "50000000.00"
 DEMO_SUBSISTENCE_MINIMUM_TENGE = "40000.00"
 DEMO_REFERENCE_AMOUNT_SOURCE = "Demonstration"
-ACTS_PATH = "/api/intake/v1/acts"
+LEGAL_ACTS_API_PATH = "/api/intake/v1/acts"
 COMMISSION_SEAT_BY_USERNAME = {"chair": "chair", "deputy": "deputy", "secretary": "secretary"}
 
 
@@ -39,7 +39,7 @@ async def create_accounts(operator: Client, people: Sequence[DemoUser], provider
     return accounts
 
 
-def list_provider_codes(edition: Edition) -> list[str]:
+def list_provider_codes(edition: RegulationEdition) -> list[str]:
     """Return the codes of the service provider (government office) and of all its village offices.
 
     A demo user may apply at any of them.
@@ -47,7 +47,7 @@ def list_provider_codes(edition: Edition) -> list[str]:
     return [edition.procedure.provider.code, *edition.act.list_office_role_scopes()]
 
 
-async def ensure_budgets(operator: Client, edition: Edition, day: datetime) -> None:
+async def ensure_demo_budgets_exist(operator: Client, edition: RegulationEdition, day: datetime) -> None:
     """Set the service provider's budget for the given year and for the following year, unless it is already set."""
     if edition.procedure.gives is None or edition.procedure.gives.budget is None:
         return
@@ -62,7 +62,7 @@ async def ensure_budgets(operator: Client, edition: Edition, day: datetime) -> N
             await head.command(budget, {"amount": DEMO_BUDGET_TENGE}, method="PUT")
 
 
-async def ensure_subsistence_minimum(operator: Client, edition: Edition, day: datetime) -> None:
+async def ensure_subsistence_minimum_is_set(operator: Client, edition: RegulationEdition, day: datetime) -> None:
     """Enter a fictional subsistence minimum for the region, if the procedure needs this amount and the installation
     does not have it yet.
     """
@@ -70,7 +70,10 @@ async def ensure_subsistence_minimum(operator: Client, edition: Edition, day: da
     if means is None or load_reference_amounts()[means.at_most.of].since:
         return
     entered = [
-        figure for act in await operator.get(ACTS_PATH) if act["code"] == edition.act.code for figure in act["figures"]
+        figure
+        for act in await operator.get(LEGAL_ACTS_API_PATH)
+        if act["code"] == edition.act.code
+        for figure in act["figures"]
     ]
     if not any(figure["code"] == means.at_most.of and figure["tenge"] for figure in entered):
         for year in (day.year, day.year + 1):
@@ -80,7 +83,7 @@ async def ensure_subsistence_minimum(operator: Client, edition: Edition, day: da
                 "since": f"{year}-01-01",
                 "source": DEMO_REFERENCE_AMOUNT_SOURCE,
             }
-            await operator.command(f"{ACTS_PATH}/{edition.act.code}/figures", figure_entry)
+            await operator.command(f"{LEGAL_ACTS_API_PATH}/{edition.act.code}/figures", figure_entry)
 
 
 async def _can_log_in(operator: Client, person: DemoUser) -> bool:
@@ -93,7 +96,7 @@ async def _can_log_in(operator: Client, person: DemoUser) -> bool:
     return True
 
 
-async def ensure_commission_or_council(
+async def ensure_commission_or_council_exists(
     operator: Client, accounts: dict[str, str], procedure: Procedure, day: datetime
 ) -> str:
     """Return the id of a commission or council whose members on that day are exactly the demo users. Create it if

@@ -33,7 +33,7 @@ from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import SERVICES, topics_read_by
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.restore_guard import RestoredBehind
-from shared.kernel.subscriptions.notify import exchange_commit_notifications
+from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from shared.telemetry.exporting import export_spans
 from shared.telemetry.log import configure_logging, log
 from shared.transport.cluster import CREATE_TOPICS_TIMEOUT_SECONDS, KafkaCluster, create_topics
@@ -107,7 +107,7 @@ async def _wait_for_kafka_grants(admin: KafkaCluster, services: dict[str, KafkaC
 async def run_api(service: str, settings: Settings) -> None:
     """Serve the HTTP API of one service. Background work is left to the service's worker."""
     async with _open_service_node(service, settings) as node:
-        node.start_background_loops({"bells": partial(exchange_commit_notifications, node.store)})
+        node.start_background_loops({"bells": partial(send_and_receive_commit_notifications, node.store)})
         answering = build_service_apps(node, settings, build_signature_verifier(node.clock, settings.secret))
         await _serve_http(
             settings,
@@ -123,7 +123,7 @@ async def run_worker(service: str, settings: Settings) -> None:
     """
     async with _open_service_node(service, settings) as node:
         cluster = settings.kafka_cluster(service)
-        node.loops["bells"] = partial(exchange_commit_notifications, node.store)
+        node.loops["bells"] = partial(send_and_receive_commit_notifications, node.store)
         node.loops["relay"] = partial(run_outbox_relay, node.store, cluster)
         if topics_read_by(service):
             node.loops["receiver"] = partial(
@@ -176,7 +176,7 @@ async def _open_service_node(service: str, settings: Settings) -> AsyncIterator[
         clock = await exit_stack.enter_async_context(_open_clock(settings))
         event_store, vault = (
             await stores.open_event_store(settings, service),
-            await stores.open_vault(settings, service),
+            await stores.open_encryption_key_vault(settings, service),
         )
         exit_stack.push_async_callback(event_store.close)
         exit_stack.push_async_callback(vault.close)
@@ -190,7 +190,7 @@ async def _open_clock(settings: Settings) -> AsyncIterator[Clock]:
     if not settings.demo:
         yield SystemClock()
         return
-    clock = await stores.open_clock(settings)
+    clock = await stores.open_official_clock(settings)
     try:
         yield clock
     finally:

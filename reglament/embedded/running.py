@@ -18,7 +18,7 @@ from rich.table import Table
 
 from deploy.child import ServerStartFailed
 from deploy.kafka.jars import KafkaUnavailable
-from deploy.postgres.embedded import AlreadyRunning
+from deploy.postgres.embedded import PostgresAlreadyRunning
 from reglament.client.client import Answered
 from reglament.client.connection import NotServing
 from reglament.client.first_operator import told_if_needed
@@ -38,7 +38,7 @@ from shared.procedure.editions import InvalidRegulation, PublishedEdition
 from shared.telemetry.log import log_failure
 
 EXPECTED_ERRORS = (
-    AlreadyRunning,
+    PostgresAlreadyRunning,
     PortUnavailable,
     KafkaUnavailable,
     ServerStartFailed,
@@ -54,7 +54,7 @@ EXPECTED_ERRORS = (
     OSError,
 )
 RUN_MODES = ("embedded", "kafka")
-API_NAMES_EXCEPT_INTAKE = ("expertise", "commission", "notification", "cabinet", "scoring")
+SERVICE_API_NAMES_EXCEPT_INTAKE = ("expertise", "commission", "notification", "cabinet", "scoring")
 DemoRunner = Callable[[str, InstallationHome], Awaitable[dict[str, Any]]]
 """A function that runs a demo and returns its report. It takes the installation's URL and data folder."""
 DemoResultChecker = Callable[[dict[str, Any]], list[str]]
@@ -64,7 +64,7 @@ def run_embedded_installation(demonstration: bool, mode: str) -> int:
     """Serve until the process is stopped, and return the exit code."""
     console = Console()
 
-    async def run_while_serving(url: str) -> None:
+    async def run_after_server_starts(url: str) -> None:
         started()
         if home.demonstration and not home.has_played_sample_case:
             console.print(f"Open [bold]{url}/[/]\n", highlight=False)
@@ -77,14 +77,14 @@ def run_embedded_installation(demonstration: bool, mode: str) -> int:
         chosen, is_new = _parse_run_mode(mode), not os.access(find_data_folder() / "installation.json", os.F_OK)
         home = InstallationHome.open(None, demonstration)
         with _startup_spinner(console) as started:
-            serve_installation(home, chosen, read_port(), run_while_serving)
+            serve_installation(home, chosen, read_port(), run_after_server_starts)
     except KeyboardInterrupt:
         pass
     except PortUnavailable as error:
         if is_new:
             home.clear_demo_flag()
         return _report_error(error)
-    except AlreadyRunning as error:
+    except PostgresAlreadyRunning as error:
         url, _ = home.read_running_server_info() or ("", "")
         return _report_error(NotServing(f"Reglament is already running: open {url}/") if url else error)
     except EXPECTED_ERRORS as error:
@@ -104,7 +104,7 @@ def run_demo(procedure: str, channel: str, case: str, mode: str, as_json: bool, 
         if url:
             result = asyncio.run(_run_demo_at_url(url, InstallationHome.open(None, demonstration=True), show))
         else:
-            result = _run_demo_in_own_data_folder(_parse_run_mode(mode), show, console)
+            result = _run_demo_in_separate_data_folder(_parse_run_mode(mode), show, console)
     except KeyboardInterrupt:
         return 130
     except EXPECTED_ERRORS as error:
@@ -146,7 +146,7 @@ async def _run_demo_at_url(url: str, home: InstallationHome, show: DemoRunner) -
         raise NotServing(f"cannot connect to {url}: {error}") from None
 
 
-def _run_demo_in_own_data_folder(mode: RunMode, show: DemoRunner, console: Console) -> dict[str, Any]:
+def _run_demo_in_separate_data_folder(mode: RunMode, show: DemoRunner, console: Console) -> dict[str, Any]:
     result: dict[str, Any] = {}
     with tempfile.TemporaryDirectory(prefix="reglament-", ignore_cleanup_errors=True) as temp_folder:
         configured_home = os.environ.get("REGLAMENT_HOME")
@@ -234,7 +234,7 @@ def _print_welcome(console: Console, url: str, home: InstallationHome, first_ope
             people.add_row(f"  {person.number}", person.name, ", ".join(person.roles))
         console.print(people, highlight=False)
     console.print(f"\nAPI documentation: {url}/api/intake/v1/docs", highlight=False)
-    console.print(f"  and the same for {', '.join(API_NAMES_EXCEPT_INTAKE)}", highlight=False)
+    console.print(f"  and the same for {', '.join(SERVICE_API_NAMES_EXCEPT_INTAKE)}", highlight=False)
     console.print(f"Data is stored in {home.path}. Press Ctrl-C to stop.", highlight=False)
 
 

@@ -14,7 +14,7 @@ import uvloop
 
 from deploy.child import ServerStartFailed
 from deploy.kafka.broker import LocalKafkaBroker
-from deploy.postgres.embedded import AlreadyRunning, EmbeddedPostgres
+from deploy.postgres.embedded import EmbeddedPostgres, PostgresAlreadyRunning
 from reglament.embedded.system import EmbeddedSystem
 from reglament.foreground import bind_port, ignore_stop_signals, stop_on_sigterm
 from reglament.http_server import serve_app
@@ -45,7 +45,7 @@ def serve_installation(
     raise_open_file_limit()
     postgres = EmbeddedPostgres(home.path)
     if owner := postgres.owner_pid:
-        raise AlreadyRunning(home.path, owner)
+        raise PostgresAlreadyRunning(home.path, owner)
     with bind_port(port) as listener, ExitStack() as servers:
         servers.enter_context(postgres)
         if is_temporary:
@@ -56,7 +56,7 @@ def serve_installation(
             if mode == "kafka" and not external_bootstrap
             else None
         )
-        bootstrap = broker.bootstrap if broker else external_bootstrap
+        bootstrap = broker.bootstrap_servers if broker else external_bootstrap
         system = EmbeddedSystem(home, postgres, KafkaCluster(bootstrap) if bootstrap else None)
         servers.enter_context(export_spans(os.environ.get("OTEL_EXPORTER_OTLP_ENDPOINT")))
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
@@ -99,12 +99,12 @@ async def _restart_dead_servers(servers: Sequence[EmbeddedPostgres | LocalKafkaB
     """
     while True:
         await asyncio.sleep(SERVER_CHECK_INTERVAL_SECONDS)
-        logs.rotate_if_due(time.monotonic())
+        logs.rotate_logs_if_due(time.monotonic())
         for server in servers:
             if not server.is_running:
                 log("server-died", server=type(server).__name__)
                 server.stop()
                 with contextlib.suppress(
-                    AlreadyRunning, ServerStartFailed
+                    PostgresAlreadyRunning, ServerStartFailed
                 ):  # Its last process has not exited yet, or the disk is full.
                     server.start()

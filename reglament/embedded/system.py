@@ -25,7 +25,7 @@ from shared.contracts.topics import READERS, SERVICES, topics_read_by
 from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import ServiceNode
 from shared.transport.cluster import KafkaCluster, create_topics
-from shared.transport.copying import copy_events_forever, copy_watermarks_forever
+from shared.transport.copying import copy_delivery_watermarks_forever, copy_events_forever
 from shared.transport.dead_letters import DeadLetterCipher
 from shared.transport.receiver import run_kafka_event_receiver
 from shared.transport.relay import run_outbox_relay
@@ -73,14 +73,14 @@ class EmbeddedSystem:
     async def _open_clock(self) -> Clock:
         if not self.home.demonstration:
             return SystemClock()
-        clock = await stores.open_clock(self.postgres)
+        clock = await stores.open_official_clock(self.postgres)
         self._close_callbacks.append(clock.pool.close)
         return clock
 
     async def _build_service_node(self, service: str, clock: Clock) -> ServiceNode:
         store, vault = (
             await stores.open_event_store(self.postgres, service),
-            await stores.open_vault(self.postgres, service),
+            await stores.open_encryption_key_vault(self.postgres, service),
         )
         self._close_callbacks += [store.close, vault.close]
         return NODE_BUILDER_BY_SERVICE[service](store, vault, clock)
@@ -95,7 +95,9 @@ class EmbeddedSystem:
             for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:
                 event_stores = self.nodes[source].store, self.nodes[reader].store
                 self.nodes[reader].loops[f"copy:{source}"] = partial(copy_events_forever, *event_stores, seal)
-                self.nodes[reader].loops[f"watermark:{source}"] = partial(copy_watermarks_forever, *event_stores)
+                self.nodes[reader].loops[f"watermark:{source}"] = partial(
+                    copy_delivery_watermarks_forever, *event_stores
+                )
             return
         try:
             await create_topics(self.cluster)

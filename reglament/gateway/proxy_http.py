@@ -13,7 +13,7 @@ from reglament.gateway.proxy_socket import proxy_websocket
 from reglament.gateway.upstreams import UpstreamUrls
 from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS
 from shared.kernel.runtime.cancellation import cancel_and_wait
-from shared.refusal import Unavailable
+from shared.refusal import DatabaseUnavailable
 from shared.web.connection_capacity import build_retry_later_response, has_connection_capacity
 from shared.web.problem import build_problem_response
 
@@ -76,7 +76,7 @@ class ServiceProxy:
 
     def build_unavailable_response(self, scope: Scope) -> Response:
         """Return the response to send when no upstream is reachable."""
-        return build_problem_response(scope, Unavailable())
+        return build_problem_response(scope, DatabaseUnavailable())
 
     async def is_ready(self) -> bool:
         """Return True if at least one process of the service reports that it is ready."""

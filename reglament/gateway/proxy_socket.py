@@ -12,7 +12,7 @@ from websockets.http11 import Response as Refusal
 from websockets.typing import Subprotocol
 
 from reglament.gateway.upstreams import UpstreamUrls
-from shared.refusal import Overloaded, Unavailable
+from shared.refusal import DatabaseUnavailable, ServiceOverloaded
 from shared.web.connection_capacity import has_connection_capacity
 from shared.web.problem import build_problem_response
 
@@ -40,11 +40,11 @@ async def proxy_websocket(
     """
     await receive()  # websocket.connect
     if not has_connection_capacity():
-        await build_problem_response(scope, Overloaded())(scope, receive, send)
+        await build_problem_response(scope, ServiceOverloaded())(scope, receive, send)
         return
     socket = await _connect_upstream(upstreams, target, headers, scope.get("subprotocols") or [])
     if socket is None:
-        await build_problem_response(scope, Unavailable())(scope, receive, send)
+        await build_problem_response(scope, DatabaseUnavailable())(scope, receive, send)
     elif isinstance(socket, Refusal):
         refusal_headers = {
             name: socket.headers[name] for name in HEADERS_FORWARDED_ON_FAILED_HANDSHAKE if name in socket.headers

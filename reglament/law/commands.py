@@ -47,7 +47,7 @@ def due(
     )
     failed = False
     for number, question in enumerate(questions, 1):
-        result = lines.calculate_deadline_for_query(number, question, lang)
+        result = lines.calculate_requested_deadline(number, question, lang)
         failed |= "error" in result
         typer.echo(lines.format_deadline_result(result, as_json), err="error" in result and not as_json)
     if failed:

@@ -11,11 +11,13 @@ from shared.calendar.deadline_query import InvalidDeadlineQuery, answer_deadline
 from shared.calendar.reason import Locale
 
 TIME_UNIT_BY_SUFFIX = {"m": "minutes", "h": "hours", "wd": "working_days", "d": "days", "mo": "months"}
-DeadlineQuery = Mapping[str, Any] | str
+DeadlineCalculationInput = Mapping[str, Any] | str
 """A parsed request to calculate a deadline, or an error message if the input could not be parsed."""
 
 
-def parse_arguments(moment: str, term: str | None, zone: str | None, provider: str | None) -> Iterator[DeadlineQuery]:
+def parse_arguments(
+    moment: str, term: str | None, zone: str | None, provider: str | None
+) -> Iterator[DeadlineCalculationInput]:
     found = re.fullmatch(r"([0-9]{1,9})(m|h|wd|d|mo)", term or "")
     if found is None:
         yield "the second argument is the term: a number with m, h, wd (working days), d (days) or mo (months), such as 3wd"
@@ -25,13 +27,15 @@ def parse_arguments(moment: str, term: str | None, zone: str | None, provider: s
         yield {**where, **stated, "from": moment, "term": {TIME_UNIT_BY_SUFFIX[found[2]]: int(found[1])}}
 
 
-def parse_lines(lines: Iterable[str]) -> Iterator[DeadlineQuery]:
+def parse_lines(lines: Iterable[str]) -> Iterator[DeadlineCalculationInput]:
     for line in lines:
         if line.strip():
             yield _parse_line(line)
 
 
-def calculate_deadline_for_query(line_number: int, question: DeadlineQuery, locale: Locale) -> dict[str, Any]:
+def calculate_requested_deadline(
+    line_number: int, question: DeadlineCalculationInput, locale: Locale
+) -> dict[str, Any]:
     """Calculate one deadline. Return a dict with the deadline (`due`) and its explanation (`because`).
 
     For invalid input, the dict has an `error` with the line number and a suggested fix.
@@ -86,7 +90,7 @@ def format_deadline_result(result: Mapping[str, Any], as_json: bool) -> str:
     return "\n".join([str(result["due"]), *(f"  {reason}" for reason in result["because"])])
 
 
-def _parse_line(line: str) -> DeadlineQuery:
+def _parse_line(line: str) -> DeadlineCalculationInput:
     try:
         question = json.loads(line.removeprefix("\ufeff"))  # Notepad and PowerShell write a byte order mark.
     except (ValueError, RecursionError) as error:

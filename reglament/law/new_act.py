@@ -7,9 +7,9 @@ from pydantic import ValidationError
 
 from reglament.law.input import InvalidArgument, load_input_or_exit
 from reglament.law.procedures.find import find_procedure_edition
-from services.intake.act.commands import TakeOver
-from services.intake.act.regional_copy import write_regional_copy
-from shared.documents.templates import find_act_folder
+from services.intake.act.commands import CopyLegalActForRegion
+from services.intake.act.regional_copy import write_regional_copy_of_act
+from shared.documents.templates import find_legal_act_folder
 from shared.procedure.validation_messages import describe_validation_errors
 from shared.texts.strict_yaml import YamlKeyPath
 
@@ -26,10 +26,10 @@ def _copy_legal_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
     if folder.exists():
         raise InvalidArgument(f"{folder} already exists; choose a new folder")
     act, _, procedure = find_procedure_edition(source).code.partition("/")
-    source_folder = find_act_folder(act)
+    source_folder = find_legal_act_folder(act)
     assert source_folder
     try:
-        takeover = TakeOver(code=folder.resolve().name, **answers)
+        takeover = CopyLegalActForRegion(code=folder.resolve().name, **answers)
     except ValidationError as error:
         raise InvalidArgument(
             "\n".join(f"{_describe_field(loc)}: {message}" for loc, message in describe_validation_errors(error))
@@ -39,7 +39,7 @@ def _copy_legal_act(folder: Path, source: str, answers: dict[str, Any]) -> None:
     if takeover.units and not find_procedure_edition(source).act.units:
         raise InvalidArgument(f"{source} has no settlements; omit --unit")
     try:
-        write_regional_copy(source_folder, procedure, takeover, folder)
+        write_regional_copy_of_act(source_folder, procedure, takeover, folder)
     except OSError as error:
         raise InvalidArgument(f"{folder} can't be written: {error.strerror}") from None
 

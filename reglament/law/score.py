@@ -14,33 +14,45 @@ from services.scoring.sheet.compute import (
     merge_organisations_by_business_id,
     score_sheet_part,
 )
-from services.scoring.sheet.edition import EditionNotFound, PartNotFound, ScoringRulesEdition, find_edition_for_period
-from services.scoring.sheet.effect import find_row_changes, replace_fact
-from services.scoring.sheet.fact_validation import validate_fact, validate_facts
-from services.scoring.sheet.facts import Fact, Facts, StrictData, ValidatedBusinessId
-from services.scoring.sheet.result import Sheet
+from services.scoring.sheet.edition import (
+    ScoringRulesEdition,
+    ScoringRulesEditionNotFound,
+    SheetPartNotFound,
+    find_scoring_rules_for_period,
+)
+from services.scoring.sheet.effect import find_row_changes, replace_reported_fact
+from services.scoring.sheet.fact_validation import validate_reported_fact, validate_reported_facts
+from services.scoring.sheet.facts import (
+    ReportedFact,
+    StateBodyReportedData,
+    StrictReportedDataModel,
+    ValidatedBusinessId,
+)
+from services.scoring.sheet.result import ComputedSheetPart
 from shared.procedure.editions import InvalidRegulation, RegulationFileFault
 from shared.texts.languages import Language
 
 EXIT_NOT_ENOUGH_DATA = 3
 
 
-class WhatIfFactChange(StrictData):
+class HypotheticalReportedValue(StrictReportedDataModel):
     """A hypothetical value for one reported fact of one organisation.
 
     In a what-if calculation, it replaces all values reported for that fact.
     """
 
     organisation: ValidatedBusinessId
-    fact: Fact
+    fact: ReportedFact
 
 
 def score_and_print_evaluation_sheet(sheet: str, facts: Path, change: Path | None, lang: str, as_json: bool) -> int:
     """Score one part of the evaluation sheet, print it, and return the exit code."""
     language = load_input_or_exit(lambda: parse_language(lang), as_json)
-    read, edition = load_input_or_exit(lambda: _load_reported_facts_and_regulation(sheet, facts), as_json)
+    read, edition = load_input_or_exit(lambda: _load_reported_data_and_regulation(sheet, facts), as_json)
     scored = score_sheet_part(edition, sheet, read)
-    changed = change and load_input_or_exit(lambda: _simulate_what_if_change(edition, sheet, read, change), as_json)
+    changed = change and load_input_or_exit(
+        lambda: _score_with_hypothetical_value(edition, sheet, read, change), as_json
+    )
     result = _evaluation_sheet_to_json(scored, language) | ({} if changed is None else {"if": changed})
     if as_json:
         print_json(result)
@@ -49,23 +61,25 @@ def score_and_print_evaluation_sheet(sheet: str, facts: Path, change: Path | Non
     return EXIT_NOT_ENOUGH_DATA if scored.total is None else 0
 
 
-def _load_reported_facts_and_regulation(sheet: str, path: Path) -> tuple[Facts, ScoringRulesEdition]:
-    facts = read_json(path, Facts)
-    raise_on_validation_errors(path, validate_facts(facts))
+def _load_reported_data_and_regulation(sheet: str, path: Path) -> tuple[StateBodyReportedData, ScoringRulesEdition]:
+    facts = read_json(path, StateBodyReportedData)
+    raise_on_validation_errors(path, validate_reported_facts(facts))
     try:
-        edition = find_edition_for_period(facts.period)
+        edition = find_scoring_rules_for_period(facts.period)
         edition.get_sheet_part(sheet)
-    except (EditionNotFound, PartNotFound) as error:
+    except (ScoringRulesEditionNotFound, SheetPartNotFound) as error:
         raise InvalidRegulation([RegulationFileFault(path, None, "", str(error))]) from None
     return facts, edition
 
 
-def _simulate_what_if_change(edition: ScoringRulesEdition, sheet: str, facts: Facts, path: Path) -> dict[str, Any]:
+def _score_with_hypothetical_value(
+    edition: ScoringRulesEdition, sheet: str, facts: StateBodyReportedData, path: Path
+) -> dict[str, Any]:
     """Return the rows of the evaluation sheet whose scores would change with a hypothetical fact, and the new total
     score.
     """
-    change = read_json(path, WhatIfFactChange)
-    raise_on_validation_errors(path, validate_fact(change.fact, facts.period, "fact"))
+    change = read_json(path, HypotheticalReportedValue)
+    raise_on_validation_errors(path, validate_reported_fact(change.fact, facts.period, "fact"))
     kind = edition.get_sheet_part(sheet).kind
     matching = (
         o
@@ -77,7 +91,7 @@ def _simulate_what_if_change(edition: ScoringRulesEdition, sheet: str, facts: Fa
         message = "the facts have no such organisation for this sheet; give a BIN that appears in them"
         raise InvalidRegulation([RegulationFileFault(path, None, "organisation", message)])
     tallies = count_verdicts_by_row(assess_organisations(edition, sheet, facts))
-    other = replace_fact(organisation, change.fact)
+    other = replace_reported_fact(organisation, change.fact)
     changes = find_row_changes(edition, sheet, facts.period, tallies, organisation, other)
     others = (*(o for o in merge_organisations_by_business_id(facts.organisations) if o.bin != other.bin), other)
     total = score_sheet_part(edition, sheet, facts.model_copy(update={"organisations": others})).total
@@ -91,7 +105,7 @@ def _simulate_what_if_change(edition: ScoringRulesEdition, sheet: str, facts: Fa
     }
 
 
-def _evaluation_sheet_to_json(sheet: Sheet, language: Language) -> dict[str, Any]:
+def _evaluation_sheet_to_json(sheet: ComputedSheetPart, language: Language) -> dict[str, Any]:
     return {
         "edition": sheet.edition,
         "part": sheet.part,

@@ -12,7 +12,7 @@ import typer
 from reglament.operate.rest import call_api
 from reglament.output import JsonOutputOption, print_result
 
-ACTS_PATH = "/api/intake/v1/acts"
+LEGAL_ACTS_API_PATH = "/api/intake/v1/acts"
 DATE_FORMATS = ["%Y-%m-%d", "%d.%m.%Y"]
 DEFAULT_TIME_ZONE = "Asia/Almaty"
 NEXT_STEPS_MESSAGE = """Written in {folder}. Run `reglament lint {folder}` to see what you still need to review.
@@ -112,7 +112,7 @@ def publish_legal_act(
 
     archive = act.read_bytes() if act.is_file() else pack_act_archive(act)
     files = {"file": (f"{act.stem}.zip", archive, "application/zip")}
-    result = call_api(lambda client: client.command(ACTS_PATH, files=files), "Validating the act …")
+    result = call_api(lambda client: client.command(LEGAL_ACTS_API_PATH, files=files), "Validating the act …")
     print_result(
         result,
         as_json,

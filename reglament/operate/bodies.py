@@ -9,18 +9,18 @@ import typer
 from reglament.operate.rest import call_api
 from reglament.output import JsonOutputOption, print_result
 
-DECIDING_BODIES_API_PATH = "/api/commission/v1/bodies"
+COMMISSIONS_AND_COUNCILS_API_PATH = "/api/commission/v1/bodies"
 
 app = typer.Typer(no_args_is_help=True, help="Manage commissions and councils and their members.")
-provider_app = typer.Typer(no_args_is_help=True, help="List the service providers named in the procedures.")
-DecidingBodyIdArgument = Annotated[str, typer.Argument(help="Body id, as shown by `body list`.")]
+service_provider_cli_app = typer.Typer(no_args_is_help=True, help="List the service providers named in the procedures.")
+CommissionOrCouncilIdArgument = Annotated[str, typer.Argument(help="Body id, as shown by `body list`.")]
 AccountArgument = Annotated[str, typer.Argument(help="Id of the person's account.")]
 CommissionSeatArgument = Annotated[
     Literal["member", "chair", "deputy", "secretary"], typer.Argument(help="The person's seat in the body.")
 ]
 
 
-@provider_app.command("list")
+@service_provider_cli_app.command("list")
 def list_providers(as_json: JsonOutputOption = False) -> None:
     """List every service provider (government office) with its procedures.
 
@@ -39,13 +39,15 @@ def add_commission_or_council(
     """Create a commission or council for a service provider, and print its id."""
     payload = {"kind": kind, "provider": provider_code}
     print_result(
-        call_api(lambda client: client.command(DECIDING_BODIES_API_PATH, payload)), as_json, lambda t: str(t["id"])
+        call_api(lambda client: client.command(COMMISSIONS_AND_COUNCILS_API_PATH, payload)),
+        as_json,
+        lambda t: str(t["id"]),
     )
 
 
 @app.command("appoint")
 def appoint_commission_member(
-    body_id: DecidingBodyIdArgument,
+    body_id: CommissionOrCouncilIdArgument,
     account_id: AccountArgument,
     seat: CommissionSeatArgument,
     since: Annotated[str, typer.Argument(help="First day in the seat, such as 2019-11-01.")],
@@ -58,7 +60,7 @@ def appoint_commission_member(
 
 @app.command("relieve")
 def end_member_appointment(
-    body_id: DecidingBodyIdArgument,
+    body_id: CommissionOrCouncilIdArgument,
     account_id: AccountArgument,
     seat: CommissionSeatArgument,
     until: Annotated[str, typer.Argument(help="First day without the seat, such as 2020-01-01.")],
@@ -71,7 +73,7 @@ def end_member_appointment(
 @app.command("list")
 def list_commissions_and_councils(as_json: JsonOutputOption = False) -> None:
     """List all commissions and councils with their id, kind and service provider."""
-    rows = call_api(lambda client: client.get(DECIDING_BODIES_API_PATH))
+    rows = call_api(lambda client: client.get(COMMISSIONS_AND_COUNCILS_API_PATH))
     print_result(
         rows,
         as_json,
@@ -80,10 +82,10 @@ def list_commissions_and_councils(as_json: JsonOutputOption = False) -> None:
 
 
 @app.command("show")
-def show_commission_or_council(body_id: DecidingBodyIdArgument, as_json: JsonOutputOption = False) -> None:
+def show_commission_or_council(body_id: CommissionOrCouncilIdArgument, as_json: JsonOutputOption = False) -> None:
     """Show the members of a commission or council, with their positions and the dates of their appointments."""
     print_result(
-        call_api(lambda client: client.get(f"{DECIDING_BODIES_API_PATH}/{body_id}")),
+        call_api(lambda client: client.get(f"{COMMISSIONS_AND_COUNCILS_API_PATH}/{body_id}")),
         as_json,
         lambda t: "\n".join(map(_format_appointment, t["seats"])),
     )
@@ -96,7 +98,7 @@ def _format_appointment(appointment: dict[str, Any]) -> str:
 
 def _send_membership_command(body: str, route: str, as_json: bool, **payload: Any) -> None:
     print_result(
-        call_api(lambda client: client.command(f"{DECIDING_BODIES_API_PATH}/{body}/{route}", payload)),
+        call_api(lambda client: client.command(f"{COMMISSIONS_AND_COUNCILS_API_PATH}/{body}/{route}", payload)),
         as_json,
         lambda _: "Done.",
     )

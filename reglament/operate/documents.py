@@ -69,19 +69,19 @@ def _download_documents(number: str, output: Path) -> None:
 
 
 def _verify_document(file: Path, issuer: str | None) -> None:
-    from shared.documents.seal import PdfSealBroken, PdfSealMissing, verify_pdf_seal
+    from shared.documents.seal import PdfChangedAfterSigning, PdfSystemSignatureMissing, verify_pdf_system_signature
 
     if issuer is not None and not ISSUER_KEY_PATTERN.fullmatch(issuer.strip()):
         raise typer.BadParameter(
             "--issuer takes a key: 64 hexadecimal digits, as returned by /api/intake/v1/papers/key"
         )
     try:
-        key = verify_pdf_seal(content := file.read_bytes())
+        key = verify_pdf_system_signature(content := file.read_bytes())
     except OSError as error:
         raise typer.BadParameter(f"{file} can't be read: {error.strerror}") from None
-    except PdfSealMissing:
+    except PdfSystemSignatureMissing:
         problem = "It has no seal: Reglament did not issue it, another program re-saved it, or it predates seals."
-    except PdfSealBroken:
+    except PdfChangedAfterSigning:
         problem = "It was changed after it was issued."
     else:
         _verify_embedded_signatures(content)
@@ -116,11 +116,13 @@ def _verify_embedded_signatures(content: bytes) -> None:
         )
         raise typer.Exit(EXIT_CODE_DOCUMENT_NOT_GENUINE) from None
     for signed, at in found.signatures:
-        signer = ", ".join(filter(None, (signed.holder.name, signed.holder.organisation)))
+        signer = ", ".join(filter(None, (signed.certificate_holder.name, signed.certificate_holder.organisation)))
         typer.echo(
-            f"✓ {signer}: signed by {'GOST' if signed.certificate.is_gost else 'RSA'}, not revoked on {at:%d.%m.%Y %H:%M} UTC"
+            f"✓ {signer}: signed by {'GOST' if signed.certificate.uses_gost_algorithm else 'RSA'}, not revoked on {at:%d.%m.%Y %H:%M} UTC"
         )
     for authority in dict.fromkeys(signed.issuer for signed, _ in found.signatures):
-        typer.echo(f"Certified by {authority.holder.name}, SHA-256 {hashlib.sha256(authority.der).hexdigest()}")
+        typer.echo(
+            f"Certified by {authority.certificate_holder.name}, SHA-256 {hashlib.sha256(authority.der).hexdigest()}"
+        )
     if found.signatures and not found.covers_pages:
         typer.echo("The signatures cover only the attached text.json, not these pages. Read that file.")

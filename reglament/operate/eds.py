@@ -11,7 +11,7 @@ import typer
 from reglament.output import JsonOutputOption, print_result
 
 if TYPE_CHECKING:
-    from shared.eds.trust import TrustConfig
+    from shared.eds.trust import SignatureTrustConfig
 
 app = typer.Typer(no_args_is_help=True)
 EXIT_CHECK_FAILED = 1
@@ -77,30 +77,30 @@ async def _run_signature_setup_checks(
     except InvalidRegulation as invalid:
         yield "authorities", False, str(invalid)
         return
-    names = ", ".join(issuer.holder.name for issuer in trust.issuers)
+    names = ", ".join(issuer.certificate_holder.name for issuer in trust.issuers)
     yield "authorities", True, f"{names}; signatures: {trust.signatures}"
     for certificate in dict.fromkeys((*trust.roots, *trust.issuers)):
         if not certificate.is_valid_at(datetime.now(UTC)):
             yield (
-                certificate.holder.name,
+                certificate.certificate_holder.name,
                 False,
                 "its certificate is valid only from {:%d.%m.%Y} to {:%d.%m.%Y}".format(*certificate.validity_period),
             )
     yield "revocation", *(await _check_ocsp(trust))
     if own_signature:
-        yield "your signature", *(await _check_operator_signature(trust, *own_signature))
+        yield "your signature", *(await _check_operator_test_signature(trust, *own_signature))
 
 
-async def _check_ocsp(trust: "TrustConfig") -> tuple[bool, str]:
+async def _check_ocsp(trust: "SignatureTrustConfig") -> tuple[bool, str]:
     from httpx import HTTPStatusError
 
-    from shared.eds.refusals import RevocationUnknown
+    from shared.eds.refusals import CertificateRevocationStatusUnknown
     from shared.eds.verification import build_ocsp_request, is_ocsp_response
 
     issuer = trust.issuers[0]
     try:
         is_valid_response = is_ocsp_response(await trust.query_ocsp(build_ocsp_request(issuer, issuer)))
-    except RevocationUnknown as unknown:
+    except CertificateRevocationStatusUnknown as unknown:
         if isinstance(cause := unknown.__cause__, HTTPStatusError):
             return False, f"the `ocsp` address responds with HTTP {cause.response.status_code}"
         return False, "the `ocsp` address does not respond"
@@ -110,9 +110,11 @@ async def _check_ocsp(trust: "TrustConfig") -> tuple[bool, str]:
     )
 
 
-async def _check_operator_signature(trust: "TrustConfig", signed: bytes, signature: bytes) -> tuple[bool, str]:
+async def _check_operator_test_signature(
+    trust: "SignatureTrustConfig", signed: bytes, signature: bytes
+) -> tuple[bool, str]:
     from shared.eds.notary import SignatureVerifier
-    from shared.eds.refusals import SignatureBroken
+    from shared.eds.refusals import SignatureDoesNotMatchText
     from shared.refusal import Refused
     from shared.texts.texts import render_problem_text
 
@@ -120,9 +122,9 @@ async def _check_operator_signature(trust: "TrustConfig", signed: bytes, signatu
         notary, now = SignatureVerifier(trust), datetime.now(UTC)
         found = await notary.verify_signature(signed, signature, now)
         await notary.collect_signature_evidence(found, now)
-    except SignatureBroken:
+    except SignatureDoesNotMatchText:
         return False, "it is not a CMS signature of the file given as --signed"
     except Refused as refused:
         text = render_problem_text(refused.code(), "en", refused.params)
         return False, " ".join(filter(None, (f"{text.title}.", text.detail, text.fix)))
-    return True, ", ".join(filter(None, (found.holder.name, found.holder.organisation)))
+    return True, ", ".join(filter(None, (found.certificate_holder.name, found.certificate_holder.organisation)))

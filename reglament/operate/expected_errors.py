@@ -4,10 +4,10 @@ import httpx
 from websockets.exceptions import ConnectionClosed
 
 from deploy.child import ServerStartFailed
-from deploy.postgres.embedded import AlreadyRunning
+from deploy.postgres.embedded import PostgresAlreadyRunning
 from reglament.client.client import Answered
 from reglament.client.connection import NotServing, UnknownNumber
-from reglament.storage.backup import CannotRestore
+from reglament.storage.backup import BackupOrRestoreError
 from reglament.storage.home_folder import InstallationHomeUnusable
 from shared.environment import ConfigurationError
 
@@ -15,8 +15,8 @@ EXPECTED_ERRORS = (
     NotServing,
     UnknownNumber,
     Answered,
-    CannotRestore,
-    AlreadyRunning,
+    BackupOrRestoreError,
+    PostgresAlreadyRunning,
     ServerStartFailed,
     ConnectionClosed,
     InstallationHomeUnusable,

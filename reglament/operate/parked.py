@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from reglament.client.client import Client
 
 ServiceArgument = Annotated[Service, typer.Argument(help="Service name, the first column of `parked list`.")]
-SubscriberOrKafkaRecordArgument = Annotated[
+DeadLetterLocationArgument = Annotated[
     str, typer.Argument(help="For an event: the subscriber (READER). For a Kafka record: its id.")
 ]
 EventSubjectIdArgument = Annotated[
@@ -48,7 +48,7 @@ def list_dead_letters(
 @app.command("show")
 def show_dead_letter(
     service: ServiceArgument,
-    what: SubscriberOrKafkaRecordArgument,
+    what: DeadLetterLocationArgument,
     subject: EventSubjectIdArgument = None,
     as_json: JsonOutputOption = False,
 ) -> None:
@@ -71,7 +71,7 @@ def show_dead_letter(
 @app.command("retry")
 def retry_dead_letter(
     service: ServiceArgument,
-    what: SubscriberOrKafkaRecordArgument,
+    what: DeadLetterLocationArgument,
     subject: EventSubjectIdArgument = None,
     as_json: JsonOutputOption = False,
 ) -> None:
@@ -86,7 +86,7 @@ def retry_dead_letter(
 @app.command("discard")
 def discard_dead_letter(
     service: ServiceArgument,
-    what: SubscriberOrKafkaRecordArgument,
+    what: DeadLetterLocationArgument,
     subject: EventSubjectIdArgument = None,
     fact: EventIdArgument = None,
     as_json: JsonOutputOption = False,

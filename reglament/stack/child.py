@@ -80,7 +80,7 @@ class SupervisedProcess:
                 False,
             )
 
-    def advance_state(self, now: float) -> None:
+    def advance_process_state(self, now: float) -> None:
         """Advance the state machine. `now` is a reading of the monotonic clock."""
         if self.phase is ProcessPhase.DONE:
             return

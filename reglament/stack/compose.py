@@ -35,7 +35,7 @@ class ComposeService:
     restart: str
 
     @property
-    def runs_once(self) -> bool:
+    def is_one_time_job(self) -> bool:
         return self.restart == "on-failure"
 
 

@@ -86,7 +86,7 @@ def write_stack_state(home: Path, state: StackState) -> None:
     write_owner_only_file(home / SUPERVISOR_STATE_FILE, json.dumps(asdict(state)))
 
 
-def claim_data_folder(home: Path, state: StackState) -> bool:
+def claim_data_folder_for_supervisor(home: Path, state: StackState) -> bool:
     """Claim the data folder for this supervisor by writing its state file.
 
     Return False, without writing, if another supervisor is running there.

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from deploy.child import ServerStartFailed
 from deploy.kafka.cluster import BrokerCluster
-from deploy.postgres.embedded import AlreadyRunning, EmbeddedPostgres
+from deploy.postgres.embedded import EmbeddedPostgres, PostgresAlreadyRunning
 from reglament.stack.control import ProcessStatus
 from shared.telemetry.log import log
 
@@ -43,7 +43,7 @@ class LocalServers:
             ),
             "POSTGRES_HOST": str(self.postgres.socket),
             "POSTGRES_PORT": str(POSTGRES_PORT),
-            "KAFKA_BOOTSTRAP": self.brokers.bootstrap,
+            "KAFKA_BOOTSTRAP": self.brokers.bootstrap_servers,
             "KAFKA_REPLICATION": str(self._count),
         }
 
@@ -66,7 +66,7 @@ class LocalServers:
             self._record_server_exit("postgres", now)
             self.postgres.stop()
             # Old processes may linger, or the disk is full.
-            with contextlib.suppress(AlreadyRunning, ServerStartFailed, OSError):
+            with contextlib.suppress(PostgresAlreadyRunning, ServerStartFailed, OSError):
                 self.postgres.start()
         for number, pid in enumerate(self.brokers.pids):
             if pid is None and now >= self._next_restart_at[f"kafka-{number + 1}"]:

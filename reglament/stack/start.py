@@ -14,7 +14,7 @@ from rich.console import Console
 from deploy.child import ServerStartFailed
 from deploy.kafka.agencies import load_agencies
 from deploy.kafka.jars import KafkaUnavailable
-from deploy.postgres.embedded import AlreadyRunning, EmbeddedPostgres
+from deploy.postgres.embedded import EmbeddedPostgres, PostgresAlreadyRunning
 from reglament.client.first_operator import told_if_needed
 from reglament.foreground import PortUnavailable, bind_port, ignore_stop_signals, read_port, stop_on_sigterm
 from reglament.gateway.upstreams import UPSTREAM_NAMES
@@ -22,7 +22,7 @@ from reglament.stack.compose import load_compose_services
 from reglament.stack.control import (
     SUPERVISOR_REQUESTS_FOLDER,
     SUPERVISOR_STATE_FILE,
-    claim_data_folder,
+    claim_data_folder_for_supervisor,
     create_initial_stack_state,
 )
 from reglament.stack.secret_files import write_secrets
@@ -38,7 +38,7 @@ from shared.telemetry.log import configure_logging
 from shared.web.connection_capacity import raise_open_file_limit
 
 EXPECTED_ERRORS = (
-    AlreadyRunning,
+    PostgresAlreadyRunning,
     PortUnavailable,
     KafkaUnavailable,
     ServerStartFailed,
@@ -69,7 +69,7 @@ def run_stack(brokers: int, counts: Mapping[str, int]) -> int:
             logs = LogRotator(home.path)
             while True:
                 _run_supervisor_iteration(servers, supervisor)
-                logs.rotate_if_due(time.monotonic())
+                logs.rotate_logs_if_due(time.monotonic())
     except KeyboardInterrupt:
         console.print("Stopped.")
     except EXPECTED_ERRORS as error:
@@ -98,7 +98,7 @@ def _start_stack(
     home: InstallationHome, url: str, brokers: int, counts: Mapping[str, int], exit_stack: ExitStack
 ) -> tuple[LocalServers, Supervisor]:
     """Start the servers and processes and wait until all are ready. `exit_stack` stops them in reverse order."""
-    if claim_data_folder(
+    if claim_data_folder_for_supervisor(
         home.path, create_initial_stack_state(url)
     ):  # Claim it first, so that `reglament down` works during startup.
         exit_stack.callback((home.path / SUPERVISOR_STATE_FILE).unlink, missing_ok=True)

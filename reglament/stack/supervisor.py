@@ -94,7 +94,9 @@ class Supervisor:
         for replica in self._replicas:
             if replica.child.process is not None or self._may_start_service(replica.definition):
                 self._advance_replica_state(replica, now)
-        self._replicas = [m for m in self._replicas if m.child.phase is not ProcessPhase.DONE or m.definition.runs_once]
+        self._replicas = [
+            m for m in self._replicas if m.child.phase is not ProcessPhase.DONE or m.definition.is_one_time_job
+        ]
         with contextlib.suppress(OSError):  # The disk is full: try again on the next tick.
             self._write_state_files()
 
@@ -106,15 +108,20 @@ class Supervisor:
                 replica.child.request_stop(time.monotonic(), restart=False)
             while any(m.child.process for m in matching):
                 for replica in self._replicas:
-                    replica.child.advance_state(time.monotonic())
+                    replica.child.advance_process_state(time.monotonic())
                 time.sleep(SUPERVISOR_LOOP_INTERVAL_SECONDS / 5)
 
     # -- internals
 
     def _advance_replica_state(self, replica: ServiceReplica, now: float) -> None:
         before, pid = replica.child.phase, replica.child.pid
-        replica.child.advance_state(now)
-        if before is not ProcessPhase.LEAVING and pid and not replica.child.pid and not replica.definition.runs_once:
+        replica.child.advance_process_state(now)
+        if (
+            before is not ProcessPhase.LEAVING
+            and pid
+            and not replica.child.pid
+            and not replica.definition.is_one_time_job
+        ):
             log("process-died", process=replica.child.name, pid=pid)
         if before is ProcessPhase.STARTING and replica.child.phase is ProcessPhase.WAITING:
             replica.port = self._find_free_port() if replica.process_role != "front" else replica.port
@@ -153,14 +160,14 @@ class Supervisor:
             self._replicas.append(self._create_replica(definition, next(free)))
 
     def _create_replica(self, definition: ComposeService, number: int) -> ServiceReplica:
-        is_singleton = definition.runs_once or definition.name == "front"
+        is_singleton = definition.is_one_time_job or definition.name == "front"
         name = definition.name if is_singleton else f"{definition.name}-{number}"
         port = int(self._state.url.rpartition(":")[2]) if definition.name == "front" else self._find_free_port()
         child = SupervisedProcess(
             name,
             lambda: self._spawn_replica(replica),
             lambda: is_ready_on_port(replica.port),
-            runs_once=definition.runs_once,
+            runs_once=definition.is_one_time_job,
         )
         return (replica := ServiceReplica(definition, number, port, child))
 
@@ -178,7 +185,7 @@ class Supervisor:
         return spawn_service_process(self._home, name, definition)
 
     def _write_state_files(self) -> None:
-        rows = [*(m.process_status for m in self._replicas if not m.definition.runs_once), *self._list_servers()]
+        rows = [*(m.process_status for m in self._replicas if not m.definition.is_one_time_job), *self._list_servers()]
         apis = [m for m in self._replicas if m.process_role == "api"]
         for service in {m.service_name for m in apis}:
             ready = [m.port for m in apis if m.service_name == service and m.child.phase is ProcessPhase.READY]

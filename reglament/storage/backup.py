@@ -25,7 +25,7 @@ BACKUP_TIME_FILE = "taken.json"
 LOCK_EVENTS_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin; lock table events in exclusive mode"
 
 
-class CannotRestore(Exception):
+class BackupOrRestoreError(Exception):
     """A backup or restore cannot proceed. The message says how to fix the problem."""
 
 
@@ -36,7 +36,7 @@ async def create_backup(home: Path, folder: Path, services: tuple[str, ...] = SE
     An older backup is replaced only after all files are written. Raises CannotRestore if there is nothing to back up.
     """
     if not (home / "installation.json").exists():
-        raise CannotRestore(f"{home} holds no installation")
+        raise BackupOrRestoreError(f"{home} holds no installation")
     staging = folder / "unfinished"
     shutil.rmtree(staging, ignore_errors=True)
     try:
@@ -114,7 +114,7 @@ def run_postgres_tool(program: str, dsn: str, *arguments: str) -> None:
     try:
         command, environment = build_client_command(program, dsn)
     except FileNotFoundError as missing:
-        raise CannotRestore(str(missing)) from None
+        raise BackupOrRestoreError(str(missing)) from None
     result = subprocess.run([*command, *arguments], env=environment, capture_output=True, text=True)
     if result.returncode:
-        raise CannotRestore(f"{program}: {result.stderr.strip()[:500]}")
+        raise BackupOrRestoreError(f"{program}: {result.stderr.strip()[:500]}")

@@ -13,8 +13,8 @@ from uuid import UUID
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 
 from reglament.storage.home_folder import InstallationHomeUnusable, find_data_folder, write_owner_only_file
-from shared.identity.digests import keyed_digest
-from shared.identity.roles import Grant, Role
+from shared.identity.digests import compute_keyed_digest
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import create_key_pair, issue_token, load_private_key
 
 CLI_OPERATOR_ACCOUNT = UUID(int=1)
@@ -93,11 +93,11 @@ class InstallationHome:
 
         It is the same in single-process and distributed mode.
         """
-        return keyed_digest(self.secret, "portal")
+        return compute_keyed_digest(self.secret, "portal")
 
     def issue_operator_token(self, lifetime: timedelta = OPERATOR_TOKEN_LIFETIME) -> str:
         """Issue an operator and auditor token for the local command line."""
-        grants = (Grant(role=Role.OPERATOR), Grant(role=Role.AUDITOR))
+        grants = (AccountRoleGrant(role=Role.OPERATOR), AccountRoleGrant(role=Role.AUDITOR))
         return issue_token(
             self.private_key, account=CLI_OPERATOR_ACCOUNT, grants=grants, language="en", lifetime=lifetime
         )

@@ -19,7 +19,7 @@ class LogRotator:
     home: Path
     _next_check_at: float = 0.0
 
-    def rotate_if_due(self, now: float) -> None:
+    def rotate_logs_if_due(self, now: float) -> None:
         """Rotate oversized logs, at most once every ten seconds. `now` is a reading of the monotonic clock."""
         if now < self._next_check_at:
             return
@@ -27,10 +27,10 @@ class LogRotator:
         for log_file in [path for pattern in LOG_FILE_GLOBS for path in self.home.glob(pattern)]:
             with suppress(OSError):  # The file was removed or moved. A log problem must not stop the server.
                 if log_file.stat().st_size > MAX_LOG_BYTES:
-                    _rotate(log_file)
+                    _rotate_log_file(log_file)
 
 
-def _rotate(log_file: Path) -> None:
+def _rotate_log_file(log_file: Path) -> None:
     with suppress(OSError):  # If the disk is full, truncate the log anyway.
         shutil.copy(log_file, f"{log_file}.before")
     os.truncate(log_file, 0)

@@ -20,10 +20,16 @@ from deploy.postgres.provision import (
 )
 from deploy.postgres.session import open_session
 from reglament.storage import stores
-from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES, CannotRestore, copy_secrets, run_postgres_tool
+from reglament.storage.backup import (
+    BACKUP_TIME_FILE,
+    SECRET_FILES,
+    BackupOrRestoreError,
+    copy_secrets,
+    run_postgres_tool,
+)
 from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
-from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_store_from_other_cluster
+from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_event_store_after_cluster_move
 from reglament.storage.postgres import open_postgres
 from shared.contracts.topics import READERS, SERVICES
 
@@ -61,15 +67,15 @@ async def restore_service(home: Path, folder: Path, service: str) -> int:
     one is complete.
     """
     if host := os.environ.get("POSTGRES_HOST"):
-        raise CannotRestore(f"a single service can be restored only on the embedded PostgreSQL, not at {host}")
+        raise BackupOrRestoreError(f"a single service can be restored only on the embedded PostgreSQL, not at {host}")
     file = folder / "services" / f"{service}.dump"
     if not file.exists():
-        raise CannotRestore(f"the backup holds no {service}; missing: {file}")
+        raise BackupOrRestoreError(f"the backup holds no {service}; missing: {file}")
     if not (home / "installation.json").exists():
-        raise CannotRestore(f"{home} holds no installation; restore all services into it")
+        raise BackupOrRestoreError(f"{home} holds no installation; restore all services into it")
     postgres = EmbeddedPostgres(home)
     if pid := postgres.owner_pid:
-        raise CannotRestore(f"{home} is in use by a running installation (process {pid}); stop it first")
+        raise BackupOrRestoreError(f"{home} is in use by a running installation (process {pid}); stop it first")
     with postgres:
         await stores.create_databases(postgres)
         await _replace_database(postgres, service, file)
@@ -87,7 +93,9 @@ async def _replace_database(postgres: EmbeddedPostgres, service: str, file: Path
             await admin.execute(f"drop database if exists {leftover}")
         await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=get_owner_role(service)))
         run_postgres_tool("pg_restore", postgres.build_database_dsn(staging), "--exit-on-error", str(file))
-        await repair_store_from_other_cluster(postgres.build_database_dsn(staging, get_owner_role(service)), service)
+        await repair_event_store_after_cluster_move(
+            postgres.build_database_dsn(staging, get_owner_role(service)), service
+        )
         await admin.execute(
             f"begin; alter database {name} rename to {old}; alter database {staging} rename to {name}; end"
         )
@@ -98,13 +106,13 @@ async def _replace_database(postgres: EmbeddedPostgres, service: str, file: Path
 def _find_dump_files(folder: Path) -> dict[str, Path]:
     """Return the dump file of each database. Raises CannotRestore if a dump or a secret is missing."""
     if not (folder / "vault" / BACKUP_TIME_FILE).exists():
-        raise CannotRestore(f"{folder / 'vault'} holds no backup of the vault: back up all services together")
+        raise BackupOrRestoreError(f"{folder / 'vault'} holds no backup of the vault: back up all services together")
     files = {name: folder / "services" / f"{name}.dump" for name in SERVICES}
     files["vault"] = folder / "vault" / "vault.dump"
     clock = folder / "services" / "demonstration.dump"
     required = [*files.values(), *(folder / "vault" / name for name in SECRET_FILES)]
     if missing := [str(path) for path in required if not path.exists()]:
-        raise CannotRestore(f"the backup is incomplete; missing: {', '.join(missing)}")
+        raise BackupOrRestoreError(f"the backup is incomplete; missing: {', '.join(missing)}")
     return files | ({"demonstration": clock} if clock.exists() else {})
 
 
@@ -116,7 +124,7 @@ async def _restore_databases(cluster: PostgresCluster, files: dict[str, Path]) -
                 "pg_restore", cluster.build_database_dsn(get_database_name(name)), "--exit-on-error", str(file)
             )
         for service in SERVICES:
-            await repair_store_from_other_cluster(
+            await repair_event_store_after_cluster_move(
                 cluster.build_database_dsn(get_database_name(service), get_owner_role(service)),
                 cluster.database_name_prefix + service,
             )
@@ -131,7 +139,7 @@ async def _drop_databases_on_failure(cluster: PostgresCluster) -> AsyncIterator[
         if existing := await admin.fetchval(
             "select min(datname) from pg_database where datname = any($1::text[])", names
         ):
-            raise CannotRestore(
+            raise BackupOrRestoreError(
                 f"the server already has the database {existing}; use another server, with the backup's POSTGRES_PREFIX"
             )
         try:
@@ -144,7 +152,7 @@ async def _drop_databases_on_failure(cluster: PostgresCluster) -> AsyncIterator[
 
 def _require_empty_data_folder(home: Path) -> None:
     if home.exists() and any(home.iterdir()):
-        raise CannotRestore(f"{home} is not empty; restore into a new REGLAMENT_HOME")
+        raise BackupOrRestoreError(f"{home} is not empty; restore into a new REGLAMENT_HOME")
 
 
 def require_recent_backup(vault: Path, now: datetime) -> None:
@@ -157,4 +165,4 @@ def require_recent_backup(vault: Path, now: datetime) -> None:
     days = yaml.safe_load((Path(__file__).parent / "backup.yaml").read_text())["vault_days"]["value"]
     age = now - datetime.fromisoformat(json.loads((vault / BACKUP_TIME_FILE).read_text())["at"])
     if age > timedelta(days=days):
-        raise CannotRestore(f"the vault's backup is {age.days} days old; the limit is {days} days")
+        raise BackupOrRestoreError(f"the vault's backup is {age.days} days old; the limit is {days} days")

@@ -10,14 +10,14 @@ from deploy.postgres.session import open_session
 from reglament.storage.demonstration_start import choose_initial_clock_time
 from reglament.storage.missing_events import record_missing_events
 from reglament.storage.moved_stores import (
-    is_store_from_other_cluster,
+    is_restored_from_other_postgres_cluster,
     reapply_personal_data_erasures,
-    repair_store_from_other_cluster,
+    repair_event_store_after_cluster_move,
 )
 from shared.contracts.topics import SERVICES
 from shared.kernel.migrate import migrate
 from shared.kernel.postgres.connections import open_pool
-from shared.kernel.postgres.pool import Pool
+from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL as VAULT_SCHEMA
@@ -55,23 +55,23 @@ async def prepare_databases(
     await _prepare_key_vault_database(cluster)
     if demonstration:
         await _prepare_demo_clock_database(cluster)
-    await _repair_stores_from_other_cluster(cluster)
+    await _repair_event_stores_after_cluster_move(cluster)
     return await record_missing_events(cluster)
 
 
-async def _repair_stores_from_other_cluster(cluster: PostgresCluster) -> None:
+async def _repair_event_stores_after_cluster_move(cluster: PostgresCluster) -> None:
     """Repair event stores that were copied to this server with PostgreSQL's own tools, in the same way as `reglament
     restore` does.
     """
     owners = {
         service: cluster.build_database_dsn(get_database_name(service), get_owner_role(service)) for service in SERVICES
     }
-    if any([await is_store_from_other_cluster(dsn) for dsn in owners.values()]):
+    if any([await is_restored_from_other_postgres_cluster(dsn) for dsn in owners.values()]):
         await reapply_personal_data_erasures(
             cluster
         )  # Do this first: once the stores are adopted, this branch never runs again.
         for service, dsn in owners.items():
-            await repair_store_from_other_cluster(dsn, cluster.database_name_prefix + service)
+            await repair_event_store_after_cluster_move(dsn, cluster.database_name_prefix + service)
         log("logs-began-anew")
 
 
@@ -79,7 +79,7 @@ async def open_event_store(cluster: PostgresCluster, service: str) -> EventStore
     return await EventStore(service, cluster.build_database_dsn(get_database_name(service), service)).open()
 
 
-async def open_vault(cluster: PostgresCluster, service: str) -> KeyVault:
+async def open_encryption_key_vault(cluster: PostgresCluster, service: str) -> KeyVault:
     """Open the key vault with this service's database privileges.
 
     A service without access to the vault gets an empty one.
@@ -89,7 +89,7 @@ async def open_vault(cluster: PostgresCluster, service: str) -> KeyVault:
     return KeyVault(await _open_small_connection_pool(cluster.build_database_dsn(get_database_name("vault"), service)))
 
 
-async def open_clock(cluster: PostgresCluster) -> DemonstrationClock:
+async def open_official_clock(cluster: PostgresCluster) -> DemonstrationClock:
     return DemonstrationClock(
         await _open_small_connection_pool(
             cluster.build_database_dsn(get_database_name("demonstration"), "demonstration")
@@ -97,7 +97,7 @@ async def open_clock(cluster: PostgresCluster) -> DemonstrationClock:
     )
 
 
-async def _open_small_connection_pool(dsn: str) -> Pool[asyncpg.Record]:
+async def _open_small_connection_pool(dsn: str) -> DatabaseConnectionPool[asyncpg.Record]:
     return await open_pool(dsn, 4, asyncpg.Record)
 
 

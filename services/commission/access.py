@@ -6,7 +6,7 @@ from fastapi import Depends
 
 from shared.case.refusals import UnknownApplication
 from shared.identity.roles import Role
-from shared.identity.tokens import Caller, NotYourProvider
+from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.web.access import allow_roles
 from shared.web.command_request import CommandRequest, command_request_for_roles
 
@@ -42,4 +42,4 @@ def require_provider_official(caller: Caller, provider: str, *roles: Role) -> No
     if not held_roles:
         raise UnknownApplication
     if Role.AUDITOR not in held_roles and not any(caller.has_role(role, provider=provider) for role in held_roles):
-        raise NotYourProvider(role=held_roles[0])
+        raise CallerLacksRoleInGovernmentOffice(role=held_roles[0])

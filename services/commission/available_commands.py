@@ -6,11 +6,11 @@ from typing import Any
 from services.commission.body.access import load_deciding_body
 from services.commission.contract.available_commands import offer_contract_commands
 from services.commission.contract.domain import GrantContract, contract_stream_id
-from services.commission.determination.available_commands import offer_determination_commands
+from services.commission.determination.available_commands import offer_grant_or_refuse_commands
 from services.commission.entitlement.domain import Entitlement
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.people.available_commands import offer_recipient_list_commands
-from services.commission.projections import get_scheduled_sitting, query_docket_entries
+from services.commission.projections import get_scheduled_sitting, query_commission_case_entries
 from services.commission.result.available_commands import offer_result_document_commands
 from services.commission.result.domain import ResultDocuments, result_stream_id
 from services.commission.sitting.agenda_available_commands import offer_agenda_commands, offer_convene_command
@@ -25,31 +25,37 @@ from shared.case.case import Case
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.time_limits import list_time_limit_commands
 
 
-async def offer_application_commands(work: UnitOfWork, case: Case, caller: Caller, language: Language) -> list[Offer]:
+async def offer_application_commands(
+    work: UnitOfWork, case: Case, caller: Caller, language: Language
+) -> list[CandidateCommand]:
     offers = await offer_convene_command(work, case, caller, language)
     if scheduled := get_scheduled_sitting(case):
-        sitting = await work.load(Sitting, Sitting.create_id(scheduled))
+        sitting = await work.load_aggregate(Sitting, Sitting.create_id(scheduled))
         offers += await offer_sitting_commands(work, sitting, caller, language, sitting.items[case.application])
-    if contract := await work.find(GrantContract, contract_stream_id(case.application)):
+    if contract := await work.find_aggregate(GrantContract, contract_stream_id(case.application)):
         offers += offer_contract_commands(contract, caller)
-    offers += offer_result_document_commands(case, await work.find(ResultDocuments, result_stream_id(case.application)))
+    offers += offer_result_document_commands(
+        case, await work.find_aggregate(ResultDocuments, result_stream_id(case.application))
+    )
     offers += await offer_recipient_list_commands(work, case)
     offers += await _offer_decision_and_benefit_commands(work, case, language)
     offers += list_time_limit_commands(case, language)
     return offers
 
 
-async def _offer_decision_and_benefit_commands(work: UnitOfWork, case: Case, language: Language) -> list[Offer]:
+async def _offer_decision_and_benefit_commands(
+    work: UnitOfWork, case: Case, language: Language
+) -> list[CandidateCommand]:
     """Return the available commands for an official's decision on an application and for the benefit that it
     granted.
     """
     today, gives = case.calendar.to_local_date(work.now), case.procedure.gives
-    offers = await offer_determination_commands(work, case, language)
-    entitlement = await work.find(Entitlement, Entitlement.create_id(case.application)) if gives else None
+    offers = await offer_grant_or_refuse_commands(work, case, language)
+    entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)) if gives else None
     if entitlement and not entitlement.annulled:
         offers += offer_entitlement_commands(case, entitlement, today, language)
     return offers
@@ -57,7 +63,7 @@ async def _offer_decision_and_benefit_commands(work: UnitOfWork, case: Case, lan
 
 async def offer_sitting_commands(
     work: UnitOfWork, sitting: Sitting, caller: Caller, language: Language, selected_item: AgendaItem | None = None
-) -> list[Offer]:
+) -> list[CandidateCommand]:
     """Return the available commands for a sitting and for the agenda items now under consideration.
 
     If `selected_item` is given, use that agenda item instead. There are no commands once the sitting is over or its
@@ -73,7 +79,7 @@ async def offer_sitting_commands(
     offers += offer_member_commands(sitting, items, caller.account)
     if body.is_secretary(caller.account, sitting.to_local_date(work.now)):
         names = defaultdict(lambda: "–", {a: name.text for a, name in body.names.items() if name.text})
-        docket = await query_docket_entries(work.store, sitting.items)
+        docket = await query_commission_case_entries(work.store, sitting.items)
         titles = defaultdict(lambda: "–", {a: e.summary["about"] for a, e in docket.items()})
         benefit_choices = {a: _list_benefit_choices(e.summary["gives"], language) for a, e in docket.items()}
         offers += offer_secretary_commands(sitting, items, names, titles, benefit_choices)

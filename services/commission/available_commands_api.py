@@ -13,12 +13,12 @@ from services.commission.body.titles import collect_required_deciding_bodies
 from services.commission.body_available_commands import offer_create_deciding_body_commands, offer_membership_commands
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.domain import Sitting
-from shared.case.loading import load_case, load_edition_contents
+from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
-from shared.web.available_commands.schemas import CommandShown
+from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage, negotiate_language
 from shared.web.read_your_writes import ReadYourWrites
@@ -35,7 +35,7 @@ router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["commands"], dependencies
 )
 async def list_application_commands(
     request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     return await filter_available_commands(
@@ -51,9 +51,9 @@ async def list_application_commands(
 )
 async def list_commands_to_form_deciding_bodies(
     request: Request, caller: OperatorOrAuditorCaller
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    required_bodies = collect_required_deciding_bodies(await load_edition_contents(work.store, work.now))
+    required_bodies = collect_required_deciding_bodies(await load_regulation_edition_contents(work.store, work.now))
     return await filter_available_commands(
         request, offer_create_deciding_body_commands(required_bodies, await load_all_deciding_bodies(work))
     )
@@ -67,7 +67,7 @@ async def list_commands_to_form_deciding_bodies(
 )
 async def list_deciding_body_commands(
     request: Request, body: UUID, caller: OperatorOrAuditorCaller
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     return await filter_available_commands(
         request, offer_membership_commands(await load_deciding_body(work, body), work.now.date(), caller.account)
@@ -77,13 +77,13 @@ async def list_deciding_body_commands(
 @router.get("/sittings/{sitting}/commands", name="of_sitting", summary="Commands available to me in this sitting")
 async def list_sitting_commands(
     request: Request, sitting: UUID, caller: AnyCaller, language: RequestLanguage
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     """Lists the commands for the sitting and its current agenda items.
 
     For another item, request its application's commands.
     """
     work = await begin_unit_of_work_for_reading(request, caller)
-    loaded_sitting = await work.load(Sitting, Sitting.create_id(sitting))
+    loaded_sitting = await work.load_aggregate(Sitting, Sitting.create_id(sitting))
     commands = await offer_sitting_commands(work, loaded_sitting, caller, language)
     cases = await load_cases(
         work,

@@ -6,17 +6,17 @@ from uuid import UUID
 
 from services.commission import api
 from services.commission.body import api as bodies
-from services.commission.body.domain import DecidingBody, Seat
+from services.commission.body.domain import DecidingBody, DecidingBodySeat
 from services.commission.body.titles import DecidingBodyTitles
 from shared.identity.roles import Role
 from shared.texts.texts import load_display_names
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 ROLE_BY_SEAT = {
-    Seat.CHAIR: Role.CHAIR,
-    Seat.DEPUTY: Role.CHAIR,
-    Seat.SECRETARY: Role.SECRETARY,
-    Seat.MEMBER: Role.MEMBER,
+    DecidingBodySeat.CHAIR: Role.CHAIR,
+    DecidingBodySeat.DEPUTY: Role.CHAIR,
+    DecidingBodySeat.SECRETARY: Role.SECRETARY,
+    DecidingBodySeat.MEMBER: Role.MEMBER,
 }
 """The access role for each position in a commission or council."""
 PEOPLE_BY_ROLE_URL_TEMPLATE = "/api/intake/v1/people?role={role}&provider={provider}"
@@ -24,7 +24,7 @@ PEOPLE_BY_ROLE_URL_TEMPLATE = "/api/intake/v1/people?role={role}&provider={provi
 
 def offer_create_deciding_body_commands(
     required: Mapping[tuple[str, str], DecidingBodyTitles], formed: Iterable[DecidingBody]
-) -> Iterator[Offer]:
+) -> Iterator[CandidateCommand]:
     """Yield a "form-body" command for each commission or council that a procedure requires but that does not exist
     yet.
     """
@@ -33,7 +33,7 @@ def offer_create_deciding_body_commands(
         if (kind, provider) not in existing:
             preset_fields = {"kind": kind, "provider": provider}
             summary = {"kind": titles.title, "provider": titles.provider_title}
-            yield Offer(
+            yield CandidateCommand(
                 "form-body",
                 bodies.create_deciding_body,
                 {},
@@ -43,15 +43,15 @@ def offer_create_deciding_body_commands(
             )
 
 
-def offer_membership_commands(body: DecidingBody, today: date, sample_account: UUID) -> Iterator[Offer]:
+def offer_membership_commands(body: DecidingBody, today: date, sample_account: UUID) -> Iterator[CandidateCommand]:
     """Yield the commands that appoint people to a commission or council or remove them.
 
     `sample_account` is used for the dry run.
     """
     path_params, current_tenures = {"body": body.body}, [tenure for tenure in body.tenures if tenure.until is None]
     for seat, role in ROLE_BY_SEAT.items():
-        if seat is Seat.MEMBER or not any(tenure.seat == seat for tenure in current_tenures):
-            yield Offer(
+        if seat is DecidingBodySeat.MEMBER or not any(tenure.seat == seat for tenure in current_tenures):
+            yield CandidateCommand(
                 "appoint",
                 api.appoint_person_to_deciding_body,
                 path_params,
@@ -65,7 +65,7 @@ def offer_membership_commands(body: DecidingBody, today: date, sample_account: U
     for tenure in current_tenures:
         name = body.names.get(tenure.account)
         earliest = max(today, tenure.since).isoformat()
-        yield Offer(
+        yield CandidateCommand(
             "relieve",
             bodies.remove_from_deciding_body,
             path_params,

@@ -17,8 +17,8 @@ from services.commission.determination.api import (
     is_visible_to_applicant,
     require_involved_official,
 )
-from services.commission.determination.corrections import list_determinations
-from services.commission.result.access import load_result_documents, require_result_access
+from services.commission.determination.corrections import list_official_decisions
+from services.commission.result.access import load_result_documents, require_result_document_access
 from services.commission.result.api import build_printable_result_document
 from services.commission.sitting.access import load_sitting_for_reader
 from services.commission.sitting.domain import Sitting
@@ -36,8 +36,13 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused
 from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading
-from shared.web.documents import PaperListed, build_document_link
-from shared.web.documents_by_code import DocumentFinder, NeverCompleted, NotCompleteYet, load_case_anonymously
+from shared.web.documents import PrintableDocumentListItem, build_document_link
+from shared.web.documents_by_code import (
+    ContractClosedWithoutSigning,
+    DocumentFinder,
+    DocumentNotYetSignedOrIssued,
+    load_case_anonymously,
+)
 from shared.web.language import RequestLanguage
 
 DocumentKindAndUrl = tuple[str, str]
@@ -53,14 +58,14 @@ async def list_printable_documents(
     application: UUID,
     caller: Annotated[Caller, Depends(allow_roles(*Role))],
     language: RequestLanguage,
-) -> list[PaperListed]:
+) -> list[PrintableDocumentListItem]:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     is_applicant = can_act_for_applicant(case, caller.account, work.now)
     kinds_and_urls = [
         *await _list_protocol_documents(work, case, caller),
         *await _list_contract_documents(work, case, caller, is_applicant),
-        *_iter_determination_documents(case, caller, is_applicant),
+        *_iter_official_decision_documents(case, caller, is_applicant),
         *await _list_result_documents(work, case, caller, is_applicant),
     ]
     return [build_document_link(kind, url, language) for kind, url in kinds_and_urls]
@@ -91,7 +96,9 @@ async def _list_contract_documents(
         or case.progress.get_step_completion(SIGN_CONTRACT_STEP)
         or case.progress.ended
     )
-    if (not is_applicant or contract_visible) and await work.find(GrantContract, contract_stream_id(case.application)):
+    if (not is_applicant or contract_visible) and await work.find_aggregate(
+        GrantContract, contract_stream_id(case.application)
+    ):
         with suppress(Refused):
             if not is_applicant:
                 require_provider_official(caller, case.registered.provider, *SIGNING_OFFICIAL_ROLES)
@@ -99,7 +106,7 @@ async def _list_contract_documents(
     return []
 
 
-def _iter_determination_documents(case: Case, caller: Caller, is_applicant: bool) -> Iterator[DocumentKindAndUrl]:
+def _iter_official_decision_documents(case: Case, caller: Caller, is_applicant: bool) -> Iterator[DocumentKindAndUrl]:
     """Yield the decision to grant or refuse, if the caller may read it.
 
     The service provider's officials also get the table of payees for the bank.
@@ -123,7 +130,7 @@ async def _list_result_documents(
     """Return the result documents that the caller may read. The applicant sees them once they are issued."""
     with suppress(Refused):
         if not is_applicant:
-            await require_result_access(work, caller, case)
+            await require_result_document_access(work, caller, case)
         result = await load_result_documents(work, case.application)
         kinds = result.digests if result.channel or not is_applicant else ()
         return [(kind, f"{COMMISSION_API_PREFIX}/results/{case.application}/papers/{kind}") for kind in kinds]
@@ -134,23 +141,23 @@ async def _find_contract_by_verification_code(
     request: Request, work: UnitOfWork, _: int | None, application: str
 ) -> PdfDocument:
     case = await load_case_anonymously(request, work, application)
-    contract = await work.load(GrantContract, contract_stream_id(case.application))
+    contract = await work.load_aggregate(GrantContract, contract_stream_id(case.application))
     if contract.end_state:
-        raise NeverCompleted
+        raise ContractClosedWithoutSigning
     if not contract.in_force:
-        raise NotCompleteYet
+        raise DocumentNotYetSignedOrIssued
     return await build_printable_contract(request, work, contract)
 
 
 async def _find_protocol_by_verification_code(
     request: Request, work: UnitOfWork, version_number: int | None, sitting: str, application: str | None = None
 ) -> PdfDocument:
-    loaded_sitting = await work.load(Sitting, Sitting.create_id(UUID(sitting)))
+    loaded_sitting = await work.load_aggregate(Sitting, Sitting.create_id(UUID(sitting)))
     require_latest_document_version(
         version_number, [loaded_sitting.to_local_date(at) for at in loaded_sitting.protocol_drafted_at]
     )
     if not (loaded_sitting.protocol and loaded_sitting.protocol.is_final):
-        raise NotCompleteYet
+        raise DocumentNotYetSignedOrIssued
     application_id = (await load_case_anonymously(request, work, application)).application if application else None
     return await build_printable_protocol_or_annex(
         request, work, loaded_sitting, await load_deciding_body(work, loaded_sitting.body), application_id
@@ -164,7 +171,7 @@ async def _find_result_by_verification_code(
     result = await load_result_documents(work, case.application)
     require_latest_document_version(version_number, [case.calendar.to_local_date(at) for at in result.prepared_at])
     if not result.channel:
-        raise NotCompleteYet
+        raise DocumentNotYetSignedOrIssued
     return await build_printable_result_document(request, work, case, result, paper)
 
 
@@ -174,10 +181,10 @@ async def _find_decision_by_verification_code(
     case = await load_case_anonymously(request, work, application)
     require_latest_document_version(
         version_number,
-        [case.calendar.to_local_date(determination.happened_at) for determination in list_determinations(case)],
+        [case.calendar.to_local_date(determination.happened_at) for determination in list_official_decisions(case)],
     )
     if not is_visible_to_applicant(case):
-        raise NotCompleteYet
+        raise DocumentNotYetSignedOrIssued
     return await build_printable_decision(request, work, case)
 
 

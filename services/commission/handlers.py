@@ -3,7 +3,7 @@
 from uuid import UUID
 
 from services.commission.body.access import load_deciding_body
-from services.commission.body.commands import Appoint
+from services.commission.body.commands import AppointToDecidingBody
 from services.commission.body.domain import DecidingBody
 from services.commission.body.refusals import UnknownPerson
 from services.commission.sitting.domain import Sitting
@@ -13,12 +13,14 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 
-async def appoint_to_deciding_body(work: UnitOfWork, acting: ActorContext, body_id: UUID, command: Appoint) -> str:
+async def appoint_to_deciding_body(
+    work: UnitOfWork, acting: ActorContext, body_id: UUID, command: AppointToDecidingBody
+) -> str:
     """Appoint a person to a commission or council and invite them to its upcoming sittings. Raises UnknownPerson."""
     body = await load_deciding_body(work, body_id)
     acting.require_current_version(body)
     await work.load_person_keys([command.account])
-    if not work.keys.has_key(command.account):  # every account has an encryption key
+    if not work.key_ring.has_key(command.account):  # every account has an encryption key
         raise UnknownPerson
     display_name = command.name or await load_official_name(work, command.account)
     name = (
@@ -29,13 +31,13 @@ async def appoint_to_deciding_body(work: UnitOfWork, acting: ActorContext, body_
     body.appoint_to_seat(command.account, command.seat, command.since, name)
     for sitting in body.list_sittings_on_or_after(command.since):
         await _invite_to_sitting(work, body, sitting, command.account)
-    work.save(body)
+    work.save_aggregate(body)
     return str(body.body)
 
 
 async def _invite_to_sitting(work: UnitOfWork, body: DecidingBody, sitting_id: UUID, account: UUID) -> None:
-    sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
+    sitting = await work.load_aggregate(Sitting, Sitting.create_id(sitting_id))
     if account in body.get_membership_on_day(sitting.terms.to_local_date(sitting.starts_at)).members:
         await work.prepare_to_record_events(str(sitting_id))
         sitting.invite_new_member(account)
-        work.save(sitting)
+        work.save_aggregate(sitting)

@@ -38,8 +38,8 @@ CREATE_TABLE_SQL = """create table {table}(
 create index on {table}(provider, due) where open <> '{{}}';
 create index on {table}(applicant) where parties <> '{{}}';
 create index on {table}(person)"""
-MAX_DOCKET_ROWS = 200
-DOCKET_ROWS_BY_APPLICATION_SQL = "select * from views.docket where subject = any($1::text[])"
+MAX_COMMISSION_CASE_ROWS = 200
+COMMISSION_CASES_BY_APPLICATION_SQL = "select * from views.docket where subject = any($1::text[])"
 CASES_AWAITING_SITTING_SQL = (
     "select * from views.docket where provider = $1 and terms = $2 and open @> array['convene']"
     " order by due nulls last, subject limit $3"
@@ -58,7 +58,7 @@ UNSIGNED_CONTRACTS_SQL = (
 
 
 @dataclass(frozen=True, slots=True)
-class DocketEntry:
+class CommissionCaseEntry:
     """One row of the docket, the commission service's read model of cases.
 
     `summary` holds the case's display data and, under `steps`, its open commission steps by kind.
@@ -70,7 +70,7 @@ class DocketEntry:
     summary: dict[str, Any]
 
 
-def project_docket_row(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
+def project_commission_case_row(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     case = build_case(COMMISSION_SERVICE_NAME, subject, rows, context.keys, context.editions)
     if not case.get_steps_of_kind(CONVENE_SITTING_STEP_KIND):
         return []
@@ -101,7 +101,7 @@ def _build_case_summary(case: Case) -> dict[str, Any]:
     return {
         "number": case.registered.number,
         "about": corrected.get("project.title") or project.title,
-        "amount": None if gives else case.amount,
+        "amount": None if gives else case.requested_amount,
         "gives": {
             w.code: {
                 "title": w.title.text_by_language,
@@ -148,40 +148,42 @@ def make_agenda_key(body: str, terms: SittingRules) -> str:
     return canonical({"body": body, **terms.model_dump(mode="json")})
 
 
-DOCKET_PROJECTION = Projection(
+COMMISSION_CASES_PROJECTION = Projection(
     "docket",
     CREATE_TABLE_SQL,
     is_case_event,
     load_projection_context,
-    project_docket_row,
+    project_commission_case_row,
     person_column="person",
     fold_version=5,
     inputs_version=get_all_calendar_data_versions,
 )
 
 
-async def query_docket_entries(store: EventStore, applications: Iterable[UUID]) -> dict[UUID, DocketEntry]:
+async def query_commission_case_entries(
+    store: EventStore, applications: Iterable[UUID]
+) -> dict[UUID, CommissionCaseEntry]:
     """Return the rows of these applications in the docket (the read model of cases), by id, except those not yet
     projected.
     """
-    rows = await store.pool.fetch(DOCKET_ROWS_BY_APPLICATION_SQL, [str(a) for a in applications])
-    return {e.application: e for e in map(_parse_docket_entry, rows)}
+    rows = await store.pool.fetch(COMMISSION_CASES_BY_APPLICATION_SQL, [str(a) for a in applications])
+    return {e.application: e for e in map(_parse_commission_case_entry, rows)}
 
 
-async def query_cases_awaiting_sitting(store: EventStore, provider: str, terms: str) -> list[DocketEntry]:
+async def query_cases_awaiting_sitting(store: EventStore, provider: str, terms: str) -> list[CommissionCaseEntry]:
     """Return the provider's cases that wait for a sitting and can share one agenda, most urgent first."""
     return [
-        _parse_docket_entry(row)
-        for row in await store.pool.fetch(CASES_AWAITING_SITTING_SQL, provider, terms, MAX_DOCKET_ROWS)
+        _parse_commission_case_entry(row)
+        for row in await store.pool.fetch(CASES_AWAITING_SITTING_SQL, provider, terms, MAX_COMMISSION_CASE_ROWS)
     ]
 
 
-async def query_cases_on_agenda(store: EventStore, providers: Iterable[str]) -> list[DocketEntry]:
+async def query_cases_on_agenda(store: EventStore, providers: Iterable[str]) -> list[CommissionCaseEntry]:
     """Return these providers' cases that are on an agenda and whose protocol is not yet approved."""
-    return [_parse_docket_entry(row) for row in await store.pool.fetch(CASES_ON_AGENDA_SQL, list(providers))]
+    return [_parse_commission_case_entry(row) for row in await store.pool.fetch(CASES_ON_AGENDA_SQL, list(providers))]
 
 
-async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tuple[str, DocketEntry]]:
+async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tuple[str, CommissionCaseEntry]]:
     """Return the contracts that lack the caller's signature, each with the party that the caller signs for, most urgent
     first.
     """
@@ -192,9 +194,9 @@ async def query_unsigned_contracts(store: EventStore, caller: Caller) -> list[tu
         if g.role == role and p != APPLICANT_PARTY_CODE
     }
     parties, providers = [party for party, _ in held], [provider for _, provider in held]
-    rows = await store.pool.fetch(UNSIGNED_CONTRACTS_SQL, parties, providers, caller.account, MAX_DOCKET_ROWS)
-    return [(row["party"], _parse_docket_entry(row)) for row in rows]
+    rows = await store.pool.fetch(UNSIGNED_CONTRACTS_SQL, parties, providers, caller.account, MAX_COMMISSION_CASE_ROWS)
+    return [(row["party"], _parse_commission_case_entry(row)) for row in rows]
 
 
-def _parse_docket_entry(row: EventRow) -> DocketEntry:
-    return DocketEntry(UUID(row["subject"]), row["holder"], row["sitting"], from_json(row["shown"]))
+def _parse_commission_case_entry(row: EventRow) -> CommissionCaseEntry:
+    return CommissionCaseEntry(UUID(row["subject"]), row["holder"], row["sitting"], from_json(row["shown"]))

@@ -21,7 +21,7 @@ class VoteClosedConcurrently(Exception):
     """The vote on an agenda item was closed after its case was loaded, so the case must be loaded again."""
 
 
-async def when_a_case_event_arrives_then_answer_withdrawal(work: UnitOfWork, row: EventRow) -> None:
+async def when_case_changes_then_answer_withdrawal_request(work: UnitOfWork, row: EventRow) -> None:
     await answer_withdrawal_requests(work, await load_case(work, row.subject or ""), _take_case_off_agenda)
 
 
@@ -35,11 +35,11 @@ async def _take_case_off_agenda(work: UnitOfWork, case: Case) -> None:
         raise VoteClosedConcurrently
     if item and not item.removal_reason:
         sitting.remove_agenda_item(case.application, "withdrawn", work.now)
-        work.save(sitting)
+        work.save_aggregate(sitting)
 
 
 REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
-    **dict.fromkeys(get_withdrawal_trigger_event_names("commission"), when_a_case_event_arrives_then_answer_withdrawal),
+    **dict.fromkeys(get_withdrawal_trigger_event_names("commission"), when_case_changes_then_answer_withdrawal_request),
     ApplicationDetermined.name(): when_recipient_list_is_approved_then_grant_first_batch,
     PeopleGranted.name(): when_recipient_batch_is_granted_then_grant_next,
     ApplicantErased.name(): when_a_person_is_erased_then_remove_their_documents,

@@ -31,9 +31,14 @@ def build_new_or_repeated_step_completion(
     open_step = case.progress.get_open_step(step)
     if previous is None or previous.step is None or (open_step and (part is None or part in open_step.missing_parts)):
         return case.build_step_completion_data(step, outcome=outcome, at=at, part=part, parts=parts, pins=pins)
-    case.require_time_not_before(previous.at, at, case.get_step_action(step))
+    case.require_step_time_not_too_early(previous.at, at, case.get_step_action(step))
     return previous.step.model_copy(
-        update={"outcome": outcome, "happened_at": at, "rests_on": _get_dependency_ids(case, step), "pins": tuple(pins)}
+        update={
+            "outcome": outcome,
+            "happened_at": at,
+            "rests_on": _get_event_dependency_ids(case, step),
+            "pins": tuple(pins),
+        }
     )
 
 
@@ -48,6 +53,6 @@ def _find_completion_event(case: Case, step: str, part: str | None) -> CaseEvent
     return next((e for e in candidates if e.step and not e.step.undone), None)
 
 
-def _get_dependency_ids(case: Case, step: str) -> tuple[UUID, ...]:
+def _get_event_dependency_ids(case: Case, step: str) -> tuple[UUID, ...]:
     completions = [case.progress.get_step_completion(a.step) for a in case.procedure.steps[step][1].after]
     return tuple(e.id for done in completions if done for e in done.events)

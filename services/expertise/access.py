@@ -4,11 +4,11 @@ from typing import Annotated
 
 from fastapi import Depends
 
-from services.expertise.refusals import NotItsExpert
+from services.expertise.refusals import NotAnAssignedExpert
 from shared.case.assignment import get_assigned_experts
 from shared.case.case import Case
 from shared.identity.roles import Role
-from shared.identity.tokens import Caller, NotYourProvider
+from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.web.access import allow_roles
 from shared.web.command_request import CommandRequest, command_request_for_roles
 
@@ -20,7 +20,7 @@ ExpertCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.
 CallerWithReadAccess = Annotated[Caller, Depends(allow_roles(*SUPERVISOR_ROLES, Role.INSTITUTE_EXPERT, Role.AUDITOR))]
 
 
-def require_expertise_access(caller: Caller, case: Case) -> None:
+def require_expert_examination_access(caller: Caller, case: Case) -> None:
     """Check that the caller may read a case's expert examination.
 
     Allowed are the supervising officials of the case's service provider (government office), the case's experts and the
@@ -31,7 +31,7 @@ def require_expertise_access(caller: Caller, case: Case) -> None:
         return
     if caller.has_role(Role.INSTITUTE_EXPERT):
         if caller.account not in get_assigned_experts(case):
-            raise NotItsExpert
+            raise NotAnAssignedExpert
         return
     held_role = next(role for role in SUPERVISOR_ROLES if caller.has_role(role))
-    raise NotYourProvider(role=held_role)
+    raise CallerLacksRoleInGovernmentOffice(role=held_role)

@@ -4,16 +4,16 @@ from collections.abc import Iterator
 from typing import Any
 
 from services.expertise import api
-from services.expertise.domain import Examination
+from services.expertise.domain import ExpertExamination
 from shared.case.case import Case
 from shared.identity.tokens import Caller
 from shared.texts.languages import Language
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 
 def list_examination_commands(
-    case: Case, examination: Examination, caller: Caller, language: Language
-) -> Iterator[Offer]:
+    case: Case, examination: ExpertExamination, caller: Caller, language: Language
+) -> Iterator[CandidateCommand]:
     path_params, sample_account = {"application": case.application}, str(caller.account)
     people_url = f"/api/intake/v1/people?role=institute-expert&provider={case.registered.provider}"
     if not examination.experts:
@@ -21,12 +21,12 @@ def list_examination_commands(
             {"experts": people_url, "lead": people_url},
             {"experts": [sample_account], "lead": sample_account},
         )
-        yield Offer(
+        yield CandidateCommand(
             "name-experts", api.assign_experts, path_params, choices=choices, example=example, step_kind="examine"
         )
     for expert in [e for e in examination.experts if e in examination.conflicts]:
         choices = {"by": people_url}
-        yield Offer(
+        yield CandidateCommand(
             "replace-expert",
             api.replace_expert,
             {**path_params, "expert": expert},
@@ -35,13 +35,17 @@ def list_examination_commands(
         )
     findings, highest = _build_criteria_scoring_form(case, language)
     step = None if caller.account in examination.opinions else "examine"  # an opinion already given can be changed
-    yield Offer("opine", api.give_expert_opinion, path_params, schema=findings, example=highest, step_kind=step)
-    yield Offer(
+    yield CandidateCommand(
+        "opine", api.give_expert_opinion, path_params, schema=findings, example=highest, step_kind=step
+    )
+    yield CandidateCommand(
         "conclude", api.file_expert_conclusion, path_params, schema=findings, example=highest, step_kind="examine"
     )
     if examination.conclusions:
-        yield Offer("correct-conclusion", api.correct_expert_conclusion, path_params, schema=findings, example=highest)
-    yield Offer("declare-conflict", api.declare_conflict_of_interest, path_params)
+        yield CandidateCommand(
+            "correct-conclusion", api.correct_expert_conclusion, path_params, schema=findings, example=highest
+        )
+    yield CandidateCommand("declare-conflict", api.declare_conflict_of_interest, path_params)
 
 
 def _build_criteria_scoring_form(case: Case, language: Language) -> tuple[dict[str, Any], dict[str, Any]]:

@@ -4,17 +4,20 @@ from uuid import UUID
 
 from pydantic import Field
 
+from shared.contracts.schema_names import published_as
 from shared.web.commands import BackdatableCommand, NonEmptyInputText, Signature
 
 
-class NameExperts(BackdatableCommand):
+@published_as("NameExperts")
+class AssignExperts(BackdatableCommand):
     """Request to assign the experts who will examine an application, and their lead."""
 
     experts: tuple[UUID, ...] = Field(min_length=1, max_length=50)
     lead: UUID = Field(description="The expert who files the conclusion")
 
 
-class DeclareConflict(BackdatableCommand):
+@published_as("DeclareConflict")
+class DeclareExpertConflictOfInterest(BackdatableCommand):
     reason: NonEmptyInputText
 
 
@@ -23,7 +26,8 @@ class ReplaceExpert(BackdatableCommand):
     reason: NonEmptyInputText
 
 
-class GiveFindings(BackdatableCommand):
+@published_as("GiveFindings")
+class SubmitExpertFindings(BackdatableCommand):
     """Request to submit an expert's opinion or the experts' joint conclusion.
 
     `words` is the written reasoning. It goes to the commission and into the applicant's case.
@@ -34,9 +38,11 @@ class GiveFindings(BackdatableCommand):
     words: NonEmptyInputText
 
 
-class FileConclusion(GiveFindings):
+@published_as("FileConclusion")
+class FileExpertConclusion(SubmitExpertFindings):
     signature: Signature | None = None
 
 
-class CorrectConclusion(FileConclusion):
+@published_as("CorrectConclusion")
+class CorrectExpertConclusion(FileExpertConclusion):
     reason: NonEmptyInputText = Field(description="Why there is a later version; names no person")

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict
 
-from services.expertise.refusals import PointsNotInScale
+from services.expertise.refusals import CriterionPointsMissingOrOutOfRange
 from shared.contracts.canonical import canonical
 from shared.contracts.personal import Personal
 
@@ -16,14 +16,14 @@ class FrozenModel(BaseModel):
     model_config = ConfigDict(frozen=True)
 
 
-class Scale(FrozenModel):
+class CriterionPointRange(FrozenModel):
     """The scoring range of one criterion in an expert examination: whole points from zero to `most`."""
 
     criterion: str
     most: int
 
 
-class Findings(FrozenModel):
+class ExpertFindings(FrozenModel):
     """The points, recommendation and reasoning of an expert's opinion or of the experts' conclusion.
 
     `words` is the reasoning, encrypted with the applicant's key.
@@ -34,7 +34,7 @@ class Findings(FrozenModel):
     words: Personal
 
 
-class Conclusion(FrozenModel):
+class ExpertConclusion(FrozenModel):
     """One filed version of the experts' conclusion.
 
     `corrects` is the previous version's digest, and `reason` explains the correction.
@@ -42,12 +42,12 @@ class Conclusion(FrozenModel):
 
     number: int
     digest: str
-    findings: Findings
+    findings: ExpertFindings
     corrects: str | None = None
     reason: str | None = None
 
 
-def validate_points(points: Mapping[str, int], scales: tuple[Scale, ...]) -> None:
+def validate_points(points: Mapping[str, int], scales: tuple[CriterionPointRange, ...]) -> None:
     """Raise PointsNotInScale unless every criterion of the procedure, and no other, has points within its allowed
     range.
     """
@@ -55,14 +55,14 @@ def validate_points(points: Mapping[str, int], scales: tuple[Scale, ...]) -> Non
     if points.keys() != scales_by_criterion.keys() or any(
         not 0 <= p <= scales_by_criterion[c].most for c, p in points.items()
     ):
-        raise PointsNotInScale
+        raise CriterionPointsMissingOrOutOfRange
 
 
 def build_conclusion_text(
     application: UUID,
     materials: tuple[str, ...],
-    opinions: Mapping[UUID, Findings],
-    findings: Findings,
+    opinions: Mapping[UUID, ExpertFindings],
+    findings: ExpertFindings,
     corrects: str | None = None,
     reason: str | None = None,
 ) -> str:
@@ -80,5 +80,5 @@ def build_conclusion_text(
     return canonical(content)
 
 
-def _serialize_findings(findings: Findings) -> dict[str, object]:
+def _serialize_findings(findings: ExpertFindings) -> dict[str, object]:
     return {"points": findings.points, "recommended": findings.recommended, "words": findings.words.text}

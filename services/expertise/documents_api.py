@@ -7,7 +7,7 @@ from fastapi import APIRouter, Depends, Request, Response
 
 from services.expertise.access import API_PREFIX
 from services.expertise.report.documents import build_report_document, get_report_kind
-from services.expertise.report.domain import Report
+from services.expertise.report.domain import OfficialReport
 from shared.calendar.reason import format_day
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -24,7 +24,7 @@ from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.documents import (
     PDF_ROUTE_OPTIONS,
-    PaperListed,
+    PrintableDocumentListItem,
     build_document_link,
     is_demo_installation,
     issue_and_serve_pdf,
@@ -40,7 +40,7 @@ router = APIRouter(prefix=API_PREFIX + "/applications/{application}", tags=["pap
 @router.get("/papers", name="printable", summary="Documents of this application that I may print")
 async def list_printable_documents(
     request: Request, application: UUID, caller: CallerWithReadAccess, language: RequestLanguage
-) -> list[PaperListed]:
+) -> list[PrintableDocumentListItem]:
     _, case = await _load_case_with_read_access(request, application, caller)
     base_url = f"{API_PREFIX}/applications/{application}/reports"
     latest_reports = {step: history.latest for step, history in collect_reports(case).items()}
@@ -84,7 +84,7 @@ def _get_report_history(case: Case, step: str) -> ReportHistory:
 async def _build_printable_report(request: Request, work: UnitOfWork, case: Case, step: str) -> PdfDocument:
     """Build the printable report of a step, or raise NotFound. The caller must have checked read access."""
     version = _get_report_history(case, step).latest
-    filed = await work.load(Report, Report.create_id(case.application, step))
+    filed = await work.load_aggregate(OfficialReport, OfficialReport.create_id(case.application, step))
     official = await load_official_name(work, filed.by)
     _, step_definition = case.procedure.steps[step]
     results = filed.outcome, version.findings.text, version.income

@@ -9,19 +9,25 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.expertise.conclusion import Conclusion, Findings, Scale, build_conclusion_text, validate_points
+from services.expertise.conclusion import (
+    CriterionPointRange,
+    ExpertConclusion,
+    ExpertFindings,
+    build_conclusion_text,
+    validate_points,
+)
 from services.expertise.refusals import (
-    ConclusionFiled,
-    ConflictsOpen,
-    ExpertsNamedAlready,
-    ExpertsNotNamed,
-    InConflict,
-    LeadNotAmongThem,
-    NothingFiled,
-    NotItsExpert,
-    NotItsLead,
-    OpinionsMissing,
-    WouldReplaceThemselves,
+    ExpertConclusionAlreadyFiled,
+    ExpertHasConflictOfInterest,
+    ExpertOpinionsMissing,
+    ExpertsAlreadyAssigned,
+    ExpertsNotAssignedYet,
+    LeadNotAmongAssignedExperts,
+    NoExpertConclusionToCorrect,
+    NotAnAssignedExpert,
+    NotTheLeadExpert,
+    ReplacementExpertNotEligible,
+    UnresolvedConflictsOfInterest,
 )
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
@@ -31,17 +37,17 @@ EXAMINATION_STEP_KIND = "examine"
 """The kind of procedure step in which experts examine an application."""
 
 
-class Examination(Aggregate):
+class ExpertExamination(Aggregate):
     """The expert examination of one application's materials in one step.
 
     See the Karaganda 2019 act, §6.4, and the Shymkent 2019 act, annex 1, §5.5.
     """
 
-    class Opened(Aggregate.Created):
+    class ExaminationOpened(Aggregate.Created):
         application: UUID
         step: str
         materials: tuple[str, ...]
-        scales: tuple[Scale, ...]
+        scales: tuple[CriterionPointRange, ...]
         at: datetime
 
     class ExpertsAssigned(Aggregate.Event):
@@ -49,7 +55,7 @@ class Examination(Aggregate):
         lead: UUID
         at: datetime
 
-    class ConflictDeclared(Aggregate.Event):
+    class ConflictOfInterestDeclared(Aggregate.Event):
         expert: UUID
         reason: Personal
         at: datetime
@@ -61,20 +67,20 @@ class Examination(Aggregate):
         """Encrypted with the replaced expert's key. Old events hold plain text."""
         at: datetime
 
-    class OpinionGiven(Aggregate.Event):
+    class ExpertOpinionGiven(Aggregate.Event):
         expert: UUID
-        findings: Findings
+        findings: ExpertFindings
         at: datetime
 
     class ConclusionSubmitted(Aggregate.Event):
         by: UUID
-        findings: Findings
+        findings: ExpertFindings
         digest: str
         at: datetime
 
     class ConclusionCorrected(Aggregate.Event):
         by: UUID
-        findings: Findings
+        findings: ExpertFindings
         digest: str
         corrects: str
         reason: str
@@ -84,16 +90,21 @@ class Examination(Aggregate):
     def create_id(application: UUID, step: str) -> str:
         return f"examination:{application}:{step}"
 
-    @event(Opened)
+    @event(ExaminationOpened)
     def __init__(
-        self, application: UUID, step: str, materials: tuple[str, ...], scales: tuple[Scale, ...], at: datetime
+        self,
+        application: UUID,
+        step: str,
+        materials: tuple[str, ...],
+        scales: tuple[CriterionPointRange, ...],
+        at: datetime,
     ) -> None:
         self.application, self.step, self.materials, self.scales = application, step, materials, scales
         self.experts: tuple[UUID, ...] = ()
         self.lead: UUID | None = None
         self.conflicts: dict[UUID, Personal] = {}
-        self.opinions: dict[UUID, Findings] = {}
-        self.conclusions: list[Conclusion] = []
+        self.opinions: dict[UUID, ExpertFindings] = {}
+        self.conclusions: list[ExpertConclusion] = []
         self.experts_set_at = self.last_activity_at = at
 
     # -- rules
@@ -101,11 +112,11 @@ class Examination(Aggregate):
     def assign_experts(self, experts: tuple[UUID, ...], lead: UUID, at: datetime) -> None:
         """Assign the experts and their lead. The institute's head does this; repeating it changes nothing."""
         if lead not in experts:
-            raise LeadNotAmongThem
+            raise LeadNotAmongAssignedExperts
         if (self.experts, self.lead) == (experts, lead):
             return
         if self.experts:
-            raise ExpertsNamedAlready
+            raise ExpertsAlreadyAssigned
         self._apply_experts_assigned(experts, lead, at)
 
     def declare_conflict_of_interest(self, expert: UUID, reason: Personal, at: datetime) -> None:
@@ -126,20 +137,20 @@ class Examination(Aggregate):
         self._require_expert(expert)
         self._require_conclusion_not_filed()
         if replacement in self.experts or replacement in self.conflicts:
-            raise WouldReplaceThemselves
+            raise ReplacementExpertNotEligible
         self._apply_expert_replaced(expert, replacement, reason, at)
 
-    def give_opinion(self, expert: UUID, findings: Findings, at: datetime) -> None:
+    def give_opinion(self, expert: UUID, findings: ExpertFindings, at: datetime) -> None:
         """Record an expert's opinion. The expert can replace it until the conclusion is filed."""
         self._require_expert(expert)
         if expert in self.conflicts:
-            raise InConflict
+            raise ExpertHasConflictOfInterest
         validate_points(findings.points, self.scales)
         if self.opinions.get(expert) != findings:
             self._require_conclusion_not_filed()
             self._apply_opinion_given(expert, findings, at)
 
-    def file_conclusion(self, by: UUID, findings: Findings, at: datetime) -> None:
+    def file_conclusion(self, by: UUID, findings: ExpertFindings, at: datetime) -> None:
         """File the experts' conclusion once every expert has given an opinion.
 
         A filed conclusion cannot be edited. Filing the same conclusion again changes nothing.
@@ -150,17 +161,17 @@ class Examination(Aggregate):
             return
         self._require_conclusion_not_filed()
         if conflicted := [e for e in self.experts if e in self.conflicts]:
-            raise ConflictsOpen(experts=conflicted)
+            raise UnresolvedConflictsOfInterest(experts=conflicted)
         if missing := [e for e in self.experts if e not in self.opinions]:
-            raise OpinionsMissing(experts=missing)
+            raise ExpertOpinionsMissing(experts=missing)
         self._apply_conclusion_submitted(by, findings, digest_of(self.build_conclusion_json(findings)), at)
 
-    def correct_conclusion(self, by: UUID, findings: Findings, reason: str, at: datetime) -> None:
+    def correct_conclusion(self, by: UUID, findings: ExpertFindings, reason: str, at: datetime) -> None:
         """File a corrected version of the conclusion. Unchanged findings create no new version."""
         self._require_lead_expert(by)
         validate_points(findings.points, self.scales)
         if not self.conclusions:
-            raise NothingFiled
+            raise NoExpertConclusionToCorrect
         newest = self.conclusions[-1]
         if newest.findings != findings:
             conclusion_text = self.build_conclusion_json(findings, newest.digest, reason)
@@ -168,7 +179,7 @@ class Examination(Aggregate):
 
     # -- reading
 
-    def get_earliest_legal_time(self, *, after_all_activity: bool) -> datetime:
+    def get_earliest_allowed_action_time(self, *, after_all_activity: bool) -> datetime:
         """Return the earliest time to which a command on this examination may be backdated.
 
         Normally this is when the experts last changed. With `after_all_activity`, or once a conclusion is filed, it is
@@ -176,7 +187,9 @@ class Examination(Aggregate):
         """
         return self.last_activity_at if after_all_activity or self.conclusions else self.experts_set_at
 
-    def build_conclusion_json(self, findings: Findings, corrects: str | None = None, reason: str | None = None) -> str:
+    def build_conclusion_json(
+        self, findings: ExpertFindings, corrects: str | None = None, reason: str | None = None
+    ) -> str:
         """Return the exact text of a conclusion with these findings.
 
         `corrects` is the digest of the previous version.
@@ -187,18 +200,18 @@ class Examination(Aggregate):
 
     def _require_expert(self, expert: UUID) -> None:
         if not self.experts:
-            raise ExpertsNotNamed
+            raise ExpertsNotAssignedYet
         if expert not in self.experts:
-            raise NotItsExpert
+            raise NotAnAssignedExpert
 
     def _require_lead_expert(self, by: UUID) -> None:
         self._require_expert(by)
         if by != self.lead:
-            raise NotItsLead
+            raise NotTheLeadExpert
 
     def _require_conclusion_not_filed(self) -> None:
         if self.conclusions:
-            raise ConclusionFiled
+            raise ExpertConclusionAlreadyFiled
 
     # -- state
 
@@ -207,7 +220,7 @@ class Examination(Aggregate):
         self.experts, self.lead = experts, lead
         self._record_expert_change_time(at)
 
-    @event(ConflictDeclared)
+    @event(ConflictOfInterestDeclared)
     def _apply_conflict_declared(self, expert: UUID, reason: Personal, at: datetime) -> None:
         self.conflicts[expert] = reason
         self.opinions.pop(expert, None)
@@ -220,22 +233,22 @@ class Examination(Aggregate):
         self.opinions.pop(expert, None)
         self._record_expert_change_time(at)
 
-    @event(OpinionGiven)
-    def _apply_opinion_given(self, expert: UUID, findings: Findings, at: datetime) -> None:
+    @event(ExpertOpinionGiven)
+    def _apply_opinion_given(self, expert: UUID, findings: ExpertFindings, at: datetime) -> None:
         self.opinions[expert] = findings
         self._record_last_activity_time(at)
 
     @event(ConclusionSubmitted)
-    def _apply_conclusion_submitted(self, by: UUID, findings: Findings, digest: str, at: datetime) -> None:
-        self.conclusions.append(Conclusion(number=1, digest=digest, findings=findings))
+    def _apply_conclusion_submitted(self, by: UUID, findings: ExpertFindings, digest: str, at: datetime) -> None:
+        self.conclusions.append(ExpertConclusion(number=1, digest=digest, findings=findings))
         self._record_last_activity_time(at)
 
     @event(ConclusionCorrected)
     def _apply_conclusion_corrected(
-        self, by: UUID, findings: Findings, digest: str, corrects: str, reason: str, at: datetime
+        self, by: UUID, findings: ExpertFindings, digest: str, corrects: str, reason: str, at: datetime
     ) -> None:
         number = len(self.conclusions) + 1
-        conclusion = Conclusion(number=number, digest=digest, findings=findings, corrects=corrects, reason=reason)
+        conclusion = ExpertConclusion(number=number, digest=digest, findings=findings, corrects=corrects, reason=reason)
         self.conclusions.append(conclusion)
         self._record_last_activity_time(at)
 
@@ -248,11 +261,11 @@ class Examination(Aggregate):
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
-    "examination.opened": Examination.Opened,
-    "examination.experts-named": Examination.ExpertsAssigned,
-    "examination.conflict-declared": Examination.ConflictDeclared,
-    "examination.expert-replaced": Examination.ExpertReplaced,
-    "examination.opinion-given": Examination.OpinionGiven,
-    "examination.concluded": Examination.ConclusionSubmitted,
-    "examination.corrected": Examination.ConclusionCorrected,
+    "examination.opened": ExpertExamination.ExaminationOpened,
+    "examination.experts-named": ExpertExamination.ExpertsAssigned,
+    "examination.conflict-declared": ExpertExamination.ConflictOfInterestDeclared,
+    "examination.expert-replaced": ExpertExamination.ExpertReplaced,
+    "examination.opinion-given": ExpertExamination.ExpertOpinionGiven,
+    "examination.concluded": ExpertExamination.ConclusionSubmitted,
+    "examination.corrected": ExpertExamination.ConclusionCorrected,
 }

@@ -5,17 +5,22 @@ from datetime import datetime
 from uuid import UUID
 
 from services.expertise.commands import (
-    CorrectConclusion,
-    DeclareConflict,
-    FileConclusion,
-    GiveFindings,
-    NameExperts,
+    AssignExperts,
+    CorrectExpertConclusion,
+    DeclareExpertConflictOfInterest,
+    FileExpertConclusion,
     ReplaceExpert,
+    SubmitExpertFindings,
 )
-from services.expertise.conclusion import Findings
-from services.expertise.domain import EXAMINATION_STEP_KIND, Examination
+from services.expertise.conclusion import ExpertFindings
+from services.expertise.domain import EXAMINATION_STEP_KIND, ExpertExamination
 from services.expertise.projections import filter_deciding_body_members
-from services.expertise.refusals import DecidesTheCase, NoSuchExpert, NotUnderExpertise, PartyToTheCase
+from services.expertise.refusals import (
+    ApplicationNotUnderExamination,
+    ExpertIsApplicantOrRepresentative,
+    ExpertIsMemberOfDecidingBody,
+    NoSuchExpert,
+)
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.representation import list_representatives
@@ -26,7 +31,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext, BackdatableCommand
 
 
-async def assign_experts(work: UnitOfWork, acting: ActorContext, application: UUID, command: NameExperts) -> str:
+async def assign_experts(work: UnitOfWork, acting: ActorContext, application: UUID, command: AssignExperts) -> str:
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_HEAD, command
     )
@@ -36,7 +41,7 @@ async def assign_experts(work: UnitOfWork, acting: ActorContext, application: UU
 
 
 async def declare_conflict_of_interest(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: DeclareConflict
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: DeclareExpertConflictOfInterest
 ) -> str:
     at, _, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command
@@ -58,7 +63,7 @@ async def replace_expert(
     return _save_examination(work, examination)
 
 
-async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID, command: GiveFindings) -> str:
+async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID, command: SubmitExpertFindings) -> str:
     at, case, examination = await _check_command_and_load_examination(
         work, acting, application, Role.INSTITUTE_EXPERT, command
     )
@@ -67,7 +72,7 @@ async def give_opinion(work: UnitOfWork, acting: ActorContext, application: UUID
 
 
 async def file_conclusion(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: FileConclusion, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: FileExpertConclusion, issuer: DocumentIssuer
 ) -> str:
     """File the experts' conclusion.
 
@@ -81,7 +86,7 @@ async def file_conclusion(
 
 
 async def correct_conclusion(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectConclusion, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectExpertConclusion, issuer: DocumentIssuer
 ) -> str:
     """File a corrected expert conclusion.
 
@@ -96,15 +101,15 @@ async def correct_conclusion(
     return await _sign_conclusion_and_save(work, issuer, case, examination, command.signature)
 
 
-async def load_examination(work: UnitOfWork, case: Case) -> Examination:
+async def load_examination(work: UnitOfWork, case: Case) -> ExpertExamination:
     """Load the expert examination that belongs to the case's current `examine` step.
 
     Raises NoSuchStep or NotUnderExpertise.
     """
     step = case.get_current_step(EXAMINATION_STEP_KIND).code
-    examination = await work.find(Examination, Examination.create_id(case.application, step))
+    examination = await work.find_aggregate(ExpertExamination, ExpertExamination.create_id(case.application, step))
     if examination is None:
-        raise NotUnderExpertise
+        raise ApplicationNotUnderExamination
     return examination
 
 
@@ -116,7 +121,7 @@ async def _check_command_and_load_examination(
     command: BackdatableCommand,
     *,
     after_all_activity: bool = False,
-) -> tuple[datetime, Case, Examination]:
+) -> tuple[datetime, Case, ExpertExamination]:
     """Check a command on an examination. Return the time at which it legally takes effect, the case and the
     examination.
 
@@ -125,23 +130,23 @@ async def _check_command_and_load_examination(
     procedure step is open is checked later, when the step is completed.
     """
     at, case = command.resolve_action_time(work), await load_case(work, application)
-    acting.caller.require_provider_role(role, provider=case.registered.provider)
+    acting.caller.require_service_provider_role(role, provider=case.registered.provider)
     acting.set_actor_role(work, role, provider=case.registered.provider)
     examination = await load_examination(work, case)
     acting.require_current_version(examination)
     case.require_case_not_ended()
-    case.check_stated_step_time(at, work.now, examination.step)
-    case.require_time_not_before(
-        examination.get_earliest_legal_time(after_all_activity=after_all_activity),
+    case.validate_step_completion_time(at, work.now, examination.step)
+    case.require_step_time_not_too_early(
+        examination.get_earliest_allowed_action_time(after_all_activity=after_all_activity),
         at,
         case.get_step_action(examination.step),
     )
     return at, case, examination
 
 
-def _build_findings(case: Case, command: GiveFindings) -> Findings:
+def _build_findings(case: Case, command: SubmitExpertFindings) -> ExpertFindings:
     words = Personal(person=case.person, text=command.words)
-    return Findings(points=command.points, recommended=command.recommended, words=words)
+    return ExpertFindings(points=command.points, recommended=command.recommended, words=words)
 
 
 async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequence[UUID]) -> None:
@@ -151,11 +156,11 @@ async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequ
     person who will vote on the case. Raises NoSuchExpert, PartyToTheCase or DecidesTheCase.
     """
     if get_applicant_and_representative_accounts(case) & set(accounts):
-        raise PartyToTheCase
+        raise ExpertIsApplicantOrRepresentative
     if deciding := await filter_deciding_body_members(work.store.pool, case.registered, accounts):
-        raise DecidesTheCase(experts=deciding)
+        raise ExpertIsMemberOfDecidingBody(experts=deciding)
     await work.load_person_keys(accounts)
-    if not all(map(work.keys.has_key, accounts)):
+    if not all(map(work.key_ring.has_key, accounts)):
         raise NoSuchExpert
 
 
@@ -170,7 +175,7 @@ def get_applicant_and_representative_accounts(case: Case) -> set[UUID]:
 
 
 async def _sign_conclusion_and_save(
-    work: UnitOfWork, issuer: DocumentIssuer, case: Case, examination: Examination, signature: str | None
+    work: UnitOfWork, issuer: DocumentIssuer, case: Case, examination: ExpertExamination, signature: str | None
 ) -> str:
     """Save the examination, together with the signature of its new conclusion if there is one."""
     if examination.pending_events:
@@ -184,6 +189,6 @@ async def _sign_conclusion_and_save(
     return _save_examination(work, examination)
 
 
-def _save_examination(work: UnitOfWork, examination: Examination) -> str:
-    work.save(examination)
+def _save_examination(work: UnitOfWork, examination: ExpertExamination) -> str:
+    work.save_aggregate(examination)
     return str(examination.application)

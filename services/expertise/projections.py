@@ -14,7 +14,7 @@ from uuid import UUID
 from pydantic import AwareDatetime
 
 from services.expertise.domain import EXAMINATION_STEP_KIND
-from services.expertise.schemas import Line
+from services.expertise.schemas import ExpertExaminationListItem
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.case import Case
 from shared.case.loading import build_case
@@ -24,7 +24,7 @@ from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.contracts.expertise import ExpertsNamed
 from shared.contracts.intake import AnyRegistered
 from shared.kernel.postgres.pool import DbPool
-from shared.kernel.projections.projection import Projection, ReadModelRows, load_no_projection_context
+from shared.kernel.projections.projection import Projection, ReadModelRows, load_empty_projection_context
 from shared.kernel.store.event_store import EventRow
 from shared.pagination import Page, decode_cursor, encode_cursor
 from shared.procedure.editions import PublishedEdition
@@ -60,14 +60,19 @@ DECIDING_BODY_MEMBERS_SQL = (
 
 async def query_expert_examinations(
     pool: DbPool, providers: list[str] | None, expert: UUID, state: str | None, cursor: str | None, limit: int
-) -> Page[Line]:
+) -> Page[ExpertExaminationListItem]:
     """Return a page of expert examinations, newest first.
 
     It includes the examinations of these service providers (None for all), and those assigned to `expert`.
     """
     after = decode_cursor(cursor, tuple[AwareDatetime, str]) if cursor else (None, None)
     rows = await pool.fetch(LIST_EXAMINATIONS_SQL, providers, expert, state, *after, limit + 1)
-    items = [Line(id=r["subject"], **{n: r[n] for n in Line.model_fields if n != "id"}) for r in rows[:limit]]
+    items = [
+        ExpertExaminationListItem(
+            id=r["subject"], **{n: r[n] for n in ExpertExaminationListItem.model_fields if n != "id"}
+        )
+        for r in rows[:limit]
+    ]
     last = items[-1] if len(rows) > limit else None
     return Page(items=items, next=encode_cursor(last.since, str(last.id)) if last else None)
 
@@ -148,7 +153,7 @@ def build_deciding_body_read_model_row(subject: str, rows: list[EventRow], _cont
     return [{"subject": subject, **columns, "body": newest.body, "at": at}]
 
 
-def is_sitting_scheduled(row: EventRow) -> bool:
+def is_commission_sitting_scheduled(row: EventRow) -> bool:
     return row.type == SittingScheduled.name()
 
 
@@ -157,7 +162,9 @@ def build_invited_members_read_model_row(subject: str, rows: list[EventRow], _co
 
     Other events of the sitting, such as sent letters, are ignored.
     """
-    newest = SittingScheduled.model_validate_json(max(filter(is_sitting_scheduled, rows), key=lambda r: r.version).data)
+    newest = SittingScheduled.model_validate_json(
+        max(filter(is_commission_sitting_scheduled, rows), key=lambda r: r.version).data
+    )
     return [{"subject": subject, **newest.model_dump(include={"body", "starts_at", "members"})}]
 
 
@@ -173,14 +180,14 @@ DECIDING_BODIES_PROJECTION = Projection(
     "bodies",
     CREATE_DECIDING_BODIES_TABLE_SQL,
     is_agenda_scheduling_event,
-    load_no_projection_context,
+    load_empty_projection_context,
     build_deciding_body_read_model_row,
 )
 INVITED_MEMBERS_PROJECTION = Projection(
     "seats",
     CREATE_INVITED_MEMBERS_TABLE_SQL,
-    is_sitting_scheduled,
-    load_no_projection_context,
+    is_commission_sitting_scheduled,
+    load_empty_projection_context,
     build_invited_members_read_model_row,
     fold_version=2,
 )

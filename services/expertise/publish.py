@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from datetime import datetime
 from typing import Any, Literal
 
-from services.expertise.domain import Examination
-from services.expertise.report.domain import Report
+from services.expertise.domain import ExpertExamination
+from services.expertise.report.domain import OfficialReport
 from services.expertise.report.publish import publish as publish_report_event
 from shared.case.case import Case
 from shared.case.loading import get_loaded_case
@@ -20,36 +20,36 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 def publish(event: DomainEvent, aggregate: Any, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     """Yield the integration events for a domain event that is being saved. The case must already be loaded."""
-    if isinstance(aggregate, Report):
+    if isinstance(aggregate, OfficialReport):
         yield from publish_report_event(event, aggregate, work)
-    if isinstance(aggregate, Examination):
+    if isinstance(aggregate, ExpertExamination):
         subject = str(aggregate.application)
         if integration_event := _translate_event(event, aggregate, get_loaded_case(work, subject)):
             yield subject, integration_event
 
 
-def _translate_event(event: DomainEvent, examination: Examination, case: Case) -> PublicFact | None:
+def _translate_event(event: DomainEvent, examination: ExpertExamination, case: Case) -> PublicFact | None:
     match event:
-        case Examination.ExpertsAssigned(at=at):
+        case ExpertExamination.ExpertsAssigned(at=at):
             return _build_experts_assigned_event(examination, "named", at)
-        case Examination.ExpertReplaced(at=at):
+        case ExpertExamination.ExpertReplaced(at=at):
             return _build_experts_assigned_event(examination, "replaced", at)
-        case Examination.ConclusionSubmitted():
+        case ExpertExamination.ConclusionSubmitted():
             return _build_conclusion_filed_event(event, examination, case)
-        case Examination.ConclusionCorrected():
+        case ExpertExamination.ConclusionCorrected():
             return _build_conclusion_corrected_event(event, examination)
     return None
 
 
 def _build_experts_assigned_event(
-    examination: Examination, why: Literal["named", "replaced"], at: datetime
+    examination: ExpertExamination, why: Literal["named", "replaced"], at: datetime
 ) -> ExpertsNamed:
     assert examination.lead
     return ExpertsNamed(happened_at=at, experts=examination.experts, lead=examination.lead, why=why)
 
 
 def _build_conclusion_filed_event(
-    event: Examination.ConclusionSubmitted, examination: Examination, case: Case
+    event: ExpertExamination.ConclusionSubmitted, examination: ExpertExamination, case: Case
 ) -> ExpertiseConcluded:
     return ExpertiseConcluded(
         happened_at=event.at,
@@ -62,7 +62,7 @@ def _build_conclusion_filed_event(
 
 
 def _build_conclusion_corrected_event(
-    event: Examination.ConclusionCorrected, examination: Examination
+    event: ExpertExamination.ConclusionCorrected, examination: ExpertExamination
 ) -> ExpertiseCorrected:
     return ExpertiseCorrected(
         happened_at=event.at,

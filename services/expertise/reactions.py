@@ -1,7 +1,7 @@
 """The expertise service's event handlers (reactions) for incoming integration events."""
 
-from services.expertise.conclusion import Scale
-from services.expertise.domain import EXAMINATION_STEP_KIND, Examination
+from services.expertise.conclusion import CriterionPointRange
+from services.expertise.domain import EXAMINATION_STEP_KIND, ExpertExamination
 from shared.case.case import Case
 from shared.case.corrections import get_current_application_documents
 from shared.case.loading import load_case
@@ -32,20 +32,25 @@ async def _open_examinations(work: UnitOfWork, case: Case) -> None:
     Several such steps can be open at once.
     """
     for open_step in [o for o in case.progress.open_steps if o.step.kind == EXAMINATION_STEP_KIND]:
-        if await work.find(Examination, Examination.create_id(case.application, open_step.step.code)) is None:
+        if (
+            await work.find_aggregate(
+                ExpertExamination, ExpertExamination.create_id(case.application, open_step.step.code)
+            )
+            is None
+        ):
             at = max((e.at for e in open_step.dependencies), default=work.now)
-            work.save(
-                Examination(
+            work.save_aggregate(
+                ExpertExamination(
                     case.application,
                     open_step.step.code,
-                    get_material_digests(case),
+                    get_examined_document_hashes(case),
                     get_criterion_point_ranges(case),
                     at,
                 )
             )
 
 
-def get_material_digests(case: Case) -> tuple[str, ...]:
+def get_examined_document_hashes(case: Case) -> tuple[str, ...]:
     """Return the digests of the documents that the experts must examine.
 
     These are the materials sent for examination. If none were sent separately, they are the documents submitted with
@@ -57,9 +62,9 @@ def get_material_digests(case: Case) -> tuple[str, ...]:
     return tuple(d.digest for d in get_current_application_documents(case) if d.digest)
 
 
-def get_criterion_point_ranges(case: Case) -> tuple[Scale, ...]:
+def get_criterion_point_ranges(case: Case) -> tuple[CriterionPointRange, ...]:
     expertise = case.procedure.expertise
-    return tuple(Scale(criterion=c.code, most=c.most) for c in (expertise.criteria if expertise else ()))
+    return tuple(CriterionPointRange(criterion=c.code, most=c.most) for c in (expertise.criteria if expertise else ()))
 
 
 REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {

@@ -5,20 +5,22 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.expertise.conclusion import Conclusion, Findings
-from services.expertise.domain import Examination
+from services.expertise.conclusion import ExpertConclusion, ExpertFindings
+from services.expertise.domain import ExpertExamination
 from shared.case.case import Case
 from shared.contracts.canonical import digest_of
-from shared.eds.evidence import Evidence
+from shared.contracts.schema_names import published_as
+from shared.eds.evidence import DigitalSignatureEvidence
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.procedure.format import Names
+from shared.procedure.format import TrilingualName
 
 PersonalText = str | None
 """Personal text, or None if the person was erased."""
 
 
-class Line(BaseModel):
+@published_as("Line")
+class ExpertExaminationListItem(BaseModel):
     """One item in the list of expert examinations.
 
     `state` is `to-name` (no experts assigned yet), `under-way` or `concluded`. If the case ended without a conclusion,
@@ -36,23 +38,26 @@ class Line(BaseModel):
     lead: UUID | None
 
 
-class CriterionShown(BaseModel):
+@published_as("CriterionShown")
+class ExaminationCriterionResponse(BaseModel):
     code: str
-    title: Names | None
+    title: TrilingualName | None
     most: int
 
 
-class FindingsShown(BaseModel):
+class ExpertFindingsResponse(BaseModel):
     points: dict[str, int]
     recommended: bool
     words: PersonalText
 
 
-class OpinionShown(FindingsShown):
+@published_as("OpinionShown")
+class ExpertOpinionResponse(ExpertFindingsResponse):
     expert: UUID
 
 
-class ConclusionShown(FindingsShown):
+@published_as("ConclusionShown")
+class ExpertConclusionResponse(ExpertFindingsResponse):
     """One filed version of the experts' conclusion.
 
     `text` is exactly what was hashed. `intact` is false once personal data in it was erased.
@@ -64,10 +69,13 @@ class ConclusionShown(FindingsShown):
     intact: bool
     corrects: str | None
     reason: str | None
-    eds: Evidence | None = Field(description="Proof of the signature of `text`, if it was signed with a certificate")
+    eds: DigitalSignatureEvidence | None = Field(
+        description="Proof of the signature of `text`, if it was signed with a certificate"
+    )
 
 
-class ExpertiseShown(BaseModel):
+@published_as("ExpertiseShown")
+class ExpertExaminationResponse(BaseModel):
     """One expert examination. Send `version` in If-Match. `materials` are the SHA-256 digests of the examined
     documents.
 
@@ -83,27 +91,30 @@ class ExpertiseShown(BaseModel):
     step: str
     project: dict[str, str]
     materials: list[str]
-    criteria: list[CriterionShown]
+    criteria: list[ExaminationCriterionResponse]
     since: AwareDatetime | None = Field(description="The start of the time limit; null once concluded")
     due: AwareDatetime | None
     experts: list[UUID]
     lead: UUID | None
     conflicts: dict[UUID, PersonalText]
-    opinions: list[OpinionShown]
-    conclusions: list[ConclusionShown]
+    opinions: list[ExpertOpinionResponse]
+    conclusions: list[ExpertConclusionResponse]
     version: int
 
 
 def build_examination_response(
-    examination: Examination, case: Case, caller: Caller, evidence_by_digest: Mapping[str, Evidence | None]
-) -> ExpertiseShown:
+    examination: ExpertExamination,
+    case: Case,
+    caller: Caller,
+    evidence_by_digest: Mapping[str, DigitalSignatureEvidence | None],
+) -> ExpertExaminationResponse:
     """Build the response for one expert examination.
 
     `evidence_by_digest` holds the proof of each conclusion's digital signature, keyed by the conclusion's digest.
     """
     open_step = case.progress.get_open_step(examination.step)
     due = case.calculate_deadline(open_step) if open_step else None
-    return ExpertiseShown(
+    return ExpertExaminationResponse(
         application=examination.application,
         number=case.registered.number,
         procedure=case.registered.procedure,
@@ -134,23 +145,26 @@ def _can_read_expert_text(caller: Caller, case: Case, expert: UUID) -> bool:
     return head or caller.has_role(Role.AUDITOR) or caller.account == expert
 
 
-def _list_visible_opinions(examination: Examination, case: Case, caller: Caller) -> list[OpinionShown]:
+def _list_visible_opinions(examination: ExpertExamination, case: Case, caller: Caller) -> list[ExpertOpinionResponse]:
     sees_all = bool(examination.conclusions) or caller.account == examination.lead
     visible = {e: f for e, f in examination.opinions.items() if sees_all or _can_read_expert_text(caller, case, e)}
-    return [OpinionShown(expert=e, **_serialize_findings(f)) for e, f in visible.items()]
+    return [ExpertOpinionResponse(expert=e, **_serialize_findings(f)) for e, f in visible.items()]
 
 
-def _list_criteria(examination: Examination, case: Case) -> list[CriterionShown]:
+def _list_criteria(examination: ExpertExamination, case: Case) -> list[ExaminationCriterionResponse]:
     expertise = case.procedure.expertise
     titles = {c.code: c.title for c in expertise.criteria} if expertise else {}
-    return [CriterionShown(code=s.criterion, title=titles.get(s.criterion), most=s.most) for s in examination.scales]
+    return [
+        ExaminationCriterionResponse(code=s.criterion, title=titles.get(s.criterion), most=s.most)
+        for s in examination.scales
+    ]
 
 
 def _build_conclusion_response(
-    examination: Examination, conclusion: Conclusion, eds: Evidence | None
-) -> ConclusionShown:
+    examination: ExpertExamination, conclusion: ExpertConclusion, eds: DigitalSignatureEvidence | None
+) -> ExpertConclusionResponse:
     text = examination.build_conclusion_json(conclusion.findings, conclusion.corrects, conclusion.reason)
-    return ConclusionShown(
+    return ExpertConclusionResponse(
         number=conclusion.number,
         digest=conclusion.digest,
         text=text,
@@ -162,7 +176,7 @@ def _build_conclusion_response(
     )
 
 
-def _serialize_findings(findings: Findings) -> dict[str, object]:
+def _serialize_findings(findings: ExpertFindings) -> dict[str, object]:
     return {"points": findings.points, "recommended": findings.recommended, "words": findings.words.text}
 
 

@@ -6,16 +6,16 @@ from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
 from services.intake.act.available_commands import list_available_commands as list_act_commands
-from services.intake.application.available_commands import build_register_command
+from services.intake.application.available_commands import build_register_application_command
 from services.intake.draft.available_commands import list_start_application_commands
-from services.intake.edition.editions import load_edition_in_force, load_editions
-from services.intake.edition.refusals import NotInForce
+from services.intake.edition.editions import load_edition_in_force, load_regulation_editions
+from services.intake.edition.refusals import LegalActNotInForce
 from shared.case.figures import load_entered_reference_amounts
-from shared.case.loading import load_edition_contents
+from shared.case.loading import load_regulation_edition_contents
 from shared.identity.roles import Role
 from shared.web.available_commands import filter_available_commands
-from shared.web.available_commands.offer import Offer
-from shared.web.available_commands.schemas import CommandShown
+from shared.web.available_commands.offer import CandidateCommand
+from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
@@ -30,12 +30,14 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["commands"], dependencies=[De
 )
 async def list_procedure_commands(
     request: Request, act: str, procedure: str, caller: AnyCaller, language: RequestLanguage
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     work, code = await get_service_node(request).begin_unit_of_work(), f"{act}/{procedure}"
-    available, editions = list[Offer](), await load_editions(work.store, code)
+    available, editions = list[CandidateCommand](), await load_regulation_editions(work.store, code)
     if is_operator := caller.has_role(Role.OPERATOR) and editions:
         sibling_editions = [
-            other for other in await load_edition_contents(work.store) if other.act.code == act and other.code != code
+            other
+            for other in await load_regulation_edition_contents(work.store)
+            if other.act.code == act and other.code != code
         ]
         available += list_act_commands(
             editions[-1].edition, sibling_editions, await load_entered_reference_amounts(work, act), work.now, language
@@ -43,8 +45,11 @@ async def list_procedure_commands(
     try:
         edition = (await load_edition_in_force(work.store, code, work.now)).edition
         now = work.now.astimezone(ZoneInfo(edition.act.zone)).isoformat(timespec="minutes")
-        available += [build_register_command(edition, caller, now, language), *list_start_application_commands(edition)]
-    except NotInForce:
+        available += [
+            build_register_application_command(edition, caller, now, language),
+            *list_start_application_commands(edition),
+        ]
+    except LegalActNotInForce:
         if not is_operator:
             raise
     return await filter_available_commands(request, available, zone=ZoneInfo(editions[-1].edition.act.zone))

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.postgres.pool import DbPool
-from shared.procedure.format import Provider
+from shared.procedure.format import PublicServiceProvider
 
 _CYRILLIC_TO_LATIN = str.maketrans("АВЕКМНОРСТУХІ", "ABEKMHOPCTYXI", "\0")
 """Maps Cyrillic capitals to the identical-looking Latin ones used in numbers, and drops NUL, which PostgreSQL
@@ -25,7 +25,7 @@ async def list_providers_that_issued_numbers(pool: DbPool) -> set[str]:
     return {row["provider"] for row in await pool.fetch("select distinct provider from numbers")}
 
 
-async def issue_next_application_number(pool: DbPool, provider: Provider, day: date) -> str:
+async def issue_next_application_number(pool: DbPool, provider: PublicServiceProvider, day: date) -> str:
     """Issue the next application number, such as `KRG/2019/000042`. A number that is not used leaves a gap."""
     last = await pool.fetchval(NEXT_APPLICATION_NUMBER_SQL, provider.code, day.year)
     return f"{provider.number_prefix}/{day.year}/{last:06d}"

@@ -10,9 +10,9 @@ from typing import Any
 from services.intake.absence.domain import ExecutorAbsences
 from services.intake.account.domain import Account
 from services.intake.application.domain import Application
-from services.intake.application.publish import translate_application_event
+from services.intake.application.publish import application_event_to_integration_events
 from services.intake.people.domain import BenefitRecipientList, RecipientListBatch
-from services.intake.people.publish import translate_recipient_list_event
+from services.intake.people.publish import recipient_event_to_integration_events
 from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
 from shared.contracts.intake import Absence, AbsencesRecorded, ContactGiven
@@ -30,13 +30,13 @@ def translate_to_integration_events(
     """
     if isinstance(aggregate, Application):
         subject = str(aggregate.application)
-        for stored_event in translate_application_event(event, aggregate, get_loaded_case(work, subject)):
+        for stored_event in application_event_to_integration_events(event, aggregate, get_loaded_case(work, subject)):
             yield subject, stored_event
     if isinstance(aggregate, Account) and isinstance(event, Account.ContactDetailsSet):
         contact_event = ContactGiven(happened_at=work.now, email=event.email, language=event.language)
         yield str(aggregate.account), contact_event
     if isinstance(aggregate, BenefitRecipientList | RecipientListBatch):
-        yield from translate_recipient_list_event(event, aggregate)
+        yield from recipient_event_to_integration_events(event, aggregate)
     if isinstance(aggregate, ExecutorAbsences):
         yield str(aggregate.executor), _build_absences_recorded_event(aggregate, work)
 

@@ -21,7 +21,7 @@ async def when_case_changes_then_notify_and_withdraw_wrong_escalations(work: Uni
     case = await load_case(work, row.subject or "")
     await send_automatic_notices(work, case)
     for event in list(find_escalations_to_withdraw(case, work.now)):
-        work.record(case.subject, event)
+        work.record_integration_event(case.subject, event)
 
 
 REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {

@@ -6,13 +6,13 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 MY_ACCOUNT_PATH = f"{INTAKE_API_PATH}/accounts/me"
 FormValues = Mapping[str, str]
 
 
-async def account_page(visit: PortalVisit) -> Response:
+async def account_page(visit: PortalRequestContext) -> Response:
     if visit.request.method != "POST":
         return await _render_account(visit)
     form = await visit.read_form()
@@ -32,7 +32,7 @@ async def account_page(visit: PortalVisit) -> Response:
 
 
 async def _render_account(
-    visit: PortalVisit, problem: ApiError | None = None, form: FormValues | None = None
+    visit: PortalRequestContext, problem: ApiError | None = None, form: FormValues | None = None
 ) -> Response:
     """Render the account page. `form` holds rejected input, to fill the form in again."""
     me = await visit.api.get(MY_ACCOUNT_PATH)
@@ -43,21 +43,21 @@ async def _render_account(
     )
 
 
-async def _change_contact_details(visit: PortalVisit, form: FormValues) -> None:
+async def _change_contact_details(visit: PortalRequestContext, form: FormValues) -> None:
     body: dict[str, Any] = {"language": form.get("language"), "email": form.get("email", "").strip() or None}
     await visit.api.send_command("POST", f"{MY_ACCOUNT_PATH}/contact", form.get("key", ""), json=body)
 
 
-async def _change_password(visit: PortalVisit, form: FormValues) -> None:
+async def _change_password(visit: PortalRequestContext, form: FormValues) -> None:
     body = {"old": form.get("old", ""), "new": form.get("new", "")}
     await visit.api.send_command("POST", f"{MY_ACCOUNT_PATH}/password", form.get("key", ""), json=body)
 
 
-async def _end_session(visit: PortalVisit, form: FormValues) -> None:
+async def _end_session(visit: PortalRequestContext, form: FormValues) -> None:
     await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/{form.get('session', 'others')}/end")
 
 
-ACCOUNT_FORM_HANDLERS: dict[str, tuple[Callable[[PortalVisit, FormValues], Awaitable[None]], str]] = {
+ACCOUNT_FORM_HANDLERS: dict[str, tuple[Callable[[PortalRequestContext, FormValues], Awaitable[None]], str]] = {
     "contact": (_change_contact_details, "save"),
     "password": (_change_password, "change-password"),
     "end": (_end_session, "end-session"),

@@ -36,7 +36,7 @@ class ApiError(Exception):
         """True if this form was already submitted with different data. Submitting again needs a new idempotency key."""
         return self.details.get("code") == "key-reused"
 
-    def attached_to_form_field(self, field: str, label: str) -> "ApiError":
+    def with_errors_moved_to_form_field(self, field: str, label: str) -> "ApiError":
         """Return this API error attached to a form field.
 
         `label` names the entry in that field that is wrong, such as one document.
@@ -50,7 +50,7 @@ class ApiError(Exception):
         }
         return ApiError(self.status, {**self.details, "errors": [error]})
 
-    def with_field_paths_under_group(self, group: str) -> "ApiError":
+    def with_prefixed_error_field_paths(self, group: str) -> "ApiError":
         """Return this API error with the name of a form group put in front of the path of each invalid field."""
         errors = [{**e, "pointer": f"{group}{e['pointer']}"} for e in self.details["errors"]]
         return ApiError(self.status, {**self.details, "errors": errors})

@@ -7,10 +7,10 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import CASE_HANDLING_SERVICES, INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 
-async def case_page(visit: PortalVisit) -> Response:
+async def case_page(visit: PortalRequestContext) -> Response:
     """Show an application with its current step, the user's available commands and all steps of the procedure."""
     application, after = visit.request.path_params["application"], visit.request.query_params.get("after")
     state, commands, opinions, papers = await asyncio.gather(
@@ -32,7 +32,7 @@ async def case_page(visit: PortalVisit) -> Response:
     )
 
 
-async def _fetch_signed_contract(visit: PortalVisit, state: dict[str, Any]) -> Any:
+async def _fetch_signed_contract(visit: PortalRequestContext, state: dict[str, Any]) -> Any:
     """Return the signed contract if the case ended with one, or else None."""
     result = state.get("result") or {}
     return (
@@ -42,7 +42,7 @@ async def _fetch_signed_contract(visit: PortalVisit, state: dict[str, Any]) -> A
     )
 
 
-async def fetch_case_state(visit: PortalVisit, application: str, after: str | None = None) -> dict[str, Any]:
+async def fetch_case_state(visit: PortalRequestContext, application: str, after: str | None = None) -> dict[str, Any]:
     """Fetch an application's state from the API that this user may read.
 
     Applicants use the cabinet (personal account) API, and the service provider's officials use the notification API.
@@ -58,7 +58,9 @@ async def fetch_case_state(visit: PortalVisit, application: str, after: str | No
     return dict(await visit.api.get(f"{INTAKE_API_PATH}/applications/{application}", after=after))
 
 
-async def fetch_case_commands(visit: PortalVisit, application: str, after: str | None = None) -> list[dict[str, Any]]:
+async def fetch_case_commands(
+    visit: PortalRequestContext, application: str, after: str | None = None
+) -> list[dict[str, Any]]:
     async def fetch_commands_from_service(service: str) -> Any:
         path = f"/api/{service}/v1/applications/{application}/commands"
         return await _none_if_unavailable(visit.api.get(path, after=after))
@@ -70,7 +72,7 @@ async def fetch_case_commands(visit: PortalVisit, application: str, after: str |
     ]
 
 
-async def fetch_case_documents(visit: PortalVisit, application: str) -> list[dict[str, Any]]:
+async def fetch_case_documents(visit: PortalRequestContext, application: str) -> list[dict[str, Any]]:
     """Collect the documents that this user may print, from all services."""
 
     async def fetch_documents_from_service(api: str) -> Any:
@@ -94,7 +96,7 @@ async def _none_if_unavailable(api_call: Awaitable[Any]) -> Any:
         return None
 
 
-async def fetch_expert_opinions(visit: PortalVisit, application: str) -> list[dict[str, Any]]:
+async def fetch_expert_opinions(visit: PortalRequestContext, application: str) -> list[dict[str, Any]]:
     """Return the other experts' opinions that this expert may read. The lead expert may read all of them."""
     if "institute-expert" not in visit.roles:
         return []
@@ -104,23 +106,23 @@ async def fetch_expert_opinions(visit: PortalVisit, application: str) -> list[di
     return [opinion for opinion in expertise["opinions"] if opinion["expert"] != visit.account_id]
 
 
-async def download_case_document(visit: PortalVisit) -> Response:
+async def download_case_document(visit: PortalRequestContext) -> Response:
     """Return one of the documents listed on the application's page, selected by its index."""
     params = visit.request.path_params
     documents = await fetch_case_documents(visit, str(params["application"]))
     if params["paper"] >= len(documents):
         raise ApiError(404, {})
-    return await visit.proxy_file(documents[params["paper"]]["href"])
+    return await visit.proxy_file_download(documents[params["paper"]]["href"])
 
 
-async def download_attachment(visit: PortalVisit) -> Response:
+async def download_attachment(visit: PortalRequestContext) -> Response:
     """Return an uploaded scan unchanged, for display inside a page."""
     params = visit.request.path_params
     path = f"{INTAKE_API_PATH}/applications/{params['application']}/documents/{params['digest']}"
-    return await visit.proxy_file(path)
+    return await visit.proxy_file_download(path)
 
 
-async def beneficiaries_page(visit: PortalVisit) -> Response:
+async def beneficiaries_page(visit: PortalRequestContext) -> Response:
     """Show one page of an application's list of benefit recipients.
 
     The page shows all recipients, those of one village or town, those removed from the list, or the duplicates in the
@@ -137,14 +139,14 @@ async def beneficiaries_page(visit: PortalVisit) -> Response:
     )
 
 
-async def download_beneficiary_letters(visit: PortalVisit) -> Response:
+async def download_beneficiary_letters(visit: PortalRequestContext) -> Response:
     """Return the letters addressed to the people on one page of a list of benefit recipients."""
-    return await visit.proxy_file(
+    return await visit.proxy_file_download(
         f"{INTAKE_API_PATH}/applications/{visit.request.path_params['application']}/people/letters?{visit.build_query_string_with()}"
     )
 
 
-async def receipt_page(visit: PortalVisit) -> Response:
+async def receipt_page(visit: PortalRequestContext) -> Response:
     receipt_data = await visit.api.get(
         f"{INTAKE_API_PATH}/applications/{visit.request.path_params['application']}/receipt"
     )

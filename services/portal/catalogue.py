@@ -4,10 +4,10 @@ from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH
 from services.portal.formatting import PageFormatter
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 
-async def catalogue_page(visit: PortalVisit) -> Response:
+async def catalogue_page(visit: PortalRequestContext) -> Response:
     """List the public services.
 
     Services whose legal act has expired are collapsed, because every installation includes all built-in acts, even old
@@ -23,7 +23,7 @@ async def catalogue_page(visit: PortalVisit) -> Response:
     return visit.render_page("services.html", found=[p for p in procedures if p not in expired], over=expired)
 
 
-async def public_service_page(visit: PortalVisit) -> Response:
+async def public_service_page(visit: PortalRequestContext) -> Response:
     path = f"{INTAKE_API_PATH}/procedures/{visit.request.path_params['act']}/{visit.request.path_params['procedure']}"
     details = await visit.api.get(path)
     has_commands = visit.roles and (details["in_force"] or "operator" in visit.roles)

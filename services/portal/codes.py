@@ -10,29 +10,29 @@ from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.login import log_in
-from services.portal.visit import GET_AND_POST, PageRoute, PortalVisit
+from services.portal.visit import GET_AND_POST, PageRoute, PortalRequestContext
 
 ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
 INSTALLATION_PATH = f"{INTAKE_API_PATH}/installation"
 
 
-async def activate_applicant_account_page(visit: PortalVisit) -> Response:
+async def activate_applicant_account_page(visit: PortalRequestContext) -> Response:
     fields = {"number": "number", "application": "application-number", "code": "code"}
     return await _handle_one_time_code_form(visit, f"{ACCOUNTS_PATH}/claims", "open-cabinet", fields)
 
 
-async def choose_password_page(visit: PortalVisit) -> Response:
+async def choose_password_page(visit: PortalRequestContext) -> Response:
     fields = {"number": "number", "code": "one-time-code"}
     return await _handle_one_time_code_form(visit, f"{ACCOUNTS_PATH}/passwords", "choose-password", fields)
 
 
-async def create_first_operator_page(visit: PortalVisit) -> Response:
+async def create_first_operator_page(visit: PortalRequestContext) -> Response:
     """Create the first operator account. A new installation starts with this page."""
     fields = {"code": "installation-code", "number": "number", "name": "name"}
     return await _handle_one_time_code_form(visit, f"{INSTALLATION_PATH}/operator", "first-operator", fields)
 
 
-async def is_new_installation(visit: PortalVisit) -> bool:
+async def is_new_installation(visit: PortalRequestContext) -> bool:
     """Return True if the installation has no staff accounts yet.
 
     After the first one exists, the result False is cached.
@@ -43,7 +43,9 @@ async def is_new_installation(visit: PortalVisit) -> bool:
     return not app_state.staffed
 
 
-async def _handle_one_time_code_form(visit: PortalVisit, path: str, title: str, fields: Mapping[str, str]) -> Response:
+async def _handle_one_time_code_form(
+    visit: PortalRequestContext, path: str, title: str, fields: Mapping[str, str]
+) -> Response:
     """Show or submit a form with `fields` and a new password. On success, log the user in."""
     if visit.request.method != "POST":
         return visit.render_page("with_code.html", title=title, lines=fields, given={})
@@ -61,7 +63,7 @@ async def _handle_one_time_code_form(visit: PortalVisit, path: str, title: str, 
     return await log_in(visit)
 
 
-async def issue_password_code(visit: PortalVisit) -> Response:
+async def issue_password_reset_code(visit: PortalRequestContext) -> Response:
     """Issue a one-time password code as the operator. The code appears only in the response body, never in a URL."""
     if visit.request.method != "POST":
         return visit.redirect("/")
@@ -71,7 +73,7 @@ async def issue_password_code(visit: PortalVisit) -> Response:
     return visit.render_page("operator/code.html", code=code, says=[], back="/system")
 
 
-async def _read_one_time_code_form(visit: PortalVisit) -> dict[str, str]:
+async def _read_one_time_code_form(visit: PortalRequestContext) -> dict[str, str]:
     """Read the submitted one-time code form and strip whitespace around the values.
 
     All spaces are removed from the identification number. The password is kept unchanged.
@@ -85,5 +87,5 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/cabinet", activate_applicant_account_page, GET_AND_POST),
     ("/operator", create_first_operator_page, GET_AND_POST),
     ("/password", choose_password_page, GET_AND_POST),
-    ("/password/code", issue_password_code, GET_AND_POST),
+    ("/password/code", issue_password_reset_code, GET_AND_POST),
 )

@@ -23,8 +23,8 @@ from services.portal.forms import (
     restore_submitted_values,
 )
 from services.portal.money.pages import ENTITLEMENTS_PATH, PAYMENTS_PATH
-from services.portal.table_errors import group_table_errors
-from services.portal.visit import PortalVisit
+from services.portal.table_errors import group_spreadsheet_errors
+from services.portal.visit import PortalRequestContext
 
 DRY_RUN_MODE_BY_QUERY_PARAMETER = {"check": "1", "text": "text"}
 """Maps the query parameters that the page's script sends to dry-run modes: validate the fields, or get the text to
@@ -58,7 +58,7 @@ TABLE_UPLOAD_TIMEOUT_SECONDS = 3600.0
 """How long the API may take to validate and import an uploaded table."""
 
 
-async def command_form_page(visit: PortalVisit) -> Response:
+async def command_form_page(visit: PortalRequestContext) -> Response:
     """Show a command's form on GET, and submit the command on POST. Repeated submissions run it only once."""
     back = visit.request.url.path.rsplit("/", 1)[0]
     if visit.request.method == "POST":
@@ -70,31 +70,31 @@ async def command_form_page(visit: PortalVisit) -> Response:
     )
 
 
-async def download_document_to_sign(visit: PortalVisit) -> Response:
+async def download_document_to_sign(visit: PortalRequestContext) -> Response:
     """Return one of the documents that a command signs, selected by its index."""
     offer, index = await _find_available_command(visit), visit.request.path_params["paper"]
     if offer is None or index >= len(offer["papers"]):
         raise ApiError(404, {})
-    return await visit.proxy_file(offer["papers"][index]["href"])
+    return await visit.proxy_file_download(offer["papers"][index]["href"])
 
 
-async def download_table_template(visit: PortalVisit) -> Response:
+async def download_table_template(visit: PortalRequestContext) -> Response:
     """Return the empty spreadsheet that the user fills in and uploads with a command."""
     offer = await _find_available_command(visit)
-    url = offer and _find_field_url(offer, "empty")
+    url = offer and _find_form_field_url(offer, "empty")
     if not url:
         raise ApiError(404, {})
-    return await visit.proxy_file(url)
+    return await visit.proxy_file_download(url)
 
 
-def _find_field_url(offer: Mapping[str, Any], key: str) -> str | None:
+def _find_form_field_url(offer: Mapping[str, Any], key: str) -> str | None:
     """Return the URL stored under `key` in the schema of one of the command's form fields, or None if no field has
     it.
     """
     return next((field[key] for field in offer["form"]["properties"].values() if key in field), None)
 
 
-async def _find_available_command(visit: PortalVisit) -> dict[str, Any] | None:
+async def _find_available_command(visit: PortalRequestContext) -> dict[str, Any] | None:
     """Return the command that the request's URL names, or None if it is not available to the user."""
     params = visit.request.path_params
     if "application" in params:
@@ -106,7 +106,7 @@ async def _find_available_command(visit: PortalVisit) -> dict[str, Any] | None:
     return next((c for c in commands if c["name"] == params["command"] and item in (None, c["item"])), None)
 
 
-async def prepare_command_form(visit: PortalVisit, offer: dict[str, Any]) -> dict[str, Any]:
+async def prepare_command_form(visit: PortalRequestContext, offer: dict[str, Any]) -> dict[str, Any]:
     """Return the template values of a command's form: its fields, the signed command and a new idempotency key."""
     return {
         "fields": await build_form_fields(offer["form"], visit.api.get),
@@ -123,7 +123,7 @@ def prefill_from_query(fields: list[FormField], query: QueryParams) -> None:
 
 
 async def render_command_form(
-    visit: PortalVisit,
+    visit: PortalRequestContext,
     offer: dict[str, Any],
     submitted: Mapping[str, list[Any]],
     back: str,
@@ -146,20 +146,20 @@ async def render_command_form(
         back=back,
         problem=problem,
         summary=summary,
-        mistakes=group_table_errors(problem or {}),
+        mistakes=group_spreadsheet_errors(problem or {}),
         progress=progress,
         **context,
         **form,
     )
 
 
-async def _fetch_import_progress(visit: PortalVisit, offer: Mapping[str, Any]) -> Any:
+async def _fetch_import_progress(visit: PortalRequestContext, offer: Mapping[str, Any]) -> Any:
     """Return the progress of earlier spreadsheet uploads, or None if the command does not accept a spreadsheet."""
-    url = _find_field_url(offer, "progress")
+    url = _find_form_field_url(offer, "progress")
     return await visit.api.get(url) if url else None
 
 
-async def _fetch_form_context(visit: PortalVisit, offer: dict[str, Any]) -> dict[str, Any]:
+async def _fetch_form_context(visit: PortalRequestContext, offer: dict[str, Any]) -> dict[str, Any]:
     """Fetch the application, service or draft that the command is about, to show next to its form."""
     params = visit.request.path_params
     if application := params.get("application") or ("sitting" in params and offer["item"]):
@@ -174,17 +174,17 @@ async def _fetch_form_context(visit: PortalVisit, offer: dict[str, Any]) -> dict
     return {}
 
 
-async def _submit_command(visit: PortalVisit, back: str, submitted: dict[str, list[Any]]) -> Response:
+async def _submit_command(visit: PortalRequestContext, back: str, submitted: dict[str, list[Any]]) -> Response:
     if visit.api.token is None:
         return await session.render_login(visit, 401, to=back, kept=submitted)
     offer, key = visit.signer.verify(visit.account_id, submitted.get("command", [""])[0]), submitted.get("key", [""])[0]
-    fields = await build_form_fields(offer["form"], _fetch_no_choices)
+    fields = await build_form_fields(offer["form"], _fetch_empty_drop_down_choices)
     dry_run = next(
         (value for name, value in DRY_RUN_MODE_BY_QUERY_PARAMETER.items() if name in visit.request.query_params), None
     )
     try:
         body = await build_request_body(
-            offer["form"], fields, submitted, offer["zone"], partial(_upload_scan, visit, submitted)
+            offer["form"], fields, submitted, offer["zone"], partial(_upload_scanned_document, visit, submitted)
         )
         result = await visit.api.send_command(
             offer["method"], offer["href"], key, dry_run, **_build_request_arguments(offer, body)
@@ -208,7 +208,7 @@ async def _submit_command(visit: PortalVisit, back: str, submitted: dict[str, li
     )
 
 
-def _build_success_message(visit: PortalVisit, offer: Mapping[str, Any], result: Mapping[str, Any]) -> str:
+def _build_success_message(visit: PortalRequestContext, offer: Mapping[str, Any], result: Mapping[str, Any]) -> str:
     """Return the confirmation text of a command.
 
     For an uploaded table, it says how many organisations were imported.
@@ -223,7 +223,7 @@ def _build_success_message(visit: PortalVisit, offer: Mapping[str, Any], result:
 
 
 async def _handle_rejected_command(
-    visit: PortalVisit, offer: dict[str, Any], submitted: dict[str, list[Any]], back: str, problem: ApiError
+    visit: PortalRequestContext, offer: dict[str, Any], submitted: dict[str, list[Any]], back: str, problem: ApiError
 ) -> Response:
     """Show the form again with the user's input and the error."""
     if problem.status == 401:
@@ -240,7 +240,7 @@ async def _handle_rejected_command(
     return await render_command_form(visit, offer, submitted, back, visit.describe_error(problem), status)
 
 
-async def _fetch_no_choices(_: str) -> list[Any]:
+async def _fetch_empty_drop_down_choices(_: str) -> list[Any]:
     """Return an empty list of drop-down choices.
 
     It replaces the real fetch when a submitted form is parsed, because parsing does not need the choices.
@@ -259,7 +259,9 @@ def _build_request_arguments(offer: dict[str, Any], body: dict[str, Any]) -> dic
     }
 
 
-async def _upload_scan(visit: PortalVisit, submitted: dict[str, list[Any]], scan: Any, url: str) -> str:
+async def _upload_scanned_document(
+    visit: PortalRequestContext, submitted: dict[str, list[Any]], scan: Any, url: str
+) -> str:
     """Upload a scanned document for the applicant and return its digest.
 
     If there is no application yet, the applicant is identified by the identification number typed in the form.

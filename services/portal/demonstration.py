@@ -11,13 +11,13 @@ from starlette.responses import Response
 
 from services.portal import session
 from services.portal.api_client import ApiError
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 DEMONSTRATION_API = "/api/demonstration/v1"
 CASE_PLAYBACK_CONTROLS = ("step", "resume", "stop")
 
 
-async def detect_demo_installation(visit: PortalVisit) -> None:
+async def detect_demo_installation(visit: PortalRequestContext) -> None:
     """Find out whether this installation is a demonstration. The first definite answer is cached."""
     app_state = visit.request.app.state
     if hasattr(app_state, "demonstration"):
@@ -30,7 +30,7 @@ async def detect_demo_installation(visit: PortalVisit) -> None:
             app_state.demonstration = False
 
 
-async def demonstration_page(visit: PortalVisit) -> Response:
+async def demonstration_page(visit: PortalRequestContext) -> Response:
     if not visit.is_demonstration:
         return visit.render_page("problem.html", 404, problem=visit.build_portal_error("not-found"))
     if visit.request.method != "POST":
@@ -46,7 +46,7 @@ async def demonstration_page(visit: PortalVisit) -> Response:
         return await _render_demonstration(visit, problem)
 
 
-async def _run_demo_page_action(visit: PortalVisit, form: Mapping[str, str]) -> str:
+async def _run_demo_page_action(visit: PortalRequestContext, form: Mapping[str, str]) -> str:
     """Handle a button on the demo page: move the clock, or control the demo run of an example case.
 
     Return the id of the page section that shows the result.
@@ -63,7 +63,7 @@ async def _run_demo_page_action(visit: PortalVisit, form: Mapping[str, str]) -> 
     return "play"
 
 
-async def _render_demonstration(visit: PortalVisit, problem: ApiError | None = None) -> Response:
+async def _render_demonstration(visit: PortalRequestContext, problem: ApiError | None = None) -> Response:
     paths = ("people", "clock", "clock/next", "cases", "plays")
     people, clock, coming, cases, plays = await asyncio.gather(
         *(visit.api.get(f"{DEMONSTRATION_API}/{path}") for path in paths)

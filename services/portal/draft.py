@@ -6,10 +6,10 @@ from starlette.responses import Response
 
 from services.portal.account import MY_ACCOUNT_PATH
 from services.portal.api_client import INTAKE_API_PATH, ApiError
-from services.portal.visit import PageRoute, PortalVisit
+from services.portal.visit import PageRoute, PortalRequestContext
 
 
-async def draft_page(visit: PortalVisit) -> Response:
+async def draft_page(visit: PortalRequestContext) -> Response:
     """Show a draft. If it was already filed, redirect to the application, which has the same id."""
     path = _draft_api_path(visit)
     try:
@@ -23,8 +23,8 @@ async def draft_page(visit: PortalVisit) -> Response:
     return visit.render_page("draft.html", found=draft_data, me=me, commands={c["name"]: c for c in commands})
 
 
-async def download_draft_attachment(visit: PortalVisit) -> Response:
-    return await visit.proxy_file(f"{_draft_api_path(visit)}/documents/{visit.request.path_params['digest']}")
+async def download_draft_attachment(visit: PortalRequestContext) -> Response:
+    return await visit.proxy_file_download(f"{_draft_api_path(visit)}/documents/{visit.request.path_params['digest']}")
 
 
 ROUTES: tuple[PageRoute, ...] = (
@@ -33,5 +33,5 @@ ROUTES: tuple[PageRoute, ...] = (
 )
 
 
-def _draft_api_path(visit: PortalVisit) -> str:
+def _draft_api_path(visit: PortalRequestContext) -> str:
     return f"{INTAKE_API_PATH}/drafts/{visit.request.path_params['draft']}"

@@ -10,9 +10,9 @@ from starlette.responses import JSONResponse, Response
 
 from services.portal import session
 from services.portal.api_client import INTAKE_API_PATH, ApiError
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
-ORGANISATION_NUMBER_FIFTH_DIGITS = "456"
+ID_NUMBER_TYPE_DIGITS_OF_ORGANISATIONS = "456"
 """The possible fifth digits of an organisation's identification number (BIN).
 
 They tell a BIN from a person's number (IIN), whose fifth digit is the first digit of the day of birth.
@@ -24,7 +24,7 @@ With the original status, the page's script would mistake the error for a lost c
 """
 
 
-async def signing_request_for_command(visit: PortalVisit, refusal: Mapping[str, Any]) -> Response:
+async def signing_request_for_command(visit: PortalRequestContext, refusal: Mapping[str, Any]) -> Response:
     """Return the signing request for a command.
 
     `refusal` is the API's problem response, which contains the text to sign.
@@ -33,7 +33,7 @@ async def signing_request_for_command(visit: PortalVisit, refusal: Mapping[str, 
     return _signing_request_response(refusal["text"], number, refusal.get("bin"))
 
 
-async def signing_request_for_login(visit: PortalVisit, number: str) -> Response:
+async def signing_request_for_login(visit: PortalRequestContext, number: str) -> Response:
     """Return the signing request for a login challenge.
 
     `number` is the account's IIN or BIN, if the user typed it.
@@ -46,5 +46,5 @@ async def signing_request_for_login(visit: PortalVisit, number: str) -> Response
 
 
 def _signing_request_response(text: str, number: str, organisation: str | None) -> Response:
-    signer = {"bin" if number[4:5] in ORGANISATION_NUMBER_FIFTH_DIGITS else "iin": number} if number else {}
+    signer = {"bin" if number[4:5] in ID_NUMBER_TYPE_DIGITS_OF_ORGANISATIONS else "iin": number} if number else {}
     return JSONResponse({"text": text, "whose": {**signer, **({"bin": organisation} if organisation else {})}})

@@ -7,7 +7,7 @@ import zlib
 from dataclasses import dataclass
 from typing import Any
 
-from shared.identity.digests import keyed_digest
+from shared.identity.digests import compute_keyed_digest
 
 
 class ForgedForm(Exception):
@@ -35,4 +35,4 @@ class FormSigner:
         return command
 
     def _compute_signature(self, account: str, text: str) -> str:
-        return keyed_digest(self.secret, account, text)
+        return compute_keyed_digest(self.secret, account, text)

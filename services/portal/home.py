@@ -16,7 +16,7 @@ from services.portal.formatting import PageFormatter
 from services.portal.money.pages import PAYMENTS_PATH
 from services.portal.operator.audit import audit_page
 from services.portal.operator.system import system_status_page
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 ROWS_PER_PAGE = 30
 NO_DEADLINE_SORT_KEY = "9999-01-01T00:00:00Z"
@@ -27,7 +27,7 @@ START_PAGES = {"system": system_status_page, "audit": audit_page, "evaluations":
 """The start pages of roles that have no work queue."""
 
 
-async def home_page(visit: PortalVisit) -> Response:
+async def home_page(visit: PortalRequestContext) -> Response:
     if not visit.roles and not visit.is_demonstration and await is_new_installation(visit):
         return visit.redirect("/operator")
     if not visit.roles:
@@ -46,7 +46,7 @@ async def home_page(visit: PortalVisit) -> Response:
     )
 
 
-async def _render_work_queue(visit: PortalVisit) -> Response:
+async def _render_work_queue(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     part, cursor = query.get("part", ""), query.get("from")
     part = part if part in TASK_URGENCY_BY_QUEUE_TAB else "all"
@@ -61,7 +61,7 @@ async def _render_work_queue(visit: PortalVisit) -> Response:
         _fetch_own_applications(visit),
     )
     queue = queue or {"items": [], "next": None, "counts": dict.fromkeys(TASK_URGENCY_BY_QUEUE_TAB, 0)}
-    at_sittings = group_sitting_tasks_by_tab(visit, (waiting or {"items": []})["items"])
+    at_sittings = group_commission_sitting_tasks_by_tab(visit, (waiting or {"items": []})["items"])
     rows = queue["items"] + ([] if cursor else at_sittings[part])
     coming = [s for s in (sittings or {"items": []})["items"] if s["state"] in ("scheduled", "begun", "recorded")]
     return visit.render_page(
@@ -78,7 +78,7 @@ async def _render_work_queue(visit: PortalVisit) -> Response:
     )
 
 
-async def _fetch_own_applications(visit: PortalVisit) -> dict[str, Any]:
+async def _fetch_own_applications(visit: PortalRequestContext) -> dict[str, Any]:
     """Fetch one page of the user's own applications."""
     if not visit.is_applicant:
         return {"items": [], "next": None}
@@ -86,7 +86,9 @@ async def _fetch_own_applications(visit: PortalVisit) -> dict[str, Any]:
     return dict(await visit.api.get("/api/cabinet/v1/applications", cursor=cursor, limit=ROWS_PER_PAGE))
 
 
-def group_sitting_tasks_by_tab(visit: PortalVisit, waiting: Iterable[WorkQueueRow]) -> dict[str, list[WorkQueueRow]]:
+def group_commission_sitting_tasks_by_tab(
+    visit: PortalRequestContext, waiting: Iterable[WorkQueueRow]
+) -> dict[str, list[WorkQueueRow]]:
     """Group the user's tasks at commission sittings by the tab of the work queue on which they appear.
 
     Contract tasks are left out, because the work queue already lists them.

@@ -8,32 +8,32 @@ from hashlib import sha256
 import websockets
 from starlette.responses import Response, StreamingResponse
 
-from services.portal.visit import PAGE_RESPONSE_HEADERS, PageRoute, PortalVisit
+from services.portal.visit import PAGE_RESPONSE_HEADERS, PageRoute, PortalRequestContext
 
-FrameFingerprintFunction = Callable[[str], object]
+LiveUpdateFingerprintFunction = Callable[[str], object]
 """A function that returns a fingerprint of a WebSocket frame, used to detect changed data.
 
 It returns None for a heartbeat frame.
 """
 
 
-async def stream_case_changes(visit: PortalVisit) -> Response:
+async def stream_case_changes(visit: PortalRequestContext) -> Response:
     application = str(visit.request.path_params["application"])
-    return _event_stream_response(visit, "/api/cabinet/v1/live", _frame_version, application=application)
+    return _event_stream_response(visit, "/api/cabinet/v1/live", _get_live_update_version, application=application)
 
 
-async def stream_sitting_changes(visit: PortalVisit) -> Response:
+async def stream_commission_sitting_changes(visit: PortalRequestContext) -> Response:
     return _event_stream_response(
-        visit, f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/live", _frame_version
+        visit, f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/live", _get_live_update_version
     )
 
 
-async def stream_work_queue_changes(visit: PortalVisit) -> Response:
-    return _event_stream_response(visit, "/api/notification/v1/work/live", _frame_digest)
+async def stream_work_queue_changes(visit: PortalRequestContext) -> Response:
+    return _event_stream_response(visit, "/api/notification/v1/work/live", _compute_live_update_digest)
 
 
 def _event_stream_response(
-    visit: PortalVisit, socket_path: str, extract_marker: FrameFingerprintFunction, **hello_fields: str
+    visit: PortalRequestContext, socket_path: str, extract_marker: LiveUpdateFingerprintFunction, **hello_fields: str
 ) -> Response:
     """Relay an API WebSocket as server-sent events.
 
@@ -45,7 +45,7 @@ def _event_stream_response(
 
 
 async def _relay_changes_as_server_sent_events(
-    address: str, hello: dict[str, str | None], extract_marker: FrameFingerprintFunction
+    address: str, hello: dict[str, str | None], extract_marker: LiveUpdateFingerprintFunction
 ) -> AsyncIterator[str]:
     """Yield an event for each change, and a comment for each heartbeat so that proxies keep the connection open."""
     with suppress(websockets.WebSocketException, OSError):
@@ -56,16 +56,16 @@ async def _relay_changes_as_server_sent_events(
                 yield f"data: {marker}\n\n" if marker else ":\n\n"
 
 
-def _frame_version(frame: str) -> object:
+def _get_live_update_version(frame: str) -> object:
     return json.loads(frame).get("version")
 
 
-def _frame_digest(frame: str) -> object:
+def _compute_live_update_digest(frame: str) -> object:
     return None if "ping" in json.loads(frame) else sha256(frame.encode()).hexdigest()[:12]
 
 
 ROUTES: tuple[PageRoute, ...] = (
     ("/live", stream_work_queue_changes, ()),
     ("/cases/{application:uuid}/live", stream_case_changes, ()),
-    ("/sittings/{sitting:uuid}/live", stream_sitting_changes, ()),
+    ("/sittings/{sitting:uuid}/live", stream_commission_sitting_changes, ()),
 )

@@ -11,13 +11,13 @@ from services.portal import eds, session
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.command import render_command_form
 from services.portal.form_signing import ForgedForm
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 LOCAL_PATH_PATTERN = re.compile(r"/(?![/\\])[^\s\\]*")
 """Matches a path on this site. Browsers treat a second slash or a backslash as the start of another host."""
 
 
-async def log_in(visit: PortalVisit) -> Response:
+async def log_in(visit: PortalRequestContext) -> Response:
     if visit.request.method != "POST":
         return await session.render_login(visit, to=visit.request.query_params.get("to", "/"))
     form = await visit.request.form()
@@ -39,7 +39,7 @@ async def log_in(visit: PortalVisit) -> Response:
     )
 
 
-async def _authenticate(visit: PortalVisit, credentials: Mapping[str, str]) -> httpx.Response:
+async def _authenticate(visit: PortalRequestContext, credentials: Mapping[str, str]) -> httpx.Response:
     """Create a session with the certificate signature if there is one, or else with the password."""
     if not credentials["signature"]:
         body = {name: credentials[name] for name in ("number", "password")}
@@ -53,7 +53,7 @@ async def _authenticate(visit: PortalVisit, credentials: Mapping[str, str]) -> h
 
 
 async def _restore_interrupted_form(
-    visit: PortalVisit, saved_input: Mapping[str, list[Any]], back: str
+    visit: PortalRequestContext, saved_input: Mapping[str, list[Any]], back: str
 ) -> Response | None:
     """After a new login, show again the form that the user was filling in when their session expired.
 
@@ -71,7 +71,7 @@ async def _restore_interrupted_form(
         return None
 
 
-async def log_out(visit: PortalVisit) -> Response:
+async def log_out(visit: PortalRequestContext) -> Response:
     try:
         await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/current/end")
     except ApiError as problem:

@@ -29,11 +29,11 @@ from services.portal.home import home_page
 from services.portal.login import log_in, log_out
 from services.portal.money import pages as money
 from services.portal.operator import pages as operator
-from services.portal.papers import document_by_code_page, download_document_by_code, verify_document_page
+from services.portal.papers import document_by_verification_code_page, download_document_by_code, verify_document_page
 from services.portal.search import application_list_page
 from services.portal.session import renew_session
-from services.portal.sitting import download_sitting_protocol, sitting_page
-from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalVisit
+from services.portal.sitting import commission_sitting_page, download_commission_sitting_minutes
+from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
 
 PAGE_PATHS_WITH_COMMAND_FORMS = (
     "/services/{act}/{procedure}",
@@ -63,7 +63,7 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/account", account_page, GET_AND_POST),
     ("/papers", verify_document_page, GET_AND_POST),
     ("/papers/{code}/file", download_document_by_code, ()),
-    ("/papers/{code:path}", document_by_code_page, ()),
+    ("/papers/{code:path}", document_by_verification_code_page, ()),
     ("/services", catalogue_page, ()),
     ("/services/{act}/{procedure}", public_service_page, ()),
     ("/cases", application_list_page, GET_AND_POST),
@@ -73,8 +73,8 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/cases/{application:uuid}/people/paper", download_beneficiary_letters, ()),
     ("/cases/{application:uuid}/papers/{paper:int}", download_case_document, ()),
     ("/cases/{application:uuid}/documents/{digest}", download_attachment, ()),
-    ("/sittings/{sitting:uuid}", sitting_page, ()),
-    ("/sittings/{sitting:uuid}/paper", download_sitting_protocol, ()),
+    ("/sittings/{sitting:uuid}", commission_sitting_page, ()),
+    ("/sittings/{sitting:uuid}/paper", download_commission_sitting_minutes, ()),
     ("/demonstration", demonstration_page, GET_AND_POST),
     *((f"{page_path}/{{command}}", command_form_page, GET_AND_POST) for page_path in PAGE_PATHS_WITH_COMMAND_FORMS),
     *(
@@ -123,7 +123,7 @@ def _build_route(path: str, page: PageHandler, methods: tuple[str, ...]) -> Rout
 
 def _wrap_page_handler_as_endpoint(page: PageHandler) -> Callable[[Request], Awaitable[Response]]:
     async def handle_page_request(request: Request) -> Response:
-        visit = PortalVisit.from_request(request)
+        visit = PortalRequestContext.from_request(request)
         try:
             if request.method == "POST" and _is_cross_site(request):
                 raise ForgedForm
@@ -152,12 +152,12 @@ def _wrap_page_handler_as_endpoint(page: PageHandler) -> Callable[[Request], Awa
     return handle_page_request
 
 
-async def _not_found_page(visit: PortalVisit) -> Response:
+async def _not_found_page(visit: PortalRequestContext) -> Response:
     return visit.render_page("problem.html", 404, problem=visit.build_portal_error("not-found"))
 
 
 async def _server_error_page(request: Request, _: Exception) -> Response:
-    visit = PortalVisit.from_request(request)
+    visit = PortalRequestContext.from_request(request)
     return visit.render_page("problem.html", 500, problem=visit.build_portal_error("no-answer"))
 
 

@@ -8,13 +8,13 @@ from starlette.datastructures import UploadFile
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 ResultT = TypeVar("ResultT")
 DOCUMENT_ISSUING_SERVICES = ("commission", "intake", "notification", "expertise")
 
 
-async def verify_document_page(visit: PortalVisit) -> Response:
+async def verify_document_page(visit: PortalRequestContext) -> Response:
     if (
         code := visit.request.query_params.get("code", "").strip().rpartition("/")[2]
     ):  # The visitor may type the whole printed URL.
@@ -35,24 +35,24 @@ async def verify_document_page(visit: PortalVisit) -> Response:
     return visit.render_page("check.html", found=response.json()["found"])
 
 
-async def document_by_code_page(visit: PortalVisit) -> Response:
+async def document_by_verification_code_page(visit: PortalRequestContext) -> Response:
     """Show the current content of the document with this code, to compare with a printed copy."""
     code = visit.request.path_params["code"]
     try:
-        document = await _fetch_from_issuing_service(code, visit.api.get)
+        document = await _fetch_document_from_issuing_service(code, visit.api.get)
     except ApiError as problem:
         details = visit.build_portal_error("no-such-paper") if problem.status == 404 else visit.describe_error(problem)
         return visit.render_page("check.html", problem.status, problem=details, code=code)
     return visit.render_page("paper.html", paper=document, code=code)
 
 
-async def download_document_by_code(visit: PortalVisit) -> Response:
-    return await _fetch_from_issuing_service(
-        visit.request.path_params["code"], lambda at: visit.proxy_file(f"{at}/file")
+async def download_document_by_code(visit: PortalRequestContext) -> Response:
+    return await _fetch_document_from_issuing_service(
+        visit.request.path_params["code"], lambda at: visit.proxy_file_download(f"{at}/file")
     )
 
 
-async def _fetch_from_issuing_service(code: str, fetch: Callable[[str], Awaitable[ResultT]]) -> ResultT:
+async def _fetch_document_from_issuing_service(code: str, fetch: Callable[[str], Awaitable[ResultT]]) -> ResultT:
     """Fetch a document by its verification code.
 
     Try each service in turn, because the code does not say which service issued it. Raises ApiError.

@@ -8,7 +8,7 @@ from urllib.parse import quote, unquote
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
 
@@ -25,17 +25,17 @@ DropDownChoice = tuple[str, str]
 """An option of a drop-down list: (value, label)."""
 
 
-async def application_list_page(visit: PortalVisit) -> Response:
+async def application_list_page(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     if visit.request.method == "POST":
         return await _handle_search(visit)
     if "number" in query:
-        return await _open_by_number(visit, query["number"].strip())
+        return await _open_application_by_number(visit, query["number"].strip())
     filters = {name: query[name] for name in (*APPLICATION_FILTER_NAMES, "term") if query.get(name)}
     search_text = unquote(visit.request.cookies.get(SEARCH_COOKIE, "")) if "search" in query else ""
     results, counts, procedures, executors = await asyncio.gather(
         _fetch_applications(visit, search_text, {**filters, "cursor": query.get("from"), "limit": ROWS_PER_PAGE}),
-        _fetch_tab_counts(visit, search_text, filters),
+        _fetch_application_counts_per_tab(visit, search_text, filters),
         visit.api.get(f"{INTAKE_API_PATH}/procedures"),
         _fetch_executor_choices(visit),
     )
@@ -52,7 +52,9 @@ async def application_list_page(visit: PortalVisit) -> Response:
     )
 
 
-async def _fetch_applications(visit: PortalVisit, search_text: str, filters: Mapping[str, Any]) -> dict[str, Any]:
+async def _fetch_applications(
+    visit: PortalRequestContext, search_text: str, filters: Mapping[str, Any]
+) -> dict[str, Any]:
     """Fetch one page of applications. If the search text is invalid, return an empty page with the problem."""
     params = {name: value for name, value in filters.items() if value}
     if not search_text:
@@ -68,7 +70,9 @@ async def _fetch_applications(visit: PortalVisit, search_text: str, filters: Map
     return dict(response.json())
 
 
-async def _fetch_tab_counts(visit: PortalVisit, search_text: str, filters: Mapping[str, str]) -> Any:
+async def _fetch_application_counts_per_tab(
+    visit: PortalRequestContext, search_text: str, filters: Mapping[str, str]
+) -> Any:
     """Fetch the number of applications for each tab of the application list.
 
     Return None during a search, because search results have no tabs.
@@ -80,7 +84,7 @@ async def _fetch_tab_counts(visit: PortalVisit, search_text: str, filters: Mappi
     )
 
 
-async def _handle_search(visit: PortalVisit) -> Response:
+async def _handle_search(visit: PortalRequestContext) -> Response:
     """Redirect to the application if exactly one matches, or else to the list of results."""
     search_text = (await visit.read_form()).get("sought", "").strip()[:200]
     if not search_text:
@@ -92,7 +96,7 @@ async def _handle_search(visit: PortalVisit) -> Response:
     return visit.redirect("/cases", search="1")
 
 
-async def _open_by_number(visit: PortalVisit, number: str) -> Response:
+async def _open_application_by_number(visit: PortalRequestContext, number: str) -> Response:
     """Redirect to the application with this number, as printed on a receipt."""
     matches = (await visit.api.get(APPLICATIONS_PATH, number=number or "-"))["items"]
     if not matches:
@@ -100,7 +104,7 @@ async def _open_by_number(visit: PortalVisit, number: str) -> Response:
     return visit.redirect(f"/cases/{matches[0]['id']}")
 
 
-async def _fetch_executor_choices(visit: PortalVisit) -> list[DropDownChoice]:
+async def _fetch_executor_choices(visit: PortalRequestContext) -> list[DropDownChoice]:
     """Return the executors (officials who process cases) at the user's service providers as drop-down choices, sorted
     by name.
     """

@@ -6,10 +6,10 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.command import prepare_command_form
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 
-async def sitting_page(visit: PortalVisit) -> Response:
+async def commission_sitting_page(visit: PortalRequestContext) -> Response:
     """Show a sitting with its current agenda item, the user's available commands, and who has voted."""
     path = f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
@@ -31,12 +31,14 @@ async def sitting_page(visit: PortalVisit) -> Response:
     return visit.render_page("sitting.html", **values, **form)
 
 
-async def download_sitting_protocol(visit: PortalVisit) -> Response:
+async def download_commission_sitting_minutes(visit: PortalRequestContext) -> Response:
     """Return the protocol (minutes) of a commission's sitting as PDF."""
-    return await visit.proxy_file(f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/protocol/paper")
+    return await visit.proxy_file_download(
+        f"/api/commission/v1/sittings/{visit.request.path_params['sitting']}/protocol/paper"
+    )
 
 
-async def _fetch_expert_conclusions(visit: PortalVisit, path: str, application: str) -> Any:
+async def _fetch_expert_conclusions(visit: PortalRequestContext, path: str, application: str) -> Any:
     """Fetch the experts' conclusions on an agenda item.
 
     Every read goes into the access log, so background refreshes of the page skip them.

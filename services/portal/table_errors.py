@@ -10,7 +10,7 @@ ROW_NUMBER_PATTERN = re.compile(r"[0-9]+")
 CELL_PATTERN = re.compile(r"[A-Z]{1,3}[0-9]+(:[A-Z]{1,3}[0-9]+)?")
 
 
-class TableError(NamedTuple):
+class SpreadsheetCellsError(NamedTuple):
     """One error message and the cells that it applies to. `column` is the column's heading, if it has one.
 
     Without `cells`, the error is about the whole sheet, or about the whole file if `sheet` is empty.
@@ -23,9 +23,9 @@ class TableError(NamedTuple):
     cells: list[str]
 
 
-def group_table_errors(problem: Mapping[str, Any]) -> list[TableError]:
+def group_spreadsheet_errors(problem: Mapping[str, Any]) -> list[SpreadsheetCellsError]:
     """Group the spreadsheet errors of an API problem, in order of first occurrence."""
-    groups: dict[tuple[Any, ...], TableError] = {}
+    groups: dict[tuple[Any, ...], SpreadsheetCellsError] = {}
     for error in problem.get("errors") or ():
         _, field, *location = error["pointer"].split("/")
         if field != "file":
@@ -34,7 +34,7 @@ def group_table_errors(problem: Mapping[str, Any]) -> list[TableError]:
         if not CELL_PATTERN.fullmatch(cell):
             sheet, cell = [cell] if cell else [], ""
         key = (sheet[0] if sheet else "", error.get("title"), error["what"], error["how"])
-        groups.setdefault(key, TableError(*key, [])).cells.extend([cell] if cell else [])
+        groups.setdefault(key, SpreadsheetCellsError(*key, [])).cells.extend([cell] if cell else [])
     return [group._replace(cells=_collapse_cells_into_ranges(group.cells)) for group in groups.values()]
 
 

@@ -82,7 +82,7 @@ FILE_RESPONSE_HEADERS = PAGE_RESPONSE_HEADERS | {"Content-Security-Policy": "fra
 
 
 @dataclass
-class PortalVisit:
+class PortalRequestContext:
     """One browser request to the portal, with its user and language.
 
     `api` calls the public API as this user. `cookies` holds the cookies to set, as (value, lifetime in seconds). A
@@ -96,7 +96,7 @@ class PortalVisit:
     cookies: dict[str, tuple[str, int | None] | None] = field(default_factory=dict)
 
     @classmethod
-    def from_request(cls, request: Request) -> "PortalVisit":
+    def from_request(cls, request: Request) -> "PortalRequestContext":
         requested_languages = (request.query_params.get("lang"), request.cookies.get("lang"))
         language = cast(
             "Language",
@@ -246,7 +246,7 @@ class PortalVisit:
     def translate(self, name: str) -> str:
         return TRANSLATIONS[name][self.language]
 
-    async def proxy_file(self, path: str) -> Response:
+    async def proxy_file_download(self, path: str) -> Response:
         """Return a file from the API unchanged. It may be displayed in a frame of the portal's own pages."""
         response = await self.api.send_request("GET", path)
         content_type = response.headers["content-type"]
@@ -275,7 +275,7 @@ def _api_base_url(request: Request) -> str:
     return str(request.app.state.http.base_url).rstrip("/") or f"http://{host}:{port}"
 
 
-PageHandler = Callable[[PortalVisit], Awaitable[Response]]
+PageHandler = Callable[[PortalRequestContext], Awaitable[Response]]
 GET_AND_POST = ("GET", "POST")
 """The HTTP methods of a page that handles its own form."""
 PageRoute = tuple[str, PageHandler, tuple[str, ...]]

@@ -6,19 +6,19 @@ from uuid import UUID
 from fastapi import Depends
 
 from services.scoring.refusals import NotYourOrganisation, UnknownEvaluation
-from shared.identity.roles import Grant, Role
-from shared.identity.tokens import Caller, NotYourBody
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
 from shared.web.access import allow_roles
 from shared.web.command_request import CommandRequest, command_request_for_roles
 
 API_PREFIX = "/api/scoring/v1"
 ROLES_THAT_SEE_ALL_STATE_BODIES = (Role.EVALUATOR, Role.AUDITOR)
-FACT_REPORTING_ROLES = (Role.EVALUATOR, Role.EVALUATED_BODY, Role.REPORTER)
+ROLES_THAT_REPORT_ORGANISATION_DATA = (Role.EVALUATOR, Role.EVALUATED_BODY, Role.REPORTER)
 
 EvaluatorCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.EVALUATOR)]
 EvaluatedBodyCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.EVALUATED_BODY)]
-FactReporterCommandRequest = Annotated[CommandRequest, command_request_for_roles(*FACT_REPORTING_ROLES)]
-REQUIRE_SCORING_READ_ROLE = Depends(allow_roles(*FACT_REPORTING_ROLES, Role.AUDITOR))
+DataReporterCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_REPORT_ORGANISATION_DATA)]
+REQUIRE_SCORING_READ_ROLE = Depends(allow_roles(*ROLES_THAT_REPORT_ORGANISATION_DATA, Role.AUDITOR))
 CallerWithReadAccess = Annotated[Caller, REQUIRE_SCORING_READ_ROLE]
 REQUIRE_FULL_EVALUATION_ACCESS = Depends(allow_roles(*ROLES_THAT_SEE_ALL_STATE_BODIES, Role.EVALUATED_BODY))
 CallerWithFullEvaluationAccess = Annotated[Caller, REQUIRE_FULL_EVALUATION_ACCESS]
@@ -54,12 +54,12 @@ def get_visible_organisations(caller: Caller, body: UUID) -> list[str] | None:
     return visible
 
 
-def find_reporting_grant(caller: Caller, body: UUID, organisation: str | None = None) -> Grant:
+def find_role_grant_for_reporting(caller: Caller, body: UUID, organisation: str | None = None) -> AccountRoleGrant:
     """Return the caller's broadest role grant that allows reporting facts to this state body.
 
     If an organisation is given, the grant must cover it. Raises UnknownEvaluation or NotYourOrganisation.
     """
-    for grant in _list_reporting_grants(caller, body):
+    for grant in _list_role_grants_for_reporting(caller, body):
         if grant.role is not Role.REPORTER or organisation in (None, grant.provider):
             return grant
     raise NotYourOrganisation(organisation=organisation)
@@ -70,18 +70,18 @@ def get_reportable_organisations(caller: Caller, body: UUID) -> tuple[str, ...] 
 
     None means all organisations of the state body. Raises UnknownEvaluation.
     """
-    widest, *others = _list_reporting_grants(caller, body)
+    widest, *others = _list_role_grants_for_reporting(caller, body)
     return tuple(g.provider for g in (widest, *others) if g.provider) if widest.role is Role.REPORTER else None
 
 
-def _list_reporting_grants(caller: Caller, body: UUID) -> list[Grant]:
+def _list_role_grants_for_reporting(caller: Caller, body: UUID) -> list[AccountRoleGrant]:
     """Return the caller's role grants that allow reporting facts, broadest first.
 
     Raises UnknownEvaluation if there is none.
     """
     grants = [
         g
-        for role in FACT_REPORTING_ROLES
+        for role in ROLES_THAT_REPORT_ORGANISATION_DATA
         for g in caller.grants
         if g.role is role and (role is Role.EVALUATOR or g.body == body)
     ]
@@ -101,7 +101,7 @@ def has_state_body_access(caller: Caller, body: UUID) -> bool:
 def require_state_body_access(caller: Caller, body: UUID) -> None:
     """Raise NotYourBody unless the caller has full access to this state body's evaluations."""
     if not has_state_body_access(caller, body):
-        raise NotYourBody(role=Role.EVALUATED_BODY)
+        raise CallerLacksRoleInCommissionOrCouncil(role=Role.EVALUATED_BODY)
 
 
 def require_visible_evaluation(caller: Caller, body: UUID) -> None:

@@ -12,7 +12,7 @@ from services.scoring.evaluation import domain as evaluations
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.organisation import domain as organisations
 from services.scoring.organisation.domain import ManagedOrganisation
-from services.scoring.refusals import UnknownBody, UnknownEvaluation, UnknownOrganisation
+from services.scoring.refusals import UnknownEvaluation, UnknownOrganisation, UnknownStateBody
 from shared.kernel.commands.aggregate import Aggregate, EventRegistry, build_event_envelope, replay_events
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -31,15 +31,15 @@ AggregateT = TypeVar("AggregateT", bound=Aggregate)
 
 async def load_state_body(work: UnitOfWork, body: UUID) -> StateBody:
     """Load a state body. Raises UnknownBody."""
-    aggregate = await work.find(StateBody, StateBody.create_id(body))
+    aggregate = await work.find_aggregate(StateBody, StateBody.create_id(body))
     if aggregate is None:
-        raise UnknownBody
+        raise UnknownStateBody
     return aggregate
 
 
 async def load_evaluation(work: UnitOfWork, evaluation: UUID) -> Evaluation:
     """Load an evaluation. Raises UnknownEvaluation."""
-    aggregate = await work.find(Evaluation, Evaluation.create_id(evaluation))
+    aggregate = await work.find_aggregate(Evaluation, Evaluation.create_id(evaluation))
     if aggregate is None:
         raise UnknownEvaluation
     return aggregate
@@ -47,7 +47,7 @@ async def load_evaluation(work: UnitOfWork, evaluation: UUID) -> Evaluation:
 
 async def load_organisation(work: UnitOfWork, evaluation: UUID, bin: str) -> ManagedOrganisation:
     """Load an organisation of an evaluation by its BIN. Raises UnknownOrganisation."""
-    aggregate = await work.find(ManagedOrganisation, ManagedOrganisation.create_id(evaluation, bin))
+    aggregate = await work.find_aggregate(ManagedOrganisation, ManagedOrganisation.create_id(evaluation, bin))
     if aggregate is None:
         raise UnknownOrganisation(organisation=bin)
     return aggregate

@@ -10,7 +10,7 @@ from uuid import UUID
 
 from services.scoring.access import API_PREFIX
 from services.scoring.body import api as bodies
-from services.scoring.body.projections import BodyShown
+from services.scoring.body.projections import StateBodyResponse
 from services.scoring.evaluation import api
 from services.scoring.evaluation.domain import Evaluation, Stage
 from services.scoring.evaluation.handlers import get_local_date, get_sheet_part_titles, list_evaluable_years
@@ -22,7 +22,7 @@ from services.scoring.sheet.edition import ScoringRulesEdition
 from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.web import table_uploads
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.step import StepShown
 
 EvaluationKey = tuple[int, UUID, str]
@@ -30,8 +30,8 @@ EvaluationKey = tuple[int, UUID, str]
 
 
 def list_commands_to_open_evaluations(
-    state_bodies: Sequence[BodyShown], opened: Collection[EvaluationKey], now: datetime, language: Language
-) -> Iterator[Offer]:
+    state_bodies: Sequence[StateBodyResponse], opened: Collection[EvaluationKey], now: datetime, language: Language
+) -> Iterator[CandidateCommand]:
     """Yield the commands to open evaluations that do not exist yet, and to register or rename state bodies."""
     all_keys = (
         (period, body.id, part)
@@ -42,7 +42,7 @@ def list_commands_to_open_evaluations(
     if unopened := [item for item in all_keys if item not in opened]:
         period, body, _ = unopened[0]
         years = [{"const": year, "title": str(year)} for year in dict.fromkeys(year for year, *_ in unopened)]
-        yield Offer(
+        yield CandidateCommand(
             "open-evaluations",
             api.open_evaluations_for_year,
             {},
@@ -60,14 +60,16 @@ def list_commands_to_open_evaluations(
     yield from _list_state_body_commands(state_bodies)
 
 
-def _list_state_body_commands(state_bodies: Sequence[BodyShown]) -> Iterator[Offer]:
+def _list_state_body_commands(state_bodies: Sequence[StateBodyResponse]) -> Iterator[CandidateCommand]:
     """Yield the command to register a state body, then a command to rename each existing one."""
-    yield Offer("register-body", bodies.register_or_update_state_body, {}, preset_fields={"must_be_new": True})
+    yield CandidateCommand(
+        "register-body", bodies.register_or_update_state_body, {}, preset_fields={"must_be_new": True}
+    )
     for state_body in state_bodies:
         name_fields = {
             code: {"type": "string", "default": name} for code, name in state_body.name.text_by_language.items()
         }
-        yield Offer(
+        yield CandidateCommand(
             "rename-body",
             bodies.register_or_update_state_body,
             {},
@@ -84,7 +86,7 @@ def list_evaluation_commands(
     own_bins: Sequence[str] | None,
     now: datetime,
     language: Language,
-) -> Iterator[Offer]:
+) -> Iterator[CandidateCommand]:
     """Yield the available commands of an evaluation, starting with those of its current stage.
 
     `own_bins` are the business ids (BINs) of the organisations that the caller reports for, or None for all.
@@ -101,8 +103,8 @@ def list_evaluation_commands(
         if stage.state == "now":
             step = StepShown(title=stage.title, paragraph=None, due=stage.due, because=[], by_outcome=[])
             yield from (replace(offer, step=step) for offer in stage_commands)
-    yield Offer("take-up-again", api.reopen_evaluation, path_params)
-    yield Offer("give-up-file", api.abandon_fact_import, path_params)
+    yield CandidateCommand("take-up-again", api.reopen_evaluation, path_params)
+    yield CandidateCommand("give-up-file", api.abandon_reported_data_import, path_params)
 
 
 def _list_commands_before_sheet_is_sent(
@@ -111,20 +113,20 @@ def _list_commands_before_sheet_is_sent(
     own_bins: Sequence[str] | None,
     now: datetime,
     language: Language,
-) -> Iterator[Offer]:
+) -> Iterator[CandidateCommand]:
     path_params, imports_path = (
         {"evaluation": evaluation.evaluation},
         f"{API_PREFIX}/evaluations/{evaluation.evaluation}/imports",
     )
     table = table_uploads.build_spreadsheet_field_schema(f"{imports_path}/template.xlsx?lang={language}", imports_path)
-    yield Offer("import-table", imports.import_file, path_params, schema={"file": table})
+    yield CandidateCommand("import-table", imports.import_file, path_params, schema={"file": table})
     yield build_add_organisation_command(evaluation, edition, own_bins, get_local_date(edition, now), language)
-    yield Offer("close-reporting", api.close_fact_reporting, path_params)
-    yield Offer("compute-points", api.compute_evaluation_scores, path_params)
-    yield Offer("send-sheet", api.send_sheet_for_objections, path_params)
+    yield CandidateCommand("close-reporting", api.close_evaluation_data_reporting, path_params)
+    yield CandidateCommand("compute-points", api.compute_evaluation_scores, path_params)
+    yield CandidateCommand("send-sheet", api.send_sheet_for_objections, path_params)
 
 
-def _list_answer_objection_commands(evaluation: Evaluation, language: Language) -> Iterator[Offer]:
+def _list_answer_objection_commands(evaluation: Evaluation, language: Language) -> Iterator[CandidateCommand]:
     """Yield a command for each objection that has no answer yet."""
     path_params = {"evaluation": evaluation.evaluation}
     for objection in evaluation.objections:
@@ -137,19 +139,19 @@ def _list_answer_objection_commands(evaluation: Evaluation, language: Language) 
                 "objection": objection.words,
             }
             labels = {name: value for name, value in details.items() if value}
-            yield Offer(
+            yield CandidateCommand(
                 "answer-objection",
                 api.answer_objection,
                 objection_params,
                 item=str(objection.number),
                 summary_values=labels,
-                schema=_build_uphold_objection_field_schema(language),
+                schema=_build_accept_objection_field_schema(language),
             )
 
 
 def _list_sheet_review_commands(
     evaluation: Evaluation, edition: ScoringRulesEdition, language: Language
-) -> Iterator[Offer]:
+) -> Iterator[CandidateCommand]:
     """Yield the commands for reviewing an evaluation sheet: answer objections, approve it, agree to it, object to
     it.
     """
@@ -159,7 +161,7 @@ def _list_sheet_review_commands(
     path_params = {"evaluation": evaluation.evaluation}
     sheet_to_sign = evaluation.signed_sheet
     sheet_url = f"{API_PREFIX}/evaluations/{evaluation.evaluation}/sheet.pdf?lang={language}"
-    yield Offer(
+    yield CandidateCommand(
         "approve-sheet",
         api.approve_evaluation_sheet,
         path_params,
@@ -170,15 +172,17 @@ def _list_sheet_review_commands(
         },
         documents_to_sign=[("evaluation-sheet", sheet_url)],
     )
-    yield Offer("agree-to-sheet", api.agree_to_evaluation_sheet, path_params)
+    yield CandidateCommand("agree-to-sheet", api.agree_to_evaluation_sheet, path_params)
     rows = {
         row.number: f"{row.number}. {getattr(row.title, language)}" for row in edition.get_scored_rows(evaluation.part)
     }
     grounds = {code: getattr(title, language) for code, title in load_objection_rules().grounds.items()}
-    yield Offer("object-to-sheet", api.file_objection_to_sheet, path_params, choices={"ground": grounds, "row": rows})
+    yield CandidateCommand(
+        "object-to-sheet", api.file_objection_to_sheet, path_params, choices={"ground": grounds, "row": rows}
+    )
 
 
-def _build_uphold_objection_field_schema(language: Language) -> dict[str, object]:
+def _build_accept_objection_field_schema(language: Language) -> dict[str, object]:
     """Return the form field for upholding an objection.
 
     It is an explicit choice, because an overlooked checkbox would reject the objection for good.

@@ -15,7 +15,7 @@ from services.scoring.access import (
 from services.scoring.aggregates import load_evaluation, load_organisation, load_state_body
 from services.scoring.available_commands import list_commands_to_open_evaluations, list_evaluation_commands
 from services.scoring.body.projections import list_state_bodies
-from services.scoring.edition.adopted import load_edition
+from services.scoring.edition.adopted import load_scoring_rules_edition
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.evaluation.handlers import get_local_date
 from services.scoring.evaluation.projections import list_existing_evaluation_keys
@@ -24,8 +24,8 @@ from services.scoring.reporting.available_commands import list_organisation_comm
 from services.scoring.sheet.edition import ScoringRulesEdition
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.available_commands import filter_available_commands
-from shared.web.available_commands.offer import Offer
-from shared.web.available_commands.schemas import CommandShown
+from shared.web.available_commands.offer import CandidateCommand
+from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 
@@ -35,7 +35,7 @@ router = APIRouter(prefix=f"{API_PREFIX}/evaluations", tags=["commands"])
 @router.get("/commands", name="of_all", summary="List my available commands that concern no single evaluation")
 async def get_evaluation_collection_commands(
     request: Request, caller: CallerWithReadAccess, language: RequestLanguage
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     pool = work.store.pool
     return await filter_available_commands(
@@ -49,10 +49,13 @@ async def get_evaluation_collection_commands(
 @router.get("/{evaluation}/commands", name="of_one", summary="List my available commands for this evaluation")
 async def get_evaluation_commands(
     evaluation: UUID, request: Request, caller: CallerWithReadAccess, language: RequestLanguage
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await load_evaluation(work, evaluation)
-    edition, own_bins = await load_edition(work, aggregate.edition), get_visible_organisations(caller, aggregate.body)
+    edition, own_bins = (
+        await load_scoring_rules_edition(work, aggregate.edition),
+        get_visible_organisations(caller, aggregate.body),
+    )
     offers = list_evaluation_commands(aggregate, edition, own_bins, work.now, language)
     return await filter_available_commands(
         request, await _label_commands_with_evaluation(work, aggregate, edition, offers)
@@ -70,11 +73,14 @@ async def get_organisation_commands(
     request: Request,
     caller: CallerWithReadAccess,
     language: RequestLanguage,
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await load_evaluation(work, evaluation)
     require_organisation_access(caller, aggregate.body, bin)
-    edition, organisation = await load_edition(work, aggregate.edition), await load_organisation(work, evaluation, bin)
+    edition, organisation = (
+        await load_scoring_rules_edition(work, aggregate.edition),
+        await load_organisation(work, evaluation, bin),
+    )
     offers = list_organisation_commands(aggregate, edition, organisation, get_local_date(edition, work.now), language)
     return await filter_available_commands(
         request,
@@ -83,8 +89,12 @@ async def get_organisation_commands(
 
 
 async def _label_commands_with_evaluation(
-    work: UnitOfWork, aggregate: Evaluation, edition: ScoringRulesEdition, offers: Iterable[Offer], **more: object
-) -> list[Offer]:
+    work: UnitOfWork,
+    aggregate: Evaluation,
+    edition: ScoringRulesEdition,
+    offers: Iterable[CandidateCommand],
+    **more: object,
+) -> list[CandidateCommand]:
     """Label each available command with the state body, year and sheet part of its evaluation.
 
     Without the labels, the forms of all evaluations look the same.

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from services.scoring.evaluation.domain import Evaluation
-from services.scoring.evaluation.figures import SignedSheet
+from services.scoring.evaluation.figures import SignedEvaluationSheet
 from services.scoring.evaluation.objections import load_objection_rules
 from shared.contracts.common import PublicFact
 from shared.contracts.scoring import CriterionScored, EvaluationApproved, Ground, Named, SheetSent
@@ -17,13 +17,13 @@ def publish(event: DomainEvent, aggregate: Any, _: UnitOfWork) -> Iterable[tuple
 
     Most domain events have no integration event.
     """
-    if isinstance(event, Evaluation.SentForObjections):
+    if isinstance(event, Evaluation.SheetSentForObjections):
         yield str(aggregate.evaluation), build_sheet_sent_event(event, aggregate)
-    if isinstance(event, Evaluation.Approved):
+    if isinstance(event, Evaluation.EvaluationSheetApproved):
         yield str(aggregate.evaluation), build_evaluation_approved_event(event, aggregate)
 
 
-def build_sheet_sent_event(event: Evaluation.SentForObjections, evaluation: Evaluation) -> SheetSent:
+def build_sheet_sent_event(event: Evaluation.SheetSentForObjections, evaluation: Evaluation) -> SheetSent:
     sheet = evaluation.signed_sheet
     grounds = load_objection_rules().grounds.items()
     return SheetSent(
@@ -35,7 +35,9 @@ def build_sheet_sent_event(event: Evaluation.SentForObjections, evaluation: Eval
     )
 
 
-def build_evaluation_approved_event(event: Evaluation.Approved, evaluation: Evaluation) -> EvaluationApproved:
+def build_evaluation_approved_event(
+    event: Evaluation.EvaluationSheetApproved, evaluation: Evaluation
+) -> EvaluationApproved:
     sheet, figures = evaluation.signed_sheet, evaluation.signed_sheet.figures
     return EvaluationApproved(
         **_build_common_fields(sheet, evaluation),
@@ -51,7 +53,7 @@ def build_evaluation_approved_event(event: Evaluation.Approved, evaluation: Eval
     )
 
 
-def _build_common_fields(sheet: SignedSheet, evaluation: Evaluation) -> dict[str, Any]:
+def _build_common_fields(sheet: SignedEvaluationSheet, evaluation: Evaluation) -> dict[str, Any]:
     """Return the fields that SheetSent and EvaluationApproved share.
 
     They are the version number, state body, year, evaluation sheet part and edition of the scoring rules.

@@ -9,7 +9,7 @@ class NotYourOrganisation(Forbidden):
     param_names = ("organisation",)
 
 
-class CantBePrinted(Refused, ValueError):
+class TextHasUnprintableCharacters(Refused, ValueError, code="cant-be-printed"):
     """A text has characters that the documents' font cannot print.
 
     It is also a ValueError, so that pydantic reports which field is invalid.
@@ -18,7 +18,7 @@ class CantBePrinted(Refused, ValueError):
     status = 422
 
 
-class BodyThere(Refused):
+class StateBodyAlreadyRegistered(Refused, code="body-there"):
     """A different state body is already registered with this BIN."""
 
     status = 422
@@ -26,7 +26,7 @@ class BodyThere(Refused):
     param_names = ("name",)
 
 
-class UnknownBody(NotFound):
+class UnknownStateBody(NotFound, code="unknown-body"):
     """No state body with this id is registered."""
 
 
@@ -34,7 +34,7 @@ class UnknownEvaluation(NotFound):
     """There is no evaluation with this id."""
 
 
-class UnknownRow(Refused):
+class UnknownEvaluationSheetRow(Refused, code="unknown-row"):
     """This part of the evaluation sheet has no row with this number that awards points."""
 
     status = 422
@@ -47,7 +47,7 @@ class UnknownOrganisation(NotFound):
     param_names = ("organisation",)
 
 
-class CantBeCounted(Refused):
+class ReportedDataProcessingFailed(Refused, code="cant-be-counted"):
     """The facts reported for these organisations could not be processed.
 
     They are left out of the scores until an operator fixes the problem.
@@ -56,7 +56,7 @@ class CantBeCounted(Refused):
     param_names = ("organisations",)
 
 
-class ViewBehind(Refused):
+class ReadModelNotUpToDate(Refused, code="view-behind"):
     """Some reported facts are not in the read model yet. It catches up by itself, so retry shortly."""
 
     param_names = ("organisations",)

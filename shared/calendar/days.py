@@ -7,7 +7,7 @@ from datetime import date, timedelta
 
 from holidays.countries.kazakhstan import Kazakhstan
 
-from shared.calendar.reason import DeadlineReasonCode, Reason
+from shared.calendar.reason import DeadlineReason, DeadlineReasonCode
 from shared.calendar.rules import CalendarRules
 
 SUPPORTED_YEARS = range(2000, 2100)
@@ -27,8 +27,8 @@ class CalendarYear:
     was corrected.
     """
 
-    days_off: dict[date, Reason]
-    extra_working_days: dict[date, Reason]
+    days_off: dict[date, DeadlineReason]
+    extra_working_days: dict[date, DeadlineReason]
 
 
 def build_calendar_year(year: int, rules: CalendarRules) -> CalendarYear:
@@ -38,7 +38,7 @@ def build_calendar_year(year: int, rules: CalendarRules) -> CalendarYear:
         )
     library = _load_holidays(year)
     extra_working_days = {
-        day: Reason(code="worked-instead", params={"days": f"{day}"}) for day in library.weekend_workdays
+        day: DeadlineReason(code="worked-instead", params={"days": f"{day}"}) for day in library.weekend_workdays
     }
     days_off = {
         day: _build_weekend_reason(day)
@@ -63,15 +63,15 @@ def _load_holidays(year: int) -> Kazakhstan:
     return Kazakhstan(years=(year, year + 1), expand=False, islamic_show_estimated=False, language="kk")
 
 
-def _filter_by_year(year: int, days: dict[date, Reason]) -> dict[date, Reason]:
+def _filter_by_year(year: int, days: dict[date, DeadlineReason]) -> dict[date, DeadlineReason]:
     return {day: reason for day, reason in days.items() if day.year == year}
 
 
-def _build_weekend_reason(day: date) -> Reason:
-    return Reason(code="weekend", params={"days": f"{day}", "count": "1"})
+def _build_weekend_reason(day: date) -> DeadlineReason:
+    return DeadlineReason(code="weekend", params={"days": f"{day}", "count": "1"})
 
 
-def _build_holiday_reason(day: date, names: list[str], rules: CalendarRules) -> Reason:
+def _build_holiday_reason(day: date, names: list[str], rules: CalendarRules) -> DeadlineReason:
     """Build the explanation of a day off from its names in the `holidays` library.
 
     If a holiday and a moved day off fall on the same date, name the holiday.
@@ -79,21 +79,21 @@ def _build_holiday_reason(day: date, names: list[str], rules: CalendarRules) -> 
     name = min(names, key=lambda name: (name not in rules.holidays, name))
     if match := TRANSFERRED_DAY_OFF_PATTERN.search(name):
         worked = date(int(match[3]), int(match[2]), int(match[1]))
-        return Reason(code="day-off-transferred", params={"days": f"{day}", "worked": f"{worked}"})
+        return DeadlineReason(code="day-off-transferred", params={"days": f"{day}", "worked": f"{worked}"})
     code: DeadlineReasonCode = "holiday-moved" if name.endswith(MOVED_HOLIDAY_SUFFIX) else "holiday"
-    return Reason(
+    return DeadlineReason(
         code=code, params={"days": f"{day}", "holiday": rules.holidays[name.removesuffix(MOVED_HOLIDAY_SUFFIX)]}
     )
 
 
 def _apply_calendar_corrections(
-    days_off: dict[date, Reason], extra_working_days: dict[date, Reason], rules: CalendarRules
+    days_off: dict[date, DeadlineReason], extra_working_days: dict[date, DeadlineReason], rules: CalendarRules
 ) -> None:
     for correction in rules.corrections:
         params = {"days": f"{correction.day}", "source": correction.source}
         days_off.pop(correction.day, None)
         extra_working_days.pop(correction.day, None)
         if correction.working:
-            extra_working_days[correction.day] = Reason(code="corrected-working-day", params=params)
+            extra_working_days[correction.day] = DeadlineReason(code="corrected-working-day", params=params)
         else:
-            days_off[correction.day] = Reason(code="corrected-day-off", params=params)
+            days_off[correction.day] = DeadlineReason(code="corrected-day-off", params=params)

@@ -21,18 +21,20 @@ from shared.calendar.explanation import (
     explain_time_limit_start,
     format_utc,
 )
-from shared.calendar.reason import Reason
+from shared.calendar.reason import DeadlineReason
 from shared.calendar.term import Term
+from shared.contracts.schema_names import published_as
 
 ONE_DAY = timedelta(days=1)
-_DeadlineWithExplanation = tuple[datetime, tuple[Reason, ...], bool]
+_DeadlineWithExplanation = tuple[datetime, tuple[DeadlineReason, ...], bool]
 """A tuple of the deadline, its explanation, and whether the deadline is provisional.
 
 The explanation does not yet say when counting started.
 """
 
 
-class Pause(BaseModel):
+@published_as("Pause")
+class TimeLimitPause(BaseModel):
     """A period in which a time limit does not run. It includes `start` and excludes `end`."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -50,7 +52,7 @@ class Pause(BaseModel):
         return self.start < end and begin < self.end
 
 
-class Due(BaseModel):
+class CalculatedDeadline(BaseModel):
     """A deadline: the last instant (in UTC) at which an action is on time, with the reasons that explain it.
 
     It is `provisional` if it depends on days that are not yet confirmed by the official calendar.
@@ -59,7 +61,7 @@ class Due(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     at: AwareDatetime
-    because: tuple[Reason, ...]
+    because: tuple[DeadlineReason, ...]
     provisional: bool
 
 
@@ -70,10 +72,12 @@ class _TimeLimitCountResult(NamedTuple):
 
     at: datetime
     days: Sequence[date]
-    rule_reasons: tuple[Reason, ...]
+    rule_reasons: tuple[DeadlineReason, ...]
 
 
-def compute_deadline(moment: datetime, term: Term, calendar: Calendar, pauses: Sequence[Pause] = ()) -> Due:
+def compute_deadline(
+    moment: datetime, term: Term, calendar: Calendar, pauses: Sequence[TimeLimitPause] = ()
+) -> CalculatedDeadline:
     """Return the deadline of a time limit that runs from `moment`.
 
     Raise ValueError if `moment` has no offset or the calendar does not cover its year.
@@ -88,7 +92,9 @@ def compute_deadline(moment: datetime, term: Term, calendar: Calendar, pauses: S
         )
     else:
         at, because, provisional = _compute_deadline_for_start_day(first, calendar.to_local_date(start), term, calendar)
-    return Due(at=at, because=(explain_time_limit_start(moment, start, calendar), *because), provisional=provisional)
+    return CalculatedDeadline(
+        at=at, because=(explain_time_limit_start(moment, start, calendar), *because), provisional=provisional
+    )
 
 
 @lru_cache(10_000)
@@ -103,9 +109,9 @@ def _compute_deadline_for_start_day(
 
 
 def _compute_time_limit_end(
-    first: date, start: datetime, term: Term, calendar: Calendar, pauses: Sequence[Pause]
+    first: date, start: datetime, term: Term, calendar: Calendar, pauses: Sequence[TimeLimitPause]
 ) -> _DeadlineWithExplanation:
-    counted = _count_time_limit(start, term, calendar, pauses)
+    counted = _find_end_of_time_limit(start, term, calendar, pauses)
     days = (*days_between(first, calendar.to_local_date(start)), *counted.days)
     provisional = not calendar.is_period_officially_confirmed(first, calendar.to_local_date(counted.at))
     because = (
@@ -118,7 +124,7 @@ def _compute_time_limit_end(
     return counted.at, because, provisional
 
 
-def compute_deadline_for_fixed_day(day: date, calendar: Calendar) -> Due:
+def compute_deadline_for_fixed_day(day: date, calendar: Calendar) -> CalculatedDeadline:
     """Return the deadline when a legal act names a fixed due day.
 
     The deadline is the end of work on that day. If that is a day off, it is the end of the last working day before it.
@@ -126,11 +132,11 @@ def compute_deadline_for_fixed_day(day: date, calendar: Calendar) -> Due:
     last = next(d for d in (day - n * ONE_DAY for n in range(366)) if calendar.is_working_day(d))
     at, provisional = _end_of_working_day(last, calendar), not calendar.is_period_officially_confirmed(last, day)
     because = (
-        Reason(code="until-day", params={"days": f"{day}"}),
+        DeadlineReason(code="until-day", params={"days": f"{day}"}),
         *explain_days_off(days_between(last, day), calendar),
         *explain_time_limit_end(last, at, calendar, provisional),
     )
-    return Due(at=at, because=because, provisional=provisional)
+    return CalculatedDeadline(at=at, because=because, provisional=provisional)
 
 
 def _find_next_working_instant(moment: datetime, calendar: Calendar) -> datetime:
@@ -149,20 +155,22 @@ def _iter_days_from(day: date) -> Iterator[date]:
         day += ONE_DAY
 
 
-def _count_time_limit(
-    start: datetime, term: Term, calendar: Calendar, pauses: Sequence[Pause]
+def _find_end_of_time_limit(
+    start: datetime, term: Term, calendar: Calendar, pauses: Sequence[TimeLimitPause]
 ) -> _TimeLimitCountResult:
     if term.working_days:
-        return _count_working_days(start, term.working_days, calendar, pauses)
+        return _find_deadline_in_working_days(start, term.working_days, calendar, pauses)
     if term.days:
-        return _count_calendar_days(start, term.days, calendar, pauses)
+        return _find_deadline_in_calendar_days(start, term.days, calendar, pauses)
     if term.months:
-        return _count_months(start, term.months, calendar, pauses)
-    return _count_working_time(start, timedelta(minutes=term.minutes or 0, hours=term.hours or 0), calendar, pauses)
+        return _find_deadline_in_months(start, term.months, calendar, pauses)
+    return _find_deadline_in_working_time(
+        start, timedelta(minutes=term.minutes or 0, hours=term.hours or 0), calendar, pauses
+    )
 
 
-def _count_working_time(
-    start: datetime, length: timedelta, calendar: Calendar, pauses: Sequence[Pause]
+def _find_deadline_in_working_time(
+    start: datetime, length: timedelta, calendar: Calendar, pauses: Sequence[TimeLimitPause]
 ) -> _TimeLimitCountResult:
     """Count minutes or hours of working time outside pauses. A limit that exactly fills an interval ends at its end."""
     at, left = start, length
@@ -171,12 +179,12 @@ def _count_working_time(
         left -= at - span.begin
         if not left:
             break
-    rule = (Reason(code="working-time-only", params=build_working_hours_params(calendar)),)
+    rule = (DeadlineReason(code="working-time-only", params=build_working_hours_params(calendar)),)
     return _TimeLimitCountResult(at, days_between(calendar.to_local_date(start), calendar.to_local_date(at)), rule)
 
 
 def _iter_unpaused_working_intervals(
-    start: datetime, calendar: Calendar, pauses: Sequence[Pause]
+    start: datetime, calendar: Calendar, pauses: Sequence[TimeLimitPause]
 ) -> Iterator[WorkingTimeInterval]:
     for span in _working_intervals_after(start, calendar):
         begin = max(start, span.begin)
@@ -189,8 +197,8 @@ def _iter_unpaused_working_intervals(
             yield WorkingTimeInterval(begin, span.end)
 
 
-def _count_working_days(
-    start: datetime, count: int, calendar: Calendar, pauses: Sequence[Pause]
+def _find_deadline_in_working_days(
+    start: datetime, count: int, calendar: Calendar, pauses: Sequence[TimeLimitPause]
 ) -> _TimeLimitCountResult:
     """Count working days. Skip the starting day and any day with a pause during its working hours."""
     first = calendar.to_local_date(start)
@@ -201,12 +209,12 @@ def _count_working_days(
             count -= 1
         if not count:
             break
-    rule = (Reason(code="first-day-not-counted", params={"days": f"{first}"}),)
+    rule = (DeadlineReason(code="first-day-not-counted", params={"days": f"{first}"}),)
     return _TimeLimitCountResult(_end_of_working_day(day, calendar), days_between(first, day), rule)
 
 
-def _count_calendar_days(
-    start: datetime, days: int, calendar: Calendar, pauses: Sequence[Pause]
+def _find_deadline_in_calendar_days(
+    start: datetime, days: int, calendar: Calendar, pauses: Sequence[TimeLimitPause]
 ) -> _TimeLimitCountResult:
     """Find the deadline of a time limit in calendar days.
 
@@ -216,11 +224,13 @@ def _count_calendar_days(
     first = calendar.to_local_date(start)
     last = _extend_by_paused_days(first, first + days * ONE_DAY, calendar, pauses)
     day = next(day for day in _iter_days_from(last) if calendar.is_working_day(day))
-    rule = (Reason(code="first-day-not-counted", params={"days": f"{first}"}),)
+    rule = (DeadlineReason(code="first-day-not-counted", params={"days": f"{first}"}),)
     return _TimeLimitCountResult(_end_of_working_day(day, calendar), days_between(last, day), rule)
 
 
-def _count_months(start: datetime, months: int, calendar: Calendar, pauses: Sequence[Pause]) -> _TimeLimitCountResult:
+def _find_deadline_in_months(
+    start: datetime, months: int, calendar: Calendar, pauses: Sequence[TimeLimitPause]
+) -> _TimeLimitCountResult:
     """Find the deadline of a time limit in months.
 
     Go to the same day of the target month (or its last day) and add the paused days. If the result is a day off, move
@@ -230,7 +240,7 @@ def _count_months(start: datetime, months: int, calendar: Calendar, pauses: Sequ
     same = add_months(first, months)
     last = _extend_by_paused_days(first, same, calendar, pauses)
     day = next(day for day in _iter_days_from(last) if calendar.is_working_day(day))
-    short = (Reason(code="month-too-short", params={"days": f"{same}"}),) if same.day != first.day else ()
+    short = (DeadlineReason(code="month-too-short", params={"days": f"{same}"}),) if same.day != first.day else ()
     return _TimeLimitCountResult(_end_of_working_day(day, calendar), days_between(last, day), short)
 
 
@@ -241,7 +251,7 @@ def add_months(day: date, months: int) -> date:
     return date(year, month + 1, min(day.day, monthrange(year, month + 1)[1]))
 
 
-def _extend_by_paused_days(first: date, last: date, calendar: Calendar, pauses: Sequence[Pause]) -> date:
+def _extend_by_paused_days(first: date, last: date, calendar: Calendar, pauses: Sequence[TimeLimitPause]) -> date:
     if not pauses:
         return last
     left = (last - first).days
@@ -257,7 +267,7 @@ def _whole_day_interval(day: date, calendar: Calendar) -> WorkingTimeInterval:
     return WorkingTimeInterval(*(datetime.combine(on, time(), calendar.zone) for on in (day, day + ONE_DAY)))
 
 
-def _overlaps_any_pause(spans: Sequence[WorkingTimeInterval], pauses: Sequence[Pause]) -> bool:
+def _overlaps_any_pause(spans: Sequence[WorkingTimeInterval], pauses: Sequence[TimeLimitPause]) -> bool:
     return any(pause.overlaps_period(span.begin, span.end) for pause in pauses for span in spans)
 
 
@@ -265,5 +275,5 @@ def _end_of_working_day(day: date, calendar: Calendar) -> datetime:
     return calendar.get_working_intervals(day)[-1].end
 
 
-def _explain_time_limit_pause(pause: Pause) -> Reason:
-    return Reason(code="paused", params={"start": format_utc(pause.start), "end": format_utc(pause.end)})
+def _explain_time_limit_pause(pause: TimeLimitPause) -> DeadlineReason:
+    return DeadlineReason(code="paused", params={"start": format_utc(pause.start), "end": format_utc(pause.end)})

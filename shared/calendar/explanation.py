@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime, timedelta
 
 from shared.calendar.calendar import Calendar
-from shared.calendar.reason import DeadlineReasonCode, Locale, Reason, format_quantity
+from shared.calendar.reason import DeadlineReason, DeadlineReasonCode, Locale, format_quantity
 from shared.calendar.term import Term, TimeLimitUnit
 
 EXPLANATION_CODE_BY_TIME_UNIT: dict[TimeLimitUnit, DeadlineReasonCode] = {
@@ -33,17 +33,17 @@ def days_between(first: date, last: date) -> Sequence[date]:
     return [first + timedelta(days=n) for n in range((last - first).days + 1)]
 
 
-def explain_time_limit_start(moment: datetime, start: datetime, calendar: Calendar) -> Reason:
+def explain_time_limit_start(moment: datetime, start: datetime, calendar: Calendar) -> DeadlineReason:
     if moment == start:
-        return Reason(code="counted-from", params={"moment": format_utc(moment)})
-    return Reason(
+        return DeadlineReason(code="counted-from", params={"moment": format_utc(moment)})
+    return DeadlineReason(
         code=_classify_non_working_start_time(moment, calendar),
         params={"moment": format_utc(moment), "to": format_utc(start)},
     )
 
 
-def explain_time_limit(term: Term) -> Reason:
-    return Reason(code=EXPLANATION_CODE_BY_TIME_UNIT[term.unit], params={"count": str(term.count)})
+def explain_time_limit(term: Term) -> DeadlineReason:
+    return DeadlineReason(code=EXPLANATION_CODE_BY_TIME_UNIT[term.unit], params={"count": str(term.count)})
 
 
 def format_time_limit_in_language(term: Term, locale: Locale) -> str:
@@ -60,7 +60,7 @@ def _classify_non_working_start_time(moment: datetime, calendar: Calendar) -> De
     return "in-break" if moment < spans[-1].begin else "after-hours"
 
 
-def explain_days_off(days: Iterable[date], calendar: Calendar) -> tuple[Reason, ...]:
+def explain_days_off(days: Iterable[date], calendar: Calendar) -> tuple[DeadlineReason, ...]:
     """Explain the non-working days among `days`, and the days off that were made working days.
 
     Consecutive days of one holiday share one line of the explanation. All weekend days share one line too.
@@ -76,18 +76,18 @@ def explain_days_off(days: Iterable[date], calendar: Calendar) -> tuple[Reason, 
     )
 
 
-def _merge_weekend_reasons(weekends: Sequence[Reason]) -> Iterator[Reason]:
+def _merge_weekend_reasons(weekends: Sequence[DeadlineReason]) -> Iterator[DeadlineReason]:
     if weekends:
         days = f"{weekends[0].params['days']}/{weekends[-1].params['days']}"
-        yield Reason(code="weekend", params={"days": days, "count": str(len(weekends))})
+        yield DeadlineReason(code="weekend", params={"days": days, "count": str(len(weekends))})
 
 
-def _merge_consecutive_days(days_off: Iterable[Reason]) -> Iterator[Reason]:
+def _merge_consecutive_days(days_off: Iterable[DeadlineReason]) -> Iterator[DeadlineReason]:
     """Merge consecutive days off for the same holiday into one line of a deadline's explanation."""
-    run: Reason | None = None
+    run: DeadlineReason | None = None
     for reason in days_off:
         if run and _is_next_day_of_same_holiday(run, reason):
-            run = Reason(
+            run = DeadlineReason(
                 code=run.code,
                 params={**run.params, "days": f"{_get_first_day_of_range(run)}/{_get_last_day_of_range(reason)}"},
             )
@@ -99,39 +99,45 @@ def _merge_consecutive_days(days_off: Iterable[Reason]) -> Iterator[Reason]:
         yield run
 
 
-def _is_next_day_of_same_holiday(run: Reason, reason: Reason) -> bool:
+def _is_next_day_of_same_holiday(run: DeadlineReason, reason: DeadlineReason) -> bool:
     same = run.code == reason.code and {**run.params, "days": ""} == {**reason.params, "days": ""}
     return same and _get_last_day_of_range(run) + timedelta(days=1) == _get_first_day_of_range(reason)
 
 
-def _get_first_day_of_range(reason: Reason) -> date:
+def _get_first_day_of_range(reason: DeadlineReason) -> date:
     return date.fromisoformat(reason.params["days"].partition("/")[0])
 
 
-def _get_last_day_of_range(reason: Reason) -> date:
+def _get_last_day_of_range(reason: DeadlineReason) -> date:
     return date.fromisoformat(reason.params["days"].rpartition("/")[2])
 
 
-def explain_time_limit_end(first: date, at: datetime, calendar: Calendar, provisional: bool) -> Iterator[Reason]:
+def explain_time_limit_end(
+    first: date, at: datetime, calendar: Calendar, provisional: bool
+) -> Iterator[DeadlineReason]:
     """Yield the last lines of a deadline's explanation: the deadline itself and the calendar used.
 
     `first` is the day on which counting began.
     """
     last = calendar.to_local_date(at)
-    yield Reason(code="due", params={"at": format_utc(at)})
+    yield DeadlineReason(code="due", params={"at": format_utc(at)})
     paragraph = calendar.rules.working_time.paragraph
     if paragraph:
-        yield Reason(
+        yield DeadlineReason(
             code="provider-hours-stated", params={**build_working_hours_params(calendar), "paragraph": paragraph}
         )
     elif calendar.has_provider_hours:
-        yield Reason(code="provider-hours", params=build_working_hours_params(calendar))
-    for confirmation in calendar.get_years_confirmed_in_updates(first, last):
+        yield DeadlineReason(code="provider-hours", params=build_working_hours_params(calendar))
+    for confirmation in calendar.get_years_confirmed_in_calendar_updates(first, last):
         year = f"{confirmation.until.year}-01-01/{confirmation.until}"
-        yield Reason(code="calendar-confirmed", params={"days": year, "source": confirmation.source})
-    yield Reason(code="calendar-hours-stated" if paragraph else "calendar", params={"version": calendar.version})
+        yield DeadlineReason(code="calendar-confirmed", params={"days": year, "source": confirmation.source})
+    yield DeadlineReason(
+        code="calendar-hours-stated" if paragraph else "calendar", params={"version": calendar.version}
+    )
     if provisional:
-        yield Reason(code="provisional", params={"confirmed": "/".join(map(str, calendar.officially_confirmed_period))})
+        yield DeadlineReason(
+            code="provisional", params={"confirmed": "/".join(map(str, calendar.officially_confirmed_period))}
+        )
 
 
 def build_working_hours_params(calendar: Calendar) -> dict[str, str]:

@@ -59,7 +59,7 @@ DeadlineReasonCode = Literal[
 BABEL_LOCALES = {"kk": "kk_KZ", "ru": "ru_KZ", "en": "en_GB"}
 
 
-class Reason(BaseModel):
+class DeadlineReason(BaseModel):
     """One reason in the explanation of a deadline.
 
     Parameter values are strings: instants in RFC 3339 UTC, days in ISO 8601, and ranges of days as `first/last`.

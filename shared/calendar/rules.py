@@ -44,7 +44,7 @@ class CalendarBaseModel(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
-def _require_quoted_time(value: Any) -> Any:
+def _require_time_of_day_as_string(value: Any) -> Any:
     if not isinstance(value, str | time):  # YAML reads 18:00 without quotes as a number
         raise ValueError(translate_message('write the hour in quotes, such as "09:00"'))
     return value
@@ -56,7 +56,7 @@ def _require_no_utc_offset(value: time) -> time:
     return value
 
 
-TimeOfDay = Annotated[time, BeforeValidator(_require_quoted_time), AfterValidator(_require_no_utc_offset)]
+TimeOfDay = Annotated[time, BeforeValidator(_require_time_of_day_as_string), AfterValidator(_require_no_utc_offset)]
 
 
 class WorkingTime(CalendarBaseModel):

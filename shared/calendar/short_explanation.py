@@ -6,7 +6,7 @@ The full explanation, which includes the version of the calendar data, is not ch
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 
-from shared.calendar.reason import DeadlineReasonCode, Reason
+from shared.calendar.reason import DeadlineReason, DeadlineReasonCode
 
 SHORT_EXPLANATION_REASON_CODES: tuple[DeadlineReasonCode, ...] = (
     "before-hours",
@@ -35,7 +35,7 @@ DAYS_OFF_REASON_CODES: tuple[DeadlineReasonCode, ...] = (
 )
 
 
-def shorten_deadline_explanation(reasons: Sequence[Reason], paragraph: str | None) -> list[Reason]:
+def shorten_deadline_explanation(reasons: Sequence[DeadlineReason], paragraph: str | None) -> list[DeadlineReason]:
     """Reduce the full explanation of a deadline to the reasons that an applicant can check."""
     kept_reasons = sorted(
         (r for r in reasons if r.code in SHORT_EXPLANATION_REASON_CODES),
@@ -49,7 +49,7 @@ def shorten_deadline_explanation(reasons: Sequence[Reason], paragraph: str | Non
     ]
 
 
-def _explain_start_time(reasons: Iterable[Reason]) -> Iterator[Reason]:
+def _explain_start_time(reasons: Iterable[DeadlineReason]) -> Iterator[DeadlineReason]:
     """Yield the explanation line that says when a time limit started.
 
     Yield nothing if the time limit is counted in whole days from the next day.
@@ -58,7 +58,7 @@ def _explain_start_time(reasons: Iterable[Reason]) -> Iterator[Reason]:
         yield from (r for r in reasons if r.code == "counted-from")
 
 
-def _summarise_days_off(reasons: Iterable[Reason]) -> Iterator[Reason]:
+def _summarise_days_off(reasons: Iterable[DeadlineReason]) -> Iterator[DeadlineReason]:
     """Yield one explanation line with the total number of days off within the time limit and the names of the
     holidays.
     """
@@ -67,9 +67,9 @@ def _summarise_days_off(reasons: Iterable[Reason]) -> Iterator[Reason]:
     count = str(weekends + sum(_count_days_in_range(r.params["days"]) for r in others))
     holidays = dict.fromkeys(r.params["holiday"] for r in others if "holiday" in r.params)
     if holidays:
-        yield Reason(code="days-off-and-holidays", params={"count": count, "holidays": "/".join(holidays)})
+        yield DeadlineReason(code="days-off-and-holidays", params={"count": count, "holidays": "/".join(holidays)})
     elif count != "0":
-        yield Reason(code="days-off", params={"count": count})
+        yield DeadlineReason(code="days-off", params={"count": count})
 
 
 def _count_days_in_range(days: str) -> int:
@@ -77,6 +77,6 @@ def _count_days_in_range(days: str) -> int:
     return (date.fromisoformat(last or first) - date.fromisoformat(first)).days + 1
 
 
-def _cite_legal_paragraph(paragraph: str | None) -> Iterator[Reason]:
+def _cite_legal_paragraph(paragraph: str | None) -> Iterator[DeadlineReason]:
     if paragraph:
-        yield Reason(code="by-paragraph", params={"paragraph": paragraph})
+        yield DeadlineReason(code="by-paragraph", params={"paragraph": paragraph})

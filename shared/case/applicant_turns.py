@@ -7,13 +7,13 @@ from typing import NamedTuple
 from shared.case.case import Case
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.total_deadline import BRING_DOCUMENTS_STEP_KIND
-from shared.procedure.format import Step
+from shared.procedure.format import ProcedureStep
 
 
 class StartedApplicantStep(NamedTuple):
     """A step that the applicant has to do, the event that started it, and its deadline (None if the case has ended)."""
 
-    step: Step
+    step: ProcedureStep
     started_by: CaseEvent
     due: datetime | None
 

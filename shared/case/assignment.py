@@ -12,7 +12,7 @@ from uuid import UUID
 from pydantic_core import from_json
 
 from shared.case.case import Case
-from shared.case.refusals import AssignedToAnother
+from shared.case.refusals import CaseAssignedToAnotherExecutor
 from shared.contracts.expertise import ExpertsNamed
 from shared.contracts.intake import AbsencesRecorded, ExecutorAssigned
 from shared.identity.roles import Role
@@ -56,7 +56,9 @@ def get_assigned_experts(case: Case) -> tuple[UUID, ...]:
     return assigned.experts if assigned else ()
 
 
-async def is_allowed_by_assignment(work: UnitOfWork, account: UUID, case: Case, role: Role, at: datetime) -> bool:
+async def is_account_allowed_by_case_assignment(
+    work: UnitOfWork, account: UUID, case: Case, role: Role, at: datetime
+) -> bool:
     """Return whether this account may do a step of this role at the given time.
 
     The answer depends on which executor the head of the office assigned to the case.
@@ -72,8 +74,8 @@ async def resolve_executor_replaced_by_deputy(
 
     Raises AssignedToAnother if the account is neither the assigned executor nor the deputy.
     """
-    if not await is_allowed_by_assignment(work, account, case, role, at):
-        raise AssignedToAnother
+    if not await is_account_allowed_by_case_assignment(work, account, case, role, at):
+        raise CaseAssignedToAnotherExecutor
     assigned = _get_assignee_for_role(case, role)
     return None if assigned == account else assigned
 

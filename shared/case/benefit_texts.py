@@ -11,7 +11,7 @@ from babel.dates import format_date
 from shared.calendar.deadline import add_months
 from shared.calendar.reason import BABEL_LOCALES, format_day
 from shared.contracts.commission import Giving, Proposed
-from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, What
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS, BenefitDefinition
 from shared.procedure.figures import round_to_tiyn
 from shared.procedure.format import Procedure
 from shared.texts.amounts import format_money
@@ -22,7 +22,7 @@ from shared.texts.texts import load_display_names
 TextByLanguage = dict[str, str]
 
 
-def get_benefit_definition(procedure: Procedure, proposed: Proposed) -> What:
+def get_benefit_definition(procedure: Procedure, proposed: Proposed) -> BenefitDefinition:
     assert procedure.gives, f"{procedure.code} gives nothing"
     return procedure.gives.get_benefit(proposed.what)
 
@@ -76,7 +76,7 @@ def _describe_renewed_benefit(name: TextByLanguage, benefit: Giving) -> TextByLa
     }
 
 
-def calculate_max_payment(definition: What, benefit: Giving) -> str:
+def calculate_max_payment(definition: BenefitDefinition, benefit: Giving) -> str:
     """Return the largest single payment that the act allows, in tenge."""
     return f"{round_to_tiyn(definition.max_amount * Decimal(benefit.figure or 1)):.2f}"
 
@@ -92,7 +92,7 @@ def describe_benefit_proposal(title: Mapping[str, str], unit: str, count: str) -
     }
 
 
-def describe_benefit_option(definition: What) -> TextByLanguage:
+def describe_benefit_option(definition: BenefitDefinition) -> TextByLanguage:
     """Return the label of a benefit in a list of choices: name, amount or limit (in MCI or tenge), and frequency."""
     unit = f"up-to-{get_benefit_unit(definition)}" if definition.up_to else get_benefit_unit(definition)
     labels = describe_benefit_proposal(definition.title.text_by_language, unit, str(definition.max_amount))
@@ -104,7 +104,7 @@ def describe_benefit_option(definition: What) -> TextByLanguage:
     }
 
 
-def get_benefit_unit(definition: What) -> str:
+def get_benefit_unit(definition: BenefitDefinition) -> str:
     return "right" if definition.valid else "mci" if definition.mci else "tenge"
 
 
@@ -113,7 +113,7 @@ def _format_quantity(count: str, unit: str) -> str:
     return format_money(count) if unit.endswith("tenge") else count.replace(".", ",")
 
 
-def _describe_benefit_amount_limit(definition: What, benefit: Giving) -> TextByLanguage:
+def _describe_benefit_amount_limit(definition: BenefitDefinition, benefit: Giving) -> TextByLanguage:
     max_payment = calculate_max_payment(definition, benefit)
     text_code = (
         "printed" if not definition.up_to else "decided" if Decimal(benefit.sum) < Decimal(max_payment) else "the-most"
@@ -145,5 +145,5 @@ def _format_benefit_text(code: str, language: Language, **values: object) -> str
     return text.format(**values)
 
 
-def _cite_paragraph_of_act(definition: What, language: Language) -> str:
+def _cite_paragraph_of_act(definition: BenefitDefinition, language: Language) -> str:
     return format_paragraph_reference(definition.paragraph, language) if definition.paragraph else ""

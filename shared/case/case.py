@@ -13,9 +13,9 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from shared.calendar.calendar import Calendar
-from shared.calendar.deadline import Due, compute_deadline, compute_deadline_for_fixed_day
+from shared.calendar.deadline import CalculatedDeadline, compute_deadline, compute_deadline_for_fixed_day
 from shared.calendar.explanation import format_utc
-from shared.calendar.reason import Reason
+from shared.calendar.reason import DeadlineReason
 from shared.calendar.term import Term
 from shared.case import refusals
 from shared.case.events import CaseEvent
@@ -24,7 +24,7 @@ from shared.contracts.common import Because, CaseFact, PublicFact, StepDone
 from shared.contracts.intake import AnyRegistered, RegistrationCorrected
 from shared.identity.tokens import Caller
 from shared.procedure.editions import PublishedEdition
-from shared.procedure.format import Action, After, Procedure, Step
+from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, StepPrecondition
 
 CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
 
@@ -75,14 +75,14 @@ class Case:
         return {e.body.field: e.body.now.text for e in events if isinstance(e.body, RegistrationCorrected)}
 
     @property
-    def amount(self) -> str:
+    def requested_amount(self) -> str:
         """The requested amount in tenge, after corrections. Only valid for a procedure that decides on money."""
         amount = self.corrected_fields.get("project.amount") or self.registered.project.amount
         assert amount, f"{self.subject} asks for no money"
         return amount
 
     @property
-    def has_custody(self) -> bool:
+    def is_this_service_responsible(self) -> bool:
         """Whether this service is currently responsible for the case (has custody).
 
         Only that service may end or suspend it.
@@ -108,10 +108,10 @@ class Case:
 
     # -- the procedure's definition
 
-    def get_steps_of_kind(self, kind: str) -> list[Step]:
+    def get_steps_of_kind(self, kind: str) -> list[ProcedureStep]:
         return [step for _, step in self.procedure.steps.values() if step.kind == kind]
 
-    def get_current_step(self, kind: str) -> Step:
+    def get_current_step(self, kind: str) -> ProcedureStep:
         """Return the case's current step of this kind.
 
         That is the open step, if there is one. Otherwise it is the next incomplete step or, if all are complete, the
@@ -125,7 +125,7 @@ class Case:
             (s for s in steps if self.progress.get_open_step(s.code)), incomplete[0] if incomplete else steps[-1]
         )
 
-    def get_step_office(self, step: Step) -> str:
+    def get_step_office(self, step: ProcedureStep) -> str:
         """Return the organisation whose officials do this step.
 
         It is an office that the act names, the office that registered the application, or the service provider. An
@@ -135,7 +135,7 @@ class Case:
             return self.edition.act.get_office_role_scope(step.fixed_office_code, self.registered.unit)
         return (self.registered.received_by if step.office else None) or self.registered.provider
 
-    def get_step_performer(self, step: Step) -> str:
+    def get_step_performer(self, step: ProcedureStep) -> str:
         """Return a display code that says who does the step.
 
         It is the office's code if an office does the step, otherwise the code of the step's role.
@@ -143,7 +143,7 @@ class Case:
         office = self.get_step_office(step)
         return step.role if office == self.registered.provider else office.partition("/")[0]
 
-    def get_step_action(self, step: str) -> Action:
+    def get_step_action(self, step: str) -> PrescribedAction:
         return self.procedure.steps[step][0]
 
     def get_latest_event(self, event_type: type[CaseEventBodyT]) -> CaseEventBodyT | None:
@@ -165,11 +165,11 @@ class Case:
         open_step = self.progress.get_open_step(step)
         action, definition = self.procedure.steps[step]
         if caller is not None:
-            caller.require_provider_role(definition.role, provider=self.get_step_office(definition))
+            caller.require_service_provider_role(definition.role, provider=self.get_step_office(definition))
         self.require_case_not_ended()
         if open_step is None or (part and open_step.missing_parts and part not in open_step.missing_parts):
             raise self._build_step_not_open_error(step, action)
-        self.check_stated_step_time(at, now, step)
+        self.validate_step_completion_time(at, now, step)
         return open_step
 
     def require_case_not_ended(self) -> None:
@@ -177,14 +177,14 @@ class Case:
         if ended := self.progress.ended:
             raise refusals.CaseEnded(outcome=ended.status, ended_at=self.format_local_time(ended.at))
 
-    def check_stated_step_time(self, at: datetime, now: datetime, step: str) -> None:
+    def validate_step_completion_time(self, at: datetime, now: datetime, step: str) -> None:
         """Check `at`, the time at which a command says that a step was legally done.
 
         It must not be in the future or before the steps that this step depends on. If the step is open, it must not be
         before the step's time limit starts.
         """
         if at > now:
-            raise refusals.InTheFuture(stated=self.format_local_time(at), now=self.format_local_time(now))
+            raise refusals.StatedTimeInFuture(stated=self.format_local_time(at), now=self.format_local_time(now))
         action, definition = self.procedure.steps[step]
         open_step = self.progress.get_open_step(step)
         lower_bounds = [
@@ -193,24 +193,24 @@ class Case:
         lower_bounds += [open_step.since] if open_step and open_step.since else []
         earliest = max(lower_bounds, default=at)
         if earliest > now:
-            raise refusals.NotBegunYet(begins=self.format_local_time(earliest), paragraph=action.paragraph)
-        self.require_time_not_before(earliest, at, action)
+            raise refusals.StepTimeLimitNotStarted(begins=self.format_local_time(earliest), paragraph=action.paragraph)
+        self.require_step_time_not_too_early(earliest, at, action)
 
-    def require_time_not_before(self, earliest: datetime, at: datetime, action: Action) -> None:
+    def require_step_time_not_too_early(self, earliest: datetime, at: datetime, action: PrescribedAction) -> None:
         """Raise BeforeItsGround if `at` is before `earliest`.
 
         An event of a case cannot take legal effect earlier than the events that it follows.
         """
         if at < earliest:
-            raise refusals.BeforeItsGround(
+            raise refusals.StepTimeBeforePrerequisite(
                 stated=self.format_local_time(at), ground=self.format_local_time(earliest), paragraph=action.paragraph
             )
 
-    def _build_step_not_open_error(self, step: str, action: Action) -> Exception:
+    def _build_step_not_open_error(self, step: str, action: PrescribedAction) -> Exception:
         if self.progress.get_step_completion(step):
-            return refusals.AlreadyDone(step=action.title, paragraph=action.paragraph)
+            return refusals.StepAlreadyCompleted(step=action.title, paragraph=action.paragraph)
         if self.progress.get_step_completion_or_skip(step):
-            return refusals.NotInThisCase(step=action.title, paragraph=action.paragraph)
+            return refusals.StepSkippedInThisCase(step=action.title, paragraph=action.paragraph)
         pending_steps = [
             a.step for a in self.procedure.steps[step][1].after if not self.progress.get_step_completion_or_skip(a.step)
         ]
@@ -260,7 +260,7 @@ class Case:
         """
         action, definition = self.procedure.steps[step]
         if done := self.progress.get_step_completion(step):
-            self.require_time_not_before(done.at, at, action)
+            self.require_step_time_not_too_early(done.at, at, action)
         return StepDone(
             step=step,
             action=action.code,
@@ -273,7 +273,7 @@ class Case:
 
     # -- deadlines
 
-    def calculate_deadline(self, open_step: OpenStep, outcome: str | None = None) -> Due | None:
+    def calculate_deadline(self, open_step: OpenStep, outcome: str | None = None) -> CalculatedDeadline | None:
         """Return the deadline of an open step's action, with the reasons for it.
 
         Returns None if no time limit applies or its start is not yet known. `outcome` is the outcome with which the
@@ -290,13 +290,13 @@ class Case:
         days = self.edition.calendar_for_office(self.get_step_office(first)) if own_hours else self.calendar
         deadline = compute_deadline(open_step.since, term, days, self.progress.pauses)
         if extension := self.progress.extensions.get(open_step.action.code):
-            reason = Reason(
+            reason = DeadlineReason(
                 code="extended", params={"at": format_utc(extension.happened_at), "was": format_utc(extension.was_due)}
             )
             return deadline.model_copy(update={"because": (*deadline.because[:2], reason, *deadline.because[2:])})
         return deadline
 
-    def calculate_outcome_deadlines(self, open_step: OpenStep) -> dict[str, Due]:
+    def calculate_outcome_deadlines(self, open_step: OpenStep) -> dict[str, CalculatedDeadline]:
         """Return the open step's deadlines by outcome (such as refusal), for outcomes that have their own time limit in
         the act.
         """
@@ -319,7 +319,9 @@ class Case:
         done = self.progress.get_step_completion(step)
         return done.events[-1].step.due if done and done.events[-1].step else None
 
-    def get_time_limit(self, action: Action, pending_outcomes: Mapping[str, str] = MappingProxyType({})) -> Term | None:
+    def get_time_limit(
+        self, action: PrescribedAction, pending_outcomes: Mapping[str, str] = MappingProxyType({})
+    ) -> Term | None:
         """Return the time limit that currently applies to an action of the procedure.
 
         An extended time limit has priority. Next comes the time limit for a particular outcome (such as refusal), once
@@ -327,11 +329,11 @@ class Case:
         the outcomes of the steps that are being completed.
         """
         outcome_limit = next(
-            (o.term for o in action.other_terms if self._is_outcome_reached(o.outcome, pending_outcomes)), None
+            (o.term for o in action.other_terms if self._is_step_outcome_reached(o.outcome, pending_outcomes)), None
         )
         own_limit = (
             action.term
-            if action.term_for is None or self._is_outcome_reached(action.term_for, pending_outcomes)
+            if action.term_for is None or self._is_step_outcome_reached(action.term_for, pending_outcomes)
             else None
         )
         extension = self.progress.extensions.get(action.code)
@@ -341,23 +343,23 @@ class Case:
             else outcome_limit or own_limit
         )
 
-    def _is_outcome_reached(self, awaited: After, pending_outcomes: Mapping[str, str]) -> bool:
+    def _is_step_outcome_reached(self, awaited: StepPrecondition, pending_outcomes: Mapping[str, str]) -> bool:
         done = self.progress.get_step_completion(awaited.step)
         outcome = pending_outcomes.get(awaited.step) or (done.outcome if done else None)
         return outcome is not None and awaited.outcome in (None, outcome)
 
     def format_local_time(self, at: datetime) -> str:
         """Format an instant as ISO 8601 in the act's time zone, with the UTC offset."""
-        return _format_in_zone(at, self.calendar.zone)
+        return _format_time_in_time_zone(at, self.calendar.zone)
 
 
 @lru_cache(10_000)
-def _format_in_zone(at: datetime, zone: ZoneInfo) -> str:
+def _format_time_in_time_zone(at: datetime, zone: ZoneInfo) -> str:
     """Format an instant in a time zone. Cached, because a case's state repeats the same instants in several places."""
     return at.astimezone(zone).isoformat(timespec="seconds")
 
 
-def encode_deadline_reasons(deadline: Due) -> tuple[Because, ...]:
+def encode_deadline_reasons(deadline: CalculatedDeadline) -> tuple[Because, ...]:
     """Convert the reasons for a deadline to the form in which events store them."""
     return tuple(_encode_deadline_reason(r.code, *r.params.items()) for r in deadline.because)
 
@@ -368,6 +370,6 @@ def _encode_deadline_reason(code: str, *params: tuple[str, str]) -> Because:
     return Because(code=code, params=dict(params))
 
 
-def decode_deadline_reasons(stored_reasons: Iterable[Because]) -> list[Reason]:
+def decode_deadline_reasons(stored_reasons: Iterable[Because]) -> list[DeadlineReason]:
     """Convert the deadline reasons stored in an event to `Reason` objects, which can be rendered as text."""
-    return [Reason.model_validate(b.model_dump()) for b in stored_reasons]
+    return [DeadlineReason.model_validate(b.model_dump()) for b in stored_reasons]

@@ -28,7 +28,7 @@ def find_unanswered_correction_request(case: Case) -> tuple[CaseEvent, Correctio
     return next((pair for pair in list_correction_requests(case)[-1:] if pair[0].id not in answered), None)
 
 
-def get_corrections_wait_end(case: Case) -> datetime | None:
+def get_correction_reply_wait_end_time(case: Case) -> datetime | None:
     """Return when the wait for corrections ends: the deadline of an unanswered request, else the time of the last
     reply.
 

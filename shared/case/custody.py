@@ -10,12 +10,12 @@ from collections.abc import Mapping
 
 from shared.case.events import CaseEvent, CaseEventSet
 from shared.contracts.common import Decision
-from shared.procedure.basics import After
-from shared.procedure.format import Procedure, Step
+from shared.procedure.basics import StepPrecondition
+from shared.procedure.format import Procedure, ProcedureStep
 from shared.procedure.kinds import NOTIFICATION_SERVICE_NAME, get_service_responsible_for_step_kind
 
 
-def get_handover_target(procedure: Procedure, events: CaseEventSet, event: CaseEvent) -> str | None:
+def get_service_to_hand_case_over_to(procedure: Procedure, events: CaseEventSet, event: CaseEvent) -> str | None:
     """Return the service to which this event hands the case over, or None if the event is not a handover."""
     done = event.step
     return (
@@ -46,7 +46,7 @@ def _find_next_responsible_service(
 
 
 def _is_prerequisite_done_or_skipped(
-    procedure: Procedure, events: CaseEventSet, after: After, event: CaseEvent
+    procedure: Procedure, events: CaseEventSet, after: StepPrecondition, event: CaseEvent
 ) -> bool:
     """Return whether the event's service had completed or skipped the prerequisite `after` when it wrote the event."""
     if _was_prerequisite_completed(events, after, event, event.source):
@@ -54,12 +54,12 @@ def _is_prerequisite_done_or_skipped(
     return after.outcome is None and _is_step_skipped(events, procedure.steps[after.step][1], event)
 
 
-def _is_step_skipped(events: CaseEventSet, step: Step, event: CaseEvent) -> bool:
+def _is_step_skipped(events: CaseEventSet, step: ProcedureStep, event: CaseEvent) -> bool:
     return any(not _was_prerequisite_completed(events, a, event) for a in step.only)
 
 
 def _was_prerequisite_completed(
-    events: CaseEventSet, after: After, event: CaseEvent, source: str | None = None
+    events: CaseEventSet, after: StepPrecondition, event: CaseEvent, source: str | None = None
 ) -> bool:
     """Return whether the prerequisite `after` was complete, as far as the service that wrote the event knew.
 
@@ -73,7 +73,7 @@ def _was_prerequisite_completed(
 
 def find_case_handover_events(procedure: Procedure, events: CaseEventSet) -> dict[CaseEvent, str]:
     """Return the events that hand the case over to another service, each mapped to the receiving service."""
-    return {e: service for e in events.ordered if (service := get_handover_target(procedure, events, e))}
+    return {e: service for e in events.ordered if (service := get_service_to_hand_case_over_to(procedure, events, e))}
 
 
 def find_events_written_after_handover(
@@ -85,7 +85,11 @@ def find_events_written_after_handover(
     """
     late_events: set[CaseEvent] = set()
     for handover in handovers:
-        after = [e for e in events.ordered if _needs_custody_of_case(e) and _is_written_after_handover(e, handover)]
+        after = [
+            e
+            for e in events.ordered
+            if _must_come_from_responsible_service(e) and _is_event_written_after_case_handover(e, handover)
+        ]
         replies = (
             [g for g in events.ordered if g.source != handover.source and events.depends_on(g, handover)]
             if after
@@ -117,10 +121,10 @@ def find_service_responsible_for_case(
         holder = handovers[handover]
 
 
-def _needs_custody_of_case(event: CaseEvent) -> bool:
+def _must_come_from_responsible_service(event: CaseEvent) -> bool:
     is_decisive = event.step is not None or event.body.ends is not None or isinstance(event.body, Decision)
     return event.source != NOTIFICATION_SERVICE_NAME and is_decisive
 
 
-def _is_written_after_handover(event: CaseEvent, handover: CaseEvent) -> bool:
+def _is_event_written_after_case_handover(event: CaseEvent, handover: CaseEvent) -> bool:
     return event.source == handover.source and event.version > handover.version

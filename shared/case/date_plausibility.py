@@ -6,15 +6,15 @@ from pathlib import Path
 
 import yaml
 
-from shared.case.refusals import FarFromNow
+from shared.case.refusals import DateTooFarFromToday
 
 
 def require_plausible_date(stated: datetime, now: datetime, field: str) -> None:
     """Raise FarFromNow for this command field if the stated date is too far in the past or the future."""
-    if abs(stated - now) > _load_max_distance_from_today():
-        raise FarFromNow(stated=stated, now=now.astimezone(stated.tzinfo)).attach_to_field(field)
+    if abs(stated - now) > _load_max_date_offset_from_today():
+        raise DateTooFarFromToday(stated=stated, now=now.astimezone(stated.tzinfo)).attach_to_field(field)
 
 
 @cache
-def _load_max_distance_from_today() -> timedelta:
+def _load_max_date_offset_from_today() -> timedelta:
     return timedelta(days=yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text())["farthest_days"]["value"])

@@ -14,9 +14,9 @@ from shared.contracts.case import CaseResumed, CaseSuspended, TermExtended
 from shared.contracts.personal import Personal
 from shared.identity.tokens import Caller
 from shared.procedure.display_names import format_time_limit
-from shared.procedure.time_limit_changes import Extension, Suspension
+from shared.procedure.time_limit_changes import CaseSuspensionRule, DeadlineExtensionRule
 
-DeadlineChangeRuleT = TypeVar("DeadlineChangeRuleT", Suspension, Extension)
+DeadlineChangeRuleT = TypeVar("DeadlineChangeRuleT", CaseSuspensionRule, DeadlineExtensionRule)
 
 
 def suspend_case(case: Case, caller: Caller, until: datetime, reason: str, at: datetime) -> CaseSuspended:
@@ -27,9 +27,9 @@ def suspend_case(case: Case, caller: Caller, until: datetime, reason: str, at: d
     rule = _require_deadline_change_rule(case.procedure.suspension, "suspension")
     _require_may_change_deadlines(case, caller, rule, at)
     if suspension := _find_active_suspension(case, at):
-        raise refusals.StandsAlready(until=case.format_local_time(suspension[1].until), paragraph=rule.paragraph)
+        raise refusals.CaseAlreadySuspended(until=case.format_local_time(suspension[1].until), paragraph=rule.paragraph)
     if until <= at:
-        raise refusals.EndsBeforeItBegins(begins=case.format_local_time(at), until=case.format_local_time(until))
+        raise refusals.SuspensionEndsBeforeStart(begins=case.format_local_time(at), until=case.format_local_time(until))
     return CaseSuspended(
         happened_at=at, rests_on=case.handover_dependency_ids, until=until, reason=_as_personal_data(case, reason)
     )
@@ -41,9 +41,9 @@ def resume_case(case: Case, caller: Caller, reason: str, at: datetime) -> CaseRe
     _require_may_change_deadlines(case, caller, rule, at)
     suspension = _find_active_suspension(case, at)
     if suspension is None:
-        raise refusals.NotSuspended(paragraph=rule.paragraph)
+        raise refusals.CaseNotSuspended(paragraph=rule.paragraph)
     if at < suspension[0].at:
-        raise refusals.BeforeItsGround(
+        raise refusals.StepTimeBeforePrerequisite(
             stated=case.format_local_time(at), ground=case.format_local_time(suspension[0].at)
         )
     return CaseResumed(
@@ -68,12 +68,14 @@ def extend_time_limit(case: Case, caller: Caller, action: str, term: Term, reaso
         action_title = next((a.title for a in case.procedure.actions if a.code == action), action)
         raise refusals.StepNotOpenYet(step=action_title, awaited=action_title, expected=expected)
     if at > deadline.at:
-        raise refusals.TermOver(due=case.format_local_time(deadline.at), paragraph=open_step.action.paragraph)
+        raise refusals.DeadlineAlreadyPassed(
+            due=case.format_local_time(deadline.at), paragraph=open_step.action.paragraph
+        )
     max_limit, current_limit = rule.actions.get(action), case.get_time_limit(open_step.action)
     if max_limit is None:
-        raise refusals.NotProvidedFor(what=open_step.action.title)
+        raise refusals.OperationNotAllowedByProcedure(what=open_step.action.title)
     if current_limit is None or term.unit != max_limit.unit or not current_limit.count < term.count <= max_limit.count:
-        raise refusals.NotLonger(most=format_time_limit(max_limit), paragraph=rule.paragraph)
+        raise refusals.ExtendedTimeLimitOutOfRange(most=format_time_limit(max_limit), paragraph=rule.paragraph)
     return TermExtended(
         happened_at=at,
         rests_on=case.handover_dependency_ids,
@@ -86,18 +88,22 @@ def extend_time_limit(case: Case, caller: Caller, action: str, term: Term, reaso
 
 def _require_deadline_change_rule(rule: DeadlineChangeRuleT | None, rule_name: str) -> DeadlineChangeRuleT:
     if rule is None:
-        raise refusals.NotProvidedFor(what=rule_name)
+        raise refusals.OperationNotAllowedByProcedure(what=rule_name)
     return rule
 
 
-def _require_may_change_deadlines(case: Case, caller: Caller, rule: Suspension | Extension, at: datetime) -> None:
-    caller.require_provider_role(rule.role, provider=case.registered.provider)
+def _require_may_change_deadlines(
+    case: Case, caller: Caller, rule: CaseSuspensionRule | DeadlineExtensionRule, at: datetime
+) -> None:
+    caller.require_service_provider_role(rule.role, provider=case.registered.provider)
     case.require_case_not_ended()
-    if not case.has_custody:
-        raise refusals.NotInCustody(custodian=case.progress.custodian)
+    if not case.is_this_service_responsible:
+        raise refusals.CaseHandledByAnotherService(custodian=case.progress.custodian)
     receipt = case.registered.moments["receipt"]
     if at < receipt:
-        raise refusals.BeforeItsGround(stated=case.format_local_time(at), ground=case.format_local_time(receipt))
+        raise refusals.StepTimeBeforePrerequisite(
+            stated=case.format_local_time(at), ground=case.format_local_time(receipt)
+        )
 
 
 def _find_active_suspension(case: Case, at: datetime) -> tuple[CaseEvent, CaseSuspended] | None:

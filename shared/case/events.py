@@ -58,7 +58,7 @@ class CaseEventSet:
         incomplete = ((e, e.body.grounds) for e in self.ordered if not received_ids >= set(e.body.grounds))
         return {e.id: tuple(i for i in ids if i not in received_ids) for e, ids in incomplete}
 
-    def get_dependency_closure(self, event: CaseEvent) -> frozenset[CaseEvent]:
+    def get_transitive_event_dependencies(self, event: CaseEvent) -> frozenset[CaseEvent]:
         """Return the event together with all received events that it depends on, directly or indirectly."""
         if event.id not in self._dependency_cache:
             closure, todo = {event}, [event]
@@ -71,10 +71,10 @@ class CaseEventSet:
 
     def depends_on(self, event: CaseEvent, other: CaseEvent) -> bool:
         """Return whether the first event depends on `other`, directly or indirectly."""
-        return event is not other and other in self.get_dependency_closure(event)
+        return event is not other and other in self.get_transitive_event_dependencies(event)
 
     def has_all_dependencies(self, event: CaseEvent) -> bool:
         """Return whether all direct and indirect dependencies of the event have arrived."""
         return not self.missing_dependencies or not any(
-            dependency.id in self.missing_dependencies for dependency in self.get_dependency_closure(event)
+            dependency.id in self.missing_dependencies for dependency in self.get_transitive_event_dependencies(event)
         )

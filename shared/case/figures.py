@@ -10,7 +10,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, ReferenceAmount
 
 
-def make_reference_amounts_subject(act: str) -> str:
+def make_reference_amounts_event_subject(act: str) -> str:
     return f"figures:{act}"
 
 
@@ -20,7 +20,7 @@ async def load_entered_reference_amounts(work: UnitOfWork, act: str) -> Operator
     They are keyed by code, then by the date from which each value applies.
     """
     figures: dict[str, dict[date, ReferenceAmount]] = {}
-    for row in sorted(await work.load_events(make_reference_amounts_subject(act)), key=lambda row: row.version):
+    for row in sorted(await work.load_events(make_reference_amounts_event_subject(act)), key=lambda row: row.version):
         entry = work.parse_event(FigureSet, row)
         figures.setdefault(entry.figure, {})[entry.since] = ReferenceAmount.model_validate(entry, from_attributes=True)
     return figures

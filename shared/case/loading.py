@@ -14,12 +14,12 @@ from shared.case.events import CaseEvent
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import AnyRegistered, EditionPublished
 from shared.contracts.topics import topic_of
-from shared.kernel.commands.cache import get_or_validate_event
+from shared.kernel.commands.cache import get_cached_or_parse_event
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyRing
-from shared.kernel.subscriptions.subscription import DependencyMissing
-from shared.procedure.act import Edition
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
+from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import PublishedEdition, parse_edition
 
 PUBLISHED_EDITIONS_SQL = "select data from events where type = 'EditionPublished' order by at, subject"
@@ -28,11 +28,11 @@ _regulation_edition_text_cache: dict[str, str] = {}  # cache by digest; the text
 
 def parse_case_event(row: EventRow, keys: KeyRing | None) -> CaseEvent | None:
     """Parse a stored row into a case event. Return None if the event is not about an application."""
-    event_type = topic_of(row.source, row.type, row.meta).fact
+    event_type = topic_of(row.source_service, row.type, row.meta).fact
     if not issubclass(event_type, CaseFact):
         return None
-    body = get_or_validate_event(row, keys, lambda: event_type.model_validate_json(row.data, context=keys))
-    return CaseEvent(row.id, row.source, row.version, row.type, body)
+    body = get_cached_or_parse_event(row, keys, lambda: event_type.model_validate_json(row.data, context=keys))
+    return CaseEvent(row.id, row.source_service, row.version, row.type, body)
 
 
 def build_case(
@@ -54,25 +54,29 @@ def _build_case_from_events(
 ) -> Case:
     registered = next((e.body for e in events if isinstance(e.body, AnyRegistered)), None)
     if registered is None:
-        raise DependencyMissing(subject)
+        raise EventDependencyMissing(subject)
     if registered.edition not in editions:
-        raise DependencyMissing(registered.edition)
+        raise EventDependencyMissing(registered.edition)
     return Case(service, subject, events, registered, editions[registered.edition])
 
 
-async def load_editions_for_rows(store: EventStore, rows: Iterable[EventRow]) -> dict[str, PublishedEdition]:
+async def load_regulation_editions_for_events(
+    store: EventStore, rows: Iterable[EventRow]
+) -> dict[str, PublishedEdition]:
     """Return the editions of regulations that the registration events in these rows refer to, except those not yet
     received.
     """
-    return await load_editions(store, {_get_edition_digest(row) for row in rows if row.type == AnyRegistered.name()})
+    return await load_regulation_editions(
+        store, {_get_regulation_edition_digest(row) for row in rows if row.type == AnyRegistered.name()}
+    )
 
 
-async def load_editions(store: EventStore, digests: Set[str]) -> dict[str, PublishedEdition]:
+async def load_regulation_editions(store: EventStore, digests: Set[str]) -> dict[str, PublishedEdition]:
     """Return the editions of regulations that have these digests, except those that this service has not received
     yet.
     """
     if missing := digests - _regulation_edition_text_cache.keys():
-        for row in await store.read_integration_events_about(missing):
+        for row in await store.read_integration_events_for_subjects(missing):
             published = parse_edition(EditionPublished.model_validate_json(row.data).edition)
             _regulation_edition_text_cache[published.digest] = published.text
     return {d: parse_edition(_regulation_edition_text_cache[d]) for d in digests if d in _regulation_edition_text_cache}
@@ -86,7 +90,9 @@ async def load_published_editions(store: EventStore) -> list[PublishedEdition]:
     ]
 
 
-async def load_edition_contents(store: EventStore, active_at: datetime | None = None) -> list[Edition]:
+async def load_regulation_edition_contents(
+    store: EventStore, active_at: datetime | None = None
+) -> list[RegulationEdition]:
     """Return the parsed content of every edition. With `active_at`, leave out acts that have expired by that time."""
     contents = [published.edition for published in await load_published_editions(store)]
     return (
@@ -101,10 +107,10 @@ async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
         rows = await work.load_events(subject)
         if not rows:
             raise refusals.UnknownApplication
-        events = _parse_case_events(rows, work.keys)
+        events = _parse_case_events(rows, work.key_ring)
         digests = {event.body.edition for event in events if isinstance(event.body, AnyRegistered)}
         work.loaded_subjects[subject] = _build_case_from_events(
-            work.service.name, subject, events, await load_editions(work.store, digests)
+            work.service.name, subject, events, await load_regulation_editions(work.store, digests)
         )
     case: Case = work.loaded_subjects[subject]
     return case
@@ -119,5 +125,5 @@ def get_loaded_case(work: UnitOfWork, application: UUID | str) -> Case:
     return case
 
 
-def _get_edition_digest(row: EventRow) -> str:
+def _get_regulation_edition_digest(row: EventRow) -> str:
     return str(from_json(row.data)["edition"])

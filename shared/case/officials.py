@@ -23,7 +23,7 @@ async def load_officials(work: UnitOfWork, accounts: Collection[UUID]) -> dict[U
 
     No read model of cases stores names, so an erased official's name disappears everywhere.
     """
-    await work.prefetch(map(str, accounts))
+    await work.prefetch_events(map(str, accounts))
     return {
         a: Official(account=a, name=await load_official_name(work, a) or UNKNOWN_NAME_PLACEHOLDER) for a in accounts
     }

@@ -8,15 +8,17 @@ from typing import Any
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from shared.calendar.reason import Reason
+from shared.calendar.reason import DeadlineReason
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.case import Case
 from shared.case.progress import OpenStep
+from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
 
 
-class ByOutcome(BaseModel):
+@published_as("ByOutcome")
+class StepOutcomeDeadline(BaseModel):
     """The deadline for one outcome of a step, where the act gives that outcome its own time limit."""
 
     outcome: str = Field(examples=["refused"])
@@ -27,10 +29,10 @@ class ByOutcome(BaseModel):
     )
 
 
-def build_outcome_deadlines(case: Case, open_step: OpenStep, language: Language) -> list[ByOutcome]:
+def build_outcome_deadlines(case: Case, open_step: OpenStep, language: Language) -> list[StepOutcomeDeadline]:
     zone = case.calendar.zone
     return [
-        ByOutcome(
+        StepOutcomeDeadline(
             outcome=outcome,
             title=get_display_name_for_code("outcomes", outcome, language),
             due=deadline.at.astimezone(zone),
@@ -47,7 +49,7 @@ def _get_outcome_titles(outcome: str) -> Any:
     return load_display_names("outcomes")[outcome].model_dump()
 
 
-def _serialize_reasons(reasons: Iterable[Reason]) -> list[Any]:
+def _serialize_deadline_reasons(reasons: Iterable[DeadlineReason]) -> list[Any]:
     return [{"reason": r.code, "params": r.params} for r in reasons]
 
 
@@ -55,7 +57,7 @@ def serialize_outcome_deadlines(
     case: Case,
     open_step: OpenStep,
     format_title: Callable[[str], Any] = _get_outcome_titles,
-    format_reasons: Callable[[Iterable[Reason]], list[Any]] = _serialize_reasons,
+    format_reasons: Callable[[Iterable[DeadlineReason]], list[Any]] = _serialize_deadline_reasons,
 ) -> list[dict[str, Any]]:
     """Return a step's outcome deadlines as language-independent JSON, for a read model.
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from shared.calendar.deadline import Pause
+from shared.calendar.deadline import TimeLimitPause
 from shared.case.custody import (
     find_case_handover_events,
     find_events_written_after_handover,
@@ -20,10 +20,10 @@ from shared.case.custody import (
 )
 from shared.case.events import CaseEvent, CaseEventSet, get_event_time_sort_key
 from shared.contracts.common import ExtendsTerm, StartsClock, StopsClock
-from shared.procedure.format import Action, After, Moment, Procedure, Step
+from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, StepPrecondition, TimeLimitStartPoint
 
 SKIPPED_STEP_OUTCOME = "passed-over"
-TIME_LIMIT_START_WHEN_STEP_READY = Moment(moment="ready")
+TIME_LIMIT_START_WHEN_STEP_READY = TimeLimitStartPoint(moment="ready")
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,8 +33,8 @@ class StepCompletion:
     A step that does not apply to this case is `skipped`. Its events are then those of the steps that it waited for.
     """
 
-    step: Step
-    action: Action
+    step: ProcedureStep
+    action: PrescribedAction
     events: tuple[CaseEvent, ...]
     outcome: str
     skipped: bool = False
@@ -53,8 +53,8 @@ class OpenStep:
     the day on which it is due, if the act names a day.
     """
 
-    step: Step
-    action: Action
+    step: ProcedureStep
+    action: PrescribedAction
     missing_parts: tuple[str, ...]
     since: datetime | None
     dependencies: tuple[CaseEvent, ...]
@@ -102,7 +102,7 @@ class CaseProgress:
     effective_events: frozenset[CaseEvent]
     late_events: frozenset[CaseEvent]
     missing_dependencies: dict[UUID, tuple[UUID, ...]]
-    pauses: tuple[Pause, ...]
+    pauses: tuple[TimeLimitPause, ...]
     extensions: dict[str, ExtendsTerm]
 
     def get_step_completion(self, step: str) -> StepCompletion | None:
@@ -121,7 +121,7 @@ def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Cas
     event_set = CaseEventSet(events)
     handovers = find_case_handover_events(procedure, event_set)
     late_events = find_events_written_after_handover(event_set, handovers)
-    effective_events = _find_effective_events(event_set, late_events)
+    effective_events = _find_events_still_in_effect(event_set, late_events)
     evaluator = _StepEvaluator(procedure, event_set, effective_events)
     completions = [c for code in procedure.steps if (c := evaluator.get_step_completion(code))]
     ended = evaluator.find_explicit_case_end(late_events) or evaluator.find_case_end_from_completed_steps()
@@ -150,7 +150,7 @@ def calculate_progress(procedure: Procedure, events: Iterable[CaseEvent]) -> Cas
     )
 
 
-def _find_effective_events(events: CaseEventSet, late_events: frozenset[CaseEvent]) -> frozenset[CaseEvent]:
+def _find_events_still_in_effect(events: CaseEventSet, late_events: frozenset[CaseEvent]) -> frozenset[CaseEvent]:
     latest: dict[tuple[str, str | None], CaseEvent] = {}
     for event in events.ordered:
         if event.step and event not in late_events:
@@ -189,7 +189,7 @@ class _StepEvaluator:
         self.procedure, self.events, self.effective_events = procedure, events, effective_events
         self._completions: dict[str, StepCompletion | None] = {}
 
-    def get_effective_events(self, code: str) -> list[CaseEvent]:
+    def get_step_events_still_in_effect(self, code: str) -> list[CaseEvent]:
         """Return this step's events that are still in effect, except events that undo the step."""
         return [
             e
@@ -197,14 +197,14 @@ class _StepEvaluator:
             if e in self.effective_events and not _is_step_undo_event(e)
         ]
 
-    def get_step_parts(self, step: Step) -> tuple[str, ...] | None:
+    def get_step_parts(self, step: ProcedureStep) -> tuple[str, ...] | None:
         """Return the parts into which the step is divided, such as one per signer.
 
         The result is empty for an undivided step. It is None until the event that lists the parts has arrived.
         """
         if step.parts_from is None:
             return step.parts
-        opening = self.get_effective_events(step.parts_from)
+        opening = self.get_step_events_still_in_effect(step.parts_from)
         return opening[-1].step.parts.get(step.code) if opening and opening[-1].step else None
 
     def get_step_completion(self, code: str) -> StepCompletion | None:
@@ -216,17 +216,17 @@ class _StepEvaluator:
         action, step = self.procedure.steps[code]
         if not self.is_step_applicable(step):
             return self._compute_skipped_step_completion(action, step)
-        events, parts = self.get_effective_events(code), self.get_step_parts(step)
+        events, parts = self.get_step_events_still_in_effect(code), self.get_step_parts(step)
         if parts is None:
             return None
         if parts or step.parts_from:
             events = [e for e in events if e.step and e.step.part in parts]
             if len(events) < len(parts) or not self.are_prerequisites_met(step):
                 return None
-            events = events or [e for a in step.after for e in self.get_effective_events(a.step)]
+            events = events or [e for a in step.after for e in self.get_step_events_still_in_effect(a.step)]
         return StepCompletion(step, action, tuple(events), _combine_step_outcomes(events)) if events else None
 
-    def _compute_skipped_step_completion(self, action: Action, step: Step) -> StepCompletion | None:
+    def _compute_skipped_step_completion(self, action: PrescribedAction, step: ProcedureStep) -> StepCompletion | None:
         """Return a completion marked as skipped for a step that does not apply, once all its prerequisites are
         complete.
 
@@ -237,22 +237,22 @@ class _StepEvaluator:
         events = [e for a in step.after if (c := self.get_step_completion(a.step)) for e in c.events]
         return StepCompletion(step, action, tuple(events), SKIPPED_STEP_OUTCOME, skipped=True)
 
-    def is_step_applicable(self, step: Step) -> bool:
+    def is_step_applicable(self, step: ProcedureStep) -> bool:
         """Return whether the step's `only` conditions are met, so that it applies to this case."""
         return all(self.is_prerequisite_met(a) for a in step.only)
 
-    def is_prerequisite_met(self, after: After) -> bool:
+    def is_prerequisite_met(self, after: StepPrecondition) -> bool:
         done = self.get_step_completion(after.step)
         return done is not None and after.outcome in (None, done.outcome)
 
-    def are_prerequisites_met(self, step: Step) -> bool:
+    def are_prerequisites_met(self, step: ProcedureStep) -> bool:
         return all(self.is_prerequisite_met(a) for a in step.after)
 
     def get_open_step(self, code: str) -> OpenStep | None:
         action, step = self.procedure.steps[code]
         if self.get_step_completion(code) or not self.are_prerequisites_met(step) or not self.is_step_applicable(step):
             return None
-        answered = {e.step.part for e in self.get_effective_events(code) if e.step}
+        answered = {e.step.part for e in self.get_step_events_still_in_effect(code) if e.step}
         missing = tuple(p for p in self.get_step_parts(step) or () if p not in answered)
         dependencies = tuple(e for a in step.after if (c := self.get_step_completion(a.step)) for e in c.events)
         other_starts = (o.runs_from for o in action.other_terms if o.runs_from and self.is_prerequisite_met(o.outcome))
@@ -261,10 +261,10 @@ class _StepEvaluator:
         until = self.resolve_time_limit_start(action.until, code) if action.until else None
         return OpenStep(step, action, missing, since, dependencies, until)
 
-    def resolve_time_limit_start(self, moment: Moment, code: str) -> datetime | None:
+    def resolve_time_limit_start(self, moment: TimeLimitStartPoint, code: str) -> datetime | None:
         """Return the instant from which a step's time limit runs, or None while no event supplies it."""
         if moment.moment == "ready":
-            return max(self.iter_prerequisite_times(code), default=None)
+            return max(self.iter_prerequisite_completion_times(code), default=None)
         if moment.moment:
             stated = [e.body.moments[moment.moment] for e in self.events.ordered if moment.moment in e.body.moments]
             return stated[-1] if stated else None
@@ -274,12 +274,12 @@ class _StepEvaluator:
         rounds = self.list_completion_times(moment.first or "")
         return rounds[0] if rounds else None
 
-    def iter_prerequisite_times(self, code: str) -> Iterator[datetime]:
+    def iter_prerequisite_completion_times(self, code: str) -> Iterator[datetime]:
         """Yield the completion times of this step's prerequisites, except those in the same action of the procedure."""
         action, step = self.procedure.steps[code]
         for after in step.after:
             if self.procedure.steps[after.step][0] is action:
-                yield from self.iter_prerequisite_times(after.step)
+                yield from self.iter_prerequisite_completion_times(after.step)
             elif done := self.get_step_completion(after.step):
                 yield done.at
 
@@ -331,7 +331,7 @@ def _combine_step_outcomes(events: list[CaseEvent]) -> str:
     return outcomes.pop() if len(outcomes) == 1 else "done"
 
 
-def _find_time_limit_pauses(events: Iterable[CaseEvent]) -> tuple[Pause, ...]:
+def _find_time_limit_pauses(events: Iterable[CaseEvent]) -> tuple[TimeLimitPause, ...]:
     """Return the periods in which no time limit ran.
 
     A pause lasts until its stated end, or until an earlier event restarts the clock. For the reasons, see
@@ -346,7 +346,7 @@ def _find_time_limit_pauses(events: Iterable[CaseEvent]) -> tuple[Pause, ...]:
     for event in events:
         if isinstance(event.body, StopsClock):
             end = min([event.body.until, *(s.at for s in restarts.get(event.id, ()))])
-            periods += [Pause(start=event.at, end=end)] if end > event.at else []
+            periods += [TimeLimitPause(start=event.at, end=end)] if end > event.at else []
     return tuple(sorted(periods, key=lambda pause: (pause.start, pause.end)))
 
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from shared.case.case import Case
-from shared.case.loading import build_case, load_editions_for_rows
+from shared.case.loading import build_case, load_regulation_editions_for_events
 from shared.contracts.common import CaseFact
 from shared.contracts.topics import BY_TYPE
 from shared.kernel.store.event_store import EventRow, EventStore
@@ -34,12 +34,13 @@ class ProjectionContext:
 
 
 def is_case_event(row: EventRow) -> bool:
-    return issubclass(BY_TYPE[row.source, row.type].fact, CaseFact)
+    return issubclass(BY_TYPE[row.source_service, row.type].fact, CaseFact)
 
 
 async def load_projection_context(store: EventStore, vault: KeyVault, rows: Sequence[EventRow]) -> ProjectionContext:
     return ProjectionContext(
-        await vault.load_keys_for_texts(r.data for r in rows), await load_editions_for_rows(store, rows)
+        await vault.load_keys_to_decrypt_texts(r.data for r in rows),
+        await load_regulation_editions_for_events(store, rows),
     )
 
 
@@ -47,4 +48,4 @@ async def load_context_without_decryption_keys(
     store: EventStore, _: KeyVault, rows: Sequence[EventRow]
 ) -> Mapping[str, PublishedEdition]:
     """Load the editions of regulations but no decryption keys, for a projection whose rows hold no personal data."""
-    return await load_editions_for_rows(store, rows)
+    return await load_regulation_editions_for_events(store, rows)

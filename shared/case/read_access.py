@@ -14,7 +14,7 @@ from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.contracts.intake import MaterialsSent
 from shared.identity.roles import OFFICIAL_ROLES, Role
-from shared.identity.tokens import Caller, NotYourProvider
+from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.kernel.store.event_store import EventStore
 
 DECIDING_BODY_ROLES = (Role.MEMBER, Role.CHAIR)
@@ -44,10 +44,10 @@ async def require_read_access(store: EventStore, case: Case, caller: Caller, now
         store, case
     ):
         return
-    if _is_from_examining_institute(case, caller):
+    if _is_caller_from_case_expert_institute(case, caller):
         return
     if role := next((role for role in OFFICIAL_ROLES if caller.has_role(role)), None):
-        raise NotYourProvider(role=role)
+        raise CallerLacksRoleInGovernmentOffice(role=role)
     raise UnknownApplication
 
 
@@ -57,7 +57,7 @@ def is_involved_official(case: Case, caller: Caller) -> bool:
     return any(caller.has_role(role, provider=p) for role in OFFICIAL_ROLES for p in providers)
 
 
-def _is_from_examining_institute(case: Case, caller: Caller) -> bool:
+def _is_caller_from_case_expert_institute(case: Case, caller: Caller) -> bool:
     """Return whether the caller is an expert assigned to the case, or the head of the expert institute.
 
     The head counts only after the case's materials have been sent to the institute.
@@ -71,5 +71,5 @@ def _is_from_examining_institute(case: Case, caller: Caller) -> bool:
 async def _load_invited_members(store: EventStore, case: Case) -> set[UUID]:
     """Return the members invited to the sittings that have or had the application on their agenda."""
     sittings = {str(e.body.sitting) for e in case.events.values() if isinstance(e.body, ApplicationScheduled)}
-    rows = [r for r in await store.read_integration_events_about(sittings) if r.type == SittingScheduled.name()]
+    rows = [r for r in await store.read_integration_events_for_subjects(sittings) if r.type == SittingScheduled.name()]
     return {member for r in rows for member in SittingScheduled.model_validate_json(r.data).members}

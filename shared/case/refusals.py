@@ -15,13 +15,13 @@ class CaseEnded(Refused):
     param_names = ("outcome", "ended_at")
 
 
-class AlreadyDone(Refused):
+class StepAlreadyCompleted(Refused, code="already-done"):
     """The step is complete already."""
 
     param_names = ("step",)
 
 
-class NotInThisCase(Refused):
+class StepSkippedInThisCase(Refused, code="not-in-this-case"):
     """This case skips the step because of the outcomes of earlier steps."""
 
     param_names = ("step",)
@@ -34,20 +34,20 @@ class StepNotOpenYet(Refused):
     default_retry_after = 1
 
 
-class NotBegunYet(Refused):
+class StepTimeLimitNotStarted(Refused, code="not-begun-yet"):
     """The step is open, but its time limit starts later, so it cannot be done yet."""
 
     param_names = ("begins",)
     is_temporary = True
 
 
-class NotInCustody(Refused):
+class CaseHandledByAnotherService(Refused, code="not-in-custody"):
     """Another service is currently responsible for the case, and only that service can decide this."""
 
     param_names = ("custodian",)
 
 
-class AssignedToAnother(Refused):
+class CaseAssignedToAnotherExecutor(Refused, code="assigned-to-another"):
     """The head of the office assigned this application to another executor (case officer)."""
 
     status = 403
@@ -57,7 +57,7 @@ class NoSuchStep(Refused):
     """The procedure has no step of this kind."""
 
 
-class InTheFuture(Refused):
+class StatedTimeInFuture(Refused, code="in-the-future"):
     """The stated time is in the future."""
 
     status = 422
@@ -65,14 +65,14 @@ class InTheFuture(Refused):
     param_names = ("stated", "now")
 
 
-class FarFromNow(Refused):
+class DateTooFarFromToday(Refused, code="far-from-now"):
     """The stated date is more than half a year from now, which suggests a mistyped year."""
 
     status = 422
     param_names = ("stated", "now")
 
 
-class BeforeItsGround(Refused):
+class StepTimeBeforePrerequisite(Refused, code="before-its-ground"):
     """The stated time is before an event that this step depends on, or before the step's time limit starts."""
 
     status = 422
@@ -80,13 +80,13 @@ class BeforeItsGround(Refused):
     param_names = ("stated", "ground")
 
 
-class NotProvidedFor(Refused):
+class OperationNotAllowedByProcedure(Refused, code="not-provided-for"):
     """The procedure does not allow this operation."""
 
     param_names = ("what",)
 
 
-class CorrectionsAwaited(Refused):
+class ApplicantCorrectionsStillAwaited(Refused, code="corrections-awaited"):
     """The applicant has not yet replied to a correction request. The time limits are paused meanwhile."""
 
     is_temporary = True
@@ -94,17 +94,17 @@ class CorrectionsAwaited(Refused):
     param_names = ("until",)
 
 
-class StandsAlready(Refused):
+class CaseAlreadySuspended(Refused, code="stands-already"):
     """The case is already suspended."""
 
     param_names = ("until",)
 
 
-class NotSuspended(Refused):
+class CaseNotSuspended(Refused, code="not-suspended"):
     """The case is not suspended, so it cannot be resumed."""
 
 
-class EndsBeforeItBegins(Refused):
+class SuspensionEndsBeforeStart(Refused, code="ends-before-it-begins"):
     """The end of a suspension must be after its start."""
 
     status = 422
@@ -112,7 +112,7 @@ class EndsBeforeItBegins(Refused):
     param_names = ("begins", "until")
 
 
-class NotLonger(Refused):
+class ExtendedTimeLimitOutOfRange(Refused, code="not-longer"):
     """An extended time limit must be longer than the current one and at most `most`, the procedure's maximum."""
 
     status = 422
@@ -120,13 +120,13 @@ class NotLonger(Refused):
     param_names = ("most",)
 
 
-class TermOver(Refused):
+class DeadlineAlreadyPassed(Refused, code="term-over"):
     """The deadline has passed, so the time limit can no longer be extended."""
 
     param_names = ("due",)
 
 
-class UnknownGround(Refused):
+class UnknownRefusalGround(Refused, code="unknown-ground"):
     """The procedure has no legal ground for refusal with this code."""
 
     status = 422

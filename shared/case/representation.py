@@ -9,13 +9,13 @@ from shared.contracts.intake import Representative, RepresentativeNamed
 from shared.refusal import Forbidden
 
 
-class PowerOfAttorneyOver(Forbidden):
+class PowerOfAttorneyExpired(Forbidden, code="power-of-attorney-over"):
     """The power of attorney has expired, so the representative can no longer act for the applicant."""
 
     param_names = ("until",)
 
 
-class NotToBeSigned(Forbidden):
+class RepresentativeMayNotSignContract(Forbidden, code="not-to-be-signed"):
     """The power of attorney doesn't let its holder sign or decline the contract."""
 
 
@@ -55,7 +55,7 @@ def is_filed_by_representative(case: Case) -> bool:
     return bool(representative and representative.until)
 
 
-def get_representation_end(case: Case, representative: Representative) -> datetime | None:
+def get_power_of_attorney_end(case: Case, representative: Representative) -> datetime | None:
     """Return the instant at which the power of attorney expires, or None if the representative acts only at the
     counter.
     """
@@ -69,7 +69,11 @@ def can_act_for_applicant(case: Case, account: UUID, now: datetime) -> bool:
     if account == case.registered.applicant.account:
         return True
     representative = get_representative(case)
-    end = get_representation_end(case, representative) if representative and representative.account == account else None
+    end = (
+        get_power_of_attorney_end(case, representative)
+        if representative and representative.account == account
+        else None
+    )
     return end is not None and now < end
 
 
@@ -82,7 +86,7 @@ def require_can_act_for_applicant(case: Case, account: UUID, now: datetime, *, s
     representative = get_representative(case)
     if not can_act_for_applicant(case, account, now):
         if representative and representative.account == account and representative.until:
-            raise PowerOfAttorneyOver(until=representative.until)
+            raise PowerOfAttorneyExpired(until=representative.until)
         raise UnknownApplication
     if signing and account != case.registered.applicant.account and not (representative and representative.signs):
-        raise NotToBeSigned
+        raise RepresentativeMayNotSignContract

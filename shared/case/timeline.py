@@ -12,9 +12,9 @@ from shared.case.corrections import get_current_application_documents
 from shared.case.progress import CaseProgress
 from shared.contracts.intake import MaterialsSent
 from shared.contracts.schema_names import published_as
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import format_action_time_limits, get_display_names, get_participant_title
-from shared.procedure.format import Action, After, Procedure, Step
+from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, StepPrecondition
 from shared.texts.languages import Language
 
 TimelineActionState = Literal["done", "now", "ahead"]
@@ -37,7 +37,8 @@ class Stop(BaseModel):
     term: str | None = Field(examples=["2 working days"])
 
 
-class Paper(BaseModel):
+@published_as("Paper")
+class FiledApplicationDocument(BaseModel):
     """One of the documents currently filed with an application: either a scan or a number of paper sheets."""
 
     code: str = Field(examples=["business-plan"])
@@ -51,10 +52,10 @@ class Paper(BaseModel):
 
 DisplayNameResolver = Callable[[str, str], Any]
 """A function that returns a display name, given a kind of thing (such as "action") and its code."""
-TITLE_LOOKUP_BY_KIND: Mapping[str, Callable[[Edition, str], Any]] = {
-    "action": lambda edition, code: _get_action(edition, code).title.text_by_language,
+TITLE_LOOKUP_BY_KIND: Mapping[str, Callable[[RegulationEdition, str], Any]] = {
+    "action": lambda edition, code: _get_procedure_action(edition, code).title.text_by_language,
     "term": lambda edition, code: (
-        terms.text_by_language if (terms := format_action_time_limits(_get_action(edition, code))) else None
+        terms.text_by_language if (terms := format_action_time_limits(_get_procedure_action(edition, code))) else None
     ),
     "who": lambda edition, code: get_participant_title(edition, code).text_by_language,
     "document": lambda edition, code: (
@@ -72,7 +73,7 @@ def build_action_timeline(case: Case, resolve_name: DisplayNameResolver | None =
     Names are given in the three languages, unless `resolve_name` supplies other values. Actions that earlier outcomes
     have made unreachable are left out.
     """
-    action_states = ((action, _get_action_state(case, action)) for action in case.procedure.actions)
+    action_states = ((action, _get_timeline_action_state(case, action)) for action in case.procedure.actions)
     return [
         _build_timeline_entry(case, action, state, resolve_name or _make_title_resolver(case))
         for action, state in action_states
@@ -80,7 +81,9 @@ def build_action_timeline(case: Case, resolve_name: DisplayNameResolver | None =
     ]
 
 
-def list_package_documents(case: Case, resolve_name: DisplayNameResolver | None = None) -> list[dict[str, Any]]:
+def list_filed_application_documents(
+    case: Case, resolve_name: DisplayNameResolver | None = None
+) -> list[dict[str, Any]]:
     """Return the application's documents as `Paper` dicts, with display names from `resolve_name`, as in the timeline.
 
     A document filed on paper gets a scan once the case's materials have been sent on. Documents added later come last.
@@ -97,7 +100,7 @@ def _make_title_resolver(case: Case) -> DisplayNameResolver:
     return lambda kind, code: TITLE_LOOKUP_BY_KIND[kind](case.edition, code)
 
 
-def _get_action(edition: Edition, code: str) -> Action:
+def _get_procedure_action(edition: RegulationEdition, code: str) -> PrescribedAction:
     return next(a for a in edition.procedure.actions if a.code == code)
 
 
@@ -106,12 +109,12 @@ def localize_names(entry: dict[str, Any], language: Language) -> dict[str, Any]:
     return {name: value[language] if isinstance(value, dict) else value for name, value in entry.items()}
 
 
-def is_step_unreachable(procedure: Procedure, step: Step, progress: CaseProgress) -> bool:
+def is_step_unreachable(procedure: Procedure, step: ProcedureStep, progress: CaseProgress) -> bool:
     """Return whether the outcomes of earlier steps mean that this step can never open."""
     return any(_is_prerequisite_impossible(procedure, after, progress) for after in (*step.after, *step.only))
 
 
-def _is_prerequisite_impossible(procedure: Procedure, after: After, progress: CaseProgress) -> bool:
+def _is_prerequisite_impossible(procedure: Procedure, after: StepPrecondition, progress: CaseProgress) -> bool:
     step = procedure.steps[after.step][1]
     if done := progress.get_step_completion_or_skip(after.step):
         return after.outcome not in (None, done.outcome)
@@ -120,7 +123,7 @@ def _is_prerequisite_impossible(procedure: Procedure, after: After, progress: Ca
     return is_step_unreachable(procedure, step, progress)
 
 
-def _get_action_state(case: Case, action: Action) -> TimelineActionState | None:
+def _get_timeline_action_state(case: Case, action: PrescribedAction) -> TimelineActionState | None:
     """Return the action's state on the timeline, judged only by the steps that people do, not by automatic ones."""
     progress, steps = case.progress, [s for s in action.steps if not s.automatic]
     incomplete = [s for s in steps if not progress.get_step_completion(s.code)]
@@ -133,7 +136,7 @@ def _get_action_state(case: Case, action: Action) -> TimelineActionState | None:
 
 
 def _build_timeline_entry(
-    case: Case, action: Action, state: TimelineActionState, resolve_name: DisplayNameResolver
+    case: Case, action: PrescribedAction, state: TimelineActionState, resolve_name: DisplayNameResolver
 ) -> dict[str, Any]:
     done = [c.at for s in action.steps if not s.automatic and (c := case.progress.get_step_completion(s.code))]
     open_step = next((o for o in case.progress.open_steps if o.action is action), None)

@@ -6,23 +6,25 @@ The total does not run during pauses or while the case waits for the applicant.
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 
-from shared.calendar.deadline import Due, Pause, compute_deadline
+from shared.calendar.deadline import CalculatedDeadline, TimeLimitPause, compute_deadline
 from shared.calendar.explanation import format_utc
 from shared.case.case import Case, encode_deadline_reasons
 from shared.contracts.common import Because
-from shared.procedure.format import Moment
+from shared.procedure.format import TimeLimitStartPoint
 
 BRING_DOCUMENTS_STEP_KIND = "bring"
 """The kind of step in which the applicant has to bring documents."""
 
 
-def calculate_total_deadline(case: Case, receipt: datetime, pauses: Sequence[Pause] = ()) -> Due | None:
+def calculate_total_deadline(
+    case: Case, receipt: datetime, pauses: Sequence[TimeLimitPause] = ()
+) -> CalculatedDeadline | None:
     """Return the deadline of the whole public service.
 
     Return None unless the act sets a total time limit that starts when the application is received.
     """
     total = case.procedure.total
-    if total is None or total.runs_from != Moment(moment="receipt"):
+    if total is None or total.runs_from != TimeLimitStartPoint(moment="receipt"):
         return None
     return compute_deadline(receipt, total.term, case.calendar, pauses)
 
@@ -51,7 +53,7 @@ def get_current_total_deadline(case: Case) -> tuple[datetime | None, tuple[Becau
     return deadline.at, (*encode_deadline_reasons(deadline), recomputed_reason)
 
 
-def _collect_total_time_limit_pauses(case: Case) -> tuple[Pause, ...]:
+def _collect_total_time_limit_pauses(case: Case) -> tuple[TimeLimitPause, ...]:
     return tuple(
         sorted(
             [*case.progress.pauses, *_iter_periods_waiting_for_applicant(case)],
@@ -60,7 +62,7 @@ def _collect_total_time_limit_pauses(case: Case) -> tuple[Pause, ...]:
     )
 
 
-def _iter_periods_waiting_for_applicant(case: Case) -> Iterator[Pause]:
+def _iter_periods_waiting_for_applicant(case: Case) -> Iterator[TimeLimitPause]:
     """Yield each period in which the case waited for the applicant, ending at the applicant's deadline at the
     latest.
     """
@@ -78,4 +80,4 @@ def _iter_periods_waiting_for_applicant(case: Case) -> Iterator[Pause]:
         else:
             continue
         if since and until and since < until:
-            yield Pause(start=since, end=until)
+            yield TimeLimitPause(start=since, end=until)

@@ -37,11 +37,11 @@ async def answer_withdrawal_requests(work: UnitOfWork, case: Case, on_withdrawal
     for an accepted request.
     """
     for request in list_unanswered_withdrawals(case):
-        if case.has_custody and (find_withdrawal_cutoff(case) or not case.progress.ended):
+        if case.is_this_service_responsible and (find_event_that_blocks_withdrawal(case) or not case.progress.ended):
             reply = decide_withdrawal(case, request, work.now)
             if on_withdrawal and isinstance(reply, ApplicationWithdrawn):
                 await on_withdrawal(work, case)
-            work.record(case.subject, reply)
+            work.record_integration_event(case.subject, reply)
 
 
 def list_unanswered_withdrawals(case: Case) -> list[CaseEvent]:
@@ -52,7 +52,7 @@ def list_unanswered_withdrawals(case: Case) -> list[CaseEvent]:
     return sorted(requests, key=lambda e: e.version)
 
 
-def find_withdrawal_cutoff(case: Case) -> CaseEvent | None:
+def find_event_that_blocks_withdrawal(case: Case) -> CaseEvent | None:
     """Return the event that made it too late to withdraw the application, if any: the first such event still in
     effect.
     """
@@ -71,7 +71,7 @@ def decide_withdrawal(case: Case, request: CaseEvent, now: datetime) -> Applicat
     The answer depends on the order of events in the responsible service's event store, not on when the request was
     made.
     """
-    cutoff = find_withdrawal_cutoff(case)
+    cutoff = find_event_that_blocks_withdrawal(case)
     if cutoff is None:
         return ApplicationWithdrawn(
             happened_at=max(now, request.at),

@@ -11,7 +11,7 @@ from uuid import UUID, uuid5
 from eventsourcing.domain import event
 
 from shared.eds import proofs
-from shared.identity.digests import derive_one_time_code, keyed_digest, normalize_one_time_code
+from shared.identity.digests import compute_keyed_digest, derive_one_time_code, normalize_one_time_code
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 ISSUED_DOCUMENT_UUID_NAMESPACE = UUID("596e61dd-48ff-4bd7-82bb-c077d95893a9")
@@ -57,4 +57,4 @@ def derive_document_lookup_code(secret: bytes, location: str) -> str:
 
 def hash_document_lookup_code(secret: bytes, code: str) -> str:
     """Return the keyed digest under which a lookup code is stored. The code is normalised first."""
-    return keyed_digest(secret, "paper", normalize_one_time_code(code))
+    return compute_keyed_digest(secret, "paper", normalize_one_time_code(code))

@@ -10,8 +10,8 @@ from pypdf import PdfReader
 from pypdf.errors import PyPdfError
 
 from shared.eds.certificates import ASN1_PARSE_ERRORS
-from shared.eds.evidence import Evidence
-from shared.eds.refusals import SignatureBroken
+from shared.eds.evidence import DigitalSignatureEvidence
+from shared.eds.refusals import SignatureDoesNotMatchText
 from shared.eds.verification import VerifiedSignature
 
 PDF_END_MARKER = b"%%EOF"
@@ -39,17 +39,17 @@ def verify_embedded_signatures(file: bytes) -> EmbeddedSignatures:
         indexes = sorted(int(name.removesuffix(".p7s")) for name in attachments if name.endswith(".p7s"))
         proofs = [_read_signature_evidence(attachments, index) for index in indexes]
     except (PyPdfError, *ASN1_PARSE_ERRORS) as error:
-        raise SignatureBroken from error
+        raise SignatureDoesNotMatchText from error
     pages = file.partition(PDF_END_MARKER)[0] + PDF_END_MARKER
     return EmbeddedSignatures(
         [proof.verify_at_signing_time(text) for proof in proofs], hashlib.sha256(pages).hexdigest() in text
     )
 
 
-def _read_signature_evidence(attachments: dict[str, bytes], index: int) -> Evidence:
+def _read_signature_evidence(attachments: dict[str, bytes], index: int) -> DigitalSignatureEvidence:
     signature, issuer, answer = (
         b64encode(attachments[f"{index}.{extension}"]).decode() for extension in ("p7s", "cer", "ocsp")
     )
-    return Evidence(
+    return DigitalSignatureEvidence(
         signature=signature, issuer=issuer, answer=answer, text=attachments.get(f"{index}.json", b"").decode() or None
     )

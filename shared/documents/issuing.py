@@ -18,16 +18,16 @@ from shared.documents.published import load_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf
 from shared.documents.requisites import find_party_official_details
 from shared.documents.values import add_certificates_to_signature_lines
-from shared.eds.command_signer import CommandSigner
+from shared.eds.command_signer import CommandSignatureRecorder
 from shared.eds.proofs import load_signature_proofs
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.vault import derive_provider_key_id
+from shared.kernel.store.vault import derive_provider_encryption_key_id
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
-from shared.refusal import Refused, Unavailable
+from shared.refusal import DatabaseUnavailable, Refused
 from shared.texts.texts import get_display_name_for_code
 
 
-class Replaced(Refused):
+class DocumentReplacedByNewerVersion(Refused, code="replaced"):
     """The document was replaced by a corrected version."""
 
     status = 410
@@ -46,7 +46,7 @@ def build_document_location(*parts: object, version: int = 1) -> str:
 def require_latest_document_version(version: int | None, issue_dates: Sequence[date]) -> None:
     """Raise Replaced if a later version of the document exists. `issue_dates` holds the date of each version."""
     if version and version < len(issue_dates):
-        raise Replaced(day=issue_dates[version])
+        raise DocumentReplacedByNewerVersion(day=issue_dates[version])
 
 
 class StoredDocument(NamedTuple):
@@ -64,7 +64,7 @@ class DocumentIssuer:
     where documents are marked as samples.
     """
 
-    pen: CommandSigner
+    pen: CommandSignatureRecorder
     specimens: bool = False
 
     async def render_document(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
@@ -86,12 +86,14 @@ class DocumentIssuer:
         if self.pen.use == "trial":
             return StoredDocument("0" * 64, Personal(person=owner, text=code))
         await work.load_person_keys([owner])
-        if not work.keys.has_key(owner):  # Intake creates a provider's key at startup.
-            raise Unavailable
+        if not work.key_ring.has_key(owner):  # Intake creates a provider's key at startup.
+            raise DatabaseUnavailable
         content = document if isinstance(document, bytes) else await self.render_document(work, document, location)
         file_digest = hashlib.sha256(content).hexdigest()
         work.add_document(owner, content)
-        work.save(IssuedDocument(hash_document_lookup_code(self.pen.secret, code), location, file_digest, owner))
+        work.save_aggregate(
+            IssuedDocument(hash_document_lookup_code(self.pen.secret, code), location, file_digest, owner)
+        )
         return StoredDocument(file_digest, Personal(person=owner, text=code))
 
     async def store_and_sign_document(
@@ -125,7 +127,7 @@ class DocumentIssuer:
         if party and party != APPLICANT_PARTY_CODE and work.actor.provider == provider:
             published = await load_document_settings(work, case.edition.act.code)
             organisation = find_party_official_details(case.edition, party, published.requisites).bin
-        owner = case.person if party == APPLICANT_PARTY_CODE else derive_provider_key_id(provider)
+        owner = case.person if party == APPLICANT_PARTY_CODE else derive_provider_encryption_key_id(provider)
         await self.pen.verify_and_store_signature(work, signature, owner, *texts, organisation=organisation)
 
 
@@ -134,7 +136,9 @@ def _build_text_to_sign(location: str, file_digest: str) -> str:
     return canonical({"paper": location, "file": file_digest})
 
 
-async def add_signature_proofs(work: UnitOfWork, document: PdfDocument, issued: IssuedDocument | None) -> PdfDocument:
+async def add_stored_signatures_to_document(
+    work: UnitOfWork, document: PdfDocument, issued: IssuedDocument | None
+) -> PdfDocument:
     """Return the document with its stored certificate signatures added to the template values."""
     text = document.signed_text or (_build_text_to_sign(issued.place, issued.file) if issued and issued.file else None)
     if text and (proofs := await load_signature_proofs(work, digest_of_text(text))):
@@ -152,7 +156,7 @@ def copy_without_signatures(document: PdfDocument) -> PdfDocument:
     return replace(document, values={**document.values, "signed": ()}) if document.signed_text else document
 
 
-def append_signature_sheet(file: bytes, document: PdfDocument) -> bytes:
+def append_signature_page_to_pdf(file: bytes, document: PdfDocument) -> bytes:
     """Append a page that lists the signers and embeds the signed text, if anyone has signed the document.
 
     Older signed texts do not contain the PDF's digest.

@@ -13,7 +13,7 @@ from shared.procedure.basics import Code
 PARTY_DETAILS_TYPE_ADAPTER = TypeAdapter(dict[Code, PartyOfficialDetails])
 
 
-class ActDocumentSettings(NamedTuple):
+class LegalActDocumentSettings(NamedTuple):
     """A legal act's document templates, by path in the act's archive, and its service providers' official details
     (address, bank).
     """
@@ -22,25 +22,25 @@ class ActDocumentSettings(NamedTuple):
     requisites: Mapping[str, OfficialDetailsByContractParty] = {}
 
 
-def build_act_event_subject(act: str) -> str:
+def build_legal_act_event_key(act: str) -> str:
     """Return the event subject (grouping key) under which a legal act's templates and official details are
     published.
     """
     return f"act:{act}"
 
 
-async def load_document_settings(work: UnitOfWork, act: str) -> ActDocumentSettings:
+async def load_document_settings(work: UnitOfWork, act: str) -> LegalActDocumentSettings:
     """Return the latest document templates and official details (address, bank) published for a legal act.
 
     Both are empty if none were published.
     """
     rows = [
-        row for row in await work.load_events(build_act_event_subject(act)) if row.type == ActPapersPublished.name()
+        row for row in await work.load_events(build_legal_act_event_key(act)) if row.type == ActPapersPublished.name()
     ]
     if not rows:
-        return ActDocumentSettings()
+        return LegalActDocumentSettings()
     published = work.parse_event(ActPapersPublished, max(rows, key=lambda row: row.version))
-    return ActDocumentSettings(
+    return LegalActDocumentSettings(
         published.templates,
         parse_party_details({code: value.text for code, value in published.requisites.items() if value.text}),
     )

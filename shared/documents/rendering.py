@@ -20,7 +20,7 @@ from typst import Compiler, TypstError
 from shared.address import get_public_base_url
 from shared.documents.fonts import load_fonts, replace_unprintable_characters
 from shared.documents.templates import BUILT_IN_TEMPLATES_DIR, DocumentTemplate, find_document_template
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import InvalidRegulation, RegulationFileFault
 from shared.texts.sentences import translate_message
 
@@ -40,7 +40,7 @@ class PdfDocument:
     """
 
     kind: str
-    edition: Edition
+    edition: RegulationEdition
     issued_on: date
     values: dict[str, Any]
     specimen: bool = False

@@ -13,9 +13,9 @@ from typing import Annotated
 
 from pydantic import Field, StringConstraints
 
-from shared.documents.templates import find_act_folder
-from shared.procedure.act import Edition
-from shared.procedure.basics import Code, Names, RegulationModel
+from shared.documents.templates import find_legal_act_folder
+from shared.procedure.act import RegulationEdition
+from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.procedure.editions import read_regulation_file
 
 ACT_PARTY_DETAILS_FILE = "papers/requisites.yaml"
@@ -28,7 +28,7 @@ class PartyOfficialDetails(RegulationModel):
     `signatory` is the signer's name. `account` is the bank and the account number.
     """
 
-    name: Names | None = None
+    name: TrilingualName | None = None
     bin: Annotated[str, StringConstraints(pattern=r"^\d{12}$")] | None = None
     address: TextLine | None = None
     account: TextLine | None = None
@@ -47,7 +47,7 @@ class PartyDetailsFile(RegulationModel):
 
 
 def find_party_official_details(
-    edition: Edition, party: str, published: Mapping[str, OfficialDetailsByContractParty]
+    edition: RegulationEdition, party: str, published: Mapping[str, OfficialDetailsByContractParty]
 ) -> PartyOfficialDetails:
     """Return the official details (address, bank) of one contract party, for this procedure's service provider.
 
@@ -69,7 +69,7 @@ def _iter_party_details_sources(
     act: str, provider: str, published: Mapping[str, OfficialDetailsByContractParty]
 ) -> Iterator[OfficialDetailsByContractParty]:
     yield published.get(provider, {})
-    if folder := find_act_folder(act):
+    if folder := find_legal_act_folder(act):
         yield read_party_details_from_act_folder(folder).providers.get(provider, {})
     yield read_party_details_from_operator_file().providers.get(provider, {})
 

@@ -16,18 +16,18 @@ from shared.documents.requisites import (
     read_party_details_from_act_folder,
     read_party_details_from_operator_file,
 )
-from shared.documents.templates import DOCUMENT_KINDS, list_act_templates
+from shared.documents.templates import DOCUMENT_KINDS, list_legal_act_templates
 from shared.documents.values import to_bilingual_text
-from shared.procedure.act import Edition
-from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE, What
+from shared.procedure.act import RegulationEdition
+from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE, BenefitDefinition
 from shared.procedure.checks import RegulationFault
 from shared.procedure.display_names import get_display_names, get_form_field_title, get_participant_title
 from shared.procedure.editions import (
     InvalidRegulation,
     RegulationFileFault,
     add_line_number_to_fault,
-    find_all_act_folders,
-    read_act_code,
+    find_all_legal_act_folders,
+    read_legal_act_code,
 )
 from shared.procedure.figures import get_reference_amount
 from shared.texts.sentences import translate_message
@@ -39,7 +39,7 @@ STEP_KIND_BY_REPORT_DOCUMENT = {"report": "report", "income": "compute-income"}
 """Maps each kind of report document to the kind of step that produces it."""
 
 
-def build_sample_document(edition: Edition, kind: str) -> PdfDocument:
+def build_sample_document(edition: RegulationEdition, kind: str) -> PdfDocument:
     """Build a sample document of this kind, adapted to the procedure in this edition of the regulation."""
     values, overrides = _load_sample_values()[kind], _build_procedure_template_values(edition, kind)
     prefix = edition.procedure.provider.number_prefix
@@ -57,7 +57,7 @@ def build_sample_document(edition: Edition, kind: str) -> PdfDocument:
     )
 
 
-def _build_procedure_template_values(edition: Edition, kind: str) -> dict[str, Any]:
+def _build_procedure_template_values(edition: RegulationEdition, kind: str) -> dict[str, Any]:
     """Return the procedure's own values that replace sample values, so that a template is tested with realistic
     data.
     """
@@ -90,7 +90,7 @@ def _build_procedure_template_values(edition: Edition, kind: str) -> dict[str, A
     return values
 
 
-def _build_sample_benefit_grant(benefit: What) -> Giving:
+def _build_sample_benefit_grant(benefit: BenefitDefinition) -> Giving:
     """Build a sample grant of the benefit's maximum amount. A non-monetary benefit gets arbitrary validity dates."""
     mci_value = get_reference_amount(MONTHLY_CALCULATION_INDEX_CODE, SAMPLE_DATE).tenge if benefit.mci else None
     payment, payments = benefit.max_amount * (mci_value or 1), benefit.times or 1
@@ -108,7 +108,7 @@ def _build_sample_benefit_grant(benefit: What) -> Giving:
     )
 
 
-def check_templates_render(editions: Iterable[Edition]) -> None:
+def check_templates_render(editions: Iterable[RegulationEdition]) -> None:
     """Render a sample document with every custom template.
 
     Raise InvalidRegulation if a template or a file of official details (address, bank) is invalid.
@@ -117,14 +117,16 @@ def check_templates_render(editions: Iterable[Edition]) -> None:
     read_party_details_from_operator_file()
     faults = [
         fault
-        for act in find_all_act_folders()
-        for fault in check_act_document_settings(act, [e for e in all_editions if e.act.code == read_act_code(act)])
+        for act in find_all_legal_act_folders()
+        for fault in check_act_document_settings(
+            act, [e for e in all_editions if e.act.code == read_legal_act_code(act)]
+        )
     ]
     if faults:
         raise InvalidRegulation(faults)
 
 
-def check_act_document_settings(act: Path, editions: Iterable[Edition]) -> Iterator[RegulationFileFault]:
+def check_act_document_settings(act: Path, editions: Iterable[RegulationEdition]) -> Iterator[RegulationFileFault]:
     """Yield the errors in the document templates and official details (address, bank) in a legal act's folder.
 
     Each template is rendered with sample data.
@@ -132,7 +134,7 @@ def check_act_document_settings(act: Path, editions: Iterable[Edition]) -> Itera
     all_editions = list(editions)
     yield from _check_party_details_file(act, {edition.procedure.provider.code for edition in all_editions})
     for edition in all_editions:
-        for kind, template in list_act_templates(act, edition.procedure.code):
+        for kind, template in list_legal_act_templates(act, edition.procedure.code):
             if kind not in DOCUMENT_KINDS:
                 message = "there is no document {kind}; available: {known}"
                 yield RegulationFileFault(

@@ -17,24 +17,24 @@ from shared.documents.revisions import (
     build_pdf_incremental_update,
     get_next_pdf_object_number,
 )
-from shared.identity.digests import keyed_digest
+from shared.identity.digests import compute_keyed_digest
 
-PDF_SEAL_PATTERN = re.compile(
+PDF_SYSTEM_SIGNATURE_PATTERN = re.compile(
     rb"\n\d+ 0 obj\n<</Type/ReglamentSeal/Key<([0-9a-f]{64})>/Signature<([0-9a-f]{128})>>>\nendobj\n"
 )
 
 
-class PdfSealMissing(Exception):
+class PdfSystemSignatureMissing(Exception):
     """The PDF has no seal (the system's digital signature): Reglament did not issue it, or another program rewrote
     it.
     """
 
 
-class PdfSealBroken(Exception):
+class PdfChangedAfterSigning(Exception):
     """The PDF was changed after it was issued."""
 
 
-def derive_pdf_seal_public_key(secret: bytes) -> str:
+def derive_pdf_signing_public_key(secret: bytes) -> str:
     """Return the installation's public key in hexadecimal.
 
     Anyone can use it to recognise this installation's documents.
@@ -42,41 +42,41 @@ def derive_pdf_seal_public_key(secret: bytes) -> str:
     return _derive_private_key(secret).public_key().public_bytes_raw().hex()
 
 
-def add_pdf_seal(pdf: bytes, secret: bytes) -> bytes:
+def add_system_signature_to_pdf(pdf: bytes, secret: bytes) -> bytes:
     """Append this installation's seal (a digital signature) to a rendered PDF. The same PDF always gets the same
     seal.
     """
-    return pdf + _build_pdf_update_with_seal(
-        pdf, derive_pdf_seal_public_key(secret), _derive_private_key(secret).sign(pdf).hex()
+    return pdf + _build_pdf_update_with_signature(
+        pdf, derive_pdf_signing_public_key(secret), _derive_private_key(secret).sign(pdf).hex()
     )
 
 
-def verify_pdf_seal(file: bytes) -> str:
+def verify_pdf_system_signature(file: bytes) -> str:
     """Verify the PDF's seal (a digital signature) and return the public key of the installation that issued the PDF.
 
     Raise PdfSealMissing or PdfSealBroken.
     """
-    match = next(iter(PDF_SEAL_PATTERN.finditer(file, max(len(file) - PDF_TRAILER_SEARCH_BYTES, 0))), None)
+    match = next(iter(PDF_SYSTEM_SIGNATURE_PATTERN.finditer(file, max(len(file) - PDF_TRAILER_SEARCH_BYTES, 0))), None)
     if match is None:
-        raise PdfSealMissing if b"/ReglamentSeal" not in file else PdfSealBroken
+        raise PdfSystemSignatureMissing if b"/ReglamentSeal" not in file else PdfChangedAfterSigning
     pdf, key, signature = file[: match.start()], match[1].decode(), match[2].decode()
     try:
         Ed25519PublicKey.from_public_bytes(bytes.fromhex(key)).verify(bytes.fromhex(signature), pdf)
     except InvalidSignature:
-        raise PdfSealBroken from None
-    if file != pdf + _build_pdf_update_with_seal(pdf, key, signature):
-        raise PdfSealBroken
+        raise PdfChangedAfterSigning from None
+    if file != pdf + _build_pdf_update_with_signature(pdf, key, signature):
+        raise PdfChangedAfterSigning
     return key
 
 
 def _derive_private_key(secret: bytes) -> Ed25519PrivateKey:
-    return Ed25519PrivateKey.from_private_bytes(bytes.fromhex(keyed_digest(secret, "seal", "papers")))
+    return Ed25519PrivateKey.from_private_bytes(bytes.fromhex(compute_keyed_digest(secret, "seal", "papers")))
 
 
-def _build_pdf_update_with_seal(pdf: bytes, key: str, signature: str) -> bytes:
+def _build_pdf_update_with_signature(pdf: bytes, key: str, signature: str) -> bytes:
     """Build the incremental PDF update that holds the seal (a digital signature) in an unreferenced PDF object."""
     seal_object = f"<</Type/ReglamentSeal/Key<{key}>/Signature<{signature}>>>"
     try:
         return build_pdf_incremental_update(pdf, {get_next_pdf_object_number(pdf): seal_object.encode()})
     except UnrecognisedPdfTrailer:
-        raise PdfSealBroken from None
+        raise PdfChangedAfterSigning from None

@@ -10,38 +10,38 @@ import yaml
 DocumentLanguage = Literal["kk", "ru"]
 """The languages in which documents are written."""
 
-SPELLING_WORDS_BY_LANGUAGE: dict[str, dict[str, Any]] = yaml.safe_load(
+NUMBER_AND_DATE_WORDS_BY_LANGUAGE: dict[str, dict[str, Any]] = yaml.safe_load(
     Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8")
 )
-KAZAKH_SPELLING_WORDS = SPELLING_WORDS_BY_LANGUAGE["kk"]
-RUSSIAN_SPELLING_WORDS = SPELLING_WORDS_BY_LANGUAGE["ru"]
+KAZAKH_NUMBER_AND_DATE_WORDS = NUMBER_AND_DATE_WORDS_BY_LANGUAGE["kk"]
+RUSSIAN_NUMBER_AND_DATE_WORDS = NUMBER_AND_DATE_WORDS_BY_LANGUAGE["ru"]
 MAX_SPELLED_NUMBER = 10**12 - 1
 
 
 def spell_date(at: date, language: DocumentLanguage) -> str:
     """Format a date in the official style, such as «2019 жылғы 25 желтоқсан» or «25 декабря 2019 года»."""
-    month = SPELLING_WORDS_BY_LANGUAGE[language]["months"][at.month - 1]
+    month = NUMBER_AND_DATE_WORDS_BY_LANGUAGE[language]["months"][at.month - 1]
     return f"{at.year} жылғы {at.day} {month}" if language == "kk" else f"{at.day} {month} {at.year} года"
 
 
 def spell_document_date(at: date, language: DocumentLanguage) -> str:
     """Format a date as it follows a document's number ("dated ..."), such as «от 25 декабря 2019 года»."""
     if language == "kk":
-        return f"{at.year} жылғы {at.day} {KAZAKH_SPELLING_WORDS['of_months'][at.month - 1]}"
+        return f"{at.year} жылғы {at.day} {KAZAKH_NUMBER_AND_DATE_WORDS['of_months'][at.month - 1]}"
     return f"от {spell_date(at, language)}"
 
 
-def spell_amount(amount: str, language: DocumentLanguage) -> str:
+def write_amount_in_words(amount: str, language: DocumentLanguage) -> str:
     """Format an amount in digits and words, such as «3 000 000 (үш миллион) теңге 00 тиын». Raise ValueError if it is
     too large.
     """
     whole, _, part = f"{Decimal(amount):.2f}".partition(".")
     digits = f"{int(whole):,}".replace(",", "\N{NO-BREAK SPACE}")
     unit = "теңге" if language == "kk" else "тенге"
-    return f"{digits} ({spell_number(int(whole), language)}) {unit} {part}\N{NO-BREAK SPACE}тиын"
+    return f"{digits} ({write_number_in_words(int(whole), language)}) {unit} {part}\N{NO-BREAK SPACE}тиын"
 
 
-def spell_number(number: int, language: DocumentLanguage) -> str:
+def write_number_in_words(number: int, language: DocumentLanguage) -> str:
     """Write a whole number in words.
 
     In Kazakh, 100 is written «бір жүз» (one hundred) instead of «жүз» (hundred), so that nobody can insert another word
@@ -57,28 +57,31 @@ def spell_number(number: int, language: DocumentLanguage) -> str:
 
 
 def _spell_three_digits_in_kazakh(group: int, power: int) -> str:
-    hundreds = (KAZAKH_SPELLING_WORDS["ones"][group // 100], "жүз") if group >= 100 else ()
+    hundreds = (KAZAKH_NUMBER_AND_DATE_WORDS["ones"][group // 100], "жүз") if group >= 100 else ()
     return _join_words(
         *hundreds,
-        KAZAKH_SPELLING_WORDS["tens"][group // 10 % 10],
-        KAZAKH_SPELLING_WORDS["ones"][group % 10],
-        KAZAKH_SPELLING_WORDS["thousands"][power],
+        KAZAKH_NUMBER_AND_DATE_WORDS["tens"][group // 10 % 10],
+        KAZAKH_NUMBER_AND_DATE_WORDS["ones"][group % 10],
+        KAZAKH_NUMBER_AND_DATE_WORDS["thousands"][power],
     )
 
 
 def _spell_three_digits_in_russian(group: int, power: int) -> str:
     rest = group % 100
     tens, ones = (
-        ("", RUSSIAN_SPELLING_WORDS["ones"][rest])
+        ("", RUSSIAN_NUMBER_AND_DATE_WORDS["ones"][rest])
         if rest < 20
-        else (RUSSIAN_SPELLING_WORDS["tens"][rest // 10], RUSSIAN_SPELLING_WORDS["ones"][rest % 10])
+        else (RUSSIAN_NUMBER_AND_DATE_WORDS["tens"][rest // 10], RUSSIAN_NUMBER_AND_DATE_WORDS["ones"][rest % 10])
     )
     if power == 1:
-        ones = RUSSIAN_SPELLING_WORDS["feminine"].get(ones, ones)
+        ones = RUSSIAN_NUMBER_AND_DATE_WORDS["feminine"].get(ones, ones)
     last = 0 if 11 <= rest <= 14 else rest % 10
     form = 0 if last == 1 else 1 if last in (2, 3, 4) else 2
     return _join_words(
-        RUSSIAN_SPELLING_WORDS["hundreds"][group // 100], tens, ones, RUSSIAN_SPELLING_WORDS["thousands"][power][form]
+        RUSSIAN_NUMBER_AND_DATE_WORDS["hundreds"][group // 100],
+        tens,
+        ones,
+        RUSSIAN_NUMBER_AND_DATE_WORDS["thousands"][power][form],
     )
 
 

@@ -12,13 +12,18 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
-from shared.procedure.act import Edition
-from shared.procedure.editions import InvalidRegulation, RegulationFileFault, find_all_act_folders, read_act_code
+from shared.procedure.act import RegulationEdition
+from shared.procedure.editions import (
+    InvalidRegulation,
+    RegulationFileFault,
+    find_all_legal_act_folders,
+    read_legal_act_code,
+)
 from shared.texts.sentences import translate_message
 
 BUILT_IN_TEMPLATES_DIR = Path(__file__).parent / "forms"
 DOCUMENT_KINDS = tuple(sorted(path.stem for path in BUILT_IN_TEMPLATES_DIR.glob("*.typ") if path.stem != "house"))
-ACT_TEMPLATES_DIR = Path("papers")
+LEGAL_ACT_TEMPLATES_DIR = Path("papers")
 TEMPLATE_NAME_PATTERN = re.compile(r"(?P<kind>[a-z-]+)(\.(?P<since>\d{4}-\d\d-\d\d))?")
 
 
@@ -27,15 +32,17 @@ class DocumentTemplate(NamedTuple):
     text: str
 
 
-def find_document_template(edition: Edition, kind: str, day: date, published: Mapping[str, str]) -> DocumentTemplate:
+def find_document_template(
+    edition: RegulationEdition, kind: str, day: date, published: Mapping[str, str]
+) -> DocumentTemplate:
     """Return the document template that is valid on this day.
 
     Look first in the templates published with the legal act, then in the act's folder, then in the built-in ones. A
     procedure's own template wins over the act's general one.
     """
     subfolders, act_folder = (
-        (ACT_TEMPLATES_DIR / edition.procedure.code, ACT_TEMPLATES_DIR),
-        find_act_folder(edition.act.code),
+        (LEGAL_ACT_TEMPLATES_DIR / edition.procedure.code, LEGAL_ACT_TEMPLATES_DIR),
+        find_legal_act_folder(edition.act.code),
     )
     for subfolder in subfolders:
         if template_path := _newest_valid_template(
@@ -51,7 +58,7 @@ def find_document_template(edition: Edition, kind: str, day: date, published: Ma
     return DocumentTemplate(template_path, template_path.read_text(encoding="utf-8"))
 
 
-def list_act_templates(act: Path, procedure: str) -> list[tuple[str, DocumentTemplate]]:
+def list_legal_act_templates(act: Path, procedure: str) -> list[tuple[str, DocumentTemplate]]:
     """Return the templates in an act's folder that apply to this procedure on any date, each with its kind of
     document.
     """
@@ -72,9 +79,9 @@ def _read_template(path: Path) -> DocumentTemplate:
         ) from None
 
 
-def find_act_folder(act: str) -> Path | None:
+def find_legal_act_folder(act: str) -> Path | None:
     """Return the folder of the act with this code, or None if the act has no folder."""
-    return _act_folders_by_code(os.environ.get("REGLAMENT_REGULATIONS", "")).get(act)
+    return _legal_act_folders_by_code(os.environ.get("REGLAMENT_REGULATIONS", "")).get(act)
 
 
 def _newest_valid_template(paths: Iterable[Path], kind: str, day: date) -> Path | None:
@@ -88,6 +95,6 @@ def _newest_valid_template(paths: Iterable[Path], kind: str, day: date) -> Path 
 
 
 @cache
-def _act_folders_by_code(_regulations_setting: str) -> dict[str, Path]:
+def _legal_act_folders_by_code(_regulations_setting: str) -> dict[str, Path]:
     """Return each act's folder by its code. The argument is only a cache key: the value of `REGLAMENT_REGULATIONS`."""
-    return {read_act_code(folder): folder for folder in find_all_act_folders()}
+    return {read_legal_act_code(folder): folder for folder in find_all_legal_act_folders()}

@@ -7,11 +7,11 @@ from uuid import UUID
 
 from shared.case.case import Case
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
-from shared.documents.spelling import spell_amount, spell_date, spell_document_date
-from shared.eds.evidence import Evidence
+from shared.documents.spelling import spell_date, spell_document_date, write_amount_in_words
+from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.proofs import SignatureProof
-from shared.procedure.act import Edition
-from shared.procedure.basics import Names
+from shared.procedure.act import RegulationEdition
+from shared.procedure.basics import TrilingualName
 from shared.procedure.display_names import get_participant_title
 
 BilingualText = dict[str, str]
@@ -23,7 +23,7 @@ ID_NUMBER_LABELS = {"legal-entity": {"kk": "БСН", "ru": "БИН"}, "entrepren
 ID_NUMBER_LABELS["citizen"] = ID_NUMBER_LABELS["entrepreneur"]
 
 
-def to_bilingual_text(names: Names) -> BilingualText:
+def to_bilingual_text(names: TrilingualName) -> BilingualText:
     return {"kk": names.kk, "ru": names.ru}
 
 
@@ -50,7 +50,7 @@ def format_document_date(case: Case, at: datetime) -> BilingualText:
 
 
 def format_amount_in_words(amount: str) -> BilingualText:
-    return {"kk": spell_amount(amount, "kk"), "ru": spell_amount(amount, "ru")}
+    return {"kk": write_amount_in_words(amount, "kk"), "ru": write_amount_in_words(amount, "ru")}
 
 
 def build_signature_line_values(
@@ -77,7 +77,7 @@ def build_signature_line_values(
 
 
 def add_certificates_to_signature_lines(
-    edition: Edition, signed: Sequence[dict[str, Any]], proofs: Sequence[SignatureProof]
+    edition: RegulationEdition, signed: Sequence[dict[str, Any]], proofs: Sequence[SignatureProof]
 ) -> list[dict[str, Any]]:
     """Return the signature lines, with certificate details added to those signed by certificate.
 
@@ -85,7 +85,7 @@ def add_certificates_to_signature_lines(
     """
     lines = [dict(line) for line in signed]
     for proof in proofs:
-        evidence = proof.evidence
+        evidence = proof.signature_evidence
         proof_values = _build_certificate_template_values(evidence) if evidence else None
         line = next(
             (
@@ -112,13 +112,13 @@ def add_certificates_to_signature_lines(
     return lines
 
 
-def _build_certificate_template_values(evidence: Evidence) -> dict[str, Any]:
+def _build_certificate_template_values(evidence: DigitalSignatureEvidence) -> dict[str, Any]:
     """Return the details that identify the certificate, and the files with which anyone can verify the signature."""
     certificate, issuer = evidence.certificates
     return {
-        "holder": certificate.holder.name,
+        "holder": certificate.certificate_holder.name,
         "certificate": f"{certificate.serial_number:X}",
-        "issuer": issuer.holder.name,
+        "issuer": issuer.certificate_holder.name,
         "files": {extension: list(content) for extension, content in evidence.as_files()},
     }
 

@@ -57,7 +57,7 @@ class Certificate:
         """Return all certificates in a file's content. Raise ValueError if it is not a certificate file."""
         try:
             certificates = [cls(der) for der in decode_to_der(content)]
-            _ = [(certificate.holder, certificate.validity_period) for certificate in certificates]
+            _ = [(certificate.certificate_holder, certificate.validity_period) for certificate in certificates]
         except ASN1_PARSE_ERRORS:
             raise ValueError("this is not a certificate") from None
         return certificates
@@ -104,7 +104,7 @@ class Certificate:
         return "ocsp_signing" in self._extended_key_usages
 
     @cached_property
-    def holder(self) -> CertificateHolder:
+    def certificate_holder(self) -> CertificateHolder:
         subject = self.parsed_certificate.subject.native
         units = subject.get("organizational_unit_name", [])
         numbers = [subject.get("serial_number", ""), *([units] if isinstance(units, str) else units)]
@@ -121,7 +121,7 @@ class Certificate:
 
         `hash_name` is used for RSA; a GOST key implies its hash.
         """
-        if self.is_gost:
+        if self.uses_gost_algorithm:
             return gost.verify_gost_signature(core.OctetString.load(self.public_key_bytes).native, content, signature)
         key = load_der_public_key(self._public_key_info.dump())
         if not isinstance(key, rsa.RSAPublicKey):
@@ -141,7 +141,7 @@ class Certificate:
         )
 
     @property
-    def is_gost(self) -> bool:
+    def uses_gost_algorithm(self) -> bool:
         return bool(core.Sequence.load(self._public_key_info[0].dump())[0].dotted.startswith(GOST_KEY_OID))
 
     @cached_property

@@ -11,16 +11,21 @@ from shared.eds.certificates import CertificateHolder
 from shared.eds.evidence import build_combined_text_to_sign
 from shared.eds.notary import SignatureVerifier
 from shared.eds.proofs import SignatureProof, store_signature_proof
-from shared.eds.refusals import CertificateNotForSigning, OtherBin, OtherIin, SignatureNeeded
+from shared.eds.refusals import (
+    CertificateBelongsToAnotherPerson,
+    CertificateNotForSigning,
+    CertificateOrganisationMismatch,
+    SignatureNeeded,
+)
 from shared.identity.digests import compute_iin_or_bin_digest
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.refusal import Unavailable
+from shared.refusal import DatabaseUnavailable
 
 SigningMode = Literal["earnest", "trial", "text"]
 
 
 @dataclass(frozen=True, slots=True)
-class CommandSigner:
+class CommandSignatureRecorder:
     """Verifies and records the signature on one command.
 
     `holder` is the keyed digest of the signer's IIN or BIN. `use` is "earnest" for a real command, "trial" for a dry
@@ -63,11 +68,11 @@ class CommandSigner:
         if self.use == "text" or signature is None:
             raise SignatureNeeded().attach_text_to_sign(cover or texts[0], organisation)
         signed = await self.notary.verify_signature(cover or texts[0], signature, at)
-        self._require_expected_signer(signed.holder, organisation)
+        self._require_expected_signer(signed.certificate_holder, organisation)
         evidence = (await self.notary.collect_signature_evidence(signed, work.now)).model_copy(update={"text": cover})
         await work.load_person_keys([owner])
-        if not work.keys.has_key(owner):  # intake creates a provider's key at startup
-            raise Unavailable
+        if not work.key_ring.has_key(owner):  # intake creates a provider's key at startup
+            raise DatabaseUnavailable
         personal_evidence = Personal(person=owner, text=evidence.model_dump_json(exclude_none=True))
         for text in texts:
             await store_signature_proof(
@@ -79,7 +84,7 @@ class CommandSigner:
     def _require_expected_signer(self, holder: CertificateHolder, organisation: str | None) -> None:
         require_certificate_matches_account(holder, self.secret, self.holder)
         if organisation and holder.bin != organisation:
-            raise OtherBin(bin=organisation)
+            raise CertificateOrganisationMismatch(bin=organisation)
         if organisation and not holder.signs_for_organisation:
             raise CertificateNotForSigning
 
@@ -92,6 +97,6 @@ def require_certificate_matches_account(holder: CertificateHolder, secret: bytes
     if holder.iin and compute_iin_or_bin_digest(secret, holder.iin) == account_digest:
         return
     if not holder.bin or compute_iin_or_bin_digest(secret, holder.bin) != account_digest:
-        raise OtherIin
+        raise CertificateBelongsToAnotherPerson
     if not holder.signs_for_organisation:
         raise CertificateNotForSigning

@@ -7,14 +7,15 @@ from datetime import datetime, timedelta
 from pydantic import BaseModel, ConfigDict
 
 from shared.contracts.canonical import canonical, digest_of
+from shared.contracts.schema_names import published_as
 from shared.eds.certificates import ASN1_PARSE_ERRORS, Certificate
-from shared.eds.refusals import SignatureBroken
+from shared.eds.refusals import SignatureDoesNotMatchText
 from shared.eds.verification import (
     MAX_OCSP_RESPONSE_AGE,
     VerifiedSignature,
     extract_signer_certificate,
-    ocsp_produced_at,
-    require_not_revoked,
+    get_ocsp_response_time,
+    require_certificate_not_revoked,
     verify_cms_signature,
 )
 
@@ -32,7 +33,8 @@ def build_combined_text_to_sign(texts: Sequence[str], dissent: str | None) -> st
     return canonical({"signs": sorted(map(digest_of, texts)), **({"dissent": digest_of(dissent)} if dissent else {})})
 
 
-class Evidence(BaseModel):
+@published_as("Evidence")
+class DigitalSignatureEvidence(BaseModel):
     """A signature, its issuer's certificate and the OCSP response (`answer`), each as base64 DER.
 
     If one signature covers several texts, `text` is the signed text that lists their digests.
@@ -67,12 +69,12 @@ class Evidence(BaseModel):
         """
         signature, issuer, answer = (b64decode(part) for part in (self.signature, self.issuer, self.answer))
         if self.text and digest_of(text) not in self.text:
-            raise SignatureBroken
+            raise SignatureDoesNotMatchText
         try:
-            at, (since, until) = ocsp_produced_at(answer), extract_signer_certificate(signature).validity_period
+            at, (since, until) = get_ocsp_response_time(answer), extract_signer_certificate(signature).validity_period
         except ASN1_PARSE_ERRORS as error:
-            raise SignatureBroken from error
+            raise SignatureDoesNotMatchText from error
         signed_at = min(max(at, since), until) if since - MAX_OCSP_RESPONSE_AGE <= at <= until + MAX_OCSP_WAIT else at
         signed = verify_cms_signature((self.text or text).encode(), signature, [Certificate(issuer)], signed_at)
-        require_not_revoked(signed.certificate, signed.issuer, answer, at)
+        require_certificate_not_revoked(signed.certificate, signed.issuer, answer, at)
         return signed, at

@@ -6,7 +6,7 @@ Points use Jacobian coordinates (x/z², y/z³), which avoids most divisions.
 
 from typing import NamedTuple
 
-from shared.eds.streebog import compute_streebog_digest
+from shared.eds.streebog import compute_streebog_hash
 
 CURVE_FIELD_PRIME = 2**512 - 569
 CURVE_GROUP_ORDER = int("F" * 62 + "FF27E69532F48D89116FF22B8D4E0560609B4B38ABFAD2B85DCACDB1411F10B275", 16)
@@ -52,7 +52,7 @@ def verify_gost_signature(key: bytes, content: bytes, signature: bytes) -> bool:
     )
     if not (on_curve and 0 < r < CURVE_GROUP_ORDER and 0 < s < CURVE_GROUP_ORDER):
         return False
-    inverse = pow(digest_to_scalar(content), -1, CURVE_GROUP_ORDER)
+    inverse = pow(digest_to_curve_scalar(content), -1, CURVE_GROUP_ORDER)
     result = multiply_and_add_curve_points(
         s * inverse % CURVE_GROUP_ORDER, CURVE_BASE_POINT, -r * inverse % CURVE_GROUP_ORDER, EllipticCurvePoint(x, y)
     )
@@ -65,22 +65,24 @@ def decode_little_endian_integer_pair(pair: bytes) -> tuple[int, int]:
     )
 
 
-def digest_to_scalar(content: bytes) -> int:
+def digest_to_curve_scalar(content: bytes) -> int:
     """Return the content's Streebog digest as the non-zero integer that is signed."""
-    return int.from_bytes(compute_streebog_digest(content), "little") % CURVE_GROUP_ORDER or 1
+    return int.from_bytes(compute_streebog_hash(content), "little") % CURVE_GROUP_ORDER or 1
 
 
 def multiply_and_add_curve_points(
     scalar: int, point: EllipticCurvePoint, other_scalar: int = 0, other_point: EllipticCurvePoint = POINT_AT_INFINITY
 ) -> EllipticCurvePoint:
     """Return `scalar * point + other_scalar * other_point`, computed in one pass from the highest bit."""
-    addends, result = (POINT_AT_INFINITY, point, other_point, _add_points(point, other_point)), POINT_AT_INFINITY
+    addends, result = (POINT_AT_INFINITY, point, other_point, _add_curve_points(point, other_point)), POINT_AT_INFINITY
     for bit in reversed(range(max(scalar.bit_length(), other_scalar.bit_length()))):
-        result = _add_points(_double_point(result), addends[(scalar >> bit & 1) + 2 * (other_scalar >> bit & 1)])
+        result = _add_curve_points(
+            _double_curve_point(result), addends[(scalar >> bit & 1) + 2 * (other_scalar >> bit & 1)]
+        )
     return result
 
 
-def _double_point(point: EllipticCurvePoint) -> EllipticCurvePoint:
+def _double_curve_point(point: EllipticCurvePoint) -> EllipticCurvePoint:
     x, y, z = point
     if not y * z:
         return POINT_AT_INFINITY
@@ -92,14 +94,14 @@ def _double_point(point: EllipticCurvePoint) -> EllipticCurvePoint:
     )
 
 
-def _add_points(point: EllipticCurvePoint, other: EllipticCurvePoint) -> EllipticCurvePoint:
+def _add_curve_points(point: EllipticCurvePoint, other: EllipticCurvePoint) -> EllipticCurvePoint:
     if not (point.z and other.z):
         return point if point.z else other
     square, other_square = point.z**2 % CURVE_FIELD_PRIME, other.z**2 % CURVE_FIELD_PRIME
     x, y = point.x * other_square % CURVE_FIELD_PRIME, point.y * other.z * other_square % CURVE_FIELD_PRIME
     run, rise = (other.x * square - x) % CURVE_FIELD_PRIME, (other.y * point.z * square - y) % CURVE_FIELD_PRIME
     if not run:
-        return POINT_AT_INFINITY if rise else _double_point(point)
+        return POINT_AT_INFINITY if rise else _double_curve_point(point)
     run_square = run * run % CURVE_FIELD_PRIME
     cube, scaled_x = run * run_square % CURVE_FIELD_PRIME, x * run_square
     new_x = (rise * rise - cube - 2 * scaled_x) % CURVE_FIELD_PRIME

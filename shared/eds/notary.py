@@ -14,10 +14,19 @@ from datetime import datetime
 from functools import cache
 from typing import TypeVar
 
-from shared.eds.evidence import Evidence
-from shared.eds.refusals import RevocationUnknown, SignatureBroken, SignatureNotTaken
-from shared.eds.trust import TrustConfig
-from shared.eds.verification import VerifiedSignature, decode_signature, require_not_revoked, verify_cms_signature
+from shared.eds.evidence import DigitalSignatureEvidence
+from shared.eds.refusals import (
+    CertificateRevocationStatusUnknown,
+    DigitalSignaturesNotAccepted,
+    SignatureDoesNotMatchText,
+)
+from shared.eds.trust import SignatureTrustConfig
+from shared.eds.verification import (
+    VerifiedSignature,
+    decode_signature,
+    require_certificate_not_revoked,
+    verify_cms_signature,
+)
 from shared.kernel.projections.fold import start_projection_worker_pool
 from shared.refusal import Refused
 
@@ -36,7 +45,7 @@ def _get_shared_worker_pool() -> ProcessPoolExecutor:
 class SignatureVerifier:
     """Verifies signatures in a worker process, against the installation's trusted certification authorities."""
 
-    trust: TrustConfig
+    trust: SignatureTrustConfig
 
     async def verify_signature(self, text: str | bytes, signature: str | bytes, at: datetime) -> VerifiedSignature:
         """Verify a signature of this text as of the time `at`, without checking revocation.
@@ -46,27 +55,37 @@ class SignatureVerifier:
         self.require_trusted_issuers()
         content = text.encode() if isinstance(text, str) else text
         return await _run_in_worker(
-            SignatureBroken, verify_cms_signature, content, decode_signature(signature), self.trust.issuers, at
+            SignatureDoesNotMatchText,
+            verify_cms_signature,
+            content,
+            decode_signature(signature),
+            self.trust.issuers,
+            at,
         )
 
     def require_trusted_issuers(self) -> None:
         """Raise SignatureNotTaken if this installation trusts no certification authority."""
         if not self.trust.issuers:
-            raise SignatureNotTaken
+            raise DigitalSignaturesNotAccepted
 
-    async def collect_signature_evidence(self, signed: VerifiedSignature, now: datetime) -> Evidence:
+    async def collect_signature_evidence(self, signed: VerifiedSignature, now: datetime) -> DigitalSignatureEvidence:
         """Check with the authority that the certificate is not revoked, and return the evidence to store.
 
         Raise CertificateRevoked or RevocationUnknown.
         """
         ocsp_response = await self.trust.query_ocsp(signed.ocsp_request)
         await _run_in_worker(
-            RevocationUnknown, require_not_revoked, signed.certificate, signed.issuer, ocsp_response, now
+            CertificateRevocationStatusUnknown,
+            require_certificate_not_revoked,
+            signed.certificate,
+            signed.issuer,
+            ocsp_response,
+            now,
         )
         signature, issuer, encoded_response = (
             b64encode(part).decode() for part in (signed.signature, signed.issuer.der, ocsp_response)
         )
-        return Evidence(signature=signature, issuer=issuer, answer=encoded_response)
+        return DigitalSignatureEvidence(signature=signature, issuer=issuer, answer=encoded_response)
 
 
 async def _run_in_worker(crash_refusal: type[Refused], check: Callable[..., ResultT], *args: object) -> ResultT:

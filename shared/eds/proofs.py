@@ -11,7 +11,7 @@ from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict
 
 from shared.contracts.personal import Personal
-from shared.eds.evidence import Evidence
+from shared.eds.evidence import DigitalSignatureEvidence
 from shared.identity.roles import Role
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -31,9 +31,9 @@ class SignatureProof(BaseModel):
     kept: Personal
 
     @property
-    def evidence(self) -> Evidence | None:
+    def signature_evidence(self) -> DigitalSignatureEvidence | None:
         """The signature's evidence, or None if its owner was erased."""
-        return Evidence.model_validate_json(self.kept.text) if self.kept.text else None
+        return DigitalSignatureEvidence.model_validate_json(self.kept.text) if self.kept.text else None
 
 
 class SignedText(Aggregate):
@@ -66,11 +66,11 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
 
 
 async def store_signature_proof(work: UnitOfWork, digest: str, proof: SignatureProof) -> None:
-    if signed := await work.find(SignedText, SignedText.create_id(digest)):
+    if signed := await work.find_aggregate(SignedText, SignedText.create_id(digest)):
         signed.add_signature(proof)
-    work.save(signed or SignedText(digest, proof))
+    work.save_aggregate(signed or SignedText(digest, proof))
 
 
 async def load_signature_proofs(work: UnitOfWork, digest: str) -> list[SignatureProof]:
-    signed = await work.find(SignedText, SignedText.create_id(digest))
+    signed = await work.find_aggregate(SignedText, SignedText.create_id(digest))
     return signed.proofs if signed else []

@@ -5,14 +5,14 @@ from typing import Self
 from shared.refusal import Refused
 
 
-class SignatureBroken(Refused):
+class SignatureDoesNotMatchText(Refused, code="signature-broken"):
     """The signature does not match the text. One of them was altered, or the signature is for a different text."""
 
     status = 422
     field = "/signature"
 
 
-class ChainUntrusted(Refused):
+class CertificateIssuerNotTrusted(Refused, code="chain-untrusted"):
     """The certificate was issued by an authority that this installation doesn't accept."""
 
     status = 422
@@ -42,7 +42,7 @@ class CertificateRevoked(Refused):
     field = "/signature"
 
 
-class RevocationUnknown(Refused):
+class CertificateRevocationStatusUnknown(Refused, code="revocation-unknown"):
     """The certification authority did not say whether the certificate is revoked.
 
     This is transient: retry the request.
@@ -59,14 +59,14 @@ class CertificateNotForSigning(Refused):
     field = "/signature"
 
 
-class OtherIin(Refused):
+class CertificateBelongsToAnotherPerson(Refused, code="other-iin"):
     """The certificate belongs to another person."""
 
     status = 422
     field = "/signature"
 
 
-class OtherBin(Refused):
+class CertificateOrganisationMismatch(Refused, code="other-bin"):
     """The certificate does not belong to the organisation on whose behalf the text is signed."""
 
     status = 422
@@ -85,7 +85,7 @@ class SignatureNeeded(Refused):
         return self
 
 
-class SignatureNotTaken(Refused):
+class DigitalSignaturesNotAccepted(Refused, code="signature-not-taken"):
     """This installation accepts no digital signatures, because it trusts no certification authority."""
 
     status = 422

@@ -27,7 +27,7 @@ STREEBOG_LINEAR_TRANSFORM_MATRIX = bytes.fromhex(
     "70a6a56e2440598e3853dc371220a2471ca76e95091051ad0edd37c48a08a6d807e095624504536c8d70c431ac02a736c83862965601dd1b"
     "641c314b2b8ee083"
 )
-ROUND_CONSTANTS = tuple(
+HASH_ROUND_CONSTANTS = tuple(
     int(each, 16)
     for each in (
         "b1085bda1ecadae9ebcb2f81c0657c1f2f6a76432e45d016714eb88d7585c4fc4b7ce09192676901a2422a08a460d31505767436cc744d23dd806559f2a64507",
@@ -48,7 +48,7 @@ ROUND_CONSTANTS = tuple(
 
 
 @lru_cache(maxsize=64)
-def compute_streebog_digest(content: bytes) -> bytes:
+def compute_streebog_hash(content: bytes) -> bytes:
     """Return the Streebog-512 digest. It takes milliseconds per kilobyte, so use it for texts and not for files."""
     state = length = total = 0
     blocks = [
@@ -70,18 +70,18 @@ def _add_hash_blocks(block: int, other: int) -> int:
 
 
 def _compress_hash_block(length: int, state: int, block: int) -> int:
-    key, mixed = _apply_streebog_round_transform(state ^ length), block
-    for constant in ROUND_CONSTANTS:
-        mixed, key = _apply_streebog_round_transform(mixed ^ key), _apply_streebog_round_transform(key ^ constant)
+    key, mixed = _apply_hash_round_transform(state ^ length), block
+    for constant in HASH_ROUND_CONSTANTS:
+        mixed, key = _apply_hash_round_transform(mixed ^ key), _apply_hash_round_transform(key ^ constant)
     return mixed ^ key ^ state ^ block
 
 
-def _apply_streebog_round_transform(number: int) -> int:
-    return reduce(xor, map(getitem, _build_round_transform_table(), number.to_bytes(HASH_BLOCK_SIZE_BYTES, "big")))
+def _apply_hash_round_transform(number: int) -> int:
+    return reduce(xor, map(getitem, _build_hash_round_lookup_table(), number.to_bytes(HASH_BLOCK_SIZE_BYTES, "big")))
 
 
 @cache
-def _build_round_transform_table() -> tuple[tuple[int, ...], ...]:
+def _build_hash_round_lookup_table() -> tuple[tuple[int, ...], ...]:
     """Return the lookup table that gives the transformed value of each byte at each position of a block."""
     rows = [
         int.from_bytes(STREEBOG_LINEAR_TRANSFORM_MATRIX[offset : offset + 8], "big")

@@ -22,7 +22,7 @@ import httpx
 from pydantic import AfterValidator, BeforeValidator, Field, HttpUrl
 
 from shared.eds.certificates import ASN1_PARSE_ERRORS, Certificate
-from shared.eds.refusals import RevocationUnknown
+from shared.eds.refusals import CertificateRevocationStatusUnknown
 from shared.procedure.basics import RegulationModel
 from shared.procedure.editions import InvalidRegulation, RegulationFileFault, read_regulation_file
 from shared.tls import allow_self_made_certificate_authority
@@ -54,7 +54,7 @@ FileNames = Annotated[
 ]
 
 
-class SignatureTrustFile(RegulationModel):
+class SignatureTrustConfigFile(RegulationModel):
     signatures: SignaturePolicy
     roots: FileNames
     issuers: FileNames
@@ -62,7 +62,7 @@ class SignatureTrustFile(RegulationModel):
 
 
 @dataclass(frozen=True)
-class TrustConfig:
+class SignatureTrustConfig:
     """The signature policy and the trusted certification authorities.
 
     A user's certificate must be issued by one of `issuers`. Each issuer must be certified by one of `roots`.
@@ -75,13 +75,13 @@ class TrustConfig:
 
 
 async def raise_ocsp_unavailable(_: bytes) -> bytes:
-    raise RevocationUnknown
+    raise CertificateRevocationStatusUnknown
 
 
-EMPTY_TRUST_CONFIG = TrustConfig("recorded", (), raise_ocsp_unavailable)
+EMPTY_TRUST_CONFIG = SignatureTrustConfig("recorded", (), raise_ocsp_unavailable)
 
 
-def load_trust_config() -> TrustConfig:
+def load_trust_config() -> SignatureTrustConfig:
     """Load the file that REGLAMENT_EDS names, or trust no authority if it is unset.
 
     Raise InvalidRegulation if it is invalid.
@@ -90,16 +90,16 @@ def load_trust_config() -> TrustConfig:
     return read_trust_config_file(Path(path)) if path else EMPTY_TRUST_CONFIG
 
 
-def read_trust_config_file(path: Path) -> TrustConfig:
+def read_trust_config_file(path: Path) -> SignatureTrustConfig:
     """Read and validate a trust file and its certificates. Raise InvalidRegulation if they are invalid."""
-    config = read_regulation_file(path, SignatureTrustFile)
+    config = read_regulation_file(path, SignatureTrustConfigFile)
     roots, issuers = (
         tuple(certificate for name in names for certificate in _read_certificates(path.parent / name))
         for names in (config.roots, config.issuers)
     )
     if faults := [*_find_trust_config_errors(path, roots, issuers)]:
         raise InvalidRegulation(faults)
-    return TrustConfig(config.signatures, issuers, partial(_post_ocsp_request, config.ocsp), roots)
+    return SignatureTrustConfig(config.signatures, issuers, partial(_post_ocsp_request, config.ocsp), roots)
 
 
 def _read_certificates(path: Path) -> list[Certificate]:
@@ -117,7 +117,9 @@ def _find_trust_config_errors(
 ) -> Iterator[RegulationFileFault]:
     for certificate in dict.fromkeys((*roots, *issuers)):
         if certificate.has_extension(DEMO_EXTENSION_OID):
-            message = f"{certificate.holder.name} belongs to a demonstration, where anybody can sign as anybody"
+            message = (
+                f"{certificate.certificate_holder.name} belongs to a demonstration, where anybody can sign as anybody"
+            )
             yield RegulationFileFault(path, None, "issuers", message)
     for issuer in issuers:
         if not issuer.parsed_certificate.ca:
@@ -125,13 +127,15 @@ def _find_trust_config_errors(
                 path,
                 None,
                 "issuers",
-                f"{issuer.holder.name} is not a certification authority: it can't issue certificates",
+                f"{issuer.certificate_holder.name} is not a certification authority: it can't issue certificates",
             )
-        if not any(_is_issued_by_root(root, issuer) for root in roots):
-            yield RegulationFileFault(path, None, "issuers", f"none of the roots certifies {issuer.holder.name}")
+        if not any(_is_issued_by_root_certificate(root, issuer) for root in roots):
+            yield RegulationFileFault(
+                path, None, "issuers", f"none of the roots certifies {issuer.certificate_holder.name}"
+            )
 
 
-def _is_issued_by_root(root: Certificate, issuer: Certificate) -> bool:
+def _is_issued_by_root_certificate(root: Certificate, issuer: Certificate) -> bool:
     try:
         return root.is_issuer_of(issuer)
     except ASN1_PARSE_ERRORS:
@@ -150,7 +154,7 @@ async def _post_ocsp_request(address: str, ocsp_request: bytes) -> bytes:
             response = await http.post(address, content=ocsp_request, headers=headers)
             return response.raise_for_status().content
     except (httpx.HTTPError, httpx.InvalidURL, TimeoutError) as error:
-        raise RevocationUnknown from error
+        raise CertificateRevocationStatusUnknown from error
 
 
 @cache

@@ -20,14 +20,14 @@ from shared.eds.certificates import (
 )
 from shared.eds.refusals import (
     CertificateExpired,
+    CertificateIssuerNotTrusted,
     CertificateNotForSigning,
     CertificateNotYetValid,
+    CertificateRevocationStatusUnknown,
     CertificateRevoked,
-    ChainUntrusted,
-    RevocationUnknown,
-    SignatureBroken,
+    SignatureDoesNotMatchText,
 )
-from shared.eds.streebog import compute_streebog_digest
+from shared.eds.streebog import compute_streebog_hash
 
 MAX_OCSP_RESPONSE_AGE = timedelta(minutes=10)
 
@@ -44,8 +44,8 @@ class VerifiedSignature(NamedTuple):
     ocsp_request: bytes
 
     @property
-    def holder(self) -> CertificateHolder:
-        return self.certificate.holder
+    def certificate_holder(self) -> CertificateHolder:
+        return self.certificate.certificate_holder
 
 
 def decode_signature(signature: str | bytes) -> bytes:
@@ -55,7 +55,7 @@ def decode_signature(signature: str | bytes) -> bytes:
     try:
         return decode_to_der(signature.encode("ascii") if isinstance(signature, str) else signature)[0]
     except ValueError as error:
-        raise SignatureBroken from error
+        raise SignatureDoesNotMatchText from error
 
 
 def verify_cms_signature(
@@ -70,33 +70,35 @@ def verify_cms_signature(
         issuer = next((issuer for issuer in issuers if issuer.is_issuer_of(certificate)), None)
         (since, until), allows_signing = certificate.validity_period, certificate.allows_signing
     except ASN1_PARSE_ERRORS as error:
-        raise SignatureBroken from error
+        raise SignatureDoesNotMatchText from error
     if issuer is None:
-        raise ChainUntrusted
+        raise CertificateIssuerNotTrusted
     if at < since:
         raise CertificateNotYetValid(since=since.date())
     if at > until:
         raise CertificateExpired(until=until.date())
     if not issuer.is_valid_at(at):
-        raise ChainUntrusted
+        raise CertificateIssuerNotTrusted
     if not allows_signing:
         raise CertificateNotForSigning
     return VerifiedSignature(signature, certificate, issuer, build_ocsp_request(certificate, issuer))
 
 
-def require_not_revoked(certificate: Certificate, issuer: Certificate, ocsp_response: bytes, at: datetime) -> None:
+def require_certificate_not_revoked(
+    certificate: Certificate, issuer: Certificate, ocsp_response: bytes, at: datetime
+) -> None:
     """Require a fresh OCSP response, signed by the issuer or its responder, that says the certificate is good.
 
     Raise CertificateRevoked or RevocationUnknown otherwise.
     """
     try:
-        status = _ocsp_status(certificate, issuer, ocsp_response, at)
+        status = _read_ocsp_certificate_status(certificate, issuer, ocsp_response, at)
     except ASN1_PARSE_ERRORS as error:  # the OCSP response is malformed, not the signature
-        raise RevocationUnknown from error
+        raise CertificateRevocationStatusUnknown from error
     if status == "revoked":
         raise CertificateRevoked
     if status != "good":
-        raise RevocationUnknown
+        raise CertificateRevocationStatusUnknown
 
 
 def is_ocsp_response(content: bytes) -> bool:
@@ -107,7 +109,7 @@ def is_ocsp_response(content: bytes) -> bool:
         return False
 
 
-def ocsp_produced_at(ocsp_response: bytes) -> datetime:
+def get_ocsp_response_time(ocsp_response: bytes) -> datetime:
     """Return the time at which the certification authority produced an OCSP response."""
     at: datetime = ocsp.OCSPResponse.load(ocsp_response).response_data["produced_at"].native
     return at
@@ -129,12 +131,14 @@ def _verify_and_get_signer_certificate(text: bytes, signature: bytes) -> Certifi
     attributes = {entry["type"].native: entry["values"] for entry in info["signed_attrs"]}
     [digest] = attributes["message_digest"]
     hash_name = get_hash_algorithm_name(info["signature_algorithm"], info["digest_algorithm"]["algorithm"].native)
-    text_digest = compute_streebog_digest(text) if certificate.is_gost else hashlib.new(hash_name, text).digest()
+    text_digest = (
+        compute_streebog_hash(text) if certificate.uses_gost_algorithm else hashlib.new(hash_name, text).digest()
+    )
     signed_attributes = info["signed_attrs"].untag().dump()
     if digest.native != text_digest or not certificate.verify_signature(
         signed_attributes, info["signature"].native, hash_name
     ):
-        raise SignatureBroken
+        raise SignatureDoesNotMatchText
     return certificate
 
 
@@ -150,7 +154,7 @@ def _find_certificate(embedded: Any, sid: Any) -> Certificate:
             matches = candidate.key_identifier == sid.native
         if matches:
             return Certificate(candidate.dump())
-    raise SignatureBroken
+    raise SignatureDoesNotMatchText
 
 
 def build_ocsp_request(certificate: Certificate, issuer: Certificate) -> bytes:
@@ -164,7 +168,9 @@ def build_ocsp_request(certificate: Certificate, issuer: Certificate) -> bytes:
     return bytes(ocsp.OCSPRequest({"tbs_request": {"request_list": [{"req_cert": cert_id}]}}).dump())
 
 
-def _ocsp_status(certificate: Certificate, issuer: Certificate, ocsp_response: bytes, at: datetime) -> str:
+def _read_ocsp_certificate_status(
+    certificate: Certificate, issuer: Certificate, ocsp_response: bytes, at: datetime
+) -> str:
     """Return the certificate's status from an OCSP response: "good", "revoked" or "unknown"."""
     response = ocsp.OCSPResponse.load(ocsp_response, strict=True)
     basic, data = response.basic_ocsp_response, response.response_data

@@ -16,7 +16,7 @@ _LOOKALIKE_CHARACTER_MAP = str.maketrans("OILАВЕКМНОРСТУХ", "011ABEK
 FIRST_OPERATOR_ID = UUID("5c0b6f0e-3f0a-4f5e-9c39-0a6f3d1f7b52")
 
 
-def keyed_digest(secret: bytes, *parts: str) -> str:
+def compute_keyed_digest(secret: bytes, *parts: str) -> str:
     """Return the hex HMAC-SHA256 of the given values.
 
     Each value is prefixed with its length, so different lists of values never give the same input.
@@ -29,7 +29,7 @@ def compute_iin_or_bin_digest(secret: bytes, number: str) -> str:
     """Return the keyed hash that replaces a person's or company's id number (IIN or BIN) wherever it must not be
     readable.
     """
-    return keyed_digest(secret, "holder", number)
+    return compute_keyed_digest(secret, "holder", number)
 
 
 def compute_person_pseudonym(secret: bytes, number: str) -> str:
@@ -37,7 +37,7 @@ def compute_person_pseudonym(secret: bytes, number: str) -> str:
 
     It reveals nothing without the secret, and it remains after the person is erased.
     """
-    return keyed_digest(secret, "mark", number)
+    return compute_keyed_digest(secret, "mark", number)
 
 
 def derive_one_time_code(secret: bytes, subject_id: UUID) -> str:
@@ -45,7 +45,7 @@ def derive_one_time_code(secret: bytes, subject_id: UUID) -> str:
 
     The same id always gives the same code.
     """
-    number = int(keyed_digest(secret, "one-time-code", str(subject_id)), 16)
+    number = int(compute_keyed_digest(secret, "one-time-code", str(subject_id)), 16)
     letters = "".join(_ONE_TIME_CODE_ALPHABET[number >> 5 * index & 31] for index in range(_ONE_TIME_CODE_LENGTH))
     return "-".join(letters[start : start + 5] for start in range(0, _ONE_TIME_CODE_LENGTH, 5))
 

@@ -24,7 +24,7 @@ COMMON_WORD_PATTERN = re.compile(
 REPETITION_PATTERN = re.compile(r"(.+?)\1+")
 NUMBER_ONLY_PATTERN = re.compile(r"[\d\s+().-]+")
 """Matches an IIN, a phone number or a date of birth, which other people may know."""
-MIN_PASSWORD_INDEPENDENT_PARTS = 5
+MIN_UNPREDICTABLE_PASSWORD_PARTS = 5
 """A password must consist of at least this many independent pieces.
 
 A sequence such as `qwerty`, a common word, a year and a repetition each count as only one piece.
@@ -42,7 +42,8 @@ def is_password_guessable(password: str) -> bool:
     reduced = REPETITION_PATTERN.sub(r"\1", COMMON_WORD_PATTERN.sub("*", password.casefold()))
     return (
         bool(NUMBER_ONLY_PATTERN.fullmatch(password))
-        or 1 + sum(pair not in ADJACENT_CHARACTER_PAIRS for pair in pairwise(reduced)) < MIN_PASSWORD_INDEPENDENT_PARTS
+        or 1 + sum(pair not in ADJACENT_CHARACTER_PAIRS for pair in pairwise(reduced))
+        < MIN_UNPREDICTABLE_PASSWORD_PARTS
     )
 
 

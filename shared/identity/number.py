@@ -13,34 +13,34 @@ Bin = NewType("Bin", str)
 TWELVE_DIGITS_PATTERN = "^[0-9]{12}$"
 _IIN_CHECKSUM_FIRST_WEIGHTS = (1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)
 _IIN_CHECKSUM_SECOND_WEIGHTS = (3, 4, 5, 6, 7, 8, 9, 10, 11, 1, 2)
-_ID_FIFTH_DIGITS_BY_APPLICANT_KIND = {"citizen": "0123", "entrepreneur": "01236", "legal-entity": "456"}
+_ID_NUMBER_TYPE_DIGITS_BY_APPLICANT_KIND = {"citizen": "0123", "entrepreneur": "01236", "legal-entity": "456"}
 """In an IIN, the fifth digit starts the day of birth. In a BIN, it marks a legal entity (4, 5) or a partnership (6)."""
 _BIRTH_CENTURY_BY_IIN_SEVENTH_DIGIT = {"1": 1800, "2": 1800, "3": 1900, "4": 1900, "5": 2000, "6": 2000}
 """An IIN's seventh digit gives the century of birth. It is odd for men."""
 
 
-class InvalidNumber(Refused, ValueError):
+class InvalidIdentificationNumber(Refused, ValueError, code="invalid-number"):
     """The text is not a valid IIN or BIN. It is also a ValueError, so that pydantic reports which field is wrong."""
 
     status = 422
 
 
-class NotTwelveDigits(InvalidNumber):
+class IdentificationNumberNotTwelveDigits(InvalidIdentificationNumber, code="not-twelve-digits"):
     """The IIN or BIN does not have exactly twelve digits."""
 
 
-class WrongCheckDigit(InvalidNumber):
+class WrongCheckDigit(InvalidIdentificationNumber):
     """The check digit does not match the first eleven digits, so at least one digit is mistyped."""
 
 
-class NeverIssued(InvalidNumber):
+class ImpossibleIdentificationNumber(InvalidIdentificationNumber, code="never-issued"):
     """The identification number (IIN or BIN) cannot exist: no check digit is possible for its first eleven digits.
 
     Both weighted sums of the checksum leave a remainder of 10.
     """
 
 
-class NumberWarning(StrEnum):
+class IdentificationNumberWarning(StrEnum):
     """A warning that a valid identification number (IIN or BIN) may belong to another kind of applicant.
 
     Its fifth digit shows, for example, whether it belongs to a person or to a company.
@@ -72,14 +72,14 @@ def compute_check_digit(first_eleven: str) -> int | None:
 
 def find_iin_or_bin_warning(
     number: str, kind: Literal["citizen", "entrepreneur", "legal-entity"]
-) -> NumberWarning | None:
+) -> IdentificationNumberWarning | None:
     """Return a warning if the identification number (IIN or BIN) seems to belong to another kind of applicant.
 
     The warning is never a legal reason to refuse the application.
     """
-    if number[4] in _ID_FIFTH_DIGITS_BY_APPLICANT_KIND[kind]:
+    if number[4] in _ID_NUMBER_TYPE_DIGITS_BY_APPLICANT_KIND[kind]:
         return None
-    return NumberWarning(f"not-of-{'an' if kind == 'entrepreneur' else 'a'}-{kind}")
+    return IdentificationNumberWarning(f"not-of-{'an' if kind == 'entrepreneur' else 'a'}-{kind}")
 
 
 def parse_birth_date(iin: str) -> date | None:
@@ -94,10 +94,10 @@ def parse_birth_date(iin: str) -> date | None:
 def _validate_iin_or_bin(text: str) -> str:
     number = text.strip()
     if not re.fullmatch(TWELVE_DIGITS_PATTERN, number):
-        raise NotTwelveDigits
+        raise IdentificationNumberNotTwelveDigits
     expected = compute_check_digit(number[:11])
     if expected is None:
-        raise NeverIssued
+        raise ImpossibleIdentificationNumber
     if expected != int(number[11]):
         raise WrongCheckDigit
     return number

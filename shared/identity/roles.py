@@ -5,6 +5,8 @@ from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict
 
+from shared.contracts.schema_names import published_as
+
 
 class Role(StrEnum):
     """User roles: those that the regulations name, those of the people who run the installation, and the system
@@ -37,7 +39,8 @@ OFFICIAL_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
 """The roles of the officials who process a case in a government office. Each step of a procedure names one of them."""
 
 
-class Grant(BaseModel):
+@published_as("Grant")
+class AccountRoleGrant(BaseModel):
     """One role of an account, optionally limited to a government office, to a commission or council, or to both.
 
     `provider` is the office's code, and `body` is the id of the commission or council. For the reporter role, `body` is

@@ -20,7 +20,7 @@ from cryptography.hazmat.primitives.serialization import (
 from jwt.types import Options
 from pydantic import BaseModel, ConfigDict, ValidationError
 
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.refusal import Forbidden, Unauthenticated
 from shared.texts.languages import Language
 
@@ -53,13 +53,13 @@ class TokenInvalid(Unauthenticated):
     headers = INVALID_TOKEN_HEADERS
 
 
-class NotYourProvider(Forbidden):
+class CallerLacksRoleInGovernmentOffice(Forbidden, code="not-your-provider"):
     """The caller does not have this role in the government office (service provider) that handles the case."""
 
     param_names = ("role",)
 
 
-class NotYourBody(Forbidden):
+class CallerLacksRoleInCommissionOrCouncil(Forbidden, code="not-your-body"):
     """The caller does not have this role in the commission or council that is considering the case."""
 
     param_names = ("role",)
@@ -75,7 +75,7 @@ class Caller(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     account: UUID
-    grants: tuple[Grant, ...]
+    grants: tuple[AccountRoleGrant, ...]
     language: Language
     expires_at: datetime
     session: UUID | None = None
@@ -92,22 +92,22 @@ class Caller(BaseModel):
             for grant in self.grants
         )
 
-    def require_provider_role(self, role: Role, *, provider: str) -> None:
+    def require_service_provider_role(self, role: Role, *, provider: str) -> None:
         """Raise NotYourProvider unless the caller has the role at this service provider (government office)."""
         if not self.has_role(role, provider=provider):
-            raise NotYourProvider(role=role)
+            raise CallerLacksRoleInGovernmentOffice(role=role)
 
-    def require_body_role(self, role: Role, *, body: UUID) -> None:
+    def require_commission_or_council_role(self, role: Role, *, body: UUID) -> None:
         """Raise NotYourBody unless the caller has the role in this commission, council or other state body."""
         if not self.has_role(role, body=body):
-            raise NotYourBody(role=role)
+            raise CallerLacksRoleInCommissionOrCouncil(role=role)
 
 
 def issue_token(
     key: Ed25519PrivateKey,
     *,
     account: UUID,
-    grants: tuple[Grant, ...],
+    grants: tuple[AccountRoleGrant, ...],
     language: Language,
     lifetime: timedelta,
     session: UUID | None = None,

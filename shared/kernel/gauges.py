@@ -24,7 +24,7 @@ COUNT_HELD_BACK_EVENTS_SQL = (
     " count(*) filter (where awaits <> '{}') as waiting from held"
 )
 COUNT_DEAD_LETTER_RECORDS_SQL = "select count(*) from parked_records"
-SELECT_SOURCE_LAG_SQL = "select source, extract(epoch from now() - at)::float8 as seconds from watermarks"
+SELECT_SOURCE_SERVICE_LAG_SQL = "select source, extract(epoch from now() - at)::float8 as seconds from watermarks"
 SELECT_OLDEST_TRANSACTION_SQL = (
     "select pg_snapshot_xmin(now) as oldest, pg_snapshot_xmin(now) < pg_snapshot_xmax(now) as open"
     " from pg_current_snapshot() now"
@@ -82,7 +82,7 @@ async def _update_held_back_event_gauges(store: EventStore) -> None:
 
 
 async def _update_source_service_lag_gauge(store: EventStore) -> None:
-    for row in await store.pool.fetch(SELECT_SOURCE_LAG_SQL):
+    for row in await store.pool.fetch(SELECT_SOURCE_SERVICE_LAG_SQL):
         metrics.SOURCE_SERVICE_LAG_SECONDS_GAUGE.labels(store.service, row["source"]).set(row["seconds"])
 
 

@@ -33,7 +33,7 @@ A read model built under another text collation may have missed events.
 """
 
 
-class MigrationChanged(Exception):
+class AppliedMigrationWasEdited(Exception):
     """A migration file was edited after it had been applied. Write a new migration instead."""
 
 
@@ -53,7 +53,7 @@ async def migrate(dsn: str, service: str, *folders: Path) -> list[str]:
         for name, sql in _read_migrations(KERNEL_MIGRATIONS_DIR, *folders):
             digest = hashlib.sha256(sql.encode()).hexdigest()
             if applied_digests.get(name, digest) != digest:
-                raise MigrationChanged(name)
+                raise AppliedMigrationWasEdited(name)
             if name not in applied_digests:
                 await _apply_migration(
                     connection, DATABASE_ROLE_PLACEHOLDER_PATTERN.sub(f'"{service}"', sql), name, digest

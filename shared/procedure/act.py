@@ -8,21 +8,24 @@ from pydantic import AfterValidator, Field, model_validator
 
 from shared.calendar.calendar import Calendar, get_calendar, get_time_zone
 from shared.calendar.rules import WorkingTime, get_calendar_rules
-from shared.procedure.basics import Code, Names, Paragraph, RegulationModel, Sourced
+from shared.contracts.schema_names import published_as
+from shared.procedure.basics import Code, Paragraph, RegulationModel, RuleWithLegalSource, TrilingualName
 from shared.procedure.format import Procedure
 from shared.procedure.text_details import ActOrAnnexName, Section
-from shared.procedure.wording import Wording
+from shared.procedure.wording import DisplayNamesFile
 from shared.texts.sentences import translate_message
 
 
-class Registered(RegulationModel):
+@published_as("Registered")
+class LegalActRegistration(RegulationModel):
     """The date and number under which a legal act was officially registered."""
 
     day: date
     number: str
 
 
-class InForce(RegulationModel):
+@published_as("InForce")
+class LegalActValidityPeriod(RegulationModel):
     """The period in which a legal act is in force.
 
     `since` is the first day in force, and `until` is the first day no longer in force. Set `assumed` if the act's text
@@ -47,7 +50,8 @@ class InForce(RegulationModel):
         return self.since <= day and (self.until is None or day < self.until)
 
 
-class ProviderHours(WorkingTime, Sourced):
+@published_as("ProviderHours")
+class OfficeWorkingHours(WorkingTime, RuleWithLegalSource):
     """The working hours of a service provider (government office) or of another office.
 
     They are either stated in a paragraph of the legal act or assumed.
@@ -56,13 +60,14 @@ class ProviderHours(WorkingTime, Sourced):
     paragraph: Paragraph | None = None
 
 
-class Office(Sourced):
+@published_as("Office")
+class ParticipatingOffice(RuleWithLegalSource):
     """An organisation that takes part in cases but is not the service provider, such as the fire service.
 
     With `per_unit`, every settlement (town or village) has its own office, and the application names the settlement.
     """
 
-    title: Names
+    title: TrilingualName
     per_unit: bool = False
 
 
@@ -76,7 +81,8 @@ def _validate_calendar_name(name: str) -> str:
     return name
 
 
-class Act(RegulationModel):
+@published_as("Act")
+class LegalAct(RegulationModel):
     """The legal act that defines one or more procedures.
 
     `working_time` gives the working hours of service providers and offices whose hours differ from the calendar's.
@@ -87,17 +93,17 @@ class Act(RegulationModel):
     """
 
     code: Code
-    title: Names
+    title: TrilingualName
     number: str
     adopted: date
-    registered: Registered
+    registered: LegalActRegistration
     repealed_by: str | None = None
-    in_force: InForce
+    in_force: LegalActValidityPeriod
     zone: Annotated[str, AfterValidator(_validate_time_zone_name)]
     calendar: Annotated[Code, AfterValidator(_validate_calendar_name)]
-    working_time: dict[Code, ProviderHours] = Field(default_factory=dict)
-    offices: dict[Code, Office] = Field(default_factory=dict)
-    units: dict[Code, Names] = Field(default_factory=dict)
+    working_time: dict[Code, OfficeWorkingHours] = Field(default_factory=dict)
+    offices: dict[Code, ParticipatingOffice] = Field(default_factory=dict)
+    units: dict[Code, TrilingualName] = Field(default_factory=dict)
     paragraphs: dict[ActOrAnnexName, int] = Field(default_factory=dict)
     unnamed_part: ActOrAnnexName = "act"
     sections: tuple[Section, ...] = ()
@@ -129,7 +135,7 @@ class Act(RegulationModel):
         ]
 
 
-class Edition(RegulationModel):
+class RegulationEdition(RegulationModel):
     """An edition of a regulation: a published version of one procedure with its legal act. Every case runs on one
     edition.
 
@@ -137,9 +143,9 @@ class Edition(RegulationModel):
     keeps its display names in that folder.
     """
 
-    act: Act
+    act: LegalAct
     procedure: Procedure
-    words: Wording | None = None
+    words: DisplayNamesFile | None = None
 
     @property
     def code(self) -> str:

@@ -6,7 +6,7 @@ from typing import get_args
 
 from shared.calendar.days import UnsupportedCalendarYear
 from shared.identity.roles import Role
-from shared.procedure.act import Act, Edition
+from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.checks import RegulationFault
 from shared.procedure.format import PROVIDER_OFFICE_CODE, REGISTERING_OFFICE_CODE, Procedure
 from shared.procedure.text_details import CollectiveActor
@@ -18,7 +18,7 @@ OFFICE_STEP_KINDS = ("register", "pass-on", "report", "determine", "notify")
 """The kinds of steps that an office other than the provider can perform."""
 
 
-def check_provider_codes(act: Act, procedures: Sequence[Procedure]) -> Iterator[RegulationFault]:
+def check_provider_codes(act: LegalAct, procedures: Sequence[Procedure]) -> Iterator[RegulationFault]:
     """Report working hours given for an unknown service provider, and offices that reuse a service provider's code."""
     providers = sorted({p.provider.code for p in procedures})
     for code in act.working_time.keys() - {*providers, *act.offices}:
@@ -30,7 +30,7 @@ def check_provider_codes(act: Act, procedures: Sequence[Procedure]) -> Iterator[
         )
 
 
-def check_actors_are_known(act: Act, procedure: Procedure) -> Iterator[RegulationFault]:
+def check_actors_are_known(act: LegalAct, procedure: Procedure) -> Iterator[RegulationFault]:
     """Report each actor named in the procedure that is unknown.
 
     A known actor is a role, a collective actor (such as a commission) or an office listed in the legal act.
@@ -49,7 +49,7 @@ def _iter_procedure_actors(procedure: Procedure) -> Iterator[tuple[YamlKeyPath, 
         yield ("participants", "listed", i), actor
 
 
-def check_step_offices(act: Act, procedure: Procedure) -> Iterator[RegulationFault]:
+def check_step_offices(act: LegalAct, procedure: Procedure) -> Iterator[RegulationFault]:
     """Report steps that are assigned to the wrong office.
 
     Either the office is unknown, or only the service provider itself may perform that kind of step.
@@ -80,7 +80,7 @@ def check_step_offices(act: Act, procedure: Procedure) -> Iterator[RegulationFau
             )
 
 
-def check_settlement_offices(act: Act) -> Iterator[RegulationFault]:
+def check_per_settlement_offices(act: LegalAct) -> Iterator[RegulationFault]:
     """Check that a legal act lists settlements (towns or villages) exactly when it has an office in each settlement."""
     if act.units and not any(office.per_unit for office in act.offices.values()):
         yield RegulationFault(
@@ -113,7 +113,7 @@ def check_document_submission_steps(procedure: Procedure) -> Iterator[Regulation
             )
 
 
-def check_sections_name_known_procedures(act: Act, procedures: Sequence[Procedure]) -> Iterator[RegulationFault]:
+def check_sections_name_known_procedures(act: LegalAct, procedures: Sequence[Procedure]) -> Iterator[RegulationFault]:
     """Report sections of the act that refer to an unknown procedure.
 
     Sections do not affect running cases, so only the linter runs this check.
@@ -127,7 +127,7 @@ def check_sections_name_known_procedures(act: Act, procedures: Sequence[Procedur
             )
 
 
-def check_demo_start_date(edition: Edition) -> Iterator[RegulationFault]:
+def check_demo_start_date(edition: RegulationEdition) -> Iterator[RegulationFault]:
     """Check that the procedure's demonstration starts on a day when an application can be filed.
 
     Only the linter runs this check, because a calendar correction can turn that day into a holiday for an edition that
@@ -137,7 +137,7 @@ def check_demo_start_date(edition: Edition) -> Iterator[RegulationFault]:
         yield RegulationFault(("demonstration", "starts_on"), message)
 
 
-def _explain_why_cannot_apply_on_day(edition: Edition, day: date) -> TranslatedMessage | None:
+def _explain_why_cannot_apply_on_day(edition: RegulationEdition, day: date) -> TranslatedMessage | None:
     calls, message_params = edition.procedure.calls, {"day": str(day)}
     if not edition.act.in_force.includes_day(day):
         return translate_message(

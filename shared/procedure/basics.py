@@ -9,6 +9,7 @@ from typing import Annotated, Any, Literal, Self
 
 from pydantic import BaseModel, ConfigDict, GetJsonSchemaHandler, StringConstraints, model_validator
 
+from shared.contracts.schema_names import published_as
 from shared.texts.sentences import translate_message
 
 MONTH_DAY_PATTERN = r"^(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$"
@@ -28,7 +29,8 @@ class RegulationModel(BaseModel):
 NonEmptyText = Annotated[str, StringConstraints(min_length=1)]
 
 
-class Names(RegulationModel):
+@published_as("Names")
+class TrilingualName(RegulationModel):
     """A name in Kazakh, Russian and English. The Kazakh version is the official one."""
 
     kk: NonEmptyText
@@ -41,7 +43,8 @@ class Names(RegulationModel):
         return self.model_dump()
 
 
-class Sourced(RegulationModel):
+@published_as("Sourced")
+class RuleWithLegalSource(RegulationModel):
     """A rule with its source: either a paragraph of the act, or `assumed: true` if no legal text states it."""
 
     paragraph: Paragraph | None = None
@@ -54,7 +57,8 @@ class Sourced(RegulationModel):
         return self
 
 
-class After(RegulationModel):
+@published_as("After")
+class StepPrecondition(RegulationModel):
     """A precondition: a step that must be complete, with any outcome (`check`) or a specific one (`check.admitted`)."""
 
     step: Code
@@ -76,7 +80,8 @@ class After(RegulationModel):
         return f"{self.step}.{self.outcome}" if self.outcome else self.step
 
 
-class Moment(RegulationModel):
+@published_as("Moment")
+class TimeLimitStartPoint(RegulationModel):
     """The starting point of a time limit. Set exactly one field.
 
     `moment` is one of: `receipt` (the application is received), `call-close` (the call for applications closes), `day`

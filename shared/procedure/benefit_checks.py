@@ -15,7 +15,7 @@ from shared.texts.sentences import translate_message
 
 def check_benefit_definitions(procedure: Procedure) -> Iterator[RegulationFault]:
     kinds = {step.kind for _, step in procedure.steps.values()}
-    yield from _check_means_test(procedure)
+    yield from _check_household_income_test(procedure)
     if bool(procedure.people) != ("pay" in kinds):
         message = translate_message(
             "a step of kind pay and a list of people must be used together: add the step, or leave it out"
@@ -45,7 +45,7 @@ def check_benefit_definitions(procedure: Procedure) -> Iterator[RegulationFault]
     yield from find_duplicate_codes([stop.code for stop in procedure.gives.stops], "gives", "stops")
 
 
-def _check_means_test(procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_household_income_test(procedure: Procedure) -> Iterator[RegulationFault]:
     """Check that the means test and the step that computes the income come together, and that its figure exists."""
     kinds = {step.kind for _, step in procedure.steps.values()}
     if procedure.means is None and "compute-income" in kinds:

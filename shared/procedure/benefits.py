@@ -14,7 +14,7 @@ from pydantic import Field, model_validator
 
 from shared.calendar.term import Term
 from shared.contracts.schema_names import published_as
-from shared.procedure.basics import MONTH_DAY_PATTERN, Code, Names, RegulationModel, Sourced
+from shared.procedure.basics import MONTH_DAY_PATTERN, Code, RegulationModel, RuleWithLegalSource, TrilingualName
 from shared.texts.sentences import translate_message
 
 NON_LEAP_YEAR = 2015
@@ -29,22 +29,24 @@ PAYMENT_INTERVAL_MONTHS = {"month": 1, "quarter": 3, "half-year": 6}
 """The number of months between two payments of a benefit, for each value of the benefit's `every` field."""
 
 
-class Threshold(RegulationModel):
+@published_as("Threshold")
+class IncomeThreshold(RegulationModel):
     """An income limit, as a percentage of a reference amount set by law, such as the subsistence minimum."""
 
     percent: int = Field(ge=1, le=1000)
     of: Code
 
 
-class Means(Sourced):
+@published_as("Means")
+class HouseholdIncomeTest(RuleWithLegalSource):
     """The household income test: monthly income per person over `months` months must not exceed `at_most`."""
 
     months: int = Field(ge=1, le=12)
-    at_most: Threshold
+    at_most: IncomeThreshold
 
 
 @published_as("shared__procedure__gives__Stop")
-class Stop(Sourced):
+class Stop(RuleWithLegalSource):
     """A legal ground for stopping a periodic benefit early.
 
     `for_good` marks a permanent ground, such as death. It stops all of the person's benefits, including those applied
@@ -52,11 +54,12 @@ class Stop(Sourced):
     """
 
     code: Code
-    title: Names
+    title: TrilingualName
     for_good: bool = False
 
 
-class What(Sourced):
+@published_as("What")
+class BenefitDefinition(RuleWithLegalSource):
     """One benefit that can be granted: an amount of money, or a right that is `valid` for a time.
 
     The amount is in tenge or in monthly calculation indices (MCI). With `up_to`, the amount is a maximum and the
@@ -67,7 +70,7 @@ class What(Sourced):
     """
 
     code: Code
-    title: Names
+    title: TrilingualName
     mci: Decimal | None = Field(None, gt=0)
     tenge: Decimal | None = Field(None, gt=0, decimal_places=2)
     valid: Term | None = None
@@ -104,7 +107,8 @@ class What(Sourced):
         return self.mci or self.tenge or Decimal(1)
 
 
-class Gives(RegulationModel):
+@published_as("Gives")
+class BenefitRules(RegulationModel):
     """The benefits of a procedure and the rules for granting them.
 
     `once_a_year`: a person cannot receive the same benefit twice in a calendar year. `budget`: all grants must fit
@@ -112,20 +116,20 @@ class Gives(RegulationModel):
     must be repaid.
     """
 
-    what: tuple[What, ...] = Field(min_length=1)
-    once_a_year: Sourced | None = None
-    budget: Sourced | None = None
-    in_kind: Sourced | None = None
+    what: tuple[BenefitDefinition, ...] = Field(min_length=1)
+    once_a_year: RuleWithLegalSource | None = None
+    budget: RuleWithLegalSource | None = None
+    in_kind: RuleWithLegalSource | None = None
     stops: tuple[Stop, ...] = ()
-    recovery: Sourced | None = None
+    recovery: RuleWithLegalSource | None = None
 
-    def find_benefit(self, code: str | None) -> What | None:
+    def find_benefit(self, code: str | None) -> BenefitDefinition | None:
         return next((benefit for benefit in self.what if benefit.code == code), None)
 
     def find_benefit_stop_reason(self, code: str) -> Stop | None:
         return next((stop for stop in self.stops if stop.code == code), None)
 
-    def get_benefit(self, code: str) -> What:
+    def get_benefit(self, code: str) -> BenefitDefinition:
         """Return the benefit with this code, which must exist.
 
         Use this for a benefit that was proposed or granted under this same edition of the regulation.

@@ -5,10 +5,12 @@ from typing import Any, Literal
 
 from pydantic import Field, model_validator
 
-from shared.procedure.basics import Names, RegulationModel, Sourced
+from shared.contracts.schema_names import published_as
+from shared.procedure.basics import RegulationModel, RuleWithLegalSource, TrilingualName
 
 
-class Quorum(RegulationModel):
+@published_as("Quorum")
+class QuorumRule(RegulationModel):
     """The quorum rule of a commission or council: more than this share of its members must be present.
 
     The membership is taken as of the day of the sitting.
@@ -17,10 +19,11 @@ class Quorum(RegulationModel):
     more_than: Decimal = Field(ge=0, lt=1)
 
 
-class BodyRules(Sourced):
+@published_as("BodyRules")
+class QuorumAndVotingRules(RuleWithLegalSource):
     """The quorum and voting rules of a commission or council."""
 
-    quorum: Quorum
+    quorum: QuorumRule
     recused_count_for_quorum: bool
     abstention: bool
     majority: Literal["more-for-than-against"]
@@ -28,7 +31,8 @@ class BodyRules(Sourced):
     acting_chair: Literal["deputy"]
 
 
-class Signers(Sourced):
+@published_as("Signers")
+class MinutesSignersRule(RuleWithLegalSource):
     """Which commission members sign the protocol (minutes): all members as of the sitting's day, or only those
     present.
     """
@@ -52,7 +56,8 @@ class Signers(Sourced):
         }
 
 
-class Body(RegulationModel):
+@published_as("Body")
+class DecisionMakingBody(RegulationModel):
     """The commission or council that decides in a procedure: its kind, title, voting rules and protocol signers.
 
     Set `secretary_signs` if the secretary also signs the protocol (minutes). If the procedure has no approval step,
@@ -60,7 +65,7 @@ class Body(RegulationModel):
     """
 
     kind: Literal["competition-commission", "regional-coordination-council", "special-commission"]
-    title: Names
-    rules: BodyRules
-    signers: Signers
-    secretary_signs: Sourced | None = None
+    title: TrilingualName
+    rules: QuorumAndVotingRules
+    signers: MinutesSignersRule
+    secretary_signs: RuleWithLegalSource | None = None

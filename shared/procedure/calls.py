@@ -6,11 +6,13 @@ from zoneinfo import ZoneInfo
 
 from pydantic import field_validator, model_validator
 
-from shared.procedure.basics import Code, RegulationModel, Sourced
+from shared.contracts.schema_names import published_as
+from shared.procedure.basics import Code, RegulationModel, RuleWithLegalSource
 from shared.texts.sentences import translate_message
 
 
-class Call(RegulationModel):
+@published_as("Call")
+class ApplicationPeriod(RegulationModel):
     """One call for applications, open from `opens` until just before `closes`.
 
     Both are local times in the act's time zone, without an offset.
@@ -34,13 +36,14 @@ class Call(RegulationModel):
         return self
 
 
-class Calls(Sourced):
+@published_as("Calls")
+class ApplicationPeriodSchedule(RuleWithLegalSource):
     """The calls for applications of a procedure that accepts applications only in announced periods.
 
     Empty until the first period is announced.
     """
 
-    announced: tuple[Call, ...]
+    announced: tuple[ApplicationPeriod, ...]
 
     @model_validator(mode="after")
     def check_periods_ordered_without_overlap(self) -> Self:
@@ -50,15 +53,15 @@ class Calls(Sourced):
             raise ValueError(translate_message("calls must be in chronological order and must not overlap"))
         return self
 
-    def find_open_application_period(self, moment: datetime, zone: str) -> Call | None:
+    def find_open_application_period(self, moment: datetime, zone: str) -> ApplicationPeriod | None:
         """Return the call for applications that is open at this instant, if any."""
         return self.find_application_period_at_local_time(_to_local_time(moment, zone))
 
-    def find_application_period_at_local_time(self, local: datetime) -> Call | None:
+    def find_application_period_at_local_time(self, local: datetime) -> ApplicationPeriod | None:
         """Return the call for applications that is open at this local time in the legal act's time zone, if any."""
         return next((c for c in self.announced if c.opens <= local < c.closes), None)
 
-    def find_next_application_period(self, moment: datetime, zone: str) -> Call | None:
+    def find_next_application_period(self, moment: datetime, zone: str) -> ApplicationPeriod | None:
         """Return the first call for applications that opens after this instant, if any."""
         local = _to_local_time(moment, zone)
         return next((c for c in self.announced if c.opens > local), None)

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from shared.identity.roles import Role
-from shared.procedure.format import After, Moment, Procedure, Step
+from shared.procedure.format import Procedure, ProcedureStep, StepPrecondition, TimeLimitStartPoint
 from shared.procedure.kinds import (
     APPLICANT_PARTY_CODE,
     DECISION_OUTCOMES,
@@ -58,7 +58,7 @@ def check_procedure_consistency(procedure: Procedure) -> list[RegulationFault]:
     result_checks = (
         _check_single_registration_step,
         _check_result_step_order,
-        _check_parallel_steps_share_service,
+        _check_parallel_steps_run_in_one_service,
         _check_action_results_and_case_endings,
         _check_deciding_body_steps,
     )
@@ -66,7 +66,7 @@ def check_procedure_consistency(procedure: Procedure) -> list[RegulationFault]:
     return [fault for rule in (*step_checks, *result_checks, *other_checks) for fault in rule(procedure)]
 
 
-def get_possible_step_outcomes(procedure: Procedure, step: Step) -> set[str]:
+def get_possible_step_outcomes(procedure: Procedure, step: ProcedureStep) -> set[str]:
     """Return the outcomes that a step can have in this procedure.
 
     Some steps repeat the outcome of the step before them: a notice to the applicant, and a step that follows a
@@ -86,7 +86,7 @@ def get_possible_step_outcomes(procedure: Procedure, step: Step) -> set[str]:
     )
 
 
-def _get_required_decision_outcomes(procedure: Procedure, step: Step) -> set[str]:
+def _get_required_decision_outcomes(procedure: Procedure, step: ProcedureStep) -> set[str]:
     """Return the decision outcomes (`granted`, `refused`) that this step or an earlier step requires.
 
     An empty set means that the step can follow any decision.
@@ -134,7 +134,7 @@ def _find_reachable_steps(procedure: Procedure) -> set[str]:
         reached |= more
 
 
-def _can_precondition_be_met(procedure: Procedure, after: After, reached: set[str]) -> bool:
+def _can_precondition_be_met(procedure: Procedure, after: StepPrecondition, reached: set[str]) -> bool:
     step = procedure.steps[after.step][1]
     return after.step in reached and after.outcome in {None, *get_possible_step_outcomes(procedure, step)}
 
@@ -152,7 +152,7 @@ def _check_no_dead_end_outcomes(procedure: Procedure) -> Iterator[RegulationFaul
                 yield RegulationFault(loc, translate_message(message, step=f"{step.code}.{outcome}"))
 
 
-def _get_outcomes_needing_next_step(procedure: Procedure, step: Step) -> set[str]:
+def _get_outcomes_needing_next_step(procedure: Procedure, step: ProcedureStep) -> set[str]:
     step_outcomes = get_possible_step_outcomes(procedure, step)
     if step.kind == "notify":
         return step_outcomes & {"refused"}
@@ -187,7 +187,9 @@ def _check_time_limit_start_points(procedure: Procedure) -> Iterator[RegulationF
             yield RegulationFault(loc, translate_message(message, step=code))
 
 
-def iter_time_limit_start_points(procedure: Procedure) -> Iterator[tuple[tuple[str | int, ...], Moment | None]]:
+def iter_time_limit_start_points(
+    procedure: Procedure,
+) -> Iterator[tuple[tuple[str | int, ...], TimeLimitStartPoint | None]]:
     """Yield the starting point of every time limit in the procedure, with its key path in the YAML file.
 
     This includes starting points stated in other paragraphs that describe the same action.
@@ -286,7 +288,7 @@ def _check_result_step_order(procedure: Procedure) -> Iterator[RegulationFault]:
             yield RegulationFault((*loc, "after"), translate_message(message, step=step.code))
 
 
-def _check_parallel_steps_share_service(procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_parallel_steps_run_in_one_service(procedure: Procedure) -> Iterator[RegulationFault]:
     """Check that steps which open in parallel belong to one service.
 
     Only one service at a time is responsible for a case. Steps that notify the applicant are exempt.
@@ -305,7 +307,7 @@ def _check_parallel_steps_share_service(procedure: Procedure) -> Iterator[Regula
                 break
 
 
-def _precondition_matches_outcome(after: After, step: str, outcome: str) -> bool:
+def _precondition_matches_outcome(after: StepPrecondition, step: str, outcome: str) -> bool:
     return after.step == step and after.outcome in (None, outcome)
 
 

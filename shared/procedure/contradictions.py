@@ -4,18 +4,21 @@ from typing import Self
 
 from pydantic import Field, model_validator
 
-from shared.procedure.basics import Code, Names, RegulationModel, Sourced
+from shared.contracts.schema_names import published_as
+from shared.procedure.basics import Code, RegulationModel, RuleWithLegalSource, TrilingualName
 from shared.texts.sentences import translate_message
 
 
-class Reading(Sourced):
+@published_as("Reading")
+class LegalTextInterpretation(RuleWithLegalSource):
     """One possible interpretation of a contradictory legal text."""
 
     value: str
-    says: Names
+    says: TrilingualName
 
 
-class Contradiction(RegulationModel):
+@published_as("Contradiction")
+class LegalTextContradiction(RegulationModel):
     """A contradiction in a legal act's text: its possible interpretations, the one in use, and the reason for that
     choice.
 
@@ -25,10 +28,10 @@ class Contradiction(RegulationModel):
 
     code: Code
     shows: tuple[str, ...] = ()
-    about: Names
-    readings: tuple[Reading, ...] = Field(min_length=2)
+    about: TrilingualName
+    readings: tuple[LegalTextInterpretation, ...] = Field(min_length=2)
     in_use: str
-    why: Names
+    why: TrilingualName
 
     @model_validator(mode="after")
     def check_chosen_interpretation_exists(self) -> Self:

@@ -11,11 +11,11 @@ from typing import NamedTuple
 from shared.calendar.explanation import format_time_limit_in_language
 from shared.calendar.term import Term
 from shared.contracts.canonical import digest_of
-from shared.procedure.act import Edition
-from shared.procedure.basics import Names
-from shared.procedure.editions import find_all_act_folders, load_act_display_names, read_act_code
-from shared.procedure.format import Action, After
-from shared.procedure.wording import Word, Wording
+from shared.procedure.act import RegulationEdition
+from shared.procedure.basics import TrilingualName
+from shared.procedure.editions import find_all_legal_act_folders, load_legal_act_display_names, read_legal_act_code
+from shared.procedure.format import PrescribedAction, StepPrecondition
+from shared.procedure.wording import DisplayNamesFile, DisplayNameWithHint
 from shared.texts.commands import load_command_texts
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.texts import get_display_name_for_code, load_display_names
@@ -28,11 +28,11 @@ class DisplayNames(NamedTuple):
     the form fields that are named in the act's file of display names.
     """
 
-    short: Names
-    service: Names
-    provider: Names
-    documents: dict[str, Word]
-    fields: dict[str, Word]
+    short: TrilingualName
+    service: TrilingualName
+    provider: TrilingualName
+    documents: dict[str, DisplayNameWithHint]
+    fields: dict[str, DisplayNameWithHint]
 
 
 def compute_display_names_digest() -> str:
@@ -45,7 +45,7 @@ def compute_display_names_digest() -> str:
     )
 
 
-def get_display_names(edition: Edition) -> DisplayNames:
+def get_display_names(edition: RegulationEdition) -> DisplayNames:
     """Return the display names for an edition of a regulation.
 
     Prefer the names stored in the edition. Next, try the names that were in the legal act's folder at startup. Finally,
@@ -58,12 +58,14 @@ def get_display_names(edition: Edition) -> DisplayNames:
         short=wording.procedures.get(procedure.code, procedure.title),
         service=wording.services.get(procedure.code, procedure.title),
         provider=wording.providers.get(procedure.provider.code, procedure.provider.title),
-        documents={d.code: wording.documents.get(d.code) or Word(title=d.title) for d in procedure.documents},
+        documents={
+            d.code: wording.documents.get(d.code) or DisplayNameWithHint(title=d.title) for d in procedure.documents
+        },
         fields={name: wording.fields[name] for name in form_fields if name in wording.fields},
     )
 
 
-def get_form_field_title(edition: Edition, name: str) -> Names:
+def get_form_field_title(edition: RegulationEdition, name: str) -> TrilingualName:
     """Return the title of a form field.
 
     Prefer the legal act's own display name, then the built-in title. If there is neither, derive a title from the
@@ -72,29 +74,31 @@ def get_form_field_title(edition: Edition, name: str) -> Names:
     if label := get_display_names(edition).fields.get(name):
         return label.title
     if built_in := load_command_texts().fields.get(name):
-        return Names(**built_in.title.model_dump())
+        return TrilingualName(**built_in.title.model_dump())
     title = name.replace("_", " ").capitalize()
-    return Names(kk=title, ru=title, en=title)
+    return TrilingualName(kk=title, ru=title, en=title)
 
 
-def _get_custom_display_names(edition: Edition) -> Wording:
-    return edition.words or _get_display_names_by_act().get(edition.act.code, Wording())
+def _get_custom_display_names(edition: RegulationEdition) -> DisplayNamesFile:
+    return edition.words or _get_display_names_by_act().get(edition.act.code, DisplayNamesFile())
 
 
-def _get_display_names_by_act() -> dict[str, Wording]:
+def _get_display_names_by_act() -> dict[str, DisplayNamesFile]:
     return _load_display_name_files(os.environ.get("REGLAMENT_REGULATIONS", ""))
 
 
 @cache
-def _load_display_name_files(_regulations_setting: str) -> dict[str, Wording]:
+def _load_display_name_files(_regulations_setting: str) -> dict[str, DisplayNamesFile]:
     """Load the display names of every legal act.
 
     The argument is only a cache key: the value of `REGLAMENT_REGULATIONS`.
     """
-    return {read_act_code(folder): load_act_display_names(folder) for folder in find_all_act_folders()}
+    return {
+        read_legal_act_code(folder): load_legal_act_display_names(folder) for folder in find_all_legal_act_folders()
+    }
 
 
-def get_participant_title(edition: Edition, participant: str) -> Names:
+def get_participant_title(edition: RegulationEdition, participant: str) -> TrilingualName:
     """Return the display name of a participant: a role, an office, a commission or a service provider.
 
     Prefer the name from the legal act to the built-in name.
@@ -109,18 +113,18 @@ def get_participant_title(edition: Edition, participant: str) -> Names:
 
 
 @cache
-def _built_in_participant_title(participant: str) -> Names:
+def _built_in_participant_title(participant: str) -> TrilingualName:
     title = load_display_names("roles").get(participant) or load_display_names("participants")[participant]
-    return Names(**title.model_dump())
+    return TrilingualName(**title.model_dump())
 
 
 @cache
-def format_time_limit(term: Term) -> Names:
+def format_time_limit(term: Term) -> TrilingualName:
     """Format a time limit in all languages, such as «2 жұмыс күні» (2 working days)."""
-    return Names(**{language: format_time_limit_in_language(term, language) for language in LANGUAGES})
+    return TrilingualName(**{language: format_time_limit_in_language(term, language) for language in LANGUAGES})
 
 
-def format_action_time_limits(action: Action) -> Names | None:
+def format_action_time_limits(action: PrescribedAction) -> TrilingualName | None:
     """Format an action's time limit, and those of specific outcomes, such as "5 working days; refusal: 2 working
     days".
     """
@@ -134,8 +138,8 @@ def format_action_time_limits(action: Action) -> Names | None:
             for after, term in terms
         )
 
-    return Names(**{language: format_in_language(language) for language in LANGUAGES})
+    return TrilingualName(**{language: format_in_language(language) for language in LANGUAGES})
 
 
-def _format_outcome_label(after: After | None, language: Language) -> str:
+def _format_outcome_label(after: StepPrecondition | None, language: Language) -> str:
     return f"{get_display_name_for_code('outcomes', after.outcome, language)}: " if after and after.outcome else ""

@@ -16,7 +16,7 @@ from pydantic import ValidationError
 
 from shared.contracts.canonical import canonical, digest_of
 from shared.procedure import act_checks, checks, wording
-from shared.procedure.act import Act, Edition
+from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.basics import RegulationModel
 from shared.procedure.benefit_checks import check_benefit_definitions
 from shared.procedure.form_checks import check_application_form_schema
@@ -28,7 +28,7 @@ from shared.texts.strict_yaml import YamlKeyPath
 
 RegulationModelT = TypeVar("RegulationModelT", bound=RegulationModel)
 LoadedT = TypeVar("LoadedT")
-BUILT_IN_ACTS_DIR = Path(__file__).parents[1] / "regulations"
+BUILT_IN_LEGAL_ACTS_DIR = Path(__file__).parents[1] / "regulations"
 CORRECT_PATH_BY_MISPLACED_FILE = {"words.yaml": wording.DISPLAY_NAMES_FILE, "requisites.yaml": "papers/requisites.yaml"}
 """The correct paths of files that authors often put next to act.yaml by mistake."""
 
@@ -61,14 +61,14 @@ class PublishedEdition:
 
     digest: str
     text: str
-    edition: Edition
+    edition: RegulationEdition
 
     def __reduce__(self) -> tuple[Callable[[str], "PublishedEdition"], tuple[str]]:
         """Pickle only the edition's JSON text. The receiving process parses it again."""
         return parse_edition, (self.text,)
 
 
-def to_published_edition(edition: Edition) -> PublishedEdition:
+def to_published_edition(edition: RegulationEdition) -> PublishedEdition:
     """Serialise a regulation edition as canonical JSON (sorted keys, unset defaults omitted) and return it with its
     digest.
     """
@@ -82,20 +82,20 @@ def parse_edition(text: str) -> PublishedEdition:
     """Parse a regulation edition from its canonical JSON. The digest is calculated from that text, not from the
     model.
     """
-    return PublishedEdition(digest_of(text), text, Edition.model_validate_json(text))
+    return PublishedEdition(digest_of(text), text, RegulationEdition.model_validate_json(text))
 
 
-def find_all_act_folders() -> list[Path]:
+def find_all_legal_act_folders() -> list[Path]:
     """Return the folders of the built-in acts and of the acts in `REGLAMENT_REGULATIONS`.
 
     That variable is a colon-separated list of folders, each holding one act or several act folders. Raise
     InvalidRegulation if a folder holds no act.
     """
-    roots = [BUILT_IN_ACTS_DIR, *(Path(p) for p in os.environ.get("REGLAMENT_REGULATIONS", "").split(":") if p)]
-    return sorted(act for root in roots for act in find_act_folders(root))
+    roots = [BUILT_IN_LEGAL_ACTS_DIR, *(Path(p) for p in os.environ.get("REGLAMENT_REGULATIONS", "").split(":") if p)]
+    return sorted(act for root in roots for act in find_legal_act_folders(root))
 
 
-def find_act_folders(root: Path) -> list[Path]:
+def find_legal_act_folders(root: Path) -> list[Path]:
     """Return the folders that hold a legal act (an act.yaml file), among `root` and its subfolders.
 
     Raise InvalidRegulation if there is no act, or if a subfolder has YAML files but no act.yaml.
@@ -110,19 +110,19 @@ def find_act_folders(root: Path) -> list[Path]:
         if errors := [
             RegulationFileFault(subfolder, None, "", message)
             for subfolder in sorted(root.iterdir())
-            if _lacks_act_file(subfolder)
+            if _is_legal_act_file_missing(subfolder)
         ]:
             raise InvalidRegulation(errors)
     return act_folders
 
 
-def _lacks_act_file(folder: Path) -> bool:
+def _is_legal_act_file_missing(folder: Path) -> bool:
     return any([*folder.glob("*.yaml"), *folder.glob("*.yml")]) and not (folder / "act.yaml").exists()
 
 
-def read_act_code(folder: Path) -> str:
+def read_legal_act_code(folder: Path) -> str:
     """Return the code of the act in this folder. Raise InvalidRegulation if act.yaml is invalid."""
-    return read_regulation_file(folder / "act.yaml", Act).code
+    return read_regulation_file(folder / "act.yaml", LegalAct).code
 
 
 def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
@@ -140,25 +140,25 @@ def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
     if misplaced := list(_find_misplaced_files(folder)):
         raise InvalidRegulation(misplaced)
     paths = list_procedure_files(folder)
-    loaders: list[Callable[[], Act | Procedure]] = [partial(read_regulation_file, folder / "act.yaml", Act)]
+    loaders: list[Callable[[], LegalAct | Procedure]] = [partial(read_regulation_file, folder / "act.yaml", LegalAct)]
     loaders += [partial(read_regulation_file, path, Procedure) for path in paths]
     models = run_loaders_and_collect_errors(loaders)
-    (act,) = (model for model in models if isinstance(model, Act))
+    (act,) = (model for model in models if isinstance(model, LegalAct))
     procedures = [model for model in models if isinstance(model, Procedure)]
-    act_faults = (*act_checks.check_provider_codes(act, procedures), *act_checks.check_settlement_offices(act))
+    act_faults = (*act_checks.check_provider_codes(act, procedures), *act_checks.check_per_settlement_offices(act))
     errors = [add_line_number_to_fault(folder / "act.yaml", fault) for fault in act_faults]
     errors += _check_procedure_files(act, paths, procedures)
     errors += [
         add_line_number_to_fault(folder / wording.DISPLAY_NAMES_FILE, fault)
-        for fault in wording.check_display_name_codes(load_act_display_names(folder), procedures)
+        for fault in wording.check_display_name_codes(load_legal_act_display_names(folder), procedures)
     ]
     if errors:
         raise InvalidRegulation(errors)
-    return [to_published_edition(Edition(act=act, procedure=procedure)) for procedure in procedures]
+    return [to_published_edition(RegulationEdition(act=act, procedure=procedure)) for procedure in procedures]
 
 
 def _check_procedure_files(
-    act: Act, paths: Iterable[Path], procedures: Iterable[Procedure]
+    act: LegalAct, paths: Iterable[Path], procedures: Iterable[Procedure]
 ) -> list[RegulationFileFault]:
     """Return the faults of an act's procedure files: duplicate codes, and errors in actors, steps and benefits."""
     errors: list[RegulationFileFault] = []
@@ -195,13 +195,13 @@ def _find_misplaced_files(folder: Path) -> Iterator[RegulationFileFault]:
             )
 
 
-def load_act_display_names(folder: Path) -> wording.Wording:
+def load_legal_act_display_names(folder: Path) -> wording.DisplayNamesFile:
     """Load the act's display names from its folder, or return an empty set if it has no such file.
 
     Raise InvalidRegulation if the file is invalid.
     """
     path = folder / wording.DISPLAY_NAMES_FILE
-    return read_regulation_file(path, wording.Wording) if path.is_file() else wording.Wording()
+    return read_regulation_file(path, wording.DisplayNamesFile) if path.is_file() else wording.DisplayNamesFile()
 
 
 def list_procedure_files(folder: Path) -> list[Path]:
@@ -229,8 +229,9 @@ def run_loaders_and_collect_errors(loaders: Iterable[Callable[[], LoadedT]]) -> 
 def load_procedure_file(path: Path) -> PublishedEdition:
     """Load the procedure in this file, with the act.yaml next to it. Raise InvalidRegulation if either is invalid."""
     return to_published_edition(
-        Edition(
-            act=read_regulation_file(path.parent / "act.yaml", Act), procedure=read_regulation_file(path, Procedure)
+        RegulationEdition(
+            act=read_regulation_file(path.parent / "act.yaml", LegalAct),
+            procedure=read_regulation_file(path, Procedure),
         )
     )
 
@@ -240,7 +241,7 @@ def load_all_editions() -> dict[str, PublishedEdition]:
 
     Raise InvalidRegulation if a file is invalid or two procedures conflict.
     """
-    acts = find_all_act_folders()
+    acts = find_all_legal_act_folders()
     editions_by_folder = zip(
         acts,
         run_loaders_and_collect_errors(partial(load_editions_from_act_folder, folder) for folder in acts),
@@ -251,7 +252,7 @@ def load_all_editions() -> dict[str, PublishedEdition]:
     return {published.edition.code: published for _, published in loaded}
 
 
-def check_codes_and_prefixes_are_unique(editions: Iterable[tuple[Path, Edition]]) -> None:
+def check_codes_and_prefixes_are_unique(editions: Iterable[tuple[Path, RegulationEdition]]) -> None:
     """Raise InvalidRegulation if two procedures or legal acts share a code.
 
     Also raise it if two service providers use the same prefix for application numbers.

@@ -14,7 +14,7 @@ from typing import Annotated
 
 from pydantic import BeforeValidator, Field, TypeAdapter, ValidationError
 
-from shared.procedure.basics import Names, RegulationModel
+from shared.procedure.basics import RegulationModel, TrilingualName
 from shared.refusal import Refused
 from shared.texts import strict_yaml
 from shared.texts.languages import LANGUAGES
@@ -36,7 +36,7 @@ class ReferenceAmount(RegulationModel):
     """
 
     tenge: Decimal = Field(gt=0, decimal_places=2)
-    source: Annotated[Names, BeforeValidator(_expand_to_all_languages)]
+    source: Annotated[TrilingualName, BeforeValidator(_expand_to_all_languages)]
     assumed: bool = False
 
 
@@ -48,7 +48,7 @@ class ReferenceAmountHistory(RegulationModel):
     instead when another region adopts the legal act.
     """
 
-    title: Names
+    title: TrilingualName
     since: dict[date, ReferenceAmount] = Field(default_factory=dict)
     yearly: bool = False
     elsewhere: str | None = None
@@ -58,7 +58,7 @@ OperatorEnteredReferenceAmounts = Mapping[str, Mapping[date, ReferenceAmount]]
 """The reference amounts (such as the MCI) that the operator entered for a legal act, by code and first valid day."""
 
 
-class MissingFigure(Refused):
+class ReferenceAmountNotSet(Refused, code="missing-figure"):
     """A reference amount, such as the monthly calculation index, has no value entered for that day yet."""
 
     is_temporary = True
@@ -77,30 +77,32 @@ def get_reference_amount(
     Raise MissingFigure if there is none.
     """
     if (history := load_reference_amounts().get(code)) is None:
-        raise MissingFigure(figure=code, day=day)
+        raise ReferenceAmountNotSet(figure=code, day=day)
     values = {**history.since, **(entered or {}).get(code, {})}
     since = max((first for first in values if first <= day), default=None)
     if since is None or (history.yearly and since.year < day.year):
-        raise MissingFigure(figure=history.title, day=day)
+        raise ReferenceAmountNotSet(figure=history.title, day=day)
     return values[since]
 
 
-def get_reference_amount_title(code: str) -> Names:
+def get_reference_amount_title(code: str) -> TrilingualName:
     """Return the title of a reference amount such as the MCI.
 
     Return its code if the operator's file that defined it no longer exists.
     """
     return (
-        load_reference_amounts()[code].title if code in load_reference_amounts() else Names(kk=code, ru=code, en=code)
+        load_reference_amounts()[code].title
+        if code in load_reference_amounts()
+        else TrilingualName(kk=code, ru=code, en=code)
     )
 
 
-def translate_reference_amount_source(code: str, english_source: str) -> Names:
+def translate_reference_amount_source(code: str, english_source: str) -> TrilingualName:
     """Return the legal source of a reference amount in all languages, given the English name that events store."""
     values = load_reference_amounts()[code].since.values() if code in load_reference_amounts() else ()
     return next(
         (value.source for value in values if value.source.en == english_source),
-        Names(kk=english_source, ru=english_source, en=english_source),
+        TrilingualName(kk=english_source, ru=english_source, en=english_source),
     )
 
 

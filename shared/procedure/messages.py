@@ -12,7 +12,7 @@ from string import Formatter
 import yaml
 from pydantic import TypeAdapter
 
-from shared.procedure.basics import Code, Names, RegulationModel
+from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.texts.languages import LANGUAGES
 from shared.texts.sentences import translate_message
 
@@ -27,8 +27,8 @@ class MessageText(RegulationModel):
     In a placeholder such as `{at:instant}`, the part after the colon is the format.
     """
 
-    title: Names
-    text: Names
+    title: TrilingualName
+    text: TrilingualName
 
 
 class BuiltInMessageText(MessageText):
@@ -62,7 +62,7 @@ def check_message_text(code: str, override: MessageText) -> Iterator[tuple[tuple
         for language in LANGUAGES:
             if problem := _check_placeholders_allowed(
                 getattr(names, language), allowed
-            ) or _check_placeholders_match_kazakh(names, language):
+            ) or _check_placeholders_match_kazakh_text(names, language):
                 yield (part, language), problem
 
 
@@ -87,7 +87,7 @@ def _check_placeholders_allowed(sentence: str, allowed: list[str]) -> str | None
     )
 
 
-def _check_placeholders_match_kazakh(names: Names, language: str) -> str | None:
+def _check_placeholders_match_kazakh_text(names: TrilingualName, language: str) -> str | None:
     """Return an error if this language uses different placeholders than the Kazakh text.
 
     Unbalanced braces are ignored here, because another check reports them.

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from itertools import islice
 
 from shared.procedure.checks import DECISION_STEP_KINDS, RegulationFault
-from shared.procedure.format import After, End, Procedure, Step
+from shared.procedure.format import CaseEndingRule, Procedure, ProcedureStep, StepPrecondition
 from shared.procedure.kinds import DECISION_OUTCOMES
 from shared.texts.sentences import translate_message
 
@@ -33,7 +33,7 @@ def check_all_procedure_paths(procedure: Procedure) -> list[RegulationFault]:
             fault_by_loc.setdefault(fault.loc, fault)
     return [
         *_check_single_official_decision(procedure),
-        *_check_documents_brought_later_are_optional(procedure),
+        *_check_later_documents_are_optional(procedure),
         *fault_by_loc.values(),
     ]
 
@@ -67,7 +67,7 @@ def _check_single_official_decision(procedure: Procedure) -> Iterator[Regulation
             )
 
 
-def _check_documents_brought_later_are_optional(procedure: Procedure) -> Iterator[RegulationFault]:
+def _check_later_documents_are_optional(procedure: Procedure) -> Iterator[RegulationFault]:
     for loc, _, step in procedure.steps_with_key_paths:
         if required_codes := [d.code for d in procedure.documents if d.required and d.code in step.documents]:
             message = "{document} is brought later, yet no application is taken without it; mark it required: false"
@@ -76,7 +76,7 @@ def _check_documents_brought_later_are_optional(procedure: Procedure) -> Iterato
 
 def _walk_procedure_paths(
     procedure: Procedure, path: OutcomesByStepCode
-) -> Iterator[tuple[OutcomesByStepCode, End | None]]:
+) -> Iterator[tuple[OutcomesByStepCode, CaseEndingRule | None]]:
     """Yield every way in which a case can continue from these step outcomes, each with the ending that it reaches.
 
     The ending is None if the case gets stuck.
@@ -99,11 +99,13 @@ def _walk_procedure_paths(
         yield from _walk_procedure_paths(procedure, {**path, step.code: outcome})
 
 
-def _are_preconditions_met(path: OutcomesByStepCode, awaited: Iterable[After]) -> bool:
+def _are_preconditions_met(path: OutcomesByStepCode, awaited: Iterable[StepPrecondition]) -> bool:
     return all(a.step in path and a.outcome in (None, path[a.step]) for a in awaited)
 
 
-def _get_step_outcomes_on_path(procedure: Procedure, path: OutcomesByStepCode, step: Step) -> Iterable[str | None]:
+def _get_step_outcomes_on_path(
+    procedure: Procedure, path: OutcomesByStepCode, step: ProcedureStep
+) -> Iterable[str | None]:
     """Return the outcomes that the step can have, given the outcomes of the earlier steps.
 
     A notice to the applicant has the outcome of the step that it reports. The steps after a decision have the
@@ -123,7 +125,9 @@ def _get_outcomes_of_step_kinds(procedure: Procedure, path: OutcomesByStepCode, 
     return [outcome for code, outcome in path.items() if outcome and procedure.steps[code][1].kind in kinds]
 
 
-def _check_procedure_path(procedure: Procedure, path: OutcomesByStepCode, end: End | None) -> Iterator[RegulationFault]:
+def _check_procedure_path(
+    procedure: Procedure, path: OutcomesByStepCode, end: CaseEndingRule | None
+) -> Iterator[RegulationFault]:
     forks = [f"{code}.{outcome}" for code, outcome in path.items() if outcome not in (None, "done")] or list(path)
     if end is None:
         yield RegulationFault(
@@ -135,7 +139,7 @@ def _check_procedure_path(procedure: Procedure, path: OutcomesByStepCode, end: E
 
 
 def _check_case_ending_matches_decision(
-    procedure: Procedure, path: OutcomesByStepCode, end: End, forks: list[str]
+    procedure: Procedure, path: OutcomesByStepCode, end: CaseEndingRule, forks: list[str]
 ) -> Iterator[RegulationFault]:
     """Check that a case on this path ends as the official decided.
 

@@ -6,13 +6,15 @@ from typing import Any, Literal, Self
 
 from pydantic import GetJsonSchemaHandler, model_validator
 
-from shared.procedure.basics import STEP_OUTCOME_PATTERN, Code, Names, Paragraph, RegulationModel
+from shared.contracts.schema_names import published_as
+from shared.procedure.basics import STEP_OUTCOME_PATTERN, Code, Paragraph, RegulationModel, TrilingualName
 from shared.texts.sentences import translate_message
 
 PortalSystem = Literal["applicant", "portal", "payment-gateway", "state-database", "gateway", "provider"]
 
 
-class Way(RegulationModel):
+@published_as("Way")
+class PortalStepTransition(RegulationModel):
     """A transition from an earlier portal step: `p1` from a process, or `c1.yes` and `c1.no` from a condition."""
 
     step: Code
@@ -44,8 +46,8 @@ class PortalStep(RegulationModel):
     paragraph: Paragraph
     kind: Literal["process", "condition"] = "process"
     where: PortalSystem
-    title: Names
-    after: tuple[Way, ...] = ()
+    title: TrilingualName
+    after: tuple[PortalStepTransition, ...] = ()
     optional: bool = False
     ends: Literal["refusal", "result"] | None = None
 

@@ -10,7 +10,14 @@ from pydantic import BeforeValidator, Field, StringConstraints
 from shared.calendar.term import Term
 from shared.contracts.schema_names import published_as
 from shared.identity.roles import Role
-from shared.procedure.basics import After, Code, Moment, Paragraph, RegulationModel, Sourced
+from shared.procedure.basics import (
+    Code,
+    Paragraph,
+    RegulationModel,
+    RuleWithLegalSource,
+    StepPrecondition,
+    TimeLimitStartPoint,
+)
 
 CollectiveActor = Literal["provider", "commission", "council", "national-institute"]
 Actor = Annotated[Role | CollectiveActor | str, BeforeValidator(str)]
@@ -21,28 +28,30 @@ Office codes can be validated only against the legal act.
 ActOrAnnexName = Annotated[str, StringConstraints(pattern=r"^(act|annex \d+)$")]
 
 
-class OtherTerm(RegulationModel):
+@published_as("OtherTerm")
+class OutcomeDependentTimeLimit(RegulationModel):
     """A different time limit that applies to an action once a step has a certain outcome, such as a shorter one for a
     refusal.
 
     Set `from` if this time limit also has a different starting point.
     """
 
-    outcome: After = Field(alias="for")
+    outcome: StepPrecondition = Field(alias="for")
     term: Term
-    runs_from: Moment | None = Field(None, alias="from")
+    runs_from: TimeLimitStartPoint | None = Field(None, alias="from")
 
 
-class Place(RegulationModel):
+@published_as("Place")
+class AlternativeActionDescription(RegulationModel):
     """Another paragraph of the legal act that describes the same action, with the actor, time limits and starting point
     it states.
     """
 
     paragraph: Paragraph
     term: Term | None = None
-    other_terms: tuple[OtherTerm, ...] = ()
+    other_terms: tuple[OutcomeDependentTimeLimit, ...] = ()
     actor: Actor | None = None
-    runs_from: Moment | None = Field(None, alias="from")
+    runs_from: TimeLimitStartPoint | None = Field(None, alias="from")
 
 
 class ActionResult(RegulationModel):
@@ -59,14 +68,16 @@ class ActionResult(RegulationModel):
         return (self.starts,) if isinstance(self.starts, str) else self.starts or ()
 
 
-class Participants(RegulationModel):
+@published_as("Participants")
+class ProcedureParticipantList(RegulationModel):
     """The participants of a procedure in the order of the legal text, and the paragraph that lists them."""
 
     paragraph: Paragraph
     listed: tuple[Actor, ...] = Field(min_length=1)
 
 
-class Given(Sourced):
+@published_as("Given")
+class ResultDocumentsRule(RuleWithLegalSource):
     """The documents that the applicant receives as the result, and their form (paper or electronic)."""
 
     papers: tuple[Literal["contract", "extract", "cover-letter", "decision", "notice"], ...] = Field(min_length=1)

@@ -9,7 +9,8 @@ from collections.abc import Collection, Iterator, Sequence
 
 from pydantic import Field
 
-from shared.procedure.basics import Code, Names, RegulationModel
+from shared.contracts.schema_names import published_as
+from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.procedure.checks import RegulationFault
 from shared.procedure.format import Procedure
 from shared.texts.sentences import translate_message
@@ -22,29 +23,30 @@ It is in a subfolder, because files next to act.yaml are procedures.
 """
 
 
-class Word(RegulationModel):
+@published_as("Word")
+class DisplayNameWithHint(RegulationModel):
     """The display name of a document or form field, with an optional hint for the applicant."""
 
-    title: Names
-    hint: Names | None = None
+    title: TrilingualName
+    hint: TrilingualName | None = None
 
 
-class Wording(RegulationModel):
+class DisplayNamesFile(RegulationModel):
     """Display names by code: short names of procedures and providers, documents, and form fields.
 
     Anything not listed keeps its name from the act. `services` gives, by procedure, the name of the public service if
     several procedures provide the same one. `participants` overrides the built-in names of roles.
     """
 
-    procedures: dict[Code, Names] = Field(default_factory=dict)
-    services: dict[Code, Names] = Field(default_factory=dict)
-    participants: dict[Code, Names] = Field(default_factory=dict)
-    providers: dict[Code, Names] = Field(default_factory=dict)
-    documents: dict[Code, Word] = Field(default_factory=dict)
-    fields: dict[str, Word] = Field(default_factory=dict)
+    procedures: dict[Code, TrilingualName] = Field(default_factory=dict)
+    services: dict[Code, TrilingualName] = Field(default_factory=dict)
+    participants: dict[Code, TrilingualName] = Field(default_factory=dict)
+    providers: dict[Code, TrilingualName] = Field(default_factory=dict)
+    documents: dict[Code, DisplayNameWithHint] = Field(default_factory=dict)
+    fields: dict[str, DisplayNameWithHint] = Field(default_factory=dict)
 
 
-def select_used_display_names(wording: Wording, *procedures: Procedure) -> Wording:
+def select_used_display_names(wording: DisplayNamesFile, *procedures: Procedure) -> DisplayNamesFile:
     """Return only the display names that these procedures use, so that unrelated names do not change a regulation
     edition.
     """
@@ -52,10 +54,10 @@ def select_used_display_names(wording: Wording, *procedures: Procedure) -> Wordi
         part: {code: entry for code, entry in getattr(wording, part).items() if code in codes}
         for part, codes in _get_valid_codes_by_section(procedures).items()
     }
-    return Wording(**{part: entries for part, entries in selected.items() if entries})
+    return DisplayNamesFile(**{part: entries for part, entries in selected.items() if entries})
 
 
-def check_display_name_codes(wording: Wording, procedures: Sequence[Procedure]) -> Iterator[RegulationFault]:
+def check_display_name_codes(wording: DisplayNamesFile, procedures: Sequence[Procedure]) -> Iterator[RegulationFault]:
     """Report display names given for codes that the legal act does not have.
 
     Otherwise a misspelled code would be silently ignored.

@@ -8,7 +8,13 @@ from typing import NamedTuple
 from xml.parsers.expat import ExpatError, ParserCreate
 from zipfile import ZipFile, ZipInfo
 
-from shared.tables.refusals import BrokenTable, NoTable, StrictWorkbook, Unimportable, UnsafeWorkbook
+from shared.tables.refusals import (
+    StrictXlsxFormatNotSupported,
+    TableFileDamaged,
+    TableImportError,
+    UnsafeWorkbook,
+    UnsupportedTableFileFormat,
+)
 from shared.tables.sheets import MAX_REPORTED_TABLE_ERRORS, MAX_ROWS
 
 MEGABYTE = 1_000_000
@@ -48,14 +54,14 @@ class SheetLayout(NamedTuple):
 
 
 @contextmanager
-def convert_errors_to_broken_table() -> Iterator[None]:
+def report_errors_as_damaged_file() -> Iterator[None]:
     """Convert any unexpected exception raised while reading an untrusted file into BrokenTable."""
     try:
         yield
-    except (Unimportable, MemoryError):
+    except (TableImportError, MemoryError):
         raise
     except Exception as error:
-        raise BrokenTable from error
+        raise TableFileDamaged from error
 
 
 def validate_workbook_archive(file: Path) -> None:
@@ -63,14 +69,14 @@ def validate_workbook_archive(file: Path) -> None:
 
     Raise NoTable, UnsafeWorkbook, StrictWorkbook or BrokenTable.
     """
-    with convert_errors_to_broken_table(), ZipFile(file) as archive:
+    with report_errors_as_damaged_file(), ZipFile(file) as archive:
         parts = archive.infolist()
         if "xl/workbook.xml" not in archive.namelist():
-            raise NoTable
+            raise UnsupportedTableFileFormat
         if _exceeds_size_limits(parts):
             raise _unsafe_workbook_error()
         if _STRICT_OOXML_NAMESPACE in archive.open("xl/workbook.xml").read(_CHUNK_BYTES):
-            raise StrictWorkbook
+            raise StrictXlsxFormatNotSupported
         for part in parts:
             _reject_unsafe_xml(archive, part)
 
@@ -78,7 +84,7 @@ def validate_workbook_archive(file: Path) -> None:
 def scan_sheet_layout(file: Path, part: str) -> SheetLayout:
     """Count a sheet's rows and find its merged ranges without reading its cells. Raises BrokenTable."""
     rows, merged, hidden = 0, set[str](), set[int]()
-    with convert_errors_to_broken_table():
+    with report_errors_as_damaged_file():
         for text in _iter_overlapping_chunks(file, part):
             rows += len(_ROW_TAG_PATTERN.findall(text[:-_CHUNK_OVERLAP_BYTES]))
             if len(merged) < MAX_REPORTED_TABLE_ERRORS:
@@ -108,7 +114,7 @@ def _reject_unsafe_xml(archive: ZipFile, part: ZipInfo) -> None:
     that reads workbooks, so that nothing can hide from the check.
     """
     parser = ParserCreate()
-    parser.StartDoctypeDeclHandler = _reject_doctype
+    parser.StartDoctypeDeclHandler = _reject_xml_doctype
     max_tags = MAX_TAGS_PER_XML_TREE if _is_parsed_as_xml_tree(part.filename) else part.file_size
     bytes_fed = tags = 0
     with archive.open(part) as stream, suppress(ExpatError):  # a picture isn't XML
@@ -127,7 +133,7 @@ def _is_parsed_as_xml_tree(name: str) -> bool:
     )
 
 
-def _reject_doctype(*_doctype: object) -> None:
+def _reject_xml_doctype(*_doctype: object) -> None:
     raise _unsafe_workbook_error()
 
 

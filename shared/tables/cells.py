@@ -28,7 +28,7 @@ def validate_cell(cell: CellValue) -> CellValue:
     if isinstance(cell, str) and len(cell) > MAX_CELL_LENGTH:
         raise refusals.CellTooLong(characters=MAX_CELL_LENGTH)
     if isinstance(cell, str) and _CONTROL_CHARACTER_PATTERN.search(cell):
-        raise refusals.ControlCharacter
+        raise refusals.ControlCharacterInCell
     return cell
 
 
@@ -47,7 +47,7 @@ def read_iin_or_bin_digits(cell: CellValue, dropped_zeros_pattern: re.Pattern[st
     """
     digits = re.sub(r"\s", "", text(cell)).lstrip("'")
     if re.fullmatch(r"[0-9]+([.,][0-9]+)?E\+?[0-9]+", digits, re.IGNORECASE):
-        raise refusals.DigitsLost
+        raise refusals.NumberLostDigitsInSpreadsheet
     is_number = isinstance(cell, int | float) and not isinstance(cell, bool) and len(digits) >= 9
     return digits.zfill(12) if is_number or dropped_zeros_pattern.fullmatch(digits) else digits
 
@@ -56,12 +56,12 @@ def day(cell: CellValue) -> date:
     """Parse a date cell, or text such as `2022-12-31` or `31.12.2022`. Raise NoDay for anything else."""
     if isinstance(cell, datetime):
         if cell.time() != time():
-            raise refusals.NoDay
+            raise refusals.CellIsNotValidDate
         return cell.date()
     if isinstance(cell, date):
         return cell
     if not isinstance(cell, str):  # a number such as 44926 may or may not be a date
-        raise refusals.NoDay
+        raise refusals.CellIsNotValidDate
     return parse_date_text(_DATE_SUFFIX_PATTERN.sub("", cell.strip()))
 
 
@@ -78,7 +78,7 @@ def parse_date_text(date_text: str) -> date:
 
 def tenge(cell: CellValue) -> Decimal:
     """Parse an amount in tenge with at most two decimals. Raise NotAnAmount otherwise."""
-    return parse_decimal(cell, 2, refusals.NotAnAmount)
+    return parse_decimal(cell, 2, refusals.CellIsNotMoneyAmount)
 
 
 def count(cell: CellValue) -> int:
@@ -88,13 +88,13 @@ def count(cell: CellValue) -> int:
     """
     if isinstance(cell, str):
         cell = re.sub(r"[.,]00?$", "", cell.strip())
-    value = parse_decimal(cell, 0, refusals.NoCount)
+    value = parse_decimal(cell, 0, refusals.CellIsNotWholeNumber)
     if value < 0:
-        raise refusals.NoCount
+        raise refusals.CellIsNotWholeNumber
     return int(value)
 
 
-def parse_decimal(cell: CellValue, places: int, refusal: type[refusals.Unimportable]) -> Decimal:
+def parse_decimal(cell: CellValue, places: int, refusal: type[refusals.TableImportError]) -> Decimal:
     """Parse an exact number with at most `places` decimals.
 
     Text may use spaces between thousands and a decimal comma.
@@ -103,7 +103,7 @@ def parse_decimal(cell: CellValue, places: int, refusal: type[refusals.Unimporta
         raise refusal
     number_text = repr(cell) if isinstance(cell, int | float) else _normalize_number_text(cell)
     if isinstance(cell, int | float) or _FLOAT_ARTIFACT_PATTERN.fullmatch(number_text):
-        number_text = _round_as_displayed(Decimal(number_text), places)
+        number_text = _round_to_spreadsheet_precision(Decimal(number_text), places)
     fraction = rf"(\.[0-9]{{1,{places}}})?" if places else ""
     if not re.fullmatch(rf"-?[0-9]{{1,18}}{fraction}", number_text):
         raise refusal
@@ -111,10 +111,10 @@ def parse_decimal(cell: CellValue, places: int, refusal: type[refusals.Unimporta
 
 
 def _raise_invalid_date() -> date:
-    raise refusals.NoDay
+    raise refusals.CellIsNotValidDate
 
 
-def _round_as_displayed(exact: Decimal, places: int) -> str:
+def _round_to_spreadsheet_precision(exact: Decimal, places: int) -> str:
     """Round a number to the digits that a spreadsheet shows, dropping floating-point noise.
 
     Raise DigitsLost if that changes the value at `places` decimals.
@@ -123,7 +123,7 @@ def _round_as_displayed(exact: Decimal, places: int) -> str:
     if len(exact.as_tuple().digits) > SPREADSHEET_PRECISION_DIGITS:
         rounded = Context(prec=SPREADSHEET_PRECISION_DIGITS).create_decimal(exact)
         if 2 * abs(exact - rounded) >= Decimal(1).scaleb(-places):
-            raise refusals.DigitsLost
+            raise refusals.NumberLostDigitsInSpreadsheet
         exact = rounded.normalize()
     return format(exact, "f")
 

@@ -24,7 +24,7 @@ ProgressCallback = Callable[[int, int], None]
 """A callback that periodically receives the number of rows checked and the estimated total."""
 
 
-class TableProblem(NamedTuple):
+class TableErrorWithLocation(NamedTuple):
     """An error in a table and its location.
 
     `sheet` is None for CSV. `cell` is None if the error concerns a whole file or sheet. `heading` is the heading of the
@@ -54,11 +54,11 @@ class TableValidationResult(NamedTuple):
     """
 
     rows: int
-    problems: tuple[TableProblem, ...]
+    problems: tuple[TableErrorWithLocation, ...]
     counts: Mapping[str, int] = {}
 
 
-class WrongTable(Exception):
+class TableHasInvalidRows(Exception):
     """The table has invalid rows, so nothing was imported."""
 
     def __init__(self, checked: TableValidationResult) -> None:
@@ -91,8 +91,8 @@ def validate_table_file(
             sheets = workbook.read_sheets(file) if is_zip_file(file) else delimited.read_sheets(file, table)
             for parsed in checker.iter_valid_rows(sheets):
                 output.write(parsed.model_dump_json() + "\n")
-        except refusals.Unimportable as refused:
-            checker.problems.append(TableProblem(checker.sheet, None, refused.code(), refused.params))
+        except refusals.TableImportError as refused:
+            checker.problems.append(TableErrorWithLocation(checker.sheet, None, refused.code(), refused.params))
     if checker.problems:
         output_path.unlink()
     return TableValidationResult(checker.rows, tuple(checker.problems))
@@ -119,7 +119,7 @@ class _TableChecker(Generic[RowModelT]):
         progress: ProgressCallback,
     ) -> None:
         self.table, self.parse_row, self.progress = table, parse_row, progress
-        self.problems: list[TableProblem] = []
+        self.problems: list[TableErrorWithLocation] = []
         self.sheet: str | None = None
         self.rows = self.rows_seen = self.rows_expected = 0
 
@@ -174,7 +174,7 @@ class _TableChecker(Generic[RowModelT]):
             if parsed is not None and not self.problems:
                 yield parsed
 
-    def _record_table_error(self, sheet: str | None, cell: str | None, refused: refusals.Unimportable) -> None:
+    def _record_table_error(self, sheet: str | None, cell: str | None, refused: refusals.TableImportError) -> None:
         """Record one error. Raise TooManyProblems when the limit is reached."""
         self._record_cell_errors(sheet, (CellError.from_refusal(cell, refused),))
 
@@ -182,13 +182,13 @@ class _TableChecker(Generic[RowModelT]):
         self, sheet: str | None, cell_errors: tuple[CellError, ...], sheet_headings: SheetHeadings | None = None
     ) -> None:
         self.problems += (
-            TableProblem(
+            TableErrorWithLocation(
                 sheet, *cell_error, sheet_headings.get_heading_above_cell(cell_error.cell) if sheet_headings else None
             )
             for cell_error in cell_errors
         )
         if len(self.problems) >= MAX_REPORTED_TABLE_ERRORS:
-            raise refusals.TooManyProblems(problems=len(self.problems))
+            raise refusals.TooManyTableErrors(problems=len(self.problems))
 
     def _count_row_and_report_progress(self) -> None:
         self.rows_seen += 1

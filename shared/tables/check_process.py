@@ -10,8 +10,8 @@ from shared.kernel.runtime.limited_subprocess import (
     SendMessage,
     run_in_subprocess,
 )
-from shared.tables.check import TableProblem, TableValidationResult
-from shared.tables.refusals import TooLargeToCheck
+from shared.tables.check import TableErrorWithLocation, TableValidationResult
+from shared.tables.refusals import TableTooLargeToValidate
 
 AsyncProgressCallback = Callable[[int, int], Awaitable[None]]
 """An async callback that periodically receives the number of rows checked and the estimated total."""
@@ -22,35 +22,35 @@ A workbook of 100,000 full rows with texts of nearly the maximum length took 290
 """
 
 
-async def discard_progress(_done: int, _total: int) -> None:
+async def ignore_progress_async(_done: int, _total: int) -> None:
     """Ignore a progress report."""
 
 
 async def validate_table_in_subprocess(
     check: partial[TableValidationResult],
-    on_progress: AsyncProgressCallback = discard_progress,
+    on_progress: AsyncProgressCallback = ignore_progress_async,
     limits: ResourceLimits = TABLE_VALIDATION_RESOURCE_LIMITS,
 ) -> TableValidationResult:
     """Run a table check in a subprocess and return its result. `check` must have all arguments bound except `progress`.
 
     Exceeding a limit is returned as a TooLargeToCheck problem. Raise CheckFailed if the subprocess fails.
     """
-    problems, checked = list[TableProblem](), list[TableValidationResult]()
+    problems, checked = list[TableErrorWithLocation](), list[TableValidationResult]()
 
     async def handle_subprocess_message(message: list[Any]) -> None:
         match message:
             case ["seen", done, total]:
                 await on_progress(done, total)
             case ["wrong", *problem]:
-                problems.append(TableProblem(*problem))
+                problems.append(TableErrorWithLocation(*problem))
             case ["checked", rows, counts]:
                 checked.append(TableValidationResult(rows, tuple(problems), counts))
 
     try:
         await run_in_subprocess(partial(_run_table_validation, check), handle_subprocess_message, limits)
     except ResourceLimitExceeded:
-        refused = TooLargeToCheck()
-        return TableValidationResult(0, (TableProblem(None, None, refused.code(), refused.params),))
+        refused = TableTooLargeToValidate()
+        return TableValidationResult(0, (TableErrorWithLocation(None, None, refused.code(), refused.params),))
     return checked[0]
 
 

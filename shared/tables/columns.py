@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from shared.procedure.basics import Code, Names, RegulationModel
+from shared.procedure.basics import Code, RegulationModel, TrilingualName
 from shared.tables.cells import CellValue
-from shared.tables.refusals import Unimportable
+from shared.tables.refusals import TableImportError
 
 _CYRILLIC_TO_LATIN = str.maketrans("ёәөіасеорухкмтнвһ", "eəɵiaceopyxkmthbh")
 """Maps Cyrillic letters to Latin letters that look the same in lower or upper case.
@@ -31,8 +31,8 @@ class ColumnDefinition(RegulationModel):
 
     code: Code
     reads: str = ""
-    heading: Names
-    hint: Names
+    heading: TrilingualName
+    hint: TrilingualName
     required: bool = False
     field: str = ""
     also: tuple[str, ...] = ()
@@ -49,8 +49,8 @@ class TableDefinition:
 
     columns: tuple[ColumnDefinition, ...]
     readers: Mapping[str, Callable[[CellValue], Any]]
-    no_headings: type[Unimportable]
-    no_rows: type[Unimportable]
+    no_headings: type[TableImportError]
+    no_rows: type[TableImportError]
 
     @cached_property
     def columns_by_heading(self) -> Mapping[str, ColumnDefinition]:

@@ -12,12 +12,12 @@ from shared.tables.cells import MAX_CELL_LENGTH, CellValue
 from shared.tables.columns import TableDefinition
 from shared.tables.headings import MAX_ROWS_TO_SEARCH_FOR_HEADER, match_headings
 from shared.tables.refusals import (
-    BrokenTable,
     FormulaInCell,
-    NoTable,
-    TwoEncodings,
-    UnclearQuotes,
+    InvalidCsvQuoting,
+    MixedTextEncodings,
+    TableFileDamaged,
     UnknownEncoding,
+    UnsupportedTableFileFormat,
 )
 from shared.tables.sheets import MAX_COLUMNS, TableRow, TableSheet, UnreadableCell, build_row
 
@@ -25,9 +25,9 @@ CSV_SEPARATORS = ",;\t|"
 ENCODING_BY_BOM = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 KAZAKH_ENCODING = "kz1048"
 """The encoding in which Kazakh and Russian Excel save CSV. It equals cp1251 except for letters of other languages."""
-_OLE_SIGNATURE = b"\xd0\xcf\x11\xe0"
+_LEGACY_XLS_MAGIC_BYTES = b"\xd0\xcf\x11\xe0"
 """The first bytes of an .xls file or a password-protected XLSX file."""
-_PDF_SIGNATURE = b"%PDF"
+_PDF_MAGIC_BYTES = b"%PDF"
 MAX_LINE_LENGTH = MAX_COLUMNS * MAX_CELL_LENGTH
 _CHUNK_SIZE = 1 << 20
 _UTF8_CYRILLIC_PATTERN = re.compile(rb"(?:[\xd0-\xd3][\x80-\xbf](?:[\x00-\x7f]|\xc2[\xab\xbb]){0,9}){6}")
@@ -50,13 +50,13 @@ def read_sheets(file: Path, table: TableDefinition) -> Iterator[TableSheet]:
 def _detect_encoding(file: Path) -> str:
     with file.open("rb") as stream:
         start = stream.read(4)
-    if start in (_OLE_SIGNATURE, _PDF_SIGNATURE):
-        raise NoTable
+    if start in (_LEGACY_XLS_MAGIC_BYTES, _PDF_MAGIC_BYTES):
+        raise UnsupportedTableFileFormat
     bom_encoding = next((encoding for bom, encoding in ENCODING_BY_BOM.items() if start.startswith(bom)), None)
     for encoding in [bom_encoding] if bom_encoding else ["utf-8", KAZAKH_ENCODING]:
         if _can_decode(file, encoding):
             if encoding == KAZAKH_ENCODING and _contains_utf8(file):
-                raise TwoEncodings
+                raise MixedTextEncodings
             return encoding
     raise UnknownEncoding
 
@@ -86,7 +86,7 @@ def _count_headings(file: Path, encoding: str, separator: str, table: TableDefin
     """Return how many column headings are recognised when the file is split with this separator."""
     try:
         top_rows = list(islice(_iter_rows(file, encoding, separator), MAX_ROWS_TO_SEARCH_FOR_HEADER))
-    except BrokenTable:
+    except TableFileDamaged:
         return 0
     return max((len(match_headings(row, table)) for row in top_rows), default=0)
 
@@ -123,7 +123,7 @@ class _BoundedLineReader:
     def __next__(self) -> str:
         line = self.stream.readline(MAX_LINE_LENGTH + 1)
         if len(line) > MAX_LINE_LENGTH:
-            raise BrokenTable
+            raise TableFileDamaged
         if not line:
             raise StopIteration
         self.row_lines.append(line)
@@ -135,13 +135,13 @@ def _parse_misquoted_row(row_text: str, separator: str) -> list[CellValue | Unre
     try:
         cells = [_cell_value(cell) for cell in next(csv.reader(StringIO(row_text, newline=""), delimiter=separator))]
     except csv.Error as error:
-        raise BrokenTable from error
+        raise TableFileDamaged from error
     cell_pattern = re.compile(_WELL_QUOTED_CELL_PATTERN.format(re.escape(separator)))
     index = offset = 0
     while offset < len(row_text) and (match := cell_pattern.match(row_text, offset)):
         index, offset = index + 1, match.end()
     if offset < len(row_text):
-        cells[index : index + 1] = [UnreadableCell(UnclearQuotes)]
+        cells[index : index + 1] = [UnreadableCell(InvalidCsvQuoting)]
     return cells
 
 

@@ -44,7 +44,7 @@ class SheetHeadings:
         return next((position for position, column in self.columns.items() if column.code == code), 0)
 
     @cached_property
-    def _heading_by_letter(self) -> dict[str, str]:
+    def _heading_by_column_letter(self) -> dict[str, str]:
         """The heading text of each recognised column, keyed by its column letter."""
         return {
             get_column_letter(position + 1): " ".join(str(self.row.cells[position]).split())
@@ -53,9 +53,9 @@ class SheetHeadings:
 
     def get_heading_above_cell(self, cell: str | None) -> str | None:
         """Return the heading above a cell such as `B7`, or None."""
-        return self._heading_by_letter.get((cell or "").rstrip("0123456789"))
+        return self._heading_by_column_letter.get((cell or "").rstrip("0123456789"))
 
-    def iter_errors(self) -> Iterator[tuple[str, refusals.Unimportable]]:
+    def iter_errors(self) -> Iterator[tuple[str, refusals.TableImportError]]:
         """Yield each error in the header row with the address of its cell."""
         for position, cell in enumerate(self.row.cells):
             if not is_blank(cell) and position not in self.columns:
@@ -70,7 +70,7 @@ class SheetHeadings:
             if column.code in parts:
                 yield (
                     cell_address(position, self.row),
-                    refusals.AlsoInParts(other=cell_address(parts[column.code], self.row)),
+                    refusals.BothCombinedAndSplitColumnsPresent(other=cell_address(parts[column.code], self.row)),
                 )
         if absent := self.missing_columns():
             heading_list = "; ".join(" / ".join(column.heading.text_by_language.values()) for column in absent)

@@ -14,7 +14,7 @@ from pydantic import TypeAdapter
 from shared.identity.number import Iin, parse_iin
 from shared.tables.cells import CellValue, read_iin_or_bin_digits, text
 from shared.tables.columns import ColumnDefinition, TableDefinition
-from shared.tables.refusals import Unimportable
+from shared.tables.refusals import TableImportError
 from shared.tables.rows import TableRowReader
 
 _IIN_WITHOUT_ZEROS_PATTERN = re.compile(r"([1-9]?(0[1-9]|1[0-2])|[1-9])(0[1-9]|[12][0-9]|3[01])[56][0-9]{5}")
@@ -28,39 +28,39 @@ _NAME_PATTERN = re.compile(r"(?=.*[^\W_])([^\W_]|[-–.,'’` ])+")
 
 Do not add a letter, even ʼ, to the punctuation class: the overlap causes endless backtracking.
 """
-_INVISIBLE_PATTERN = re.compile("[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff]")
+_INVISIBLE_CHARACTER_PATTERN = re.compile("[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff]")
 """Matches zero-width characters, which come with text copied from emails and web pages."""
 
 
-class NoIinColumn(Unimportable):
+class NoIinColumn(TableImportError):
     """The file, or a visible sheet with content, has no header row with an IIN column near its top."""
 
 
-class NobodyListed(Unimportable):
+class TableContainsNoPeople(TableImportError, code="nobody-listed"):
     """The table has headings but no people."""
 
 
-class LettersLost(Unimportable):
+class KazakhLettersLostInEncoding(TableImportError, code="letters-lost"):
     """The text has question marks in place of Kazakh letters that its encoding could not store."""
 
 
-class DigitInName(Unimportable):
+class DigitInName(TableImportError):
     """The name has a digit, as when columns were mixed up or something else was written beside it."""
 
 
-class NoName(Unimportable):
+class CellIsNotPersonName(TableImportError, code="no-name"):
     """The cell is not a name: it has no letters, or has other symbols, such as a spreadsheet error or a note."""
 
 
-class RowSetAside(Unimportable):
+class RowHiddenOrStruckThrough(TableImportError, code="row-set-aside"):
     """The row is hidden or struck through, so it is unclear whether the person should be included."""
 
 
-class NoAccount(Unimportable):
+class CellIsNotKazakhIban(TableImportError, code="no-account"):
     """The cell is not a Kazakh IBAN, which is KZ, five digits, and thirteen letters or digits."""
 
 
-class WrongAccount(Unimportable):
+class InvalidIbanCheckDigits(TableImportError, code="wrong-account"):
     """The IBAN's check digits are wrong, so at least one character is mistyped."""
 
 
@@ -68,16 +68,16 @@ def iin(cell: CellValue) -> Iin:
     """Read an IIN, restoring dropped leading zeros. The check digit confirms that they were restored correctly."""
     return parse_iin(
         read_iin_or_bin_digits(
-            _INVISIBLE_PATTERN.sub("", cell) if isinstance(cell, str) else cell, _IIN_WITHOUT_ZEROS_PATTERN
+            _INVISIBLE_CHARACTER_PATTERN.sub("", cell) if isinstance(cell, str) else cell, _IIN_WITHOUT_ZEROS_PATTERN
         )
     )
 
 
 def words(cell: CellValue) -> str:
     """Read text in Unicode NFC form. A dash is read as an empty value."""
-    value = normalize("NFC", text(_INVISIBLE_PATTERN.sub("", text(cell))))
+    value = normalize("NFC", text(_INVISIBLE_CHARACTER_PATTERN.sub("", text(cell))))
     if re.search(r"\?[^\W\d]", value):
-        raise LettersLost
+        raise KazakhLettersLostInEncoding
     return "" if re.fullmatch(r"[-–—]+", value) else value
 
 
@@ -87,9 +87,9 @@ def name(cell: CellValue) -> str:
     if re.search(r"\d", value):
         raise DigitInName
     if "?" in value:
-        raise LettersLost
+        raise KazakhLettersLostInEncoding
     if isinstance(cell, bool) or (value and not _NAME_PATTERN.fullmatch(value)):
-        raise NoName
+        raise CellIsNotPersonName
     return value
 
 
@@ -97,9 +97,9 @@ def account(cell: CellValue) -> str:
     """Read a Kazakh IBAN and remove its spaces. A dash is read as an empty value."""
     iban = re.sub(r"\s", "", words(cell)).upper().translate(_CYRILLIC_TO_LATIN)
     if iban and not _IBAN_PATTERN.fullmatch(iban):
-        raise NoAccount
+        raise CellIsNotKazakhIban
     if iban and int("".join(str(int(char, 36)) for char in iban[4:] + iban[:4])) % 97 != 1:
-        raise WrongAccount
+        raise InvalidIbanCheckDigits
     return iban
 
 
@@ -109,7 +109,10 @@ def load_people_table_definition() -> TableDefinition:
     column_data = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8"))
     readers = {reader.__name__: reader for reader in (iin, name, words, account)}
     return TableDefinition(
-        TypeAdapter(tuple[ColumnDefinition, ...]).validate_python(column_data), readers, NoIinColumn, NobodyListed
+        TypeAdapter(tuple[ColumnDefinition, ...]).validate_python(column_data),
+        readers,
+        NoIinColumn,
+        TableContainsNoPeople,
     )
 
 
@@ -118,7 +121,7 @@ def is_person_row(row: TableRowReader) -> bool:
     if _has_only_row_or_column_numbers(row):
         return False
     if row.row.set_aside:
-        row.add_error("iin", RowSetAside())
+        row.add_error("iin", RowHiddenOrStruckThrough())
     return not row.row.set_aside
 
 

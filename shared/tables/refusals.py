@@ -3,19 +3,19 @@
 from shared.refusal import Refused
 
 
-class Unimportable(Refused):
+class TableImportError(Refused, code="unimportable"):
     """The base class of all errors in the content of an uploaded table."""
 
     status = 422
 
 
-class NoTable(Unimportable):
+class UnsupportedTableFileFormat(TableImportError, code="no-table"):
     """The file is neither an XLSX workbook nor CSV. Old .xls files and password-protected workbooks are not
     supported.
     """
 
 
-class UnsafeWorkbook(Unimportable):
+class UnsafeWorkbook(TableImportError):
     """The workbook would unpack to an excessive size or has content that no real workbook needs, so it is not
     unpacked.
     """
@@ -23,49 +23,49 @@ class UnsafeWorkbook(Unimportable):
     param_names = ("megabytes",)
 
 
-class BrokenTable(Unimportable):
+class TableFileDamaged(TableImportError, code="broken-table"):
     """The file is damaged and cannot be read to the end."""
 
 
-class UnknownEncoding(Unimportable):
+class UnknownEncoding(TableImportError):
     """The text is not UTF-8, UTF-16 with a byte order mark, or KZ-1048 (cp1251 with Kazakh letters)."""
 
 
-class TwoEncodings(Unimportable):
+class MixedTextEncodings(TableImportError, code="two-encodings"):
     """Only part of the text is UTF-8, as when files with different encodings were concatenated."""
 
 
-class StrictWorkbook(Unimportable):
+class StrictXlsxFormatNotSupported(TableImportError, code="strict-workbook"):
     """The workbook is in the Strict Open XML format, which is not supported."""
 
 
-class TooManyRows(Unimportable):
+class TooManyRows(TableImportError):
     """The file has more rows than one import takes."""
 
     param_names = ("rows",)
 
 
-class TooLargeToCheck(Unimportable):
+class TableTooLargeToValidate(TableImportError, code="too-large-to-check"):
     """Validating the table exceeded the memory or time limit."""
 
 
-class TooManyProblems(Unimportable):
+class TooManyTableErrors(TableImportError, code="too-many-problems"):
     """The table has so many errors that validation stopped early."""
 
     param_names = ("problems",)
 
 
-class UnknownHeading(Unimportable):
+class UnknownHeading(TableImportError):
     """A column has an unknown heading, so its values would be lost."""
 
 
-class RepeatedHeading(Unimportable):
+class RepeatedHeading(TableImportError):
     """Two columns have the same heading."""
 
     param_names = ("other",)
 
 
-class AlsoInParts(Unimportable):
+class BothCombinedAndSplitColumnsPresent(TableImportError, code="also-in-parts"):
     """The spreadsheet has the same data both in one column and split into several, such as a full name and a surname.
 
     It is unclear which columns to use.
@@ -74,63 +74,63 @@ class AlsoInParts(Unimportable):
     param_names = ("other",)
 
 
-class MissingColumns(Unimportable):
+class MissingColumns(TableImportError):
     """The spreadsheet lacks some required columns."""
 
     param_names = ("columns",)
 
 
-class MergedCells(Unimportable):
+class MergedCells(TableImportError):
     """Cells are merged. A merged range holds one value, which leaves the other rows without one."""
 
 
-class CellWithoutHeading(Unimportable):
+class CellWithoutHeading(TableImportError):
     """A cell has a value, but its column has no heading."""
 
 
-class TooManyColumns(Unimportable):
+class TooManyColumns(TableImportError):
     """A row has values in more columns than the import allows."""
 
     param_names = ("columns",)
 
 
-class CellTooLong(Unimportable):
+class CellTooLong(TableImportError):
     """The cell has more text than a cell of a spreadsheet program holds."""
 
     param_names = ("characters",)
 
 
-class ControlCharacter(Unimportable):
+class ControlCharacterInCell(TableImportError, code="control-character"):
     """The cell contains an invisible control character, such as NUL."""
 
 
-class EmptyCell(Unimportable):
+class EmptyCell(TableImportError):
     """A required cell is empty."""
 
 
-class UnclearQuotes(Unimportable):
+class InvalidCsvQuoting(TableImportError, code="unclear-quotes"):
     """A quoted CSV cell has an inner quote that is not doubled, or has no closing quote."""
 
 
-class FormulaInCell(Unimportable):
+class FormulaInCell(TableImportError):
     """The cell contains a formula. Only values are imported, because a formula's result depends on the program."""
 
 
-class ErrorInCell(Unimportable):
+class ErrorInCell(TableImportError):
     """The cell shows an error of the spreadsheet program, such as #N/A."""
 
 
-class DigitsLost(Unimportable):
+class NumberLostDigitsInSpreadsheet(TableImportError, code="digits-lost"):
     """The number lost digits: it was saved in a form like 9.9E+11, or is too long for a numeric cell."""
 
 
-class NoDay(Unimportable):
+class CellIsNotValidDate(TableImportError, code="no-day"):
     """The cell is not a valid date."""
 
 
-class NotAnAmount(Unimportable):
+class CellIsNotMoneyAmount(TableImportError, code="not-an-amount"):
     """The cell is not an amount in tenge with at most two decimals."""
 
 
-class NoCount(Unimportable):
+class CellIsNotWholeNumber(TableImportError, code="no-count"):
     """The cell is not a non-negative whole number."""

@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from shared.tables.cells import CellValue
-from shared.tables.refusals import Unimportable
+from shared.tables.refusals import TableImportError
 
 MAX_ROWS = 200_000
 MAX_COLUMNS = 128
@@ -17,7 +17,7 @@ MAX_SHEET_NAME_LENGTH = 31
 class UnreadableCell(NamedTuple):
     """A cell that holds no plain value, for example a formula. `refused` is the error to report."""
 
-    refused: type[Unimportable]
+    refused: type[TableImportError]
 
 
 class TableRow(NamedTuple):

@@ -6,19 +6,19 @@ from openpyxl.utils import get_column_letter
 from openpyxl.worksheet.datavalidation import DataValidation
 from openpyxl.worksheet.worksheet import Worksheet
 
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 from shared.tables.columns import TableDefinition
 from shared.tables.headings import quote_heading
 from shared.tables.sheets import MAX_ROWS
 from shared.tables.xlsx import new_workbook, set_column_widths, workbook_to_bytes, write_row
 from shared.texts.languages import Language
 
-_HELP_SHEET_NAME = Names(kk="Толтыру тәртібі", ru="Как заполнять", en="How to fill in")
-_REQUIRED_LABEL = Names(kk="міндетті", ru="обязательно", en="required")
+_HELP_SHEET_NAME = TrilingualName(kk="Толтыру тәртібі", ru="Как заполнять", en="How to fill in")
+_REQUIRED_LABEL = TrilingualName(kk="міндетті", ru="обязательно", en="required")
 
 
 def build_xlsx_template(
-    table: TableDefinition, sheet_name: Names, language: Language, choices: Mapping[str, Sequence[str]]
+    table: TableDefinition, sheet_name: TrilingualName, language: Language, choices: Mapping[str, Sequence[str]]
 ) -> bytes:
     """Return the XLSX template. `choices` maps a reader's name to the values allowed in its columns.
 

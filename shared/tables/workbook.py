@@ -7,12 +7,12 @@ from typing import Any
 
 from openpyxl import load_workbook
 
-from shared.tables.archive import convert_errors_to_broken_table, scan_sheet_layout, validate_workbook_archive
+from shared.tables.archive import report_errors_as_damaged_file, scan_sheet_layout, validate_workbook_archive
 from shared.tables.cells import CellValue
 from shared.tables.refusals import ErrorInCell, FormulaInCell
 from shared.tables.sheets import MAX_SHEET_NAME_LENGTH, TableRow, TableSheet, UnreadableCell, build_row
 
-_ESCAPE_PATTERN = re.compile(r"_x((?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})_")
+_XLSX_CHARACTER_ESCAPE_PATTERN = re.compile(r"_x((?![Dd][89A-Fa-f])[0-9A-Fa-f]{4})_")
 """Matches XLSX escapes for characters that XML cannot hold, such as `_x000D_`. Surrogate halves are not matched."""
 _UNREADABLE_CELL_BY_XLSX_TYPE = {"f": UnreadableCell(FormulaInCell), "e": UnreadableCell(ErrorInCell)}
 
@@ -34,7 +34,7 @@ def read_sheets(file: Path) -> Iterator[TableSheet]:
 
 def _open_workbook(file: Path) -> Any:
     """Open the workbook read-only. Formulas are not replaced by their cached results, so that they can be detected."""
-    with convert_errors_to_broken_table():
+    with report_errors_as_damaged_file():
         return load_workbook(file, read_only=True, data_only=False, keep_links=False)
 
 
@@ -53,17 +53,17 @@ def _iter_rows(sheet: Any, hidden: frozenset[int]) -> Iterator[TableRow]:
 
 
 def _has_strikethrough_cell(cells: Any) -> bool:
-    with convert_errors_to_broken_table():
+    with report_errors_as_damaged_file():
         return any(cell.value is not None and cell.font.strike for cell in cells)
 
 
 def _next_row(rows: Iterator[Any]) -> Any:
-    with convert_errors_to_broken_table():
+    with report_errors_as_damaged_file():
         return next(rows, None)
 
 
 def _cell_value(cell: Any) -> CellValue | UnreadableCell:
     value: CellValue = cell.value
     if isinstance(value, str):
-        value = _ESCAPE_PATTERN.sub(lambda match: chr(int(match[1], 16)), value)
+        value = _XLSX_CHARACTER_ESCAPE_PATTERN.sub(lambda match: chr(int(match[1], 16)), value)
     return _UNREADABLE_CELL_BY_XLSX_TYPE.get(cell.data_type, value)

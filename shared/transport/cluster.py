@@ -98,7 +98,7 @@ async def cluster_id(cluster: KafkaCluster) -> str:
     raise KafkaConnectionError
 
 
-async def wait_until_cluster_replaced(cluster: KafkaCluster, known_id: str) -> None:
+async def wait_until_kafka_cluster_id_changes(cluster: KafkaCluster, known_id: str) -> None:
     """Return when a cluster with a different id answers at this address, because the old one was wiped or replaced.
 
     Kafka clients do not notice this. They would carry on, although everything sent before is gone.

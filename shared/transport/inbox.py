@@ -15,11 +15,11 @@ from shared.contracts.watermark import Watermark, read_by, watermarks_read_by
 from shared.kernel.runtime import failpoints
 from shared.kernel.store.event_store import EventStore, NewEventRow
 from shared.telemetry.spans import trace_each_event
-from shared.transport.dead_letters import DeadLetterCipher, RecordLocation, RejectedRecord, save_dead_letters
+from shared.transport.dead_letters import DeadLetterCipher, KafkaRecordLocation, RejectedKafkaRecord, save_dead_letters
 from shared.transport.inbox_insert import insert_valid_events
 from shared.transport.offsets import ConsumerOffsets
 from shared.transport.watermark_tracker import WatermarkTracker
-from shared.transport.wire import InvalidRecord, WireRecord, decode_record
+from shared.transport.wire import InvalidKafkaRecord, KafkaRecord, decode_record
 from shared.transport.workarounds.undecodable_records import UndecodableRecord
 
 
@@ -41,7 +41,7 @@ class Inbox:
         return WatermarkTracker(self.offsets, self.prefix)
 
     @cached_property
-    def sources_by_watermark_topic(self) -> dict[str, str]:
+    def source_service_by_watermark_topic(self) -> dict[str, str]:
         """The services whose events this service reads, keyed by the Kafka topic that carries their watermarks
         (progress timestamps).
         """
@@ -57,18 +57,18 @@ class Inbox:
         The consumer offset moves past a record only after the record is stored or dead-lettered.
         """
         received_events: list[tuple[ConsumerRecord, NewEventRow]] = []
-        rejected: list[RejectedRecord] = []
+        rejected: list[RejectedKafkaRecord] = []
         next_offsets: dict[TopicPartition, int] = {}
         watermarks: dict[str, datetime] = {}
         for record in records:
             next_offsets[TopicPartition(record.topic, record.partition)] = record.offset + 1
             try:
                 parsed = self._parse_record(record)
-            except InvalidRecord as error:
+            except InvalidKafkaRecord as error:
                 rejected.append(self._build_rejected_record(record, str(error)))
                 continue
             if isinstance(parsed, Watermark):
-                watermarks[self.sources_by_watermark_topic[self._get_topic_name(record)]] = parsed.until
+                watermarks[self.source_service_by_watermark_topic[self._get_topic_name(record)]] = parsed.until
             else:
                 received_events.append((record, parsed))
         if received_events or rejected:
@@ -78,29 +78,29 @@ class Inbox:
     def _get_topic_name(self, record: ConsumerRecord) -> str:
         return str(record.topic).removeprefix(self.prefix)
 
-    def _to_wire_record(self, record: ConsumerRecord) -> WireRecord:
-        return WireRecord(self._get_topic_name(record), record.key, record.value, tuple(record.headers))
+    def _to_kafka_record(self, record: ConsumerRecord) -> KafkaRecord:
+        return KafkaRecord(self._get_topic_name(record), record.key, record.value, tuple(record.headers))
 
-    def _build_rejected_record(self, record: ConsumerRecord, reason: str) -> RejectedRecord:
-        location = RecordLocation(self.cluster_id, self._get_topic_name(record), record.partition, record.offset)
-        return RejectedRecord(
-            location, None if isinstance(record, UndecodableRecord) else self._to_wire_record(record), reason
+    def _build_rejected_record(self, record: ConsumerRecord, reason: str) -> RejectedKafkaRecord:
+        location = KafkaRecordLocation(self.cluster_id, self._get_topic_name(record), record.partition, record.offset)
+        return RejectedKafkaRecord(
+            location, None if isinstance(record, UndecodableRecord) else self._to_kafka_record(record), reason
         )
 
     def _parse_record(self, record: ConsumerRecord) -> NewEventRow | Watermark:
         if isinstance(record, UndecodableRecord):
-            raise InvalidRecord("it can't be decoded: a header's name isn't UTF-8, or its bytes are damaged")
-        if self._get_topic_name(record) not in self.sources_by_watermark_topic:
-            return decode_record(self._to_wire_record(record), self.store.service)
+            raise InvalidKafkaRecord("it can't be decoded: a header's name isn't UTF-8, or its bytes are damaged")
+        if self._get_topic_name(record) not in self.source_service_by_watermark_topic:
+            return decode_record(self._to_kafka_record(record), self.store.service)
         try:
             return Watermark.model_validate_json(record.value or b"")
         except ValidationError:
-            raise InvalidRecord("it isn't a watermark") from None
+            raise InvalidKafkaRecord("it isn't a watermark") from None
 
     async def _store_events_and_notify(
         self,
         received_events: list[tuple[ConsumerRecord, NewEventRow]],
-        rejected: list[RejectedRecord],
+        rejected: list[RejectedKafkaRecord],
         next_offsets: dict[TopicPartition, int],
     ) -> None:
         with trace_each_event("receive", [row for _, row in received_events]):
@@ -111,7 +111,7 @@ class Inbox:
     async def _commit_events_and_offsets(
         self,
         received_events: list[tuple[ConsumerRecord, NewEventRow]],
-        rejected: list[RejectedRecord],
+        rejected: list[RejectedKafkaRecord],
         next_offsets: dict[TopicPartition, int],
     ) -> None:
         async with self.store.pool.acquire() as connection, connection.transaction():
@@ -121,5 +121,5 @@ class Inbox:
             ]
             await save_dead_letters(connection, self.cipher, rejected + rejected_on_insert)
             await self.offsets.advance_offsets(connection, next_offsets)
-            failpoints.hit_failpoint("receiver: before commit")
-        failpoints.hit_failpoint("receiver: committed")
+            failpoints.trigger_test_failpoint("receiver: before commit")
+        failpoints.trigger_test_failpoint("receiver: committed")

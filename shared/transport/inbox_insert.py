@@ -23,7 +23,7 @@ POISON_RECORD_ERRORS = (asyncpg.DataError, asyncpg.IntegrityConstraintViolationE
 """Errors caused by the record's content. A retry would fail again."""
 
 
-class HistoryDiverged(Exception):
+class ReceivedEventConflictsWithHistory(Exception):
     """A received event conflicts with the stored ones.
 
     Either its stream already has a different event at that version, or the same event is stored with a different
@@ -40,7 +40,7 @@ async def insert_valid_events(connection: DbConnection, rows: Sequence[NewEventR
         return {}
     # lock first: a rollback to the savepoint would release a later lock
     await connection.execute(f"{LOCK_EVENT_COPYING_SQL}; savepoint together")
-    with suppress(HistoryDiverged, *POISON_RECORD_ERRORS):
+    with suppress(ReceivedEventConflictsWithHistory, *POISON_RECORD_ERRORS):
         await insert_event_copies(connection, rows)
         return {}
     await connection.execute("rollback to together")
@@ -58,14 +58,14 @@ async def insert_event_copies(connection: DbConnection, rows: Sequence[NewEventR
     if int(status.split()[2]) == len(rows):  # redelivered events would distort the delivery metric
         record_event_delivery_delay((row.origin or "", row.at) for row in rows)
     elif forks := await connection.fetch(SELECT_CONFLICTING_EVENTS_SQL, *columns[:3]):
-        raise HistoryDiverged(", ".join(f"{f['stream']}@{f['version']}" for f in forks))
+        raise ReceivedEventConflictsWithHistory(", ".join(f"{f['stream']}@{f['version']}" for f in forks))
 
 
 async def _try_insert_event(connection: DbConnection, row: NewEventRow) -> str | None:
     try:
         async with connection.transaction():
             await insert_event_copies(connection, [row])
-    except HistoryDiverged as forked:
+    except ReceivedEventConflictsWithHistory as forked:
         return f"another event has the same stream version or id: {forked}"
     except POISON_RECORD_ERRORS as error:
         return (

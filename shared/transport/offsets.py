@@ -28,7 +28,7 @@ ADVANCE_OFFSETS_SQL = (
 OFFSET_CHECK_INTERVAL_SECONDS = 1.0
 
 
-class OffsetMismatch(Exception):
+class KafkaOffsetMismatch(Exception):
     """The Kafka offsets in the database are not what this process expects.
 
     Either the database was restored to an earlier state, or another process changed them.
@@ -76,7 +76,7 @@ class ConsumerOffsets:
             await connection.execute(ADVANCE_OFFSETS_SQL, names, current_offsets, list(next_offsets.values()))
             != f"UPDATE {len(next_offsets)}"
         ):
-            raise OffsetMismatch
+            raise KafkaOffsetMismatch
 
     def _build_checkpoint_name(self, topic: str, partition: int | str = "") -> str:
         return f"from:{self.cluster_id}:{topic}{f'/{partition}' if topic else ''}"
@@ -86,7 +86,7 @@ class ConsumerOffsets:
         return TopicPartition(topic, int(partition))
 
 
-class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
+class KafkaStoredOffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
     """Seeks one consumer to the stored offsets, and identifies batches that were polled from any other position.
 
     The rebalance callback only wakes `run`. It does not seek, because aiokafka delivers records before the callback has
@@ -120,7 +120,7 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
             self._seek_requested.clear()
             try:
                 async with self._lock:
-                    await self._seek_if_needed(consumer)
+                    await self._seek_to_stored_offsets_if_needed(consumer)
             except Exception as error:
                 await on_error(error)
                 continue
@@ -129,7 +129,7 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
                     await self._seek_requested.wait()
 
     @asynccontextmanager
-    async def check_batch(self, consumer: AIOKafkaConsumer) -> AsyncIterator[bool]:
+    async def check_batch_offsets(self, consumer: AIOKafkaConsumer) -> AsyncIterator[bool]:
         """Yield True if the Kafka batch that was just polled starts at the stored offsets.
 
         The consumer does not seek while the `with` block runs. Enter the block before any other `await`. On False,
@@ -137,10 +137,10 @@ class OffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
         """
         seek_count_at_poll = self._seek_count
         async with self._lock:
-            await self._seek_if_needed(consumer)
+            await self._seek_to_stored_offsets_if_needed(consumer)
             yield self._seek_count == seek_count_at_poll
 
-    async def _seek_if_needed(self, consumer: AIOKafkaConsumer) -> None:
+    async def _seek_to_stored_offsets_if_needed(self, consumer: AIOKafkaConsumer) -> None:
         # aiokafka creates a new assignment object in every rebalance, and a rebalance may happen while the offsets load.
         while (assignment := consumer.assignment()) is not self._assignment or not self._offsets.is_in_sync:
             offsets = await self._load_offsets(consumer, assignment)

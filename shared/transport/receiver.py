@@ -15,15 +15,15 @@ from shared.kernel.store.event_store import EventStore
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import BACKGROUND_LOOP_FAILURES_COUNTER
 from shared.transport.broker import create_broker
-from shared.transport.cluster import KafkaCluster, cluster_id, wait_until_cluster_replaced
+from shared.transport.cluster import KafkaCluster, cluster_id, wait_until_kafka_cluster_id_changes
 from shared.transport.dead_letters import DeadLetterCipher
 from shared.transport.inbox import Inbox
-from shared.transport.offsets import OffsetSeeker
-from shared.transport.stalled_consumer import METADATA_REFRESH_SECONDS, wait_until_stalled
+from shared.transport.offsets import KafkaStoredOffsetSeeker
+from shared.transport.stalled_consumer import METADATA_REFRESH_SECONDS, wait_until_kafka_consumer_stalls
 from shared.transport.workarounds.batch_subscriber import (
     ENDLESS_BATCH_TIMEOUT_MS,
     ConsumerRecordBatch,
-    parse_without_headers,
+    parse_kafka_batch_without_headers,
 )
 from shared.transport.workarounds.consumer_health import close_connections
 from shared.transport.workarounds.fetch_sessions import enable_fetch_sessions
@@ -55,7 +55,7 @@ class _KafkaEventReceiver:
         self._cluster = cluster
         self._cluster_id = current_id
         self._service = inbox.store.service
-        self._seeker = OffsetSeeker(inbox.offsets)
+        self._seeker = KafkaStoredOffsetSeeker(inbox.offsets)
         self._broker: KafkaBroker = create_broker(
             cluster,
             consumer_only=True,
@@ -75,7 +75,7 @@ class _KafkaEventReceiver:
             batch_timeout_ms=ENDLESS_BATCH_TIMEOUT_MS,
             fetch_max_wait_ms=FETCH_MAX_WAIT_MS,
             consumer_timeout_ms=FETCH_MAX_WAIT_MS,
-            parser=parse_without_headers,
+            parser=parse_kafka_batch_without_headers,
             decoder=_get_raw_kafka_records,
             no_reply=True,
         )
@@ -92,15 +92,15 @@ class _KafkaEventReceiver:
                 await run_until_first_exits(
                     self._seeker.run(consumer, self._back_off),
                     self._inbox.watermark_tracker.run(consumer),
-                    wait_until_cluster_replaced(self._cluster, self._cluster_id),
-                    wait_until_stalled(self._cluster, consumer),
+                    wait_until_kafka_cluster_id_changes(self._cluster, self._cluster_id),
+                    wait_until_kafka_consumer_stalls(self._cluster, consumer),
                 )
         finally:
             if self._subscriber.consumer:  # FastStream clears this attribute after a successful stop
                 await close_connections(self._subscriber.consumer)
 
     async def _handle_batch(self, records: ConsumerRecordBatch) -> None:
-        async with self._seeker.check_batch(self._subscriber.consumer) as is_current:
+        async with self._seeker.check_batch_offsets(self._subscriber.consumer) as is_current:
             if is_current:
                 await self._inbox.store_records(records)
 

@@ -15,9 +15,9 @@ from shared.kernel.subscriptions.subscription import run_subscription
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import BACKGROUND_LOOP_FAILURES_COUNTER
 from shared.transport.broker import create_broker
-from shared.transport.cluster import KafkaCluster, cluster_id, wait_until_cluster_replaced
+from shared.transport.cluster import KafkaCluster, cluster_id, wait_until_kafka_cluster_id_changes
 from shared.transport.partitions import CachingPartitioner
-from shared.transport.watermark import WATERMARK_INTERVAL_SECONDS, compute_watermark
+from shared.transport.watermark import WATERMARK_INTERVAL_SECONDS, compute_event_delivery_watermark
 from shared.transport.wire import encode_event
 from shared.transport.workarounds.producer_shutdown import ensure_producer_shutdown
 
@@ -57,16 +57,16 @@ async def _relay_with_new_producer(store: EventStore, cluster: KafkaCluster, ack
     broker = _create_publishing_broker(cluster)
 
     async def send_batch(rows: Sequence[EventRow]) -> None:
-        failpoints.hit_failpoint("relay: before send")
+        failpoints.trigger_test_failpoint("relay: before send")
         pending_acks = [await _send_event_to_kafka(broker, store.service, row, cluster.prefix) for row in rows]
-        failpoints.hit_failpoint("relay: sent")
+        failpoints.trigger_test_failpoint("relay: sent")
         done, unacknowledged = await asyncio.wait(pending_acks, timeout=ack_timeout_seconds)
         if unacknowledged:
             # not TimeoutError: that is an OSError, which the subscription would treat as a database error
             raise KafkaTimeoutError
         for acknowledged in done:
             acknowledged.result()
-        failpoints.hit_failpoint("relay: acknowledged")
+        failpoints.trigger_test_failpoint("relay: acknowledged")
 
     try:
         await broker.connect()
@@ -75,7 +75,7 @@ async def _relay_with_new_producer(store: EventStore, cluster: KafkaCluster, ack
                 store, checkpoint_name, send_batch, event_filter=OWN_INTEGRATION_EVENTS_FILTER, span_name="relay"
             ),
             _publish_watermarks(store, checkpoint_name, broker, cluster.prefix),
-            wait_until_cluster_replaced(cluster, current_cluster_id),
+            wait_until_kafka_cluster_id_changes(cluster, current_cluster_id),
         )
     finally:
         await broker.stop()
@@ -124,7 +124,7 @@ async def _publish_watermarks(store: EventStore, checkpoint_name: str, broker: K
     while True:
         await asyncio.sleep(WATERMARK_INTERVAL_SECONDS - time.time() % WATERMARK_INTERVAL_SECONDS)
         try:
-            if until := await compute_watermark(store, store, checkpoint_name):
+            if until := await compute_event_delivery_watermark(store, store, checkpoint_name):
                 payload = Watermark(until=until).model_dump_json().encode()
                 # A watermark has no headers. `publish` would add an empty `content-type`; `publish_batch` adds nothing.
                 sending = await broker.publish_batch(

@@ -20,7 +20,7 @@ METADATA_REFRESH_SECONDS = 5.0
 """How often a consumer refreshes the cluster's metadata."""
 
 
-async def wait_until_stalled(cluster: KafkaCluster, consumer: AIOKafkaConsumer) -> None:
+async def wait_until_kafka_consumer_stalls(cluster: KafkaCluster, consumer: AIOKafkaConsumer) -> None:
     """Return when the consumer's fetch task has failed, or it has missed three metadata refreshes although the cluster
     is up.
     """

@@ -22,7 +22,9 @@ SAVE_WATERMARKS_SQL = (
 )
 
 
-async def compute_watermark(source: EventStore, checkpoint_store: EventStore, checkpoint_name: str) -> datetime | None:
+async def compute_event_delivery_watermark(
+    source: EventStore, checkpoint_store: EventStore, checkpoint_name: str
+) -> datetime | None:
     """Return the time up to which a subscription has all of the source's events, or None while it lags."""
     until = datetime.now(UTC) - WATERMARK_SAFETY_MARGIN
     head, checkpoint = (
@@ -32,7 +34,7 @@ async def compute_watermark(source: EventStore, checkpoint_store: EventStore, ch
     return until if checkpoint is not None and checkpoint >= head else None
 
 
-async def save_watermarks(pool: DbPool, watermarks: Mapping[str, datetime]) -> None:
+async def save_event_delivery_watermarks(pool: DbPool, watermarks: Mapping[str, datetime]) -> None:
     """Save the watermark of each source. A watermark never moves backwards."""
     sources = sorted(watermarks)  # a fixed order prevents deadlocks between two writers
     await pool.execute(SAVE_WATERMARKS_SQL, sources, [watermarks[source] for source in sources])

@@ -15,7 +15,7 @@ from shared.contracts.topics import topics_of
 from shared.kernel.runtime.cancellation import raise_if_cancelled
 from shared.telemetry.log import log_failure
 from shared.transport.offsets import ConsumerOffsets
-from shared.transport.watermark import save_watermarks
+from shared.transport.watermark import save_event_delivery_watermarks
 
 WATERMARK_BATCHING_DELAY_SECONDS = 0.05
 """All services send their watermarks at the same instant. This delay lets one request for end offsets cover all of them."""
@@ -51,7 +51,7 @@ class WatermarkTracker:
             self.batch_stored.clear()
             try:
                 await self._fetch_end_offsets(consumer)
-                await self._store_caught_up_watermarks()
+                await self._save_watermarks_of_consumed_events()
             except Exception as error:  # the next watermark arrives in a second
                 raise_if_cancelled()
                 log_failure("watermark-failed", error, service=self.offsets.store.service)
@@ -68,7 +68,7 @@ class WatermarkTracker:
             for source, partitions in sources.items():
                 self.pending[source] = watermarks[source], {p: end_offsets[p] for p in partitions}
 
-    async def _store_caught_up_watermarks(self) -> None:
+    async def _save_watermarks_of_consumed_events(self) -> None:
         stored = await self.offsets.load_all_offsets()
         reached = {
             source: watermark
@@ -76,7 +76,7 @@ class WatermarkTracker:
             if all(stored.get(partition, 0) >= end for partition, end in end_offsets.items())
         }
         if reached:
-            await save_watermarks(self.offsets.store.pool, reached)
+            await save_event_delivery_watermarks(self.offsets.store.pool, reached)
             self.pending = {source: entry for source, entry in self.pending.items() if source not in reached}
 
     def _get_source_service_partitions(self, source: str, consumer: AIOKafkaConsumer) -> list[TopicPartition] | None:

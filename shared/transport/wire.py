@@ -41,11 +41,11 @@ STREAM_VERSION_PATTERN = re.compile(r"[1-9][0-9]{0,9}", re.ASCII)
 MAX_STREAM_VERSION = 2**31 - 1
 
 
-class InvalidRecord(Exception):
+class InvalidKafkaRecord(Exception):
     """A Kafka record that cannot be stored as an event. The message says why."""
 
 
-class WireRecord(NamedTuple):
+class KafkaRecord(NamedTuple):
     """A Kafka record. `topic` does not include the installation's prefix."""
 
     topic: str
@@ -54,7 +54,7 @@ class WireRecord(NamedTuple):
     headers: tuple[tuple[str, bytes | None], ...]
 
 
-def encode_event(service: str, row: EventRow | NewEventRow) -> WireRecord:
+def encode_event(service: str, row: EventRow | NewEventRow) -> KafkaRecord:
     """Encode one of this service's integration events as a Kafka record. Raises KeyError if its type has no topic."""
     topic, key = topic_of(service, row.type, row.meta), (row.subject or "").encode()
     headers = [
@@ -71,14 +71,14 @@ def encode_event(service: str, row: EventRow | NewEventRow) -> WireRecord:
     ]
     if traceparent := from_json(row.meta).get("traceparent"):
         headers.append(("traceparent", traceparent.encode()))
-    return WireRecord(topic.name, key, row.data.encode(), tuple(headers))
+    return KafkaRecord(topic.name, key, row.data.encode(), tuple(headers))
 
 
-def decode_record(record: WireRecord, service: str) -> NewEventRow:
+def decode_record(record: KafkaRecord, service: str) -> NewEventRow:
     """Validate a Kafka record and return the event row that `service` stores, unchanged. Raises InvalidRecord."""
     topic = BY_NAME.get(record.topic)
     if topic is None:
-        raise InvalidRecord("no event type has this topic")
+        raise InvalidKafkaRecord("no event type has this topic")
     headers = _parse_headers(record)
     source, subject = headers["ce_source"], headers["ce_subject"]
     _require_valid_record(headers["ce_specversion"] == "1.0", "ce_specversion isn't 1.0")
@@ -96,10 +96,10 @@ def decode_record(record: WireRecord, service: str) -> NewEventRow:
 
 def _require_valid_record(condition: bool, reason: str) -> None:
     if not condition:
-        raise InvalidRecord(reason)
+        raise InvalidKafkaRecord(reason)
 
 
-def _parse_headers(record: WireRecord) -> dict[str, str]:
+def _parse_headers(record: KafkaRecord) -> dict[str, str]:
     headers: dict[str, str] = {}
     for name, value in record.headers:
         if value is None:
@@ -113,19 +113,19 @@ def _parse_headers(record: WireRecord) -> dict[str, str]:
         except UnicodeDecodeError:
             raise _build_header_error("isn't UTF-8", name) from None
     if missing := [name for name in REQUIRED_HEADERS if name not in headers]:
-        raise InvalidRecord(f"headers are missing: {', '.join(missing)}")
+        raise InvalidKafkaRecord(f"headers are missing: {', '.join(missing)}")
     return headers
 
 
-def _build_header_error(problem: str, name: str) -> InvalidRecord:
-    return InvalidRecord(f"a header {problem}: {name if name in REQUIRED_HEADERS else 'other than ours'}")
+def _build_header_error(problem: str, name: str) -> InvalidKafkaRecord:
+    return InvalidKafkaRecord(f"a header {problem}: {name if name in REQUIRED_HEADERS else 'other than ours'}")
 
 
 def _parse_event_id(headers: Mapping[str, str]) -> UUID:
     try:
         return UUID(headers["ce_id"])
     except ValueError:
-        raise InvalidRecord("ce_id isn't a UUID") from None
+        raise InvalidKafkaRecord("ce_id isn't a UUID") from None
 
 
 def _parse_stream_version(headers: Mapping[str, str]) -> int:
@@ -143,12 +143,12 @@ def _parse_event_time(headers: Mapping[str, str]) -> datetime:
         _require_valid_record(at.tzinfo is not None, "ce_time has no offset")
         return at.astimezone(UTC)
     except (ValueError, OverflowError):
-        raise InvalidRecord("ce_time isn't an instant") from None
+        raise InvalidKafkaRecord("ce_time isn't an instant") from None
 
 
 def _validate_record_body(value: bytes | None, event_class: type[PublicFact]) -> str:
     if value is None:
-        raise InvalidRecord("there is no body")
+        raise InvalidKafkaRecord("there is no body")
     _require_valid_record(len(value) <= MAX_EVENT_BYTES, f"the body is over {MAX_EVENT_BYTES // 1024} KB")
     text = _decode_record_body(value)
     _parse_strict_json(text, "the body")
@@ -156,9 +156,9 @@ def _validate_record_body(value: bytes | None, event_class: type[PublicFact]) ->
         event_class.model_validate_json(text)
     except ValidationError as error:
         invalid_fields = (f"{'.'.join(map(str, e['loc']))} ({e['type']})" for e in error.errors(include_input=False))
-        raise InvalidRecord(f"the body isn't {event_class.name()}: {', '.join(invalid_fields)}"[:500]) from None
+        raise InvalidKafkaRecord(f"the body isn't {event_class.name()}: {', '.join(invalid_fields)}"[:500]) from None
     except (KeyError, ValueError, TypeError):
-        raise InvalidRecord(f"the body isn't {event_class.name()}: a personal field") from None
+        raise InvalidKafkaRecord(f"the body isn't {event_class.name()}: a personal field") from None
     return text
 
 
@@ -174,7 +174,7 @@ def _decode_record_body(value: bytes) -> str:
     try:
         return value.decode()
     except UnicodeDecodeError:
-        raise InvalidRecord("the body isn't UTF-8") from None
+        raise InvalidKafkaRecord("the body isn't UTF-8") from None
 
 
 def _parse_strict_json(text: str, label: str) -> Any:
@@ -184,4 +184,4 @@ def _parse_strict_json(text: str, label: str) -> Any:
     try:
         return from_json(text, allow_inf_nan=False)
     except ValueError:
-        raise InvalidRecord(f"{label} isn't JSON") from None
+        raise InvalidKafkaRecord(f"{label} isn't JSON") from None

@@ -8,11 +8,11 @@ from starlette.datastructures import Headers
 from starlette.requests import ClientDisconnect
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from shared.refusal import TooLarge
+from shared.refusal import RequestBodyTooLarge
 from shared.web.problem import build_problem_response
 
 BYTES_PER_MEGABYTE = 1_000_000
-OVERSIZED_BODY_READ_MULTIPLIER = 10
+MAX_BODY_DRAIN_AS_MULTIPLE_OF_LIMIT = 10
 FORM_OVERHEAD_MEGABYTES = 1
 """Extra size allowed for the multipart form around an uploaded file."""
 
@@ -46,12 +46,14 @@ class BodyLimitMiddleware:
         except ClientDisconnect:
             return None
         if body is None:
-            refusal = build_problem_response(scope, TooLarge(megabytes=megabytes), headers={"Connection": "close"})
+            refusal = build_problem_response(
+                scope, RequestBodyTooLarge(megabytes=megabytes), headers={"Connection": "close"}
+            )
             return await refusal(scope, receive, send)
         state = scope.setdefault("state", {})
         state["body"] = body
         del body
-        return await self.app(scope, _build_receive_for_stored_body(state, receive), send)
+        return await self.app(scope, _build_asgi_receive_replaying_body(state, receive), send)
 
     def _get_limit_megabytes(self, scope: Scope) -> int:
         limits = [limit for pattern, limit in self.limits_by_path.items() if re.fullmatch(pattern, scope["path"])]
@@ -70,7 +72,7 @@ async def _read_request_body(receive: Receive, limit: int) -> bytes | None:
     """
     chunks: list[bytes] = []
     length, has_more = 0, True
-    while has_more and length <= OVERSIZED_BODY_READ_MULTIPLIER * limit:
+    while has_more and length <= MAX_BODY_DRAIN_AS_MULTIPLE_OF_LIMIT * limit:
         message = await receive()
         if message["type"] == "http.disconnect":
             raise ClientDisconnect
@@ -82,7 +84,7 @@ async def _read_request_body(receive: Receive, limit: int) -> bytes | None:
     return b"".join(chunks) if length <= limit else None
 
 
-def _build_receive_for_stored_body(state: dict[str, Any], receive: Receive) -> Receive:
+def _build_asgi_receive_replaying_body(state: dict[str, Any], receive: Receive) -> Receive:
     """Return an ASGI `receive` function that delivers the request body stored in `state`.
 
     Only `state` refers to the body, so a route can free its memory.

@@ -24,19 +24,21 @@ def build_extensible_enum_schema(codes: Iterable[str]) -> WithJsonSchema:
 CASE_RUNNING_CODE = "running"
 CASE_IN_PROGRESS_CODE = "in-progress"
 CASE_ERASED_CODE = "erased"
-CASE_END_CODES = [
+CASE_FINAL_STATUS_CODES = [
     code for code in load_display_names("statuses") if code not in (CASE_IN_PROGRESS_CODE, CASE_ERASED_CODE)
 ]
-CaseEndCode = Annotated[str, build_extensible_enum_schema(CASE_END_CODES)]
+CaseFinalStatusCode = Annotated[str, build_extensible_enum_schema(CASE_FINAL_STATUS_CODES)]
 """How a case ended."""
-CaseRunningOrEndCode = Annotated[str, build_extensible_enum_schema([CASE_RUNNING_CODE, *CASE_END_CODES])]
+CaseRunningOrFinalStatusCode = Annotated[
+    str, build_extensible_enum_schema([CASE_RUNNING_CODE, *CASE_FINAL_STATUS_CODES])
+]
 """`running` while a case is open, or else the code of how it ended."""
-CaseStatusCode = Annotated[str, build_extensible_enum_schema([CASE_IN_PROGRESS_CODE, *CASE_END_CODES])]
+CaseStatusCode = Annotated[str, build_extensible_enum_schema([CASE_IN_PROGRESS_CODE, *CASE_FINAL_STATUS_CODES])]
 StepOutcomeCode = Annotated[
     str, build_enum_schema(outcome for kind in STEP_KINDS.values() for outcome in (*kind.outcomes, "undone"))
 ]
 
 StepKindCode = Annotated[str, build_enum_schema(STEP_KINDS)]
 RoleCode = Annotated[str, build_enum_schema(Role)]
-SittingState = Annotated[str, build_enum_schema(load_display_names("sitting-states"))]
+CommissionSittingState = Annotated[str, build_enum_schema(load_display_names("sitting-states"))]
 AgendaItemStateCode = Annotated[str, build_enum_schema(load_display_names("item-states"))]

@@ -5,15 +5,17 @@ from uuid import UUID
 from fastapi import Request
 from pydantic import BaseModel, Field
 
+from shared.contracts.schema_names import published_as
 from shared.identity.roles import Role
-from shared.identity.tokens import Caller, NotYourProvider
+from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import EventActor
 from shared.kernel.node import CommandFunction, ServiceNode
-from shared.web.access import WrongRole
+from shared.web.access import CallerLacksRequiredRole
 
 
-class Accepted(BaseModel):
+@published_as("Accepted")
+class CommandAcceptedResponse(BaseModel):
     """The command took effect, either now or when it was first sent with this Idempotency-Key."""
 
     id: str = Field(
@@ -35,11 +37,11 @@ def build_event_actor(
     """
     matching_grants = [(role, grant) for role in roles for grant in caller.grants if grant.role == role]
     if not matching_grants:
-        raise WrongRole(roles=roles)
+        raise CallerLacksRequiredRole(roles=roles)
     for role, grant in matching_grants:
         if provider is None or grant.provider == provider:
             return EventActor(caller.account, role, grant.provider, on_behalf)
-    raise NotYourProvider(role=matching_grants[0][0])
+    raise CallerLacksRoleInGovernmentOffice(role=matching_grants[0][0])
 
 
 def get_service_node(request: Request) -> ServiceNode:
@@ -50,7 +52,7 @@ def get_service_node(request: Request) -> ServiceNode:
 
 async def execute_command(
     request: Request, key: IdempotencyKey, actor: EventActor, command: CommandFunction
-) -> Accepted:
+) -> CommandAcceptedResponse:
     """Run a command once per idempotency key and return the response. Errors that the command raises are not caught."""
-    result = await get_service_node(request).execute(command, actor, key)
-    return Accepted(id=result.result, after=result.token)
+    result = await get_service_node(request).execute_command(command, actor, key)
+    return CommandAcceptedResponse(id=result.result, after=result.token)

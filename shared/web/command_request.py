@@ -8,7 +8,7 @@ from uuid import UUID
 from fastapi import Depends, Request
 
 from shared.documents.issuing import DocumentIssuer
-from shared.eds.command_signer import CommandSigner, SigningMode
+from shared.eds.command_signer import CommandSignatureRecorder, SigningMode
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.dry_run import DryRunSucceeded
@@ -16,16 +16,16 @@ from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.kernel.store import access_log
 from shared.web.access import allow_roles
-from shared.web.command_execution import Accepted, build_event_actor, execute_command, get_service_node
+from shared.web.command_execution import CommandAcceptedResponse, build_event_actor, execute_command, get_service_node
 from shared.web.commands import ActorContext
 from shared.web.documents import is_demo_installation
 from shared.web.etag import ExpectedVersions
 from shared.web.idempotency import (
     DRY_RUN_HEADER,
     DRY_RUN_MODE_TEXT_TO_SIGN,
-    NotToBeTried,
+    DryRunNotSupported,
     require_idempotency_key,
-    require_key_unless_dry_run,
+    require_idempotency_key_unless_dry_run,
 )
 
 HandlerParams = ParamSpec("HandlerParams")
@@ -50,7 +50,7 @@ class CommandRequest:
         Such routes do not support dry runs, so this raises NotToBeTried for a dry run.
         """
         if self.optional_key is None:
-            raise NotToBeTried
+            raise DryRunNotSupported
         return self.optional_key
 
     async def execute(
@@ -58,7 +58,7 @@ class CommandRequest:
         handler: Callable[Concatenate[UnitOfWork, ActorContext, HandlerParams], Awaitable[str]],
         *args: HandlerParams.args,
         **kwargs: HandlerParams.kwargs,
-    ) -> Accepted:
+    ) -> CommandAcceptedResponse:
         """Run the handler once per idempotency key. A dry run that would be accepted raises DryRunSucceeded instead."""
 
         async def run_command_handler(work: UnitOfWork) -> str:
@@ -66,7 +66,7 @@ class CommandRequest:
 
         if self.optional_key is None:
             raise DryRunSucceeded(
-                would_write=await get_service_node(self.request).dry_run(run_command_handler, self.event_actor)
+                would_write=await get_service_node(self.request).dry_run_command(run_command_handler, self.event_actor)
             )
         return await execute_command(self.request, self.optional_key, self.event_actor, run_command_handler)
 
@@ -81,7 +81,7 @@ class CommandRequest:
         )
         signing_mode: SigningMode = "earnest" if self.optional_key else "text" if wants_text else "trial"
         return DocumentIssuer(
-            CommandSigner(state.notary, state.secret, self.actor_context.caller.holder, signing_mode),
+            CommandSignatureRecorder(state.notary, state.secret, self.actor_context.caller.holder, signing_mode),
             is_demo_installation(self.request),
         )
 
@@ -110,7 +110,7 @@ def command_request_for_roles(*roles: Role) -> Any:
     async def build_command_request(
         request: Request,
         caller: Annotated[Caller, Depends(allow_roles(*roles))],
-        key: Annotated[IdempotencyKey | None, Depends(require_key_unless_dry_run)],
+        key: Annotated[IdempotencyKey | None, Depends(require_idempotency_key_unless_dry_run)],
         expected: ExpectedVersions,
     ) -> CommandRequest:
         return CommandRequest(request, key, ActorContext(caller, expected), roles)

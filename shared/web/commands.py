@@ -11,17 +11,17 @@ from pydantic_core import PydanticCustomError
 
 from shared.case.assignment import resolve_executor_replaced_by_deputy
 from shared.case.case import Case
-from shared.case.refusals import InTheFuture
+from shared.case.refusals import StatedTimeInFuture
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.aggregate import Aggregate
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
-from shared.procedure.format import Step
+from shared.procedure.format import ProcedureStep
 from shared.web.etag import ETagVersions, require_expected_version
 
 STORABLE_TEXT_PATTERN = r"^[^\x00]*$"
 """Matches any text that PostgreSQL can store, which means any text without NUL."""
-LegalDatetime = Annotated[
+PlausibleDatetime = Annotated[
     AwareDatetime, Field(ge=datetime(2000, 1, 1, tzinfo=UTC), lt=datetime(2099, 1, 1, tzinfo=UTC))
 ]
 """A date and time that a caller sends in a command, on the clock used for legal deadlines.
@@ -68,7 +68,7 @@ class Command(BaseModel):
 class BackdatableCommand(Command):
     """A command that may be dated in the past, to record an action that was first done on paper."""
 
-    at: LegalDatetime | None = Field(
+    at: PlausibleDatetime | None = Field(
         None, description="When it legally happened. Defaults to now; must not be in the future"
     )
 
@@ -78,7 +78,7 @@ class BackdatableCommand(Command):
         Raises InTheFuture if the given time has not come yet.
         """
         if self.at is not None and self.at > work.now:
-            raise InTheFuture(stated=self.at.isoformat(), now=work.now.isoformat())
+            raise StatedTimeInFuture(stated=self.at.isoformat(), now=work.now.isoformat())
         return self.at or work.now
 
 
@@ -97,7 +97,9 @@ class ActorContext:
         """Raise Stale if the aggregate has changed since the caller read it."""
         require_expected_version(self.expected_versions, aggregate.version)
 
-    async def set_actor_for_step(self, work: UnitOfWork, case: Case, step: Step, at: datetime) -> None:
+    async def set_event_actor_for_procedure_step(
+        self, work: UnitOfWork, case: Case, step: ProcedureStep, at: datetime
+    ) -> None:
         """Make the caller the recorded actor of the next events, in the role that this procedure step requires.
 
         The caller may act on behalf of the absent official assigned to the case (the executor). A step that another

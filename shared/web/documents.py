@@ -10,16 +10,21 @@ from typing import Any, Literal
 from fastapi import Request, Response
 from pydantic import BaseModel, Field
 
+from shared.contracts.schema_names import published_as
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
-from shared.documents.issuing import add_signature_proofs, append_signature_sheet, copy_without_signatures
+from shared.documents.issuing import (
+    add_stored_signatures_to_document,
+    append_signature_page_to_pdf,
+    copy_without_signatures,
+)
 from shared.documents.published import load_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf
 from shared.documents.seal import (
-    PdfSealBroken,
-    PdfSealMissing,
-    add_pdf_seal,
-    derive_pdf_seal_public_key,
-    verify_pdf_seal,
+    PdfChangedAfterSigning,
+    PdfSystemSignatureMissing,
+    add_system_signature_to_pdf,
+    derive_pdf_signing_public_key,
+    verify_pdf_system_signature,
 )
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
@@ -33,7 +38,8 @@ PDF_ROUTE_OPTIONS: dict[str, Any] = {"response_class": Response, "responses": de
 """Keyword arguments for the decorator of a route that returns a PDF."""
 
 
-class PaperListed(BaseModel):
+@published_as("PaperListed")
+class PrintableDocumentListItem(BaseModel):
     """An entry in a list of the documents that the caller may read and print."""
 
     kind: str = Field(examples=["contract"])
@@ -41,13 +47,15 @@ class PaperListed(BaseModel):
     href: str = Field(description="The URL of the PDF, or of the XLSX for a payment list")
 
 
-class PaperKey(BaseModel):
+@published_as("PaperKey")
+class DocumentVerificationKeyResponse(BaseModel):
     """The public key that verifies this installation's documents, also offline."""
 
     key: str = Field(description="Ed25519, 64 hexadecimal digits", examples=["787a18f51005309e45ae5fcace0108be…"])
 
 
-class PaperChecked(BaseModel):
+@published_as("PaperChecked")
+class DocumentVerificationResponse(BaseModel):
     """The result of checking whether a file is an unchanged document from this installation."""
 
     found: Literal["genuine", "changed", "of-others", "without-seal"] = Field(
@@ -56,21 +64,23 @@ class PaperChecked(BaseModel):
     )
 
 
-def verify_document(file: bytes, secret: bytes) -> PaperChecked:
+def verify_document(file: bytes, secret: bytes) -> DocumentVerificationResponse:
     try:
-        return PaperChecked(
-            found="genuine" if verify_pdf_seal(file) == derive_pdf_seal_public_key(secret) else "of-others"
+        return DocumentVerificationResponse(
+            found="genuine"
+            if verify_pdf_system_signature(file) == derive_pdf_signing_public_key(secret)
+            else "of-others"
         )
-    except PdfSealMissing:
-        return PaperChecked(found="without-seal")
-    except PdfSealBroken:
-        return PaperChecked(found="changed")
+    except PdfSystemSignatureMissing:
+        return DocumentVerificationResponse(found="without-seal")
+    except PdfChangedAfterSigning:
+        return DocumentVerificationResponse(found="changed")
 
 
-def build_document_link(kind: str, href: str, language: Language, qualifier: str = "") -> PaperListed:
+def build_document_link(kind: str, href: str, language: Language, qualifier: str = "") -> PrintableDocumentListItem:
     """Build a document's list entry. `qualifier` is added to the title when there may be several of this kind."""
     title = get_display_name_for_code("papers", kind, language)
-    return PaperListed(kind=kind, title=f"{title}, {qualifier}" if qualifier else title, href=href)
+    return PrintableDocumentListItem(kind=kind, title=f"{title}, {qualifier}" if qualifier else title, href=href)
 
 
 async def issue_and_serve_pdf(request: Request, document: PdfDocument, location: str) -> Response:
@@ -81,9 +91,9 @@ async def issue_and_serve_pdf(request: Request, document: PdfDocument, location:
     secret, node = request.app.state.secret, get_service_node(request)
     code = derive_document_lookup_code(secret, location)
     digest = hash_document_lookup_code(secret, code)
-    issued = await (await node.begin_unit_of_work()).find(IssuedDocument, IssuedDocument.create_id(digest))
+    issued = await (await node.begin_unit_of_work()).find_aggregate(IssuedDocument, IssuedDocument.create_id(digest))
     if issued is None:
-        await node.execute(partial(_record_document_issued, digest=digest, location=location), SYSTEM_ACTOR)
+        await node.execute_command(partial(_record_document_issued, digest=digest, location=location), SYSTEM_ACTOR)
     return await serve_pdf(request, replace(document, code=code), issued)
 
 
@@ -99,16 +109,20 @@ async def serve_pdf(request: Request, document: PdfDocument, issued: IssuedDocum
     document = replace(document, templates=(await load_document_settings(work, document.edition.act.code)).templates)
     if issued and issued.file and issued.owner:
         await work.load_person_keys([issued.owner])
-        _, file = await documents.load_document(work.store.pool, work.keys, issued.owner, issued.file)
+        _, file = await documents.load_document(work.store.pool, work.key_ring, issued.owner, issued.file)
     else:
         file = await asyncio.to_thread(render_pdf, copy_without_signatures(document))
-    content = await asyncio.to_thread(append_signature_sheet, file, await add_signature_proofs(work, document, issued))
-    return Response(add_pdf_seal(content, request.app.state.secret), media_type="application/pdf", headers=headers)
+    content = await asyncio.to_thread(
+        append_signature_page_to_pdf, file, await add_stored_signatures_to_document(work, document, issued)
+    )
+    return Response(
+        add_system_signature_to_pdf(content, request.app.state.secret), media_type="application/pdf", headers=headers
+    )
 
 
 async def _record_document_issued(work: UnitOfWork, digest: str, location: str) -> str:
-    if await work.find(IssuedDocument, IssuedDocument.create_id(digest)) is None:
-        work.save(IssuedDocument(digest, location))
+    if await work.find_aggregate(IssuedDocument, IssuedDocument.create_id(digest)) is None:
+        work.save_aggregate(IssuedDocument(digest, location))
     return ""
 
 

@@ -33,11 +33,11 @@ version is then used.
 """
 
 
-class NotCompleteYet(Refused):
+class DocumentNotYetSignedOrIssued(Refused, code="not-complete-yet"):
     """The document has been prepared, but it still lacks a signature or has not been issued yet."""
 
 
-class NeverCompleted(Refused):
+class ContractClosedWithoutSigning(Refused, code="never-completed"):
     """The contract was declined, or was closed without being signed."""
 
 
@@ -71,7 +71,7 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
 
     async def find_document(request: Request, code: str) -> tuple[PdfDocument, IssuedDocument]:
         work = await get_service_node(request).begin_unit_of_work()
-        issued = await work.find(
+        issued = await work.find_aggregate(
             IssuedDocument, IssuedDocument.create_id(hash_document_lookup_code(request.app.state.secret, code))
         )
         if issued is None:

@@ -7,7 +7,7 @@ from typing import Annotated
 
 from fastapi import Depends, Header
 
-from shared.refusal import BadVersion, Stale
+from shared.refusal import InvalidIfMatchHeader, StaleResourceVersion
 
 ETagVersions = frozenset[int]
 ETAG_PATTERN = r'(?:W/)?"([0-9]{1,18})"'
@@ -33,7 +33,7 @@ async def parse_if_match(
     if if_match is None or if_match.strip() == "*":
         return None
     if not re.fullmatch(IF_MATCH_PATTERN, if_match):
-        raise BadVersion
+        raise InvalidIfMatchHeader
     return frozenset(int(version) for version in re.findall(ETAG_PATTERN, if_match))
 
 
@@ -43,4 +43,4 @@ ExpectedVersions = Annotated[ETagVersions | None, Depends(parse_if_match)]
 def require_expected_version(expected: ETagVersions | None, current: int) -> None:
     """Raise Stale if the caller expects a version other than the current one."""
     if expected is not None and current not in expected:
-        raise Stale(current=current)
+        raise StaleResourceVersion(current=current)

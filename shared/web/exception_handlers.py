@@ -7,16 +7,16 @@ from fastapi.params import Form
 from starlette.exceptions import HTTPException
 
 from shared.kernel.commands.dry_run import DryRunSucceeded
-from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, DependencyMissing
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
 from shared.refusal import (
+    DatabaseUnavailable,
     InvalidInput,
-    Malformed,
+    MalformedRequestBody,
     MethodNotAllowed,
-    NotOpenYet,
-    OtherMediaType,
+    ProcedureStepNotOpenYet,
     Refused,
-    Unavailable,
     UnknownRoute,
+    UnsupportedMediaType,
 )
 from shared.telemetry.log import log_failure
 from shared.texts.languages import choose_locale
@@ -38,7 +38,7 @@ def add_exception_handlers(app: FastAPI) -> None:
     app.add_exception_handler(HTTPException, _handle_http_exception)
     for transient_error in TRANSIENT_ERRORS:
         app.add_exception_handler(transient_error, _handle_transient_error)
-    app.add_exception_handler(DependencyMissing, _handle_missing_event_dependency)
+    app.add_exception_handler(EventDependencyMissing, _handle_missing_event_dependency)
     app.add_exception_handler(DryRunSucceeded, _handle_dry_run_success)
     for unstorable in UNSTORABLE_VALUE_ERRORS:
         app.add_exception_handler(unstorable, _handle_unstorable_value)
@@ -57,7 +57,7 @@ async def _handle_validation_error(request: Request, error: Exception) -> Respon
     if authentication_error := find_authentication_error(request):
         return build_problem_response(request.scope, authentication_error)
     if expected := _find_expected_media_type(request, error):
-        return build_problem_response(request.scope, OtherMediaType(expected=expected))
+        return build_problem_response(request.scope, UnsupportedMediaType(expected=expected))
     language = choose_locale(request.headers.get("accept-language"))
     return build_problem_response(request.scope, InvalidInput(), errors=translate_validation_errors(error, language))
 
@@ -67,7 +67,9 @@ async def _handle_http_exception(request: Request, error: Exception) -> Response
     if error.status_code == 405:
         allowed = ", ".join(list_allowed_methods(request))
         return build_problem_response(request.scope, MethodNotAllowed(), headers={"Allow": allowed})
-    refused = UnknownRoute() if error.status_code == 404 else find_authentication_error(request) or Malformed()
+    refused = (
+        UnknownRoute() if error.status_code == 404 else find_authentication_error(request) or MalformedRequestBody()
+    )
     return build_problem_response(request.scope, refused, headers=error.headers)
 
 
@@ -85,8 +87,8 @@ def _find_expected_media_type(request: Request, error: RequestValidationError) -
 
 
 async def _handle_missing_event_dependency(request: Request, error: Exception) -> Response:
-    assert isinstance(error, DependencyMissing)
-    return build_problem_response(request.scope, NotOpenYet())
+    assert isinstance(error, EventDependencyMissing)
+    return build_problem_response(request.scope, ProcedureStepNotOpenYet())
 
 
 async def _handle_dry_run_success(_: Request, __: Exception) -> Response:
@@ -95,7 +97,7 @@ async def _handle_dry_run_success(_: Request, __: Exception) -> Response:
 
 async def _handle_transient_error(request: Request, error: Exception) -> Response:
     log_failure("store-unavailable", error)
-    return build_problem_response(request.scope, Unavailable())
+    return build_problem_response(request.scope, DatabaseUnavailable())
 
 
 async def _handle_unstorable_value(request: Request, _: Exception) -> Response:

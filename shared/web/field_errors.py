@@ -10,10 +10,10 @@ from shared.refusal import Refused
 from shared.texts.commands import get_invalid_format_message
 from shared.texts.languages import Language
 from shared.texts.texts import render_field_error_text, render_problem_text
-from shared.web.problem import FieldProblem
+from shared.web.problem import RequestFieldError
 
 
-def translate_validation_errors(error: RequestValidationError, language: Language) -> list[FieldProblem]:
+def translate_validation_errors(error: RequestValidationError, language: Language) -> list[RequestFieldError]:
     """Return the location, the error and the fix for every invalid field. Submitted values are never echoed."""
     errors = error.errors()
     return [
@@ -31,7 +31,7 @@ def _is_caused_by_invalid_list_items(item: Mapping[str, Any], errors: Sequence[M
     )
 
 
-def _translate_error(item: Mapping[str, Any], body: object, language: Language) -> FieldProblem:
+def _translate_error(item: Mapping[str, Any], body: object, language: Language) -> RequestFieldError:
     place, *path = item["loc"]
     if item["type"] == "json_invalid":
         path = []
@@ -42,7 +42,7 @@ def _translate_error(item: Mapping[str, Any], body: object, language: Language) 
     reason = params.get("error")
     if isinstance(reason, Refused):
         text = render_problem_text(reason.code(), language, reason.params)
-        return FieldProblem(place=place, pointer=pointer, what=text.title, how=text.fix, code=reason.code())
+        return RequestFieldError(place=place, pointer=pointer, what=text.title, how=text.fix, code=reason.code())
     if "expected" in params:
         params["expected"] = str(params["expected"]).replace(" or ", ", ")
     # the length of a string, not of a list
@@ -51,7 +51,7 @@ def _translate_error(item: Mapping[str, Any], body: object, language: Language) 
     if any(re.match(r"\d{4}-", str(params.get(bound))) for bound in ("gt", "ge", "lt", "le")):
         kind = f"date_{kind}"  # pydantic uses the same error types for date bounds as for numbers
     what, how = _get_error_texts(kind, str(path[-1]) if path else "", language, params)
-    return FieldProblem(place=place, pointer=pointer, what=what, how=how)
+    return RequestFieldError(place=place, pointer=pointer, what=what, how=how)
 
 
 def _strip_union_tags(path: Sequence[str | int], body: object, *, missing: bool) -> list[str | int]:
@@ -84,7 +84,7 @@ value.
 """
 
 
-def list_field_errors_of_refusal(refused: Refused, language: Language) -> list[FieldProblem]:
+def list_field_errors_of_refusal(refused: Refused, language: Language) -> list[RequestFieldError]:
     """Return the per-field errors of a `Refused` exception, and of the other such exceptions that were raised together
     with it.
     """
@@ -93,17 +93,17 @@ def list_field_errors_of_refusal(refused: Refused, language: Language) -> list[F
         text = render_problem_text(refused.code(), language, refused.params)
         what = f"{text.title}. {text.detail.rstrip('.')}" if text.detail else text.title
         schema_problems.append(
-            FieldProblem(place="body", pointer=refused.field, what=what, how=text.fix, code=refused.code())
+            RequestFieldError(place="body", pointer=refused.field, what=what, how=text.fix, code=refused.code())
         )
     return schema_problems + [
         problem for other in refused.other_refusals for problem in list_field_errors_of_refusal(other, language)
     ]
 
 
-def _translate_schema_error(pointer: str, rule: str, allowed: object, language: Language) -> FieldProblem:
+def _translate_schema_error(pointer: str, rule: str, allowed: object, language: Language) -> RequestFieldError:
     kind, name = PYDANTIC_ERROR_BY_SCHEMA_RULE.get(rule, ("value_error", ""))
     what, how = _get_error_texts(kind, pointer.rsplit("/", 1)[-1], language, {name: allowed})
-    return FieldProblem(place="body", pointer=pointer, what=what, how=how)
+    return RequestFieldError(place="body", pointer=pointer, what=what, how=how)
 
 
 def _get_error_texts(kind: str, field: str, language: Language, params: Mapping[str, Any]) -> tuple[str, str]:

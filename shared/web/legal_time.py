@@ -11,10 +11,10 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
 
-LEGAL_TIME_HEADER = "Reglament-Now"
+OFFICIAL_CLOCK_TIME_HEADER = "Reglament-Now"
 
 
-class LegalTimeMiddleware:
+class OfficialClockHeaderMiddleware:
     """Adds the Reglament-Now header, which has the current time on the clock used for legal deadlines.
 
     Health and metrics routes are skipped, because they must work while the database is down.
@@ -24,16 +24,16 @@ class LegalTimeMiddleware:
         self.app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        async def send_with_legal_time(message: Message) -> None:
-            if message["type"] == "http.response.start" and (now := await _read_legal_time(scope)):
-                MutableHeaders(scope=message)[LEGAL_TIME_HEADER] = now.isoformat(timespec="seconds")
+        async def send_with_official_clock_header(message: Message) -> None:
+            if message["type"] == "http.response.start" and (now := await _read_official_clock_time(scope)):
+                MutableHeaders(scope=message)[OFFICIAL_CLOCK_TIME_HEADER] = now.isoformat(timespec="seconds")
             await send(message)
 
         needs_header = scope["type"] == "http" and not scope["path"].endswith(HEALTH_AND_METRICS_PATHS)
-        await self.app(scope, receive, send_with_legal_time if needs_header else send)
+        await self.app(scope, receive, send_with_official_clock_header if needs_header else send)
 
 
-async def _read_legal_time(scope: Scope) -> datetime | None:
+async def _read_official_clock_time(scope: Scope) -> datetime | None:
     """Return the current time on the clock used for legal deadlines, or None if that clock cannot be read.
 
     That failure must not block the response.

@@ -19,6 +19,7 @@ from typing import Any, ClassVar, Protocol, TypeVar
 from fastapi import WebSocket, WebSocketDisconnect
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
 
+from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller, TokenExpired, TokenInvalid, verify_token
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.subscriptions.notify import wait_for_wakeup
@@ -32,7 +33,7 @@ CLOSE_CODE_TOKEN_EXPIRED = 4401
 CLOSE_CODE_CLIENT_TOO_SLOW = 4408
 
 
-class LiveSettings(BaseModel):
+class WebSocketTimingSettings(BaseModel):
     """The heartbeat interval and the timeouts of WebSockets, in seconds of system time."""
 
     model_config = ConfigDict(frozen=True)
@@ -43,7 +44,8 @@ class LiveSettings(BaseModel):
     hello_seconds: float = Field(10, gt=0)
 
 
-class Hello(BaseModel):
+@published_as("Hello")
+class WebSocketLoginMessage(BaseModel):
     """The client's first WebSocket message, which carries its access token."""
 
     model_config = ConfigDict(extra="forbid")
@@ -52,19 +54,21 @@ class Hello(BaseModel):
     language: Language | None = None
 
 
-class Renewed(BaseModel):
+@published_as("Renewed")
+class WebSocketTokenRenewalMessage(BaseModel):
     """A later client message with a new access token, which keeps the WebSocket open."""
 
     token: str
 
 
-class Quiet(BaseModel):
+@published_as("Quiet")
+class WebSocketHeartbeatMessage(BaseModel):
     """A heartbeat that the server sends when nothing has changed for a while. `ping` is the system time."""
 
     ping: AwareDatetime
 
 
-class UpgradeNeeded(Refused):
+class WebSocketUpgradeRequired(Refused, code="upgrade-needed"):
     """This URL accepts only WebSocket connections."""
 
     status = 426
@@ -75,7 +79,7 @@ class ClientTooSlow(Exception):
     """A frame could not be sent in time, because the client is not reading."""
 
 
-class LiveStateSource(Protocol):
+class WebSocketUpdateSource(Protocol):
     """Provides the data that is pushed to one WebSocket client whenever it changes."""
 
     async def authorize(self, caller: Caller) -> None:
@@ -84,11 +88,11 @@ class LiveStateSource(Protocol):
         It is called on connection and for each new token.
         """
 
-    async def poll_sitting_update(self) -> str | None:
+    async def poll_for_update(self) -> str | None:
         """Return the complete current state as JSON, or None if it has not changed since the last call."""
 
 
-FirstMessageT = TypeVar("FirstMessageT", bound=Hello)
+FirstMessageT = TypeVar("FirstMessageT", bound=WebSocketLoginMessage)
 
 
 async def without_a_socket() -> None:
@@ -97,7 +101,7 @@ async def without_a_socket() -> None:
     Close codes: 4400 invalid first message, 4401 invalid or expired token, 4403 forbidden, 4404 not found, 4408 client
     too slow.
     """
-    raise UpgradeNeeded
+    raise WebSocketUpgradeRequired
 
 
 def describe_websocket_for_openapi(first_message: type[BaseModel], *frames: type[BaseModel]) -> dict[str, Any]:
@@ -112,11 +116,11 @@ def describe_websocket_for_openapi(first_message: type[BaseModel], *frames: type
 
 
 @dataclass(frozen=True, slots=True)
-class LiveSocket:
+class LiveUpdateWebSocket:
     """One live-update WebSocket connection, with its timeouts."""
 
     websocket: WebSocket
-    settings: LiveSettings
+    settings: WebSocketTimingSettings
 
     async def accept_and_authenticate(self, hello_model: type[FirstMessageT]) -> tuple[FirstMessageT, Caller] | None:
         """Accept the connection and return the first message and its caller.
@@ -153,7 +157,7 @@ class LiveSocket:
         """
         tasks = [asyncio.create_task(sender)]
         try:
-            async with asyncio.timeout_at(_get_token_expiry_on_loop_clock(caller)) as expiry:
+            async with asyncio.timeout_at(_get_token_expiry_in_event_loop_time(caller)) as expiry:
                 tasks.append(asyncio.create_task(self._receive_token_renewals(caller, expiry, authorize)))
                 done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
                 await (tasks[1] if tasks[1] in done else tasks[0])
@@ -194,28 +198,28 @@ class LiveSocket:
         """
         while (message := await self.websocket.receive())["type"] != "websocket.disconnect":
             try:
-                token = Renewed.model_validate_json(message.get("text") or "").token
+                token = WebSocketTokenRenewalMessage.model_validate_json(message.get("text") or "").token
             except ValidationError:
                 continue
             renewed = verify_token(self.websocket.app.state.public_key, token)
             if renewed.account != caller.account:
                 raise TokenInvalid
             await authorize(renewed)
-            expiry.reschedule(_get_token_expiry_on_loop_clock(renewed))
+            expiry.reschedule(_get_token_expiry_in_event_loop_time(renewed))
 
 
 async def stream_changes_over_websocket(
     websocket: WebSocket,
     store: EventStore,
     hello_model: type[FirstMessageT],
-    create_watcher: Callable[[FirstMessageT, Caller], LiveStateSource],
+    create_watcher: Callable[[FirstMessageT, Caller], WebSocketUpdateSource],
     interval_seconds: float,
 ) -> None:
     """Serve a live-update WebSocket from the first message to the close.
 
     The watched state is read after each commit, but at most once per `interval_seconds`.
     """
-    socket = LiveSocket(websocket, websocket.app.state.sockets)
+    socket = LiveUpdateWebSocket(websocket, websocket.app.state.sockets)
     if (greeting := await socket.accept_and_authenticate(hello_model)) is None:
         return
     watcher = create_watcher(*greeting)
@@ -233,7 +237,7 @@ async def stream_changes_over_websocket(
 
 
 async def _send_frames(
-    socket: LiveSocket, store: EventStore, watcher: LiveStateSource, interval_seconds: float
+    socket: LiveUpdateWebSocket, store: EventStore, watcher: WebSocketUpdateSource, interval_seconds: float
 ) -> None:
     """Send each changed state, and a heartbeat when nothing was sent for a while.
 
@@ -246,9 +250,9 @@ async def _send_frames(
             wakeup.clear()
             frame = None
             with suppress(*TRANSIENT_ERRORS):
-                frame = await watcher.poll_sitting_update()
+                frame = await watcher.poll_for_update()
             if frame or monotonic() >= last_sent_at + heartbeat:
-                await socket.send_frame(frame or Quiet(ping=datetime.now(UTC)).model_dump_json())
+                await socket.send_frame(frame or WebSocketHeartbeatMessage(ping=datetime.now(UTC)).model_dump_json())
                 last_sent_at = monotonic()
             await asyncio.sleep(interval_seconds)
             await wait_for_wakeup(wakeup, max(0.0, last_sent_at + heartbeat - monotonic()))
@@ -261,6 +265,6 @@ def get_websocket_close_status(refused: Refused) -> tuple[int, str]:
     return 4000 + refused.status, refused.code()
 
 
-def _get_token_expiry_on_loop_clock(caller: Caller) -> float:
+def _get_token_expiry_in_event_loop_time(caller: Caller) -> float:
     """Return the time when the caller's token expires, on the event loop's clock."""
     return asyncio.get_running_loop().time() + (caller.expires_at - datetime.now(UTC)).total_seconds()

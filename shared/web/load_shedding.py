@@ -20,7 +20,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from shared.refusal import Overloaded
+from shared.refusal import ServiceOverloaded
 from shared.telemetry.log import log
 from shared.telemetry.metrics import LOAD_SHED_REQUESTS_COUNTER, QUEUED_REQUESTS
 from shared.texts.languages import Language, choose_locale
@@ -40,7 +40,7 @@ LOG_INTERVAL_SECONDS = 1.0
 
 
 @dataclass(eq=False, slots=True)
-class _RequestTicket:
+class _RequestSlotState:
     """Tracks one request. `is_finished` is True once its response has started or its client has disconnected."""
 
     is_finished: bool = False
@@ -71,14 +71,14 @@ class LoadSheddingMiddleware:
             queue_timeout_seconds,
         )
         self.total_count, self.rejected_count, self.last_logged_at = 0, 0, monotonic()
-        self.awaiting_body, self.active = set[_RequestTicket](), set[_RequestTicket]()
-        self.queue = OrderedDict[_RequestTicket, asyncio.Future[None]]()
+        self.awaiting_body, self.active = set[_RequestSlotState](), set[_RequestSlotState]()
+        self.queue = OrderedDict[_RequestSlotState, asyncio.Future[None]]()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if _is_exempt_from_load_shedding(scope):
             return await self.app(scope, receive, send)
         if scope["type"] == "http" and self.total_count < self.max_total:
-            ticket = _RequestTicket()
+            ticket = _RequestSlotState()
             self.total_count += 1
             try:
                 if await self._wait_for_request_slot(ticket):
@@ -91,7 +91,7 @@ class LoadSheddingMiddleware:
             scope, receive, send
         )
 
-    async def _wait_for_request_slot(self, ticket: _RequestTicket) -> bool:
+    async def _wait_for_request_slot(self, ticket: _RequestSlotState) -> bool:
         if self._has_free_request_slot and not self.queue:
             self._admit_request(ticket)
             return True
@@ -102,7 +102,7 @@ class LoadSheddingMiddleware:
                 await admission
         return not admission.cancelled()
 
-    async def _serve_request(self, ticket: _RequestTicket, scope: Scope, receive: Receive, send: Send) -> None:
+    async def _serve_request(self, ticket: _RequestSlotState, scope: Scope, receive: Receive, send: Send) -> None:
         async def receive_and_track_request_body() -> Message:
             message = await receive()
             if message["type"] == "http.request" and not message.get("more_body", False) and not ticket.is_finished:
@@ -120,16 +120,16 @@ class LoadSheddingMiddleware:
     def _has_free_request_slot(self) -> bool:
         return len(self.awaiting_body) + len(self.active) < self.max_active
 
-    def _admit_request(self, ticket: _RequestTicket) -> None:
+    def _admit_request(self, ticket: _RequestSlotState) -> None:
         self.awaiting_body.add(ticket)
         asyncio.get_running_loop().call_later(REQUEST_BODY_GRACE_SECONDS, self._release_slot_of_slow_client, ticket)
 
-    def _release_slot_of_slow_client(self, ticket: _RequestTicket) -> None:
+    def _release_slot_of_slow_client(self, ticket: _RequestSlotState) -> None:
         if ticket in self.awaiting_body:
             self.awaiting_body.discard(ticket)
             self._admit_queued_requests()
 
-    def _release_request_slot(self, ticket: _RequestTicket) -> None:
+    def _release_request_slot(self, ticket: _RequestSlotState) -> None:
         if not ticket.is_finished:
             ticket.is_finished = True
             self.queue.pop(ticket, None)
@@ -189,7 +189,7 @@ class ConcurrencyLimit:
             yield
             return
         if self.active_count >= self.max_active:
-            raise Overloaded(retry_after=self.retry_after_seconds)
+            raise ServiceOverloaded(retry_after=self.retry_after_seconds)
         self.active_count += 1
         try:
             yield
@@ -203,4 +203,6 @@ def get_overloaded_response(language: Language) -> Response:
 
     It has no correlation id, because the request was never started.
     """
-    return build_problem_response({"type": "http", "headers": [(b"accept-language", language.encode())]}, Overloaded())
+    return build_problem_response(
+        {"type": "http", "headers": [(b"accept-language", language.encode())]}, ServiceOverloaded()
+    )

@@ -11,7 +11,7 @@ from shared.contracts.schema_names import apply_pinned_names
 from shared.texts.texts import load_problem_texts
 from shared.web.access import allow_anyone
 from shared.web.idempotency import DRY_RUN_HEADER, IDEMPOTENCY_KEY_HEADER
-from shared.web.legal_time import LEGAL_TIME_HEADER
+from shared.web.legal_time import OFFICIAL_CLOCK_TIME_HEADER
 from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
 from shared.web.problem import PROBLEM_MEDIA_TYPE, Problem
 from shared.web.read_your_writes import STALE_READ_HEADER
@@ -20,7 +20,7 @@ from shared.web.route_inspection import find_routes_without_dependency
 SCHEMA_REF_TEMPLATE = "#/components/schemas/{model}"
 STRING_SCHEMA = {"type": "string"}
 RESPONSE_HEADERS: dict[str, dict[str, Any]] = {
-    LEGAL_TIME_HEADER: {
+    OFFICIAL_CLOCK_TIME_HEADER: {
         "description": "The legal time of the response. A demo installation has its own clock",
         "schema": {"type": "string", "format": "date-time"},
     },
@@ -126,7 +126,7 @@ def _add_error_responses_and_headers(
     """Add the error responses that every operation may return, and the headers of each response."""
     parameter_names = {parameter["name"] for parameter in operation.get("parameters", ())}
     responses = {status: response for status, response in operation["responses"].items() if status != "422"}
-    common_headers = ["X-Correlation-Id", *([LEGAL_TIME_HEADER] if has_legal_time else [])]
+    common_headers = ["X-Correlation-Id", *([OFFICIAL_CLOCK_TIME_HEADER] if has_legal_time else [])]
     for response in responses.values():
         names = [*common_headers, *(["Content-Language"] if "accept-language" in parameter_names else [])]
         names += [STALE_READ_HEADER] if "after" in parameter_names else []

@@ -13,6 +13,7 @@ from pydantic.config import JsonDict
 from starlette.datastructures import Headers
 from starlette.types import Scope
 
+from shared.contracts.schema_names import published_as
 from shared.refusal import Refused
 from shared.telemetry.correlation import get_current_correlation_id
 from shared.texts.languages import choose_locale
@@ -30,7 +31,8 @@ _EXAMPLE_PROBLEM_RESPONSE: JsonDict = {
 }
 
 
-class FieldProblem(BaseModel):
+@published_as("FieldProblem")
+class RequestFieldError(BaseModel):
     """An error in one field of a request."""
 
     place: Literal["body", "query", "path", "header", "cookie"] = Field(serialization_alias="in")
@@ -52,7 +54,9 @@ class Problem(BaseModel):
     detail: str | None = None
     code: str = Field(description="A stable error code for programs")
     fix: str = Field(description="What to do about it")
-    errors: list[FieldProblem] | None = Field(default=None, description="The invalid fields, each with its location")
+    errors: list[RequestFieldError] | None = Field(
+        default=None, description="The invalid fields, each with its location"
+    )
     paragraph: str | None = Field(default=None, description="Act and paragraph that the rule comes from")
     correlation: str | None = Field(default=None, description="Identifies this request in the logs")
     text: str | None = Field(default=None, description="The text to sign, byte for byte in UTF-8")
@@ -63,7 +67,7 @@ def build_problem_response(
     scope: Scope,
     refused: Refused,
     *,
-    errors: Sequence[FieldProblem] | None = None,
+    errors: Sequence[RequestFieldError] | None = None,
     headers: Mapping[str, str] | None = None,
 ) -> Response:
     """Build the problem+json response for a refusal, in the language of the request in `scope`."""

@@ -15,7 +15,7 @@ from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.read_your_writes import has_reached_stream_version
 from shared.kernel.subscriptions.notify import wait_for_wakeup
-from shared.refusal import BadAfter, NotFound
+from shared.refusal import InvalidAfterQueryParameter, NotFound
 
 MAX_WAIT_SECONDS = 2.0
 POLL_INTERVAL_SECONDS = 0.05
@@ -32,7 +32,7 @@ async def wait_for_consistency_token(
     """
     token_match = CONSISTENCY_TOKEN_PATTERN.fullmatch(token)
     if token_match is None:
-        raise BadAfter
+        raise InvalidAfterQueryParameter
     wakeup = asyncio.Event()
     store.reader_wakeups.add(wakeup)
     try:

@@ -11,6 +11,7 @@ from starlette.datastructures import Headers
 from starlette.types import Scope
 
 from shared.address import get_public_base_url
+from shared.contracts.schema_names import published_as
 from shared.eds.notary import SignatureVerifier
 from shared.eds.trust import EMPTY_TRUST_CONFIG
 from shared.identity.tokens import verify_token
@@ -18,8 +19,8 @@ from shared.refusal import Unauthenticated
 from shared.web.access import allow_anyone
 from shared.web.body_limit import BodyLimitMiddleware
 from shared.web.exception_handlers import add_exception_handlers
-from shared.web.legal_time import LegalTimeMiddleware
-from shared.web.live_socket import LiveSettings
+from shared.web.legal_time import OfficialClockHeaderMiddleware
+from shared.web.live_socket import WebSocketTimingSettings
 from shared.web.load_shedding import LoadSheddingMiddleware
 from shared.web.metrics import router as metrics
 from shared.web.openapi import customize_openapi
@@ -29,13 +30,15 @@ from shared.web.response_defaults import ResponseDefaultsMiddleware
 ReadinessCheck = Callable[[], Awaitable[dict[str, str]]]
 
 
-class Health(BaseModel):
+@published_as("Health")
+class LivenessResponse(BaseModel):
     """The liveness response, which shows that the process is running."""
 
     status: str = Field(examples=["alive"])
 
 
-class Ready(BaseModel):
+@published_as("Ready")
+class ReadinessResponse(BaseModel):
     """The readiness response. `failing` maps each failed check to an error code."""
 
     ready: bool
@@ -68,14 +71,14 @@ def create_app(
     )
     app.state.public_key = public_key
     app.state.secret, app.state.notary = secret, SignatureVerifier(EMPTY_TRUST_CONFIG)
-    app.state.readiness, app.state.sockets = _always_ready, LiveSettings()
+    app.state.readiness, app.state.sockets = _always_ready, WebSocketTimingSettings()
     customize_openapi(app)
     add_exception_handlers(app)
     app.add_middleware(
         BodyLimitMiddleware, limits_by_path=larger_bodies, is_authenticated=partial(_is_authenticated, public_key)
     )
     app.add_middleware(ResponseDefaultsMiddleware)
-    app.add_middleware(LegalTimeMiddleware)
+    app.add_middleware(OfficialClockHeaderMiddleware)
     app.add_middleware(RequestContextMiddleware)
     app.add_middleware(LoadSheddingMiddleware)
     app.include_router(_build_health_check_router(prefix))
@@ -104,23 +107,23 @@ def _is_authenticated(public_key: Ed25519PublicKey, scope: Scope) -> bool:
 
 def _build_health_check_router(prefix: str) -> APIRouter:
     router = APIRouter(prefix=prefix, tags=["service"], dependencies=[Depends(allow_anyone)])
-    not_ready: dict[int | str, dict[str, Any]] = {503: {"model": Ready, "description": "Not ready"}}
+    not_ready: dict[int | str, dict[str, Any]] = {503: {"model": ReadinessResponse, "description": "Not ready"}}
     router.get("/health", summary="Is the process alive?")(_health)
     router.get("/ready", summary="Is the service ready?", responses=not_ready)(_ready)
     return router
 
 
-async def _health() -> Health:
-    return Health(status="alive")
+async def _health() -> LivenessResponse:
+    return LivenessResponse(status="alive")
 
 
-async def _ready(request: Request, response: Response) -> Ready:
+async def _ready(request: Request, response: Response) -> ReadinessResponse:
     readiness: ReadinessCheck = request.app.state.readiness
     failing = await readiness()
     if failing:
         response.status_code = 503
         response.headers["Retry-After"] = "1"
-    return Ready(ready=not failing, failing=failing)
+    return ReadinessResponse(ready=not failing, failing=failing)
 
 
 async def _always_ready() -> dict[str, str]:

@@ -7,9 +7,9 @@ from typing import Any, BinaryIO
 from fastapi import Request, Response
 
 from shared.refusal import Refused
-from shared.tables.check import TableProblem, WrongTable
+from shared.tables.check import TableErrorWithLocation, TableHasInvalidRows
 from shared.texts.languages import Language, choose_locale
-from shared.web.problem import FieldProblem, build_problem_response
+from shared.web.problem import RequestFieldError, build_problem_response
 
 MAX_REPORTED_PROBLEMS = 1000
 """At most this many of a file's errors are listed in the response."""
@@ -35,7 +35,7 @@ def save_upload(upload: BinaryIO, destination: Path) -> str:
 
 
 def build_cell_errors_response(
-    request: Request, refused: Refused, table_error: WrongTable, field: str = "file"
+    request: Request, refused: Refused, table_error: TableHasInvalidRows, field: str = "file"
 ) -> Response:
     """Build a problem response that lists each invalid cell in the caller's language.
 
@@ -49,11 +49,11 @@ def build_cell_errors_response(
     return build_problem_response(request.scope, refused, errors=errors)
 
 
-def _build_spreadsheet_cell_error(problem: TableProblem, field: str, language: Language) -> FieldProblem:
+def _build_spreadsheet_cell_error(problem: TableErrorWithLocation, field: str, language: Language) -> RequestFieldError:
     """Describe an invalid cell by the sheet and cell address that a spreadsheet program shows."""
     texts = problem.localize(language)
     cell_path = "/".join(part.replace("~", "~0").replace("/", "~1") for part in (texts["sheet"], texts["cell"]) if part)
-    return FieldProblem(
+    return RequestFieldError(
         place="body",
         pointer=f"/{field}/{cell_path}".rstrip("/"),
         what=texts["what"] or "",

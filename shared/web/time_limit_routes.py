@@ -14,11 +14,12 @@ from shared.calendar.term import Term
 from shared.case import deadline_changes
 from shared.case.loading import load_case
 from shared.contracts.common import CaseFact
+from shared.contracts.schema_names import published_as
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.web.command_execution import Accepted
+from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import CommandRequest, command_request_for_roles
-from shared.web.commands import ActorContext, BackdatableCommand, LegalDatetime, NonEmptyInputText
+from shared.web.commands import ActorContext, BackdatableCommand, NonEmptyInputText, PlausibleDatetime
 from shared.web.etag import require_expected_version
 
 ROLES_THAT_MAY_CHANGE_TIME_LIMITS = (Role.HEAD, Role.EXECUTOR, Role.CHANCELLERY, Role.SECRETARY, Role.INSTITUTE_HEAD)
@@ -35,14 +36,15 @@ class TimeLimitChange(BackdatableCommand):
 class SuspendCase(TimeLimitChange):
     """Suspend all of the case's time limits until the given time."""
 
-    until: LegalDatetime = Field(examples=["2019-12-20T18:30:00+06:00"])
+    until: PlausibleDatetime = Field(examples=["2019-12-20T18:30:00+06:00"])
 
 
 class ResumeCase(TimeLimitChange):
     pass
 
 
-class ExtendTerm(TimeLimitChange):
+@published_as("ExtendTerm")
+class ExtendCaseTimeLimit(TimeLimitChange):
     """A command that extends the time limit of one action in a case.
 
     The new time limit is counted from the original start.
@@ -63,17 +65,19 @@ def build_time_limit_router(prefix: str) -> APIRouter:
     return router
 
 
-async def suspend(application: UUID, by: OfficialCommandRequest, command: SuspendCase) -> Accepted:
+async def suspend(application: UUID, by: OfficialCommandRequest, command: SuspendCase) -> CommandAcceptedResponse:
     return await by.execute(
         _apply_time_limit_change, application, command, deadline_changes.suspend_case, command.until
     )
 
 
-async def resume(application: UUID, by: OfficialCommandRequest, command: ResumeCase) -> Accepted:
+async def resume(application: UUID, by: OfficialCommandRequest, command: ResumeCase) -> CommandAcceptedResponse:
     return await by.execute(_apply_time_limit_change, application, command, deadline_changes.resume_case)
 
 
-async def extend(application: UUID, by: OfficialCommandRequest, command: ExtendTerm) -> Accepted:
+async def extend(
+    application: UUID, by: OfficialCommandRequest, command: ExtendCaseTimeLimit
+) -> CommandAcceptedResponse:
     return await by.execute(
         _apply_time_limit_change, application, command, deadline_changes.extend_time_limit, command.action, command.term
     )
@@ -91,5 +95,5 @@ async def _apply_time_limit_change(
     require_expected_version(acting.expected_versions, len(case.events))
     at = command.resolve_action_time(work)
     acting.set_actor_role(work, *ROLES_THAT_MAY_CHANGE_TIME_LIMITS, provider=case.registered.provider)
-    work.record(case.subject, build_event(case, acting.caller, *arguments, command.reason, at))
+    work.record_integration_event(case.subject, build_event(case, acting.caller, *arguments, command.reason, at))
     return case.subject

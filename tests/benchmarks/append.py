@@ -16,7 +16,7 @@ from shared.contracts.common import PublicFact, StepDone
 from shared.contracts.intake import ApplicationAdmitted
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent, EventRegistry
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, ServiceDefinition, UnitOfWork
-from shared.kernel.store.event_store import AppendBatch, EventStore
+from shared.kernel.store.event_store import EventAppendBatch, EventStore
 from shared.kernel.store.vault import KeyVault
 from tests.benchmarks.framework import Goal, Metric, Report, RunOptions, run_alternating_rounds
 from tests.benchmarks.postgres import baseline_database, create_empty_store, run_pgbench, server
@@ -67,15 +67,15 @@ SERVICE = ServiceDefinition(
 async def prepare_command(store: EventStore, vault: KeyVault) -> UnitOfWork:
     """Return a unit of work that admits a new application, with its domain event and integration event."""
     work = UnitOfWork(store, SERVICE, vault, await SystemClock().now(), SYSTEM_ACTOR, correlation=str(uuid4()))
-    work.save(SampleApplication(uuid4(), "check", datetime.now(UTC)))
+    work.save_aggregate(SampleApplication(uuid4(), "check", datetime.now(UTC)))
     return work
 
 
-def clone_batch(sample: AppendBatch) -> AppendBatch:
+def clone_batch(sample: EventAppendBatch) -> EventAppendBatch:
     """Return a copy of the batch with new event ids and new streams."""
     name = str(uuid4())
     rows = (row._replace(id=uuid4(), stream=f"{row.stream.partition(':')[0]}:{name}") for row in sample.rows)
-    return AppendBatch(tuple(row._replace(subject=name) if row.subject else row for row in rows))
+    return EventAppendBatch(tuple(row._replace(subject=name) if row.subject else row for row in rows))
 
 
 async def measure_rate(writers: int, seconds: float, write_one: Callable[[], Awaitable[None]]) -> float:

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable
 import asyncpg
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from services.notification.cabinet.projections import APPLICANT_CABINET_PROJECTION
+from services.notification.cabinet.projections import APPLICATION_STATE_PROJECTION
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.store.event_store import EventStore
@@ -37,7 +37,7 @@ def _make_round_runners(
 
     async def run_product() -> dict[str, float]:
         started_at = time.perf_counter()
-        await rebuild_read_model(Projector(APPLICANT_CABINET_PROJECTION, store, vault))
+        await rebuild_read_model(Projector(APPLICATION_STATE_PROJECTION, store, vault))
         return {"rebuild": events / (time.perf_counter() - started_at)}
 
     return run_baseline, run_product

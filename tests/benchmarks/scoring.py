@@ -18,18 +18,18 @@ from services.scoring.evaluation.counting import (
     open_read_snapshot,
 )
 from services.scoring.evaluation.domain import Evaluation
-from services.scoring.evaluation.figures import Figures
+from services.scoring.evaluation.figures import ComputedEvaluationScores
 from services.scoring.evaluation.handlers import MAX_ORGANISATIONS_PER_SIGNED_ROW
 from services.scoring.organisation.projections import (
     ORGANISATIONS_PROJECTION,
-    hash_all_facts,
+    hash_all_reported_data,
     hash_organisation,
     require_read_model_up_to_date,
 )
 from services.scoring.organisation.standings import encode_criterion_results
 from services.scoring.sheet.compute import assess_organisations
-from services.scoring.sheet.edition import ScoringRulesEdition, find_edition_for_period
-from services.scoring.sheet.facts import Facts
+from services.scoring.sheet.edition import ScoringRulesEdition, find_scoring_rules_for_period
+from services.scoring.sheet.facts import StateBodyReportedData
 from shared.kernel.store.event_store import EventStore
 from tests.benchmarks.framework import Goal, Metric, Report, RoundRunner, RunOptions, run_alternating_rounds
 from tests.benchmarks.postgres import create_empty_store, server
@@ -69,7 +69,7 @@ SEED_EVENTS_SQL = """insert into events(id, stream, version, type, data, meta, a
 def generate_random_standings(edition: ScoringRulesEdition) -> Iterator[tuple[str, str]]:
     """Yield (standings, digest of facts) for random organisations that have no missing facts."""
     for part, body in generate_bodies(SEED, RANDOM_BODY_COUNT):
-        facts = Facts.model_validate_json(json.dumps(body))
+        facts = StateBodyReportedData.model_validate_json(json.dumps(body))
         result = assess_organisations(edition, PART, facts) if part == PART else {}
         for organisation in facts.organisations:
             verdicts = [row[organisation.bin] for row in result.values() if organisation.bin in row]
@@ -130,12 +130,14 @@ async def count_live_sheet(
         return await compute_sheet_from_read_model(connection, edition, evaluation)
 
 
-async def compute_signed_figures(store: EventStore, edition: ScoringRulesEdition, evaluation: Evaluation) -> Figures:
+async def compute_signed_figures(
+    store: EventStore, edition: ScoringRulesEdition, evaluation: Evaluation
+) -> ComputedEvaluationScores:
     """Compute the figures as the computation command does."""
     async with open_read_snapshot(store.pool) as connection:
         await require_read_model_up_to_date(connection, evaluation.evaluation)
         result = await compute_sheet_from_read_model(connection, edition, evaluation, MAX_ORGANISATIONS_PER_SIGNED_ROW)
-        return result.to_signable_scores(await hash_all_facts(connection, evaluation.evaluation))
+        return result.to_signable_scores(await hash_all_reported_data(connection, evaluation.evaluation))
 
 
 async def time_awaitable(work: Awaitable[object]) -> float:
@@ -178,7 +180,7 @@ async def measure(scale: RunOptions) -> Report:
     wanted, fewer, edition = (
         scale.pick_int(1_000_000, 20_000),
         scale.pick_int(200_000, 20_000),
-        find_edition_for_period(PERIOD),
+        find_scoring_rules_for_period(PERIOD),
     )
     samples = list(generate_random_standings(edition))
     datasets = {

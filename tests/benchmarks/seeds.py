@@ -134,5 +134,5 @@ async def load_public_template(store: EventStore, application: UUID, *types: str
     service.
     """
     rows = await store.pool.fetch(SELECT_SUBJECT_SQL, str(application))
-    rows = [r for r in rows if (not types or r.type in types) and r.source.startswith(owner)]
+    rows = [r for r in rows if (not types or r.type in types) and r.source_service.startswith(owner)]
     return CaseTemplate(rows, {str(application): f"{build_uuid_sql('application')}::text"})

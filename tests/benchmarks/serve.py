@@ -36,7 +36,7 @@ from reglament.storage.home import InstallationHome
 from services.notification.queues.projections import WORK_QUEUE_PROJECTION
 from shared.calendar.clock import SystemClock
 from shared.kernel.node import ServiceNode
-from shared.kernel.subscriptions.notify import exchange_commit_notifications
+from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from shared.telemetry.log import configure_logging
 from shared.transport.cluster import KafkaCluster
 from shared.transport.dead_letters import DeadLetterCipher
@@ -91,7 +91,7 @@ async def serve_api(service: str, home: str) -> None:
     """Serve one service's API, as its API process does."""
     opened, postgres = InstallationHome(Path(home), demonstration=False), EmbeddedPostgres(Path(home))
     async with _open_node(service, postgres) as node:
-        node.start_background_loops({"bells": partial(exchange_commit_notifications, node.store)})
+        node.start_background_loops({"bells": partial(send_and_receive_commit_notifications, node.store)})
         await _serve(
             PrefixRouter(
                 build_service_apps(node, opened), build_health_and_demo_app(node.clock, opened, node.check_readiness)
@@ -109,7 +109,7 @@ async def run_consumer(service: str, home: str, bootstrap: str, reacting: bool) 
     """Run only the Kafka consumer of a service and, if `reacting`, its reactions."""
     async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
         if reacting:
-            node.start_background_loops({"reactions": node.reactor.run})
+            node.start_background_loops({"reactions": node.event_handler_runner.run})
         await _announce_and_run(
             run_kafka_event_receiver(node.store, KafkaCluster(bootstrap), DeadLetterCipher(b"secret"))
         )
@@ -118,7 +118,7 @@ async def run_consumer(service: str, home: str, bootstrap: str, reacting: bool) 
 async def run_worker(service: str, home: str, bootstrap: str) -> None:
     """Run a service's complete worker, as its worker process does."""
     async with _open_node(service, EmbeddedPostgres(Path(home))) as node:
-        node.loops["bells"] = partial(exchange_commit_notifications, node.store)
+        node.loops["bells"] = partial(send_and_receive_commit_notifications, node.store)
         node.loops["relay"] = partial(run_outbox_relay, node.store, KafkaCluster(bootstrap))
         node.loops["receiver"] = partial(
             run_kafka_event_receiver, node.store, KafkaCluster(bootstrap), DeadLetterCipher(b"secret")
@@ -148,7 +148,10 @@ async def _announce_and_run(work: Awaitable[object]) -> None:
 
 @asynccontextmanager
 async def _open_node(service: str, postgres: EmbeddedPostgres) -> AsyncIterator[ServiceNode]:
-    store, vault = await stores.open_event_store(postgres, service), await stores.open_vault(postgres, service)
+    store, vault = (
+        await stores.open_event_store(postgres, service),
+        await stores.open_encryption_key_vault(postgres, service),
+    )
     node = NODE_BUILDER_BY_SERVICE[service](store, vault, SystemClock())
     yield node
     await node.stop()

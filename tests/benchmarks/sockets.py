@@ -13,7 +13,7 @@ from websockets.asyncio.client import connect
 
 from reglament.storage.home import InstallationHome
 from services.notification.cabinet import projections
-from services.notification.cabinet.projections import APPLICANT_CABINET_PROJECTION
+from services.notification.cabinet.projections import APPLICATION_STATE_PROJECTION
 from services.notification.cabinet.schemas import render_application_state
 from shared.identity.roles import Role
 from shared.kernel.projections.projection import Projector
@@ -113,7 +113,7 @@ async def _seed_cabinets(system: InProcessSystem, amount: int) -> Path:
     account = '"account":"{}"'.format(json.loads(seed.rows[0].data)["applicant"]["account"])
     substitutions = {**seed.substitutions, account: f"""'"account":"' || {build_uuid_sql("account")} || '"'"""}
     await type(seed)(seed.rows, substitutions).insert_clones(dsn, 1, amount)
-    await rebuild_read_model(Projector(APPLICANT_CABINET_PROJECTION, store, system.vaults["notification"]))
+    await rebuild_read_model(Projector(APPLICATION_STATE_PROJECTION, store, system.vaults["notification"]))
     await seed.vacuum_and_checkpoint(dsn)
     system.keys.save_to(InstallationHome(system.postgres.home, demonstration=False))
     accounts = (UUID(derive_clone_id(n, "account")) for n in range(1, amount + 1))

@@ -98,7 +98,7 @@ class SeededDeadlines:
 
     async def _project_queue_row(self, case: int) -> str:
         subject = derive_clone_id(case, "application")
-        rows: Sequence[EventRow] = await self.store.read_integration_events_about([subject])
+        rows: Sequence[EventRow] = await self.store.read_integration_events_for_subjects([subject])
         [row] = build_task_read_model_rows(
             subject, list(rows), await load_projection_context(self.store, self.node.vault, rows)
         )

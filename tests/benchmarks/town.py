@@ -28,13 +28,13 @@ from reglament.storage import stores
 from reglament.storage.home import InstallationHome
 from services.intake.main import publish_editions
 from shared.contracts.topics import READERS, SERVICES
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller, issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.procedure.editions import load_all_editions
-from shared.transport.copying import copy_events_forever, copy_watermarks_forever
+from shared.transport.copying import copy_delivery_watermarks_forever, copy_events_forever
 from shared.transport.dead_letters import DeadLetterCipher
 
 PROCEDURE = "karaganda-2019/new-business-ideas"
@@ -73,7 +73,7 @@ class BenchmarkEnvironment(DemoEnvironment):
 
     hands: ManualClock = field(default_factory=lambda: ManualClock(datetime.now().astimezone()))
 
-    async def move_clock(self, to: datetime) -> None:
+    async def move_demo_clock(self, to: datetime) -> None:
         self.hands.at = to
 
 
@@ -124,7 +124,7 @@ class InProcessSystem:
     def make_caller(self, handle: str) -> Caller:
         """Return a demo official as an authenticated caller."""
         roles = next(p.roles for p in DEMO_OFFICIALS if p.handle == handle)
-        grants = tuple(Grant(role=role, provider=PROVIDER) for role in roles)
+        grants = tuple(AccountRoleGrant(role=role, provider=PROVIDER) for role in roles)
         return Caller(account=UUID(self.stage.accounts[handle]), grants=grants, language="kk", expires_at=self.hands.at)
 
 
@@ -134,7 +134,7 @@ async def town(postgres: EmbeddedPostgres) -> AsyncIterator[InProcessSystem]:
     published, example_case = load_example_case(PROCEDURE, "granted")
     keys, hands = BenchmarkKeys(), ManualClock(datetime.fromisoformat("2019-11-25T09:00:00+06:00"))
     await stores.prepare_databases(postgres, demonstration=False)
-    vaults = {service: await stores.open_vault(postgres, service) for service in SERVICES}
+    vaults = {service: await stores.open_encryption_key_vault(postgres, service) for service in SERVICES}
     logs = {service: await stores.open_event_store(postgres, service) for service in SERVICES}
     nodes = {service: NODE_BUILDER_BY_SERVICE[service](logs[service], vaults[service], hands) for service in SERVICES}
     _add_copy_loops(nodes, DeadLetterCipher(keys.secret))
@@ -163,7 +163,7 @@ def _add_copy_loops(nodes: dict[str, ServiceNode], seal: DeadLetterCipher) -> No
     for source, reader in [(s, r) for s in SERVICES for r in READERS[s]]:
         logs = nodes[source].store, nodes[reader].store
         nodes[reader].loops[f"copy:{source}"] = partial(copy_events_forever, *logs, seal)
-        nodes[reader].loops[f"watermark:{source}"] = partial(copy_watermarks_forever, *logs)
+        nodes[reader].loops[f"watermark:{source}"] = partial(copy_delivery_watermarks_forever, *logs)
 
 
 async def _reject_unknown_path(*_: object) -> None:
@@ -171,5 +171,5 @@ async def _reject_unknown_path(*_: object) -> None:
 
 
 def make_access_token(key: Ed25519PrivateKey, account: UUID, *roles: Role, provider: str | None = PROVIDER) -> str:
-    grants = tuple(Grant(role=role, provider=provider) for role in roles)
+    grants = tuple(AccountRoleGrant(role=role, provider=provider) for role in roles)
     return issue_token(key, account=account, grants=grants, language="kk", lifetime=timedelta(hours=6))

@@ -94,17 +94,17 @@ async def _measure_route(
 ) -> tuple[int, int]:
     """Measure one route on fresh stores and a fresh broker. Return the record size and the events per case."""
     with server() as postgres, temporary_broker() as kafka:
-        await create_topics(KafkaCluster(kafka.bootstrap))
+        await create_topics(KafkaCluster(kafka.bootstrap_servers))
         async with town(postgres) as system, baseline_database(postgres) as dsn:
             application = await system.run_example_case()
             await system.quiet()
             seed = await load_public_template(system.get_store(source), application, owner=source)
             size = int(await system.get_store(source).pool.fetchval(AVERAGE_EVENT_SIZE_SQL)) + HEADER_BYTES
             route = EventRoute(system, source, reader, seed, reaction_events)
-            async with _run_relay_and_consumer(route, kafka.bootstrap):
+            async with _run_relay_and_consumer(route, kafka.bootstrap_servers):
                 await route.measure_throughput(100)
                 for _ in range(scale.rounds):
-                    floor = await _measure_baseline(kafka.bootstrap, dsn, size, scale.pick_int(60_000, 6000))
+                    floor = await _measure_baseline(kafka.bootstrap_servers, dsn, size, scale.pick_int(60_000, 6000))
                     record_values([line], {line.name: floor}, is_baseline=True)
                     record_values([line], {line.name: await route.measure_throughput(cases)}, is_baseline=False)
             return size, len(seed.rows)

@@ -58,7 +58,7 @@ class BrowserCasePlayer:
     async def play(self) -> dict[str, Any]:
         """Perform each act of the example case at its time, and return the final state of the case."""
         for act in self.example_case.acts:
-            await self.stage.move_clock(self.driver.parse_local_time(act.at))
+            await self.stage.move_demo_clock(self.driver.parse_local_time(act.at))
             self.prepare_answers(act)
             await self.perform_act(act)
             await self.installation.wait_until_consistent(self.application)

@@ -2,7 +2,7 @@
 
 from reglament.demo.evaluation import SCORING_API_PATH, EvaluationScenario, load_sample_evaluations
 from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.installation import Installation
 
 EVALUATION_USERS = {
@@ -41,8 +41,8 @@ async def create_sample_evaluations(installation: Installation) -> dict[str, str
             "grants": [grant],
         }
         await installation.operator.command("/api/intake/v1/accounts", account)
-    authority = installation.make_client(None, Grant(role=Role.EVALUATOR))
-    evaluated_body = installation.make_client(None, Grant(role=Role.EVALUATED_BODY, body=body))
+    authority = installation.make_client(None, AccountRoleGrant(role=Role.EVALUATOR))
+    evaluated_body = installation.make_client(None, AccountRoleGrant(role=Role.EVALUATED_BODY, body=body))
 
     async def open_evaluation(part: str) -> str:
         return str(

@@ -64,7 +64,7 @@ def slow_time() -> Iterator[None]:
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(DemonstrationClock, "now", now)
-        patch.setattr(DemonstrationClock, "set_to", set_to)
+        patch.setattr(DemonstrationClock, "set_time", set_to)
         yield
 
 

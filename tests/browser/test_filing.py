@@ -55,7 +55,7 @@ async def test_application_is_signed_filed_and_updated_live(installation: Instal
         await page.get_by_text("Өтінім тіркелді").first.wait_for()
         assert "KRG/2019/" in await page.locator(".over").inner_text()
         pdf = await (await page.request.get(f"/cases/{application}/papers/0")).body()
-        assert [signed.holder.iin for signed, _ in verify_embedded_signatures(pdf).signatures] == [number]
+        assert [signed.certificate_holder.iin for signed, _ in verify_embedded_signatures(pdf).signatures] == [number]
         await installation.send_ok("executor", f"/api/intake/v1/applications/{application}/admission", {})
         await page.locator("[aria-current=step]", has_text="Күн тәртібі").wait_for()
         await page.context.clear_cookies()
@@ -149,7 +149,7 @@ async def test_official_signs_a_refusal_with_their_certificate(installation: Ins
     _, pdf = await (await case.get_applicant_client()).file(
         f"/api/intake/v1/applications/{case.application}/refusal/paper"
     )
-    assert [signed.holder.iin for signed, _ in verify_embedded_signatures(pdf).signatures] == [
+    assert [signed.certificate_holder.iin for signed, _ in verify_embedded_signatures(pdf).signatures] == [
         visitors.numbers["executor"]
     ]
 

@@ -38,7 +38,7 @@ async def test_hidden_page_disconnects_and_catches_up_when_shown_again(installat
 
 async def test_ballot_appears_on_a_members_open_page_after_the_discussion(installation, visitors):
     case, (_, example_case) = await create_waiting_case(installation, acts=3), load_example_case(PROCEDURE, "granted")
-    await installation.stage.move_clock(case.parse_local_time(example_case.acts[3].at))
+    await installation.stage.move_demo_clock(case.parse_local_time(example_case.acts[3].at))
     sitting = f"/api/commission/v1/sittings/{case.sitting}"
     await case.send_command(
         "secretary",

@@ -48,14 +48,14 @@ class TestDemonstrationClock:
         assert START_TIME <= first < second < START_TIME + DAY
 
     async def test_demo_clock_keeps_running_after_it_is_set(self, clock: DemonstrationClock) -> None:
-        await clock.set_to(MARCH_2019)
+        await clock.set_time(MARCH_2019)
         first, second = await clock.now(), await clock.now()
         assert MARCH_2019 <= first < second < MARCH_2019 + DAY
 
     async def test_demo_clock_can_be_set_forwards_and_back(self, clock: DemonstrationClock) -> None:
-        await clock.set_to(MARCH_2019 + 20_000 * DAY)
+        await clock.set_time(MARCH_2019 + 20_000 * DAY)
         assert await clock.now() >= MARCH_2019 + 20_000 * DAY
-        await clock.set_to(MARCH_2019)
+        await clock.set_time(MARCH_2019)
         assert MARCH_2019 <= await clock.now() < MARCH_2019 + DAY
 
     async def test_setting_the_demo_clock_affects_all_readers_at_once(
@@ -63,11 +63,11 @@ class TestDemonstrationClock:
     ) -> None:
         reader = DemonstrationClock(pool)
         await reader.now()
-        await clock.set_to(MARCH_2019)
+        await clock.set_time(MARCH_2019)
         assert MARCH_2019 <= await reader.now() < MARCH_2019 + DAY
 
     async def test_demo_clock_keeps_its_time_across_a_restart(self, clock: DemonstrationClock, pool: Pool) -> None:
-        await clock.set_to(MARCH_2019)
+        await clock.set_time(MARCH_2019)
         again = DemonstrationClock(pool)
         await again.initialize(START_TIME)
         assert MARCH_2019 <= await again.now() < MARCH_2019 + DAY
@@ -85,4 +85,4 @@ class TestDemonstrationClock:
 
     async def test_demo_clock_rejects_a_naive_datetime(self, clock: DemonstrationClock) -> None:
         with pytest.raises(ValueError, match="has no offset"):
-            await clock.set_to(datetime(2019, 3, 20))  # noqa: DTZ001
+            await clock.set_time(datetime(2019, 3, 20))  # noqa: DTZ001

@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 import pytest
 
 from shared.calendar.calendar import get_calendar
-from shared.calendar.deadline import Due, Pause, compute_deadline
+from shared.calendar.deadline import CalculatedDeadline, TimeLimitPause, compute_deadline
 from shared.calendar.term import Term
 
 ALMATY = get_calendar("Asia/Almaty")
@@ -23,7 +23,7 @@ def deadline_from(moment: str, **term: int) -> datetime:
     return compute_deadline(almaty_time(moment), Term(**term), ALMATY).at
 
 
-def reason_codes(deadline: Due) -> list[str]:
+def reason_codes(deadline: CalculatedDeadline) -> list[str]:
     return [reason.code for reason in deadline.because]
 
 
@@ -209,15 +209,15 @@ class TestLimitInMonths:
 class TestPauses:
     def test_paused_working_time_is_not_counted_in_minutes(self) -> None:
         # 5 minutes, stopped 10:05-11:05, 15 minutes more
-        pause = Pause(start=almaty_time("2019-09-02T10:05"), end=almaty_time("2019-09-02T11:05"))
+        pause = TimeLimitPause(start=almaty_time("2019-09-02T10:05"), end=almaty_time("2019-09-02T11:05"))
         assert compute_deadline(almaty_time("2019-09-02T10:00"), Term(minutes=20), ALMATY, [pause]).at == almaty_time(
             "2019-09-02T11:20"
         )
 
     def test_pause_before_the_start_or_in_the_break_changes_nothing(self) -> None:
         pauses = [
-            Pause(start=almaty_time("2019-09-02T09:00"), end=almaty_time("2019-09-02T10:00")),
-            Pause(start=almaty_time("2019-09-02T13:00"), end=almaty_time("2019-09-02T14:30")),
+            TimeLimitPause(start=almaty_time("2019-09-02T09:00"), end=almaty_time("2019-09-02T10:00")),
+            TimeLimitPause(start=almaty_time("2019-09-02T13:00"), end=almaty_time("2019-09-02T14:30")),
         ]
         deadline = compute_deadline(almaty_time("2019-09-02T12:50"), Term(minutes=20), ALMATY, pauses)
         assert deadline.at == almaty_time("2019-09-02T14:40")
@@ -227,8 +227,8 @@ class TestPauses:
 
     def test_pauses_that_overlap_count_once(self) -> None:
         pauses = [
-            Pause(start=almaty_time("2019-09-02T10:10"), end=almaty_time("2019-09-02T10:30")),
-            Pause(start=almaty_time("2019-09-02T10:05"), end=almaty_time("2019-09-02T11:05")),
+            TimeLimitPause(start=almaty_time("2019-09-02T10:10"), end=almaty_time("2019-09-02T10:30")),
+            TimeLimitPause(start=almaty_time("2019-09-02T10:05"), end=almaty_time("2019-09-02T11:05")),
         ]
         assert compute_deadline(almaty_time("2019-09-02T10:00"), Term(minutes=20), ALMATY, pauses).at == almaty_time(
             "2019-09-02T11:20"
@@ -236,27 +236,27 @@ class TestPauses:
 
     def test_working_days_that_overlap_a_pause_are_not_counted(self) -> None:
         # From Mon 2; Tue 3 and Wed 4 touched; Thu 5 and Fri 6 counted.
-        pause = Pause(start=almaty_time("2019-09-03T12:00"), end=almaty_time("2019-09-04T10:00"))
+        pause = TimeLimitPause(start=almaty_time("2019-09-03T12:00"), end=almaty_time("2019-09-04T10:00"))
         deadline = compute_deadline(almaty_time("2019-09-02T10:00"), Term(working_days=2), ALMATY, [pause])
         assert deadline.at == almaty_time("2019-09-06T18:30")
         assert "paused" in reason_codes(deadline)
 
     def test_pause_over_a_weekend_does_not_move_the_deadline(self) -> None:
-        pause = Pause(start=almaty_time("2019-09-06T18:30"), end=almaty_time("2019-09-09T09:00"))
+        pause = TimeLimitPause(start=almaty_time("2019-09-06T18:30"), end=almaty_time("2019-09-09T09:00"))
         assert compute_deadline(
             almaty_time("2019-09-06T10:00"), Term(working_days=1), ALMATY, [pause]
         ).at == almaty_time("2019-09-09T18:30")
 
     def test_limit_in_months_is_extended_by_each_paused_calendar_day(self) -> None:
         # 2 October, three days on (10, 11, 12 September): Sat 5 October, so Mon 7
-        pause = Pause(start=almaty_time("2019-09-10T12:00"), end=almaty_time("2019-09-12T10:00"))
+        pause = TimeLimitPause(start=almaty_time("2019-09-10T12:00"), end=almaty_time("2019-09-12T10:00"))
         assert compute_deadline(almaty_time("2019-09-02T10:00"), Term(months=1), ALMATY, [pause]).at == almaty_time(
             "2019-10-07T18:30"
         )
 
     def test_pause_must_end_after_it_starts(self) -> None:
         with pytest.raises(ValueError, match="ends after it starts"):
-            Pause(start=almaty_time("2019-09-02T10:00"), end=almaty_time("2019-09-02T10:00"))
+            TimeLimitPause(start=almaty_time("2019-09-02T10:00"), end=almaty_time("2019-09-02T10:00"))
 
 
 class TestUnconfirmedYears:

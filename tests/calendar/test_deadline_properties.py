@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from shared.calendar.calendar import Calendar, get_calendar
-from shared.calendar.deadline import Due, Pause, compute_deadline
+from shared.calendar.deadline import CalculatedDeadline, TimeLimitPause, compute_deadline
 from shared.calendar.rules import WorkingTime
 from shared.calendar.term import Term
 
@@ -26,9 +26,9 @@ MINUTE = timedelta(minutes=1)
 
 
 @st.composite
-def pauses_after(draw: st.DrawFn, moment: datetime) -> list[Pause]:
+def pauses_after(draw: st.DrawFn, moment: datetime) -> list[TimeLimitPause]:
     pairs = draw(st.lists(st.tuples(st.integers(-600, 3000), st.integers(1, 3000)), max_size=3))
-    return [Pause(start=moment + a * MINUTE, end=moment + (a + b) * MINUTE) for a, b in pairs]
+    return [TimeLimitPause(start=moment + a * MINUTE, end=moment + (a + b) * MINUTE) for a, b in pairs]
 
 
 MOMENTS_AND_PAUSES = WHOLE_MINUTES.flatmap(lambda at: st.tuples(st.just(at), pauses_after(at)))
@@ -42,11 +42,11 @@ def is_working_minute(minute: datetime, zone: str) -> bool:
     )
 
 
-def is_paused(minute: datetime, pauses: list[Pause]) -> bool:
+def is_paused(minute: datetime, pauses: list[TimeLimitPause]) -> bool:
     return any(pause.start <= minute < pause.end for pause in pauses)
 
 
-def count_minutes(moment: datetime, minutes: int, zone: str, pauses: list[Pause]) -> datetime:
+def count_minutes(moment: datetime, minutes: int, zone: str, pauses: list[TimeLimitPause]) -> datetime:
     while minutes:
         minutes -= is_working_minute(moment, zone) and not is_paused(moment, pauses)
         moment += MINUTE
@@ -62,7 +62,7 @@ def first_counted_day(moment: datetime, zone: str) -> date:
     return day
 
 
-def count_days(moment: datetime, days: int, zone: str, pauses: list[Pause]) -> date:
+def count_days(moment: datetime, days: int, zone: str, pauses: list[TimeLimitPause]) -> date:
     day = first_counted_day(moment, zone)
     while days:
         day += timedelta(days=1)
@@ -70,7 +70,7 @@ def count_days(moment: datetime, days: int, zone: str, pauses: list[Pause]) -> d
     return day
 
 
-def is_day_paused(day: date, zone: str, pauses: list[Pause]) -> bool:
+def is_day_paused(day: date, zone: str, pauses: list[TimeLimitPause]) -> bool:
     """Return True if any working minute of this day is paused. Pauses in these tests start and end on whole minutes."""
     nine = datetime.combine(day, time(9), ZoneInfo(zone)).astimezone(UTC)
     minutes = (nine + n * MINUTE for n in range(570))
@@ -115,7 +115,7 @@ class TestDeadlineInvariants:
 
     @given(MOMENTS_AND_PAUSES, TERMS, ZONES)
     def test_deadline_is_after_the_start(
-        self, start_and_pauses: tuple[datetime, list[Pause]], term: Term, zone: str
+        self, start_and_pauses: tuple[datetime, list[TimeLimitPause]], term: Term, zone: str
     ) -> None:
         assert (
             compute_deadline(start_and_pauses[0], term, get_calendar(zone), start_and_pauses[1]).at
@@ -124,7 +124,7 @@ class TestDeadlineInvariants:
 
     @given(MOMENTS_AND_PAUSES, TERMS, ZONES)
     def test_deadline_is_within_working_hours(
-        self, start_and_pauses: tuple[datetime, list[Pause]], term: Term, zone: str
+        self, start_and_pauses: tuple[datetime, list[TimeLimitPause]], term: Term, zone: str
     ) -> None:
         local = compute_deadline(start_and_pauses[0], term, get_calendar(zone), start_and_pauses[1]).at.astimezone(
             ZoneInfo(zone)
@@ -134,7 +134,7 @@ class TestDeadlineInvariants:
 
     @given(MOMENTS_AND_PAUSES, TERMS, ZONES)
     def test_pause_never_makes_a_deadline_earlier(
-        self, start_and_pauses: tuple[datetime, list[Pause]], term: Term, zone: str
+        self, start_and_pauses: tuple[datetime, list[TimeLimitPause]], term: Term, zone: str
     ) -> None:
         assert (
             compute_deadline(start_and_pauses[0], term, get_calendar(zone), start_and_pauses[1]).at
@@ -143,10 +143,10 @@ class TestDeadlineInvariants:
 
     @given(MOMENTS_AND_PAUSES, TERMS, ZONES)
     def test_deadline_round_trips_through_json_and_renders_in_every_language(
-        self, start_and_pauses: tuple[datetime, list[Pause]], term: Term, zone: str
+        self, start_and_pauses: tuple[datetime, list[TimeLimitPause]], term: Term, zone: str
     ) -> None:
         deadline = compute_deadline(start_and_pauses[0], term, get_calendar(zone), start_and_pauses[1])
-        restored = Due.model_validate_json(deadline.model_dump_json())
+        restored = CalculatedDeadline.model_validate_json(deadline.model_dump_json())
         assert restored == deadline
         assert all(
             reason.render(locale, ZoneInfo(zone)) for reason in restored.because for locale in ("kk", "ru", "en")
@@ -156,7 +156,7 @@ class TestDeadlineInvariants:
 class TestLimitInMinutesOrHours:
     @given(MOMENTS_AND_PAUSES, SHORT_TERMS, ZONES)
     def test_deadline_in_minutes_matches_naive_counting(
-        self, start_and_pauses: tuple[datetime, list[Pause]], term: Term, zone: str
+        self, start_and_pauses: tuple[datetime, list[TimeLimitPause]], term: Term, zone: str
     ) -> None:
         minutes = term.minutes or 60 * (term.hours or 0)
         assert compute_deadline(start_and_pauses[0], term, get_calendar(zone), start_and_pauses[1]).at == count_minutes(
@@ -172,7 +172,7 @@ class TestLimitInWorkingDays:
 
     @given(MOMENTS_AND_PAUSES, st.builds(Term, working_days=st.integers(1, 10)), ZONES)
     def test_deadline_in_working_days_with_pauses_matches_naive_counting(
-        self, start_and_pauses: tuple[datetime, list[Pause]], term: Term, zone: str
+        self, start_and_pauses: tuple[datetime, list[TimeLimitPause]], term: Term, zone: str
     ) -> None:
         local = compute_deadline(start_and_pauses[0], term, get_calendar(zone), start_and_pauses[1]).at.astimezone(
             ZoneInfo(zone)

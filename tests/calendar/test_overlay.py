@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from shared.calendar.calendar import Calendar, get_calendar
-from shared.calendar.deadline import Due, compute_deadline
+from shared.calendar.deadline import CalculatedDeadline, compute_deadline
 from shared.calendar.rules import InvalidCalendar, apply_calendar_overlay_file, load_all_calendar_rules
 from shared.calendar.term import Term
 
@@ -31,7 +31,7 @@ def calendar_with_overlay(tmp_path: Path, text: str) -> Calendar:
     return Calendar(f"kz-2015.{rules.revision}", get_calendar("Asia/Almaty").zone, rules)
 
 
-def three_day_deadline(days: Calendar) -> Due:
+def three_day_deadline(days: Calendar) -> CalculatedDeadline:
     """Return the deadline of 3 working days from Tuesday 8 June 2027, 11:00 (+05)."""
     return compute_deadline(datetime(2027, 6, 8, 6, tzinfo=UTC), Term(working_days=3), days)
 

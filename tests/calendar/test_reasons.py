@@ -7,13 +7,13 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from shared.calendar import explanation
-from shared.calendar.reason import DeadlineReasonCode, Locale, Reason, load_deadline_explanation_texts
+from shared.calendar.reason import DeadlineReason, DeadlineReasonCode, Locale, load_deadline_explanation_texts
 
 ALMATY = ZoneInfo("Asia/Almaty")
 LANGUAGES = {"kk", "ru", "en"}
 
 
-def render_plain(reason: Reason, locale: Locale) -> str:
+def render_plain(reason: DeadlineReason, locale: Locale) -> str:
     """Render a reason with ordinary spaces. Babel puts narrow no-break spaces before "г." and "ж."."""
     return reason.render(locale, ALMATY).replace("\u202f", " ")
 
@@ -40,7 +40,7 @@ class TestReasonTexts:
 
 
 class TestReasonWithInstant:
-    REASON = Reason(code="due", params={"at": "2019-03-14T12:30:00Z"})
+    REASON = DeadlineReason(code="due", params={"at": "2019-03-14T12:30:00Z"})
 
     @pytest.mark.parametrize(
         ("locale", "sentence"),
@@ -54,7 +54,7 @@ class TestReasonWithInstant:
         assert render_plain(self.REASON, locale) == sentence
 
     def test_instant_shows_seconds_only_if_not_zero(self) -> None:
-        reason = Reason(code="due", params={"at": "2019-03-14T12:30:05Z"})
+        reason = DeadlineReason(code="due", params={"at": "2019-03-14T12:30:05Z"})
         assert render_plain(reason, "en") == "Due 14 March 2019, 18:30:05"
 
 
@@ -68,7 +68,7 @@ class TestReasonWithNumber:
         ],
     )
     def test_number_uses_the_plural_form_of_the_language(self, count: str, ru: str, en: str) -> None:
-        reason = Reason(code="term-working-days", params={"count": count})
+        reason = DeadlineReason(code="term-working-days", params={"count": count})
         assert render_plain(reason, "ru") == f"Срок: {ru}"
         assert render_plain(reason, "en") == f"Time limit: {en}"
         assert render_plain(reason, "kk") == f"Мерзімі: {count} жұмыс күні"
@@ -76,7 +76,7 @@ class TestReasonWithNumber:
 
 class TestReasonWithHoliday:
     def test_holiday_is_named_in_each_language(self) -> None:
-        reason = Reason(code="holiday", params={"days": "2019-03-21/2019-03-23", "holiday": "nauryz"})
+        reason = DeadlineReason(code="holiday", params={"days": "2019-03-21/2019-03-23", "holiday": "nauryz"})
         assert render_plain(reason, "kk").endswith("2019 ж. 21 наурыз – 2019 ж. 23 наурыз, Наурыз мейрамы")
         assert (
             render_plain(reason, "ru") == "Праздник не считается: 21 марта 2019 г. – 23 марта 2019 г., Наурыз мейрамы"
@@ -86,8 +86,8 @@ class TestReasonWithHoliday:
 
 class TestStoredReason:
     def test_reason_round_trips_through_json(self) -> None:
-        reason = Reason(code="first-day-not-counted", params={"days": "2019-03-20"})
-        assert Reason.model_validate_json(reason.model_dump_json()) == reason
+        reason = DeadlineReason(code="first-day-not-counted", params={"days": "2019-03-20"})
+        assert DeadlineReason.model_validate_json(reason.model_dump_json()) == reason
 
     def test_instants_are_stored_as_iso_text_in_utc(self) -> None:
         assert (

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from shared.case.refusals import BeforeItsGround, NotBegunYet
+from shared.case.refusals import StepTimeBeforePrerequisite, StepTimeLimitNotStarted
 from tests.case.test_deadline import build_assigned_case
 
 
@@ -13,7 +13,7 @@ class TestLegalTimeAfterAssignment:
         case = build_assigned_case()
         assignment = case.progress.get_step_completion("assign")
         assert assignment
-        with pytest.raises(BeforeItsGround):
+        with pytest.raises(StepTimeBeforePrerequisite):
             case.build_step_undo_data("assign", assignment.at - timedelta(seconds=1))
         assert case.build_step_undo_data("assign", assignment.at).undone
 
@@ -21,7 +21,7 @@ class TestLegalTimeAfterAssignment:
         case = build_assigned_case()
         assignment = case.progress.get_step_completion("assign")
         assert assignment
-        with pytest.raises(BeforeItsGround):
+        with pytest.raises(StepTimeBeforePrerequisite):
             case.require_open_step("check", None, assignment.at - timedelta(seconds=1), assignment.at)
 
     def test_step_whose_start_is_in_the_future_is_refused_as_not_begun(self) -> None:
@@ -29,7 +29,7 @@ class TestLegalTimeAfterAssignment:
         assignment = case.progress.get_step_completion("assign")
         assert assignment
         before = assignment.at - timedelta(seconds=1)
-        with pytest.raises(NotBegunYet) as refused:
+        with pytest.raises(StepTimeLimitNotStarted) as refused:
             case.require_open_step("check", None, before, before)
         assert refused.value.is_temporary
         assert refused.value.params["begins"] == case.format_local_time(assignment.at)

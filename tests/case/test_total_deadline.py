@@ -7,7 +7,7 @@ from uuid import UUID
 
 from shared.case.case import Case
 from shared.case.total_deadline import get_current_total_deadline
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import load_all_editions, to_published_edition
 from shared.procedure.format import Procedure
 from tests.procedure.builders import EventBuilder, build_action, build_procedure
@@ -42,7 +42,7 @@ TOTAL_TIME_LIMIT = {"term": {"days": 30}, "from": {"moment": "receipt"}, "paragr
 def build_case_from_history(history: EventBuilder) -> Case:
     definition = FEE_PROCEDURE.model_dump(mode="json", by_alias=True, exclude_unset=True) | {"total": TOTAL_TIME_LIMIT}
     act = load_all_editions()["karaganda-2019/new-business-ideas"].edition.act
-    published = to_published_edition(Edition(act=act, procedure=Procedure.model_validate(definition)))
+    published = to_published_edition(RegulationEdition(act=act, procedure=Procedure.model_validate(definition)))
     registered: Any = SimpleNamespace(
         provider="karaganda-region",
         moments={"receipt": march(4, 5)},

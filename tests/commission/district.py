@@ -13,8 +13,8 @@ from shared.contracts import intake
 from shared.contracts.people import ListedPerson, PeopleListed, PeopleProposed, part_of
 from shared.contracts.personal import Personal
 from shared.identity.digests import compute_person_pseudonym
-from shared.identity.roles import Grant, Role
-from shared.procedure.act import Edition
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import PublishedEdition, to_published_edition
 from tests.commission.lists import (
     APPROVED_AT,
@@ -47,7 +47,7 @@ def _build_edition(provider: str, for_lists: bool, **gives: Any) -> PublishedEdi
         definition["gives"] |= {"what": given, "in_kind": {"assumed": True}, **gives}
         definition |= {"people": None, "actions": definition["actions"][:-1]}
         definition["ends"][-1]["after"] = ["determine.granted"]
-    return to_published_edition(Edition.model_validate(edition))
+    return to_published_edition(RegulationEdition.model_validate(edition))
 
 
 @dataclass
@@ -68,8 +68,10 @@ class District:
 
     async def set_up(self) -> "District":
         self.office.clock.at = APPROVED_AT
-        self.office.grants[EXECUTOR] = (Grant(role=Role.EXECUTOR, provider=self.code),)
-        self.office.grants[HEAD] = tuple(Grant(role=Role.HEAD, provider=code) for code in (self.code, "akimat"))
+        self.office.grants[EXECUTOR] = (AccountRoleGrant(role=Role.EXECUTOR, provider=self.code),)
+        self.office.grants[HEAD] = tuple(
+            AccountRoleGrant(role=Role.HEAD, provider=code) for code in (self.code, "akimat")
+        )
         for for_lists in (True, False):
             await self.publish_edition(for_lists)
         await self.set_budget("1000000.00")

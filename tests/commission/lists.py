@@ -10,8 +10,8 @@ from shared.contracts import intake
 from shared.contracts.common import StepDone
 from shared.contracts.people import ListedPerson, PeopleListed, PeopleProposed, PersonStruck, part_of
 from shared.contracts.personal import Personal
-from shared.identity.roles import Grant, Role
-from shared.procedure.benefits import Gives
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.procedure.benefits import BenefitRules
 from shared.procedure.editions import PublishedEdition, load_all_editions, to_published_edition
 from tests.commission.office import HEAD, CommissionDriver
 
@@ -27,7 +27,7 @@ def build_memorial_days_edition(**changed: Any) -> PublishedEdition:
     edition = load_all_editions()[MEMORIAL_DAYS_PROCEDURE].edition
     gives = edition.procedure.gives
     assert gives
-    other = Gives.model_validate(gives.model_dump(exclude_unset=True) | changed)
+    other = BenefitRules.model_validate(gives.model_dump(exclude_unset=True) | changed)
     return to_published_edition(
         edition.model_copy(update={"procedure": edition.procedure.model_copy(update={"gives": other})})
     )
@@ -52,7 +52,7 @@ class PeopleList:
         intake_event = intake.EditionPublished(
             happened_at=RECEIVED_AT, procedure=MEMORIAL_DAYS_PROCEDURE, edition=published.text
         )
-        if not await office.store.read_integration_events_about([published.digest]):
+        if not await office.store.read_integration_events_for_subjects([published.digest]):
             await office.deliver_event("intake", published.digest, intake_event)
         people = {name: uuid4() for name in names}
         for person in (application, *people.values()):
@@ -84,7 +84,7 @@ class PeopleList:
     async def approve(self) -> None:
         """Approve the list as the head of the akimat (local administration)."""
         self.office.clock.at = APPROVED_AT
-        self.office.grants[HEAD] = (Grant(role=Role.HEAD, provider="akimat"),)
+        self.office.grants[HEAD] = (AccountRoleGrant(role=Role.HEAD, provider="akimat"),)
         await self.office.post_ok(HEAD, f"/determinations/{self.application}/grant")
 
     async def get_granted_names(self) -> set[str] | None:
@@ -97,13 +97,13 @@ class PeopleList:
 
 async def set_budget(office: CommissionDriver, provider: str, amount: str) -> None:
     office.clock.at = RECEIVED_AT
-    office.grants[HEAD] = (Grant(role=Role.HEAD, provider=provider),)
+    office.grants[HEAD] = (AccountRoleGrant(role=Role.HEAD, provider=provider),)
     response = await office.put(HEAD, f"/budgets/{provider}/2016", amount=amount)
     assert response.is_success, response.text
 
 
 async def get_remaining_budget(office: CommissionDriver, provider: str) -> str:
-    office.grants[HEAD] = (Grant(role=Role.HEAD, provider=provider),)
+    office.grants[HEAD] = (AccountRoleGrant(role=Role.HEAD, provider=provider),)
     return str((await office.get_json(HEAD, f"/budgets/{provider}/2016"))["left"])
 
 

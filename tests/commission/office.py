@@ -14,16 +14,16 @@ import httpx
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from shared.case.case import Case
-from shared.case.loading import build_case, load_editions_for_rows
+from shared.case.loading import build_case, load_regulation_editions_for_events
 from shared.contracts import intake
 from shared.contracts.common import CaseFact, PublicFact, StepDone
 from shared.contracts.notification import ApplicantNotified
 from shared.contracts.personal import Personal
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore, NewEventRow
-from shared.kernel.store.vault import KeyVault, derive_provider_key_id
+from shared.kernel.store.vault import KeyVault, derive_provider_encryption_key_id
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from shared.procedure.editions import PublishedEdition, load_all_editions
 from shared.transport.inbox_insert import insert_event_copies
@@ -64,7 +64,7 @@ class CommissionDriver:
     client: httpx.AsyncClient
     versions: dict[tuple[str, str], int] = field(default_factory=dict)
     body: str = ""
-    grants: dict[UUID, tuple[Grant, ...]] = field(default_factory=dict)
+    grants: dict[UUID, tuple[AccountRoleGrant, ...]] = field(default_factory=dict)
 
     @property
     def clock(self) -> FixedClock:
@@ -113,7 +113,7 @@ class CommissionDriver:
 
     def _headers(self, account: UUID) -> dict[str, str]:
         role = ROLES.get(account, Role.APPLICANT)
-        grant = Grant(role=role, provider=None if role in (Role.APPLICANT, Role.OPERATOR) else PROVIDER)
+        grant = AccountRoleGrant(role=role, provider=None if role in (Role.APPLICANT, Role.OPERATOR) else PROVIDER)
         grants, lifetime = self.grants.get(account, (grant,)), timedelta(minutes=10)
         token = issue_token(TOKEN_SIGNING_KEY, account=account, grants=grants, language="en", lifetime=lifetime)
         return {"Authorization": f"Bearer {token}"}
@@ -125,7 +125,7 @@ class CommissionDriver:
         published = load_test_edition()
         edition = intake.EditionPublished(happened_at=RECEIVED_AT, procedure=PROCEDURE, edition=published.text)
         await self.deliver_event("intake", published.digest, edition)
-        for account in (*MEMBERS, FARIDA, derive_provider_key_id(PROVIDER)):
+        for account in (*MEMBERS, FARIDA, derive_provider_encryption_key_id(PROVIDER)):
             await self.vault.create_key(account)
 
     async def form_body(self) -> None:
@@ -174,9 +174,11 @@ class CommissionDriver:
         await self.deliver_case_event("intake", application, lambda _: asked)
 
     async def load_case(self, application: UUID, service: str = "commission") -> Case:
-        rows = await self.store.read_integration_events_about([str(application)])
+        rows = await self.store.read_integration_events_for_subjects([str(application)])
         keys = await self.vault.load_keys([application])
-        return build_case(service, str(application), rows, keys, await load_editions_for_rows(self.store, rows))
+        return build_case(
+            service, str(application), rows, keys, await load_regulation_editions_for_events(self.store, rows)
+        )
 
     async def get_event_names(self, application: UUID) -> list[str]:
         """Return the names of the commission's integration events about the application, in order."""
@@ -191,7 +193,7 @@ class CommissionDriver:
         """Wait until every subscription has reached the end of the event store, including rows that an older
         transaction hides.
         """
-        readers = [*(v.name for v in self.node.projections), self.node.reactor.name]
+        readers = [*(v.name for v in self.node.projections), self.node.event_handler_runner.name]
 
         async def is_caught_up() -> bool:
             end = await self.store.pool.fetchrow(LAST_POSITION_SQL)
@@ -207,7 +209,7 @@ class CommissionDriver:
         `persons` are the people it is about, if they are not its subject.
         """
         keys = await self.vault.load_keys(
-            persons or [UUID(subject) if len(subject) == 36 else derive_provider_key_id(PROVIDER)]
+            persons or [UUID(subject) if len(subject) == 36 else derive_provider_encryption_key_id(PROVIDER)]
         )
         version = self.versions[source, subject] = self.versions.get((source, subject), 0) + 1
         data, stream = event.model_dump_json(context=keys), f"{source}:{subject}"

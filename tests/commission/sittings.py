@@ -7,11 +7,11 @@ from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 from uuid import UUID
 
-from services.commission.body.domain import Composition
+from services.commission.body.domain import DecidingBodyMembership
 from services.commission.body.rules import SittingRules
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaEntry
-from services.commission.sitting.voting import Choice
+from services.commission.sitting.voting import MemberVoteChoice
 from shared.contracts.personal import Personal
 
 ASEL, BOLAT, CHINGIZ, DANA, ERLAN, FARIDA = EVERYBODY = tuple(UUID(int=n) for n in range(1, 7))
@@ -29,10 +29,10 @@ DECIDED_AT = STARTS_AT + timedelta(minutes=40)
 DRAWN_AT = STARTS_AT + timedelta(days=1)
 SIGNED_AT = DRAWN_AT + timedelta(hours=1)
 
-FOR = Choice.FOR
-AGAINST = Choice.AGAINST
-ABSTAIN = Choice.ABSTAIN
-FULL_COMPOSITION = Composition(members=MEMBERS, chair=ASEL, deputy=BOLAT, secretary=FARIDA)
+FOR = MemberVoteChoice.FOR
+AGAINST = MemberVoteChoice.AGAINST
+ABSTAIN = MemberVoteChoice.ABSTAIN
+FULL_COMPOSITION = DecidingBodyMembership(members=MEMBERS, chair=ASEL, deputy=BOLAT, secretary=FARIDA)
 
 
 def build_terms(signers: str = "present", **rules: object) -> SittingRules:
@@ -61,7 +61,7 @@ def member_text(member: UUID, text: str) -> Personal:
 
 
 def build_convened_sitting(
-    *applications: UUID, terms: SittingRules | None = None, composition: Composition = FULL_COMPOSITION
+    *applications: UUID, terms: SittingRules | None = None, composition: DecidingBodyMembership = FULL_COMPOSITION
 ) -> Sitting:
     agenda = tuple(build_agenda_entry(a) for a in applications or (BAKERY,))
     return Sitting(
@@ -88,7 +88,7 @@ def build_discussed_sitting(
 
 def build_decided_sitting(
     *applications: UUID,
-    votes: Iterable[Choice] = (FOR, FOR, FOR, AGAINST, ABSTAIN),
+    votes: Iterable[MemberVoteChoice] = (FOR, FOR, FOR, AGAINST, ABSTAIN),
     present: tuple[UUID, ...] = MEMBERS,
     terms: SittingRules | None = None,
 ) -> Sitting:

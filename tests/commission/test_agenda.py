@@ -4,20 +4,20 @@ from datetime import timedelta
 
 import pytest
 
-from services.commission.body.domain import Composition
+from services.commission.body.domain import DecidingBodyMembership
 from services.commission.sitting.agenda import get_common_sitting_rules, validate_sitting_date
 from services.commission.sitting.refusals import (
-    BodyWithoutChair,
-    ItemDecided,
-    NotMember,
-    NotOnAgenda,
-    RollCallHeld,
-    RulesDiffer,
-    SittingNotAhead,
-    SittingOver,
+    AgendaItemAlreadyDecided,
+    ApplicationNotOnAgenda,
+    DecidingBodyHasNoChair,
+    NotADecidingBodyMember,
+    SittingAlreadyStarted,
+    SittingDidNotTakePlace,
+    SittingStartNotInFuture,
+    VotingRulesDiffer,
 )
 from services.commission.sitting.state import AgendaEntry
-from shared.case.refusals import FarFromNow
+from shared.case.refusals import DateTooFarFromToday
 from tests.commission.sittings import (
     ASEL,
     BAKERY,
@@ -37,24 +37,24 @@ from tests.commission.sittings import (
 )
 
 LATER_START = STARTS_AT + timedelta(days=3)
-SMALLER_COMPOSITION = Composition(members=(ASEL, BOLAT, CHINGIZ), chair=ASEL, deputy=BOLAT)
+SMALLER_COMPOSITION = DecidingBodyMembership(members=(ASEL, BOLAT, CHINGIZ), chair=ASEL, deputy=BOLAT)
 
 
 class TestBeforeConvening:
     def test_sitting_must_start_after_it_is_convened(self) -> None:
-        with pytest.raises(SittingNotAhead):
+        with pytest.raises(SittingStartNotInFuture):
             validate_sitting_date(CONVENED_AT, FULL_COMPOSITION, CONVENED_AT)
 
     def test_sitting_with_a_mistyped_year_is_refused(self) -> None:
-        with pytest.raises(FarFromNow):
+        with pytest.raises(DateTooFarFromToday):
             validate_sitting_date(STARTS_AT.replace(year=2091), FULL_COMPOSITION, CONVENED_AT)
 
     def test_a_body_without_a_chair_is_not_convened(self) -> None:
-        with pytest.raises(BodyWithoutChair):
-            validate_sitting_date(STARTS_AT, Composition(members=(BOLAT,)), CONVENED_AT)
+        with pytest.raises(DecidingBodyHasNoChair):
+            validate_sitting_date(STARTS_AT, DecidingBodyMembership(members=(BOLAT,)), CONVENED_AT)
 
     def test_applications_under_different_rules_need_sittings_of_their_own(self) -> None:
-        with pytest.raises(RulesDiffer):
+        with pytest.raises(VotingRulesDiffer):
             get_common_sitting_rules([build_terms(), build_terms(signers="all")])
 
     def test_applications_under_the_same_rules_share_a_sitting(self) -> None:
@@ -74,7 +74,7 @@ class TestConvenedSitting:
         assert [i.application for i in sitting.active_agenda_items] == [BAKERY, SAWMILL]
 
     def test_application_under_other_rules_cannot_be_added(self) -> None:
-        with pytest.raises(RulesDiffer):
+        with pytest.raises(VotingRulesDiffer):
             build_convened_sitting(BAKERY).add_agenda_item(
                 build_agenda_entry(SAWMILL), build_terms(tie="against"), CONVENED_AT
             )
@@ -89,7 +89,7 @@ class TestConvenedSitting:
         sitting = build_convened_sitting(BAKERY, SAWMILL)
         sitting.remove_agenda_item(BAKERY, "taken-off", CONVENED_AT)
         assert [i.application for i in sitting.active_agenda_items] == [SAWMILL]
-        with pytest.raises(NotOnAgenda):
+        with pytest.raises(ApplicationNotOnAgenda):
             sitting.get_agenda_item(BAKERY)
 
     def test_removing_an_item_again_changes_nothing(self) -> None:
@@ -106,7 +106,7 @@ class TestConvenedSitting:
         assert [i.application for i in sitting.active_agenda_items] == [BAKERY]
 
     def test_item_that_is_not_on_the_agenda_cannot_be_removed(self) -> None:
-        with pytest.raises(NotOnAgenda):
+        with pytest.raises(ApplicationNotOnAgenda):
             build_convened_sitting(BAKERY).remove_agenda_item(SAWMILL, "taken-off", CONVENED_AT)
 
 
@@ -137,11 +137,11 @@ class TestPostponedSitting:
     def test_postponing_without_a_date_ends_the_sitting(self) -> None:
         sitting = build_convened_sitting(BAKERY)
         sitting.postpone_sitting(None, FULL_COMPOSITION, "no heating", CONVENED_AT)
-        with pytest.raises(SittingOver):
+        with pytest.raises(SittingDidNotTakePlace):
             sitting.take_roll_call((ASEL,), FULL_COMPOSITION, STARTS_AT)
 
     def test_postponing_to_a_past_date_is_refused(self) -> None:
-        with pytest.raises(SittingNotAhead):
+        with pytest.raises(SittingStartNotInFuture):
             build_convened_sitting().postpone_sitting(CONVENED_AT, FULL_COMPOSITION, "no heating", CONVENED_AT)
 
 
@@ -161,7 +161,7 @@ class TestCancelledSitting:
     def test_no_item_can_be_added_to_a_cancelled_sitting(self) -> None:
         sitting = build_convened_sitting(BAKERY)
         sitting.cancel_sitting("quarantine", CONVENED_AT)
-        with pytest.raises(SittingOver):
+        with pytest.raises(SittingDidNotTakePlace):
             sitting.add_agenda_item(build_agenda_entry(SAWMILL), build_terms(), CONVENED_AT)
 
 
@@ -180,7 +180,7 @@ class TestConvocations:
         assert collect_event_names(sitting) == ["InvitationDelivered", "InvitationOpened"]
 
     def test_non_member_has_no_convocation(self) -> None:
-        with pytest.raises(NotMember):
+        with pytest.raises(NotADecidingBodyMember):
             build_convened_sitting().mark_invitation_delivered(FARIDA)
 
     def test_unread_convocations_do_not_block_the_sitting(self) -> None:
@@ -203,15 +203,15 @@ class TestConvocations:
 
 class TestBegunSitting:
     def test_begun_sitting_cannot_be_postponed(self) -> None:
-        with pytest.raises(RollCallHeld):
+        with pytest.raises(SittingAlreadyStarted):
             build_begun_sitting().postpone_sitting(LATER_START, FULL_COMPOSITION, "no heating", STARTS_AT)
 
     def test_begun_sitting_cannot_be_cancelled(self) -> None:
-        with pytest.raises(RollCallHeld):
+        with pytest.raises(SittingAlreadyStarted):
             build_begun_sitting().cancel_sitting("quarantine", STARTS_AT)
 
     def test_no_item_can_be_added_to_a_begun_sitting(self) -> None:
-        with pytest.raises(RollCallHeld):
+        with pytest.raises(SittingAlreadyStarted):
             build_begun_sitting(BAKERY).add_agenda_item(
                 AgendaEntry(application=SAWMILL, person=FARIDA), build_terms(), STARTS_AT
             )
@@ -222,5 +222,5 @@ class TestBegunSitting:
         assert not sitting.active_agenda_items
 
     def test_decided_item_cannot_be_removed(self) -> None:
-        with pytest.raises(ItemDecided):
+        with pytest.raises(AgendaItemAlreadyDecided):
             build_decided_sitting(BAKERY).remove_agenda_item(BAKERY, "taken-off", STARTS_AT)

@@ -4,7 +4,7 @@ from datetime import date
 from uuid import UUID
 
 from shared.contracts.intake import Absence, AbsencesRecorded, ExecutorAssigned
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.commission.office import EXECUTOR, PROVIDER, STARTS_AT, CommissionDriver
 
 GULNAR = UUID(int=21)
@@ -16,7 +16,7 @@ async def create_assigned_application(office: CommissionDriver, executor: UUID) 
     application = await office.create_admitted_application()
     assignment = ExecutorAssigned(happened_at=office.clock.at, executor=executor)
     await office.deliver_case_event("intake", application, lambda _: assignment)
-    office.grants[GULNAR] = (Grant(role=Role.EXECUTOR, provider=PROVIDER),)
+    office.grants[GULNAR] = (AccountRoleGrant(role=Role.EXECUTOR, provider=PROVIDER),)
     return application
 
 

@@ -5,8 +5,14 @@ from uuid import UUID
 
 import pytest
 
-from services.commission.body.domain import DecidingBody, Seat
-from services.commission.body.refusals import AppointedAlready, NotSeated, OtherBody, RelievedBeforeAppointed, SeatTaken
+from services.commission.body.domain import DecidingBody, DecidingBodySeat
+from services.commission.body.refusals import (
+    CommissionSeatAlreadyTaken,
+    PersonAlreadyAppointed,
+    PersonDoesNotHoldPosition,
+    RemovalDateBeforeAppointment,
+    WrongDecidingBodyForApplication,
+)
 
 ASEL, BOLAT, CHINGIZ, DANA = (UUID(int=n) for n in range(1, 5))
 MARCH_1 = date(2019, 3, 1)
@@ -28,16 +34,16 @@ class TestNewBody:
 
     def test_body_decides_only_for_its_own_kind_and_provider(self, body: DecidingBody) -> None:
         body.require_matching_kind_and_provider("competition-commission", "karaganda-region")
-        with pytest.raises(OtherBody):
+        with pytest.raises(WrongDecidingBodyForApplication):
             body.require_matching_kind_and_provider("regional-coordination-council", "karaganda-region")
-        with pytest.raises(OtherBody):
+        with pytest.raises(WrongDecidingBodyForApplication):
             body.require_matching_kind_and_provider("competition-commission", "shymkent-city")
 
 
 def test_appointment_with_a_mistyped_year_can_be_cancelled_and_redone(body: DecidingBody) -> None:
-    body.appoint_to_seat(ASEL, Seat.CHAIR, date(2091, 3, 1))
-    body.remove_from_seat(ASEL, Seat.CHAIR, date(2091, 3, 1))
-    body.appoint_to_seat(ASEL, Seat.CHAIR, MARCH_1)
+    body.appoint_to_seat(ASEL, DecidingBodySeat.CHAIR, date(2091, 3, 1))
+    body.remove_from_seat(ASEL, DecidingBodySeat.CHAIR, date(2091, 3, 1))
+    body.appoint_to_seat(ASEL, DecidingBodySeat.CHAIR, MARCH_1)
     assert body.get_membership_on_day(MARCH_15).chair == ASEL
 
 
@@ -71,10 +77,10 @@ class TestBodyCalendar:
 class TestAppointments:
     @pytest.fixture(autouse=True)
     def appoint_members(self, body: DecidingBody) -> None:
-        body.appoint_to_seat(ASEL, Seat.CHAIR, MARCH_1)
-        body.appoint_to_seat(BOLAT, Seat.DEPUTY, MARCH_1)
-        body.appoint_to_seat(CHINGIZ, Seat.MEMBER, MARCH_15)
-        body.appoint_to_seat(DANA, Seat.SECRETARY, MARCH_1)
+        body.appoint_to_seat(ASEL, DecidingBodySeat.CHAIR, MARCH_1)
+        body.appoint_to_seat(BOLAT, DecidingBodySeat.DEPUTY, MARCH_1)
+        body.appoint_to_seat(CHINGIZ, DecidingBodySeat.MEMBER, MARCH_15)
+        body.appoint_to_seat(DANA, DecidingBodySeat.SECRETARY, MARCH_1)
 
     def test_chair_and_deputy_are_members_that_vote(self, body: DecidingBody) -> None:
         assert body.get_membership_on_day(MARCH_1).members == (ASEL, BOLAT)
@@ -91,75 +97,75 @@ class TestAppointments:
         assert DANA not in body.get_membership_on_day(MARCH_15).members
 
     def test_the_secretary_votes_when_appointed_member_too(self, body: DecidingBody) -> None:
-        body.appoint_to_seat(DANA, Seat.MEMBER, MARCH_1)
+        body.appoint_to_seat(DANA, DecidingBodySeat.MEMBER, MARCH_1)
         assert DANA in body.get_membership_on_day(MARCH_1).members
 
     def test_a_second_chair_is_refused(self, body: DecidingBody) -> None:
-        with pytest.raises(SeatTaken):
-            body.appoint_to_seat(CHINGIZ, Seat.CHAIR, APRIL_1)
+        with pytest.raises(CommissionSeatAlreadyTaken):
+            body.appoint_to_seat(CHINGIZ, DecidingBodySeat.CHAIR, APRIL_1)
 
     def test_the_same_appointment_again_changes_nothing(self, body: DecidingBody) -> None:
         body.collect_events()
-        body.appoint_to_seat(ASEL, Seat.CHAIR, MARCH_1)
+        body.appoint_to_seat(ASEL, DecidingBodySeat.CHAIR, MARCH_1)
         assert not body.collect_events()
 
     def test_a_chair_who_is_also_appointed_member_has_one_vote(self, body: DecidingBody) -> None:
-        body.appoint_to_seat(ASEL, Seat.MEMBER, MARCH_1)
+        body.appoint_to_seat(ASEL, DecidingBodySeat.MEMBER, MARCH_1)
         assert body.get_membership_on_day(MARCH_1).members.count(ASEL) == 1
 
 
 class TestRelievedMember:
     @pytest.fixture(autouse=True)
     def relieve_chair(self, body: DecidingBody) -> None:
-        body.appoint_to_seat(ASEL, Seat.CHAIR, MARCH_1)
-        body.remove_from_seat(ASEL, Seat.CHAIR, MARCH_15)
+        body.appoint_to_seat(ASEL, DecidingBodySeat.CHAIR, MARCH_1)
+        body.remove_from_seat(ASEL, DecidingBodySeat.CHAIR, MARCH_15)
 
     def test_seat_is_held_until_the_day_before_the_relief(self, body: DecidingBody) -> None:
         assert body.get_membership_on_day(date(2019, 3, 14)).chair == ASEL
         assert body.get_membership_on_day(MARCH_15).chair is None
 
     def test_successor_can_be_appointed_to_a_vacated_seat(self, body: DecidingBody) -> None:
-        body.appoint_to_seat(BOLAT, Seat.CHAIR, MARCH_15)
+        body.appoint_to_seat(BOLAT, DecidingBodySeat.CHAIR, MARCH_15)
         assert body.get_membership_on_day(MARCH_15).chair == BOLAT
 
     def test_the_same_relief_again_changes_nothing(self, body: DecidingBody) -> None:
         body.collect_events()
-        body.remove_from_seat(ASEL, Seat.CHAIR, MARCH_15)
+        body.remove_from_seat(ASEL, DecidingBodySeat.CHAIR, MARCH_15)
         assert not body.collect_events()
 
     def test_person_without_the_seat_cannot_be_relieved(self, body: DecidingBody) -> None:
-        with pytest.raises(NotSeated):
-            body.remove_from_seat(BOLAT, Seat.CHAIR, MARCH_15)
+        with pytest.raises(PersonDoesNotHoldPosition):
+            body.remove_from_seat(BOLAT, DecidingBodySeat.CHAIR, MARCH_15)
 
     def test_relieved_chair_can_be_appointed_again(self, body: DecidingBody) -> None:
-        body.appoint_to_seat(ASEL, Seat.CHAIR, APRIL_1)
+        body.appoint_to_seat(ASEL, DecidingBodySeat.CHAIR, APRIL_1)
         assert body.get_membership_on_day(date(2019, 3, 20)).chair is None
         assert body.get_membership_on_day(APRIL_1).chair == ASEL
 
     def test_a_seat_cannot_end_before_it_began(self, body: DecidingBody) -> None:
-        body.appoint_to_seat(CHINGIZ, Seat.MEMBER, MARCH_15)
-        with pytest.raises(RelievedBeforeAppointed):
-            body.remove_from_seat(CHINGIZ, Seat.MEMBER, MARCH_1)
+        body.appoint_to_seat(CHINGIZ, DecidingBodySeat.MEMBER, MARCH_15)
+        with pytest.raises(RemovalDateBeforeAppointment):
+            body.remove_from_seat(CHINGIZ, DecidingBodySeat.MEMBER, MARCH_1)
 
 
 class TestRepeatedAppointment:
     def test_the_same_appointment_again_changes_nothing(self, body: DecidingBody) -> None:
-        body.appoint_to_seat(ASEL, Seat.MEMBER, MARCH_15)
+        body.appoint_to_seat(ASEL, DecidingBodySeat.MEMBER, MARCH_15)
         body.collect_events()
-        body.appoint_to_seat(ASEL, Seat.MEMBER, MARCH_15)
+        body.appoint_to_seat(ASEL, DecidingBodySeat.MEMBER, MARCH_15)
         assert not body.collect_events()
 
     @pytest.mark.parametrize("since", [MARCH_1, APRIL_1])
     def test_reappointment_from_another_day_is_refused_with_the_existing_day(
         self, body: DecidingBody, since: date
     ) -> None:
-        body.appoint_to_seat(ASEL, Seat.MEMBER, MARCH_15)
-        with pytest.raises(AppointedAlready) as refused:
-            body.appoint_to_seat(ASEL, Seat.MEMBER, since)
+        body.appoint_to_seat(ASEL, DecidingBodySeat.MEMBER, MARCH_15)
+        with pytest.raises(PersonAlreadyAppointed) as refused:
+            body.appoint_to_seat(ASEL, DecidingBodySeat.MEMBER, since)
         assert refused.value.params["since"] == MARCH_15
 
     def test_relieved_member_can_be_appointed_again(self, body: DecidingBody) -> None:
-        body.appoint_to_seat(ASEL, Seat.MEMBER, MARCH_1)
-        body.remove_from_seat(ASEL, Seat.MEMBER, MARCH_15)
-        body.appoint_to_seat(ASEL, Seat.MEMBER, APRIL_1)
+        body.appoint_to_seat(ASEL, DecidingBodySeat.MEMBER, MARCH_1)
+        body.remove_from_seat(ASEL, DecidingBodySeat.MEMBER, MARCH_15)
+        body.appoint_to_seat(ASEL, DecidingBodySeat.MEMBER, APRIL_1)
         assert body.get_membership_on_day(APRIL_1).members == (ASEL,)

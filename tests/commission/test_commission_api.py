@@ -8,11 +8,11 @@ from uuid import UUID, uuid4
 import pytest
 
 from services.commission.main import app
-from services.commission.reactions import VoteClosedConcurrently, when_a_case_event_arrives_then_answer_withdrawal
+from services.commission.reactions import VoteClosedConcurrently, when_case_changes_then_answer_withdrawal_request
 from shared.case.loading import load_case
 from shared.contracts.case import WithdrawalDeclined
 from shared.contracts.intake import WithdrawalRequested
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.web.access import find_routes_without_access_rule
 from shared.web.idempotency import find_routes_without_idempotency_key
 from tests.commission.office import (
@@ -397,14 +397,16 @@ class TestEventMetadata:
     async def test_metadata_names_the_bodys_provider_if_the_caller_has_several(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
         office.grants[EXECUTOR] = (
-            Grant(role=Role.EXECUTOR, provider="shymkent-city"),
-            Grant(role=Role.EXECUTOR, provider=PROVIDER),
+            AccountRoleGrant(role=Role.EXECUTOR, provider="shymkent-city"),
+            AccountRoleGrant(role=Role.EXECUTOR, provider=PROVIDER),
         )
         await office.convene_sitting(application)
         assert (await office.get_last_event_metadata(application))["provider"] == PROVIDER
 
     async def test_metadata_of_an_approval_names_the_chair_role(self, office: CommissionDriver) -> None:
-        office.grants[ASEL] = tuple(Grant(role=role, provider=PROVIDER) for role in (Role.MEMBER, Role.CHAIR))
+        office.grants[ASEL] = tuple(
+            AccountRoleGrant(role=role, provider=PROVIDER) for role in (Role.MEMBER, Role.CHAIR)
+        )
         application = await office.create_admitted_application()
         sitting = await office.convene_sitting(application)
         await office.begin_sitting(sitting)
@@ -635,7 +637,7 @@ class TestWithdrawal:
         await office.post_ok(FARIDA, path, reasons="feasible", silent=MEMBERS)
         row = (await office.store.read_stream(f"intake:{application}"))[-1]
         with pytest.raises(VoteClosedConcurrently):
-            await when_a_case_event_arrives_then_answer_withdrawal(work, row)
+            await when_case_changes_then_answer_withdrawal_request(work, row)
 
     async def test_repeated_withdrawal_request_is_answered_once(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()

@@ -9,15 +9,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.commission.contract.domain import GrantContract, Terms
+from services.commission.contract.domain import GrantContract, GrantContractTerms
 from services.commission.contract.refusals import (
-    ContractInForce,
-    ContractOver,
+    ApplicationNotFiledOnPaper,
+    CannotSignForAnotherParty,
+    ContractAlreadyDeclinedOrClosed,
+    ContractAlreadyInForce,
     ContractTextChanged,
-    NotOnPaper,
-    NotParty,
-    SignsForAnother,
-    TermNotOver,
+    NotAContractParty,
+    SigningDeadlineNotPassed,
 )
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
@@ -30,7 +30,7 @@ SIGNERS = {"provider": HEAD, "financial-agency": AGENCY, "applicant": APPLICANT}
 
 
 def build_contract(channel: str = "portal", parties: tuple[str, ...] = tuple(SIGNERS)) -> GrantContract:
-    terms = Terms(
+    terms = GrantContractTerms(
         application=UUID(int=7),
         number="KRG/2019/1",
         parties=parties,
@@ -43,7 +43,7 @@ def build_contract(channel: str = "portal", parties: tuple[str, ...] = tuple(SIG
 
 
 def sign(contract: GrantContract, party: str) -> None:
-    contract.sign_as_party(party, SIGNERS[party], contract.digest, NOW)
+    contract.sign_contract_as_party(party, SIGNERS[party], contract.digest, NOW)
 
 
 def collect_event_names(contract: GrantContract) -> list[str]:
@@ -72,26 +72,26 @@ class TestDraftedContract:
 
     def test_a_signature_over_another_text_is_refused(self) -> None:
         with pytest.raises(ContractTextChanged):
-            build_contract().sign_as_party("provider", HEAD, "0" * 64, NOW)
+            build_contract().sign_contract_as_party("provider", HEAD, "0" * 64, NOW)
 
     def test_nobody_but_the_applicant_signs_for_the_applicant(self) -> None:
         contract = build_contract()
-        with pytest.raises(SignsForAnother):
-            contract.sign_as_party("applicant", HEAD, contract.digest, NOW)
+        with pytest.raises(CannotSignForAnotherParty):
+            contract.sign_contract_as_party("applicant", HEAD, contract.digest, NOW)
 
     def test_a_party_that_the_procedure_does_not_name_is_refused(self) -> None:
         contract = build_contract(parties=("provider", "applicant"))
-        with pytest.raises(NotParty):
+        with pytest.raises(NotAContractParty):
             sign(contract, "financial-agency")
 
     def test_the_national_institute_signs_where_it_is_a_party(self) -> None:
         contract = build_contract(parties=("provider", "national-institute", "applicant"))
-        contract.sign_as_party("national-institute", AGENCY, contract.digest, NOW)
+        contract.sign_contract_as_party("national-institute", AGENCY, contract.digest, NOW)
         assert set(contract.signatures) == {"national-institute"}
 
     def test_paper_signature_is_refused_for_a_portal_applicant(self) -> None:
         contract = build_contract("portal")
-        with pytest.raises(NotOnPaper):
+        with pytest.raises(ApplicationNotFiledOnPaper):
             contract.record_paper_signature(CLERK, "c" * 64, contract.digest, NOW)
 
     def test_the_chancellery_records_a_paper_applicants_signature_with_the_scan(self) -> None:
@@ -111,8 +111,8 @@ class TestContractWithOneSignature:
     def test_the_same_person_does_not_sign_for_a_second_party(self) -> None:
         contract = build_contract()
         sign(contract, "provider")
-        with pytest.raises(SignsForAnother):
-            contract.sign_as_party("financial-agency", HEAD, contract.digest, NOW)
+        with pytest.raises(CannotSignForAnotherParty):
+            contract.sign_contract_as_party("financial-agency", HEAD, contract.digest, NOW)
 
 
 class TestHeadActingAsClerk:
@@ -147,29 +147,31 @@ class TestContractWithTwoSignatures:
         contract = build_contract()
         sign(contract, "provider")
         sign(contract, "financial-agency")
-        contract.decline_as_applicant(APPLICANT, Personal(person=APPLICANT, text="found another investor"), NOW)
+        contract.decline_contract_as_applicant(
+            APPLICANT, Personal(person=APPLICANT, text="found another investor"), NOW
+        )
         assert contract.end_state == "declined"
-        with pytest.raises(ContractOver):
+        with pytest.raises(ContractAlreadyDeclinedOrClosed):
             sign(contract, "applicant")
 
     def test_the_chancellery_records_that_a_paper_applicant_declined(self) -> None:
         contract = build_contract("paper")
-        contract.record_decline_at_counter(Personal(person=APPLICANT, text="found another investor"), NOW)
+        contract.record_contract_declined_in_person(Personal(person=APPLICANT, text="found another investor"), NOW)
         assert contract.end_state == "declined"
 
     def test_portal_applicant_cannot_decline_at_the_counter(self) -> None:
-        with pytest.raises(NotOnPaper):
-            build_contract("portal").record_decline_at_counter(None, NOW)
+        with pytest.raises(ApplicationNotFiledOnPaper):
+            build_contract("portal").record_contract_declined_in_person(None, NOW)
 
     def test_only_the_applicant_can_decline(self) -> None:
-        with pytest.raises(SignsForAnother):
-            build_contract().decline_as_applicant(HEAD, None, NOW)
+        with pytest.raises(CannotSignForAnotherParty):
+            build_contract().decline_contract_as_applicant(HEAD, None, NOW)
 
     def test_declining_again_changes_nothing(self) -> None:
         contract = build_contract()
-        contract.decline_as_applicant(APPLICANT, None, NOW)
+        contract.decline_contract_as_applicant(APPLICANT, None, NOW)
         contract.collect_events()
-        contract.decline_as_applicant(APPLICANT, None, NOW)
+        contract.decline_contract_as_applicant(APPLICANT, None, NOW)
         assert not contract.collect_events()
 
 
@@ -183,11 +185,11 @@ class TestContractInForce:
         return contract
 
     def test_contract_in_force_cannot_be_declined(self, contract: GrantContract) -> None:
-        with pytest.raises(ContractInForce):
-            contract.decline_as_applicant(APPLICANT, None, NOW)
+        with pytest.raises(ContractAlreadyInForce):
+            contract.decline_contract_as_applicant(APPLICANT, None, NOW)
 
     def test_contract_in_force_cannot_be_closed(self, contract: GrantContract) -> None:
-        with pytest.raises(ContractInForce):
+        with pytest.raises(ContractAlreadyInForce):
             contract.close_unsigned_contract(CLOSING_REASON, DUE, DUE + timedelta(seconds=1))
 
     def test_a_repeated_signature_changes_nothing(self, contract: GrantContract) -> None:
@@ -197,7 +199,7 @@ class TestContractInForce:
 
 class TestContractUnsignedAtDeadline:
     def test_contract_cannot_be_closed_exactly_at_the_deadline(self) -> None:
-        with pytest.raises(TermNotOver) as refused:
+        with pytest.raises(SigningDeadlineNotPassed) as refused:
             build_contract().close_unsigned_contract(CLOSING_REASON, DUE, DUE)
         assert refused.value.params["due"] == DUE
 
@@ -208,14 +210,14 @@ class TestContractUnsignedAtDeadline:
 
     def test_overdue_contract_can_be_signed_until_it_is_closed(self) -> None:
         contract = build_contract()
-        contract.sign_as_party("provider", HEAD, contract.digest, DUE + timedelta(days=3))
+        contract.sign_contract_as_party("provider", HEAD, contract.digest, DUE + timedelta(days=3))
         assert set(contract.signatures) == {"provider"}
 
     def test_closed_contract_cannot_be_declined(self) -> None:
         contract = build_contract()
         contract.close_unsigned_contract(CLOSING_REASON, DUE, DUE + timedelta(days=1))
-        with pytest.raises(ContractOver):
-            contract.decline_as_applicant(APPLICANT, None, DUE + timedelta(days=2))
+        with pytest.raises(ContractAlreadyDeclinedOrClosed):
+            contract.decline_contract_as_applicant(APPLICANT, None, DUE + timedelta(days=2))
 
 
 @given(st.lists(st.sampled_from(tuple(SIGNERS)), max_size=8))

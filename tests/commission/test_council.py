@@ -4,7 +4,7 @@ import pytest
 
 from services.commission.body.rules import SittingRules
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.refusals import ConclusionChanged, NotPresiding, ProtocolFinal
+from services.commission.sitting.refusals import ExpertConclusionChanged, NotThePresidingMember, ProtocolAlreadyApproved
 from services.commission.sitting.state import AgendaEntry
 from tests.commission.sittings import (
     ASEL,
@@ -40,7 +40,7 @@ class TestProtocolWithoutApproval:
     def test_council_protocol_has_no_approver(self) -> None:
         sitting = build_drafted_sitting(terms=COUNCIL_TERMS)
         assert sitting.drafted_protocol.approver is None
-        with pytest.raises(NotPresiding):
+        with pytest.raises(NotThePresidingMember):
             sitting.approve_protocol(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
 
     def test_last_signers_answer_makes_the_protocol_final(self) -> None:
@@ -50,7 +50,7 @@ class TestProtocolWithoutApproval:
         assert not sitting.drafted_protocol.is_final
         sitting.record_member_did_not_sign(FARIDA, member_text(FARIDA, "ill"), SIGNED_AT)
         assert sitting.drafted_protocol.is_final
-        with pytest.raises(ProtocolFinal):
+        with pytest.raises(ProtocolAlreadyApproved):
             sitting.correct_decision_reasons(BAKERY, applicant_text(BAKERY, "other"), "a slip", SIGNED_AT)
 
     def test_protocol_can_be_corrected_until_all_signers_have_answered(self) -> None:
@@ -100,11 +100,11 @@ class TestExpertConclusionAtSitting:
 
     def test_vote_is_not_closed_if_the_conclusion_changed_after_discussion(self) -> None:
         sitting = self.build_voted_sitting("c" * 64)
-        with pytest.raises(ConclusionChanged):
+        with pytest.raises(ExpertConclusionChanged):
             sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible plan"), DECIDED_AT, latest_conclusion="d" * 64)
 
     def test_vote_cannot_be_closed_by_naming_the_newer_conclusion(self) -> None:
-        with pytest.raises(ConclusionChanged):
+        with pytest.raises(ExpertConclusionChanged):
             self.build_voted_sitting("c" * 64).close_vote(
                 BAKERY,
                 applicant_text(BAKERY, "feasible plan"),

@@ -3,7 +3,11 @@
 from typing import Any
 from uuid import UUID
 
-from services.commission.projections import DOCKET_PROJECTION, DocketEntry, query_docket_entries
+from services.commission.projections import (
+    COMMISSION_CASES_PROJECTION,
+    CommissionCaseEntry,
+    query_commission_case_entries,
+)
 from shared.contracts.intake import ApplicantErased, RegistrationCorrected
 from shared.contracts.personal import Personal
 from shared.kernel.projections.projection import Projector
@@ -11,9 +15,9 @@ from shared.kernel.projections.rebuild import rebuild_read_model
 from tests.commission.office import EXECUTOR, CommissionDriver
 
 
-async def get_docket_entry(office: CommissionDriver, application: UUID) -> DocketEntry:
+async def get_docket_entry(office: CommissionDriver, application: UUID) -> CommissionCaseEntry:
     await office.wait_until_processed()
-    return (await query_docket_entries(office.store, [application]))[application]
+    return (await query_commission_case_entries(office.store, [application]))[application]
 
 
 async def correct_project_title(office: CommissionDriver, application: UUID, title: str) -> None:
@@ -61,7 +65,9 @@ class TestDocketRebuild:
         await office.create_registered_application()
         await office.wait_until_processed()
         before = await fetch_docket_rows(office)
-        assert await rebuild_read_model(Projector(DOCKET_PROJECTION, office.store, office.vault)) == len(before)
+        assert await rebuild_read_model(Projector(COMMISSION_CASES_PROJECTION, office.store, office.vault)) == len(
+            before
+        )
         assert await fetch_docket_rows(office) == before
 
 

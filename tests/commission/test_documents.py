@@ -5,8 +5,8 @@ import httpx
 from shared.contracts.intake import ActPapersPublished, OfficialNamed
 from shared.contracts.personal import Personal
 from shared.documents.codes import derive_document_lookup_code
-from shared.documents.published import build_act_event_subject
-from shared.kernel.store.vault import derive_provider_key_id
+from shared.documents.published import build_legal_act_event_key
+from shared.kernel.store.vault import derive_provider_encryption_key_id
 from tests.commission.office import (
     AGENCY,
     ASEL,
@@ -106,14 +106,14 @@ class TestActWithOwnTemplates:
     async def test_contract_is_rendered_with_the_acts_own_template(self, office: CommissionDriver) -> None:
         template = '#import "house.typ": *\n#show: paper.with("Шарт")\n= ӨЗ ШАРТЫМЫЗ\n#said.parties.at(0).signs.name'
         signing = Personal(
-            person=derive_provider_key_id(PROVIDER), text='{"provider": {"signatory": "Гүлнар Омарова"}}'
+            person=derive_provider_encryption_key_id(PROVIDER), text='{"provider": {"signatory": "Гүлнар Омарова"}}'
         )
         own = ActPapersPublished(
             happened_at=office.clock.at,
             templates={"papers/contract.typ": template},
             requisites={PROVIDER: signing},
         )
-        await office.deliver_event("intake", build_act_event_subject(PROCEDURE.partition("/")[0]), own)
+        await office.deliver_event("intake", build_legal_act_event_key(PROCEDURE.partition("/")[0]), own)
         application = await office.create_granted_application()
         pdf_text = extract_pdf_text((await office.get_ok(HEAD, f"/contracts/{application}/paper")).content)
         assert "ӨЗ ШАРТЫМЫЗ Гүлнар Омарова" in pdf_text

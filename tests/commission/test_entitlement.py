@@ -18,15 +18,15 @@ from services.commission.entitlement.calculation import (
 )
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.refusals import (
-    AmountMissing,
-    AmountPrinted,
-    BudgetSpent,
-    LessThanReserved,
-    MoreThanAllowed,
-    NothingDue,
-    NothingToStop,
-    ReturnedTooMuch,
-    UnknownHelp,
+    BenefitAmountAboveMaximum,
+    BenefitAmountFixedByLaw,
+    BenefitAmountMissing,
+    BenefitEndsBeforeStopDate,
+    BudgetBelowReservedAmount,
+    InsufficientBudget,
+    NoPaymentDue,
+    RepaymentExceedsDebt,
+    UnknownBenefit,
 )
 from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
@@ -34,7 +34,7 @@ from shared.case.events import CaseEvent
 from shared.contracts.commission import Giving, Proposed
 from shared.contracts.intake import RegistrationCorrected
 from shared.contracts.personal import Personal
-from shared.procedure.benefits import Gives, What
+from shared.procedure.benefits import BenefitDefinition, BenefitRules
 from shared.procedure.editions import load_all_editions
 from tests.commission.lists import build_list_registration
 
@@ -43,7 +43,7 @@ NOW = datetime(2016, 1, 20, 5, tzinfo=UTC)
 REASON = Personal(person=OFFICIAL, text="Шот жабылған.")
 
 
-def load_hardship_benefits() -> Gives:
+def load_hardship_benefits() -> BenefitRules:
     gives = load_all_editions()["sozak-2015/hardship"].edition.procedure.gives
     assert gives
     return gives
@@ -71,10 +71,10 @@ class TestBenefitSum:
 
     def test_official_chooses_the_amount_only_if_the_act_sets_a_maximum(self) -> None:
         for what, count, refused in (
-            ("hardship", None, AmountMissing),
-            ("hardship", "300.01", MoreThanAllowed),
-            ("sanatorium", "10", AmountPrinted),
-            ("holiday", "1", UnknownHelp),
+            ("hardship", None, BenefitAmountMissing),
+            ("hardship", "300.01", BenefitAmountAboveMaximum),
+            ("sanatorium", "10", BenefitAmountFixedByLaw),
+            ("holiday", "1", UnknownBenefit),
         ):
             with pytest.raises(refused):
                 calculate_hardship_benefit(what, count, date(2015, 11, 23), date(2015, 12, 4))
@@ -111,7 +111,7 @@ class TestPayments:
         entitlement = build_monthly_entitlement()
         entitlement.pay_due_months(date(2016, 3, 1), OFFICIAL, NOW)
         assert entitlement.paid_months == (date(2016, 1, 1), date(2016, 2, 1), date(2016, 3, 1))
-        with pytest.raises(NothingDue):
+        with pytest.raises(NoPaymentDue):
             entitlement.pay_due_months(date(2016, 3, 31), OFFICIAL, NOW)
 
     def test_payments_stop_from_the_grounds_month_and_overpayment_is_repaid(self) -> None:
@@ -122,9 +122,9 @@ class TestPayments:
         entitlement.pay_due_months(date(2016, 5, 20), OFFICIAL, NOW)
         entitlement.stop_benefit("moved-away", date(2016, 4, 17), OFFICIAL, NOW, UTC)
         assert entitlement.overpaid_amount == Decimal("92899.80")
-        assert entitlement.get_due_months(date(2016, 6, 30)) == ()
+        assert entitlement.get_months_due_for_payment(date(2016, 6, 30)) == ()
         entitlement.record_repayment(Decimal("50000.00"), OFFICIAL, NOW)
-        with pytest.raises(ReturnedTooMuch) as refused:
+        with pytest.raises(RepaymentExceedsDebt) as refused:
             entitlement.record_repayment(Decimal("42899.81"), OFFICIAL, NOW)
         assert refused.value.params == {"owed": "42899.80"}
         entitlement.record_repayment(Decimal("42899.80"), OFFICIAL, NOW)
@@ -134,7 +134,7 @@ class TestPayments:
         entitlement = build_monthly_entitlement()
         entitlement.pay_due_months(date(2016, 2, 1), OFFICIAL, NOW)
         entitlement.record_payment_returned_by_bank(date(2016, 1, 1), REASON, OFFICIAL, NOW)
-        assert entitlement.get_due_months(date(2016, 2, 29)) == (date(2016, 1, 1),)
+        assert entitlement.get_months_due_for_payment(date(2016, 2, 29)) == (date(2016, 1, 1),)
 
     def test_payment_cannot_be_both_sent_back_and_repaid(self) -> None:
         """January and February were paid and February was stopped. Of the overpaid 46 449.90, 40 000 was repaid."""
@@ -142,7 +142,7 @@ class TestPayments:
         entitlement.pay_due_months(date(2016, 2, 1), OFFICIAL, NOW)
         entitlement.stop_benefit("death", date(2016, 2, 1), OFFICIAL, NOW, UTC)
         entitlement.record_repayment(Decimal("40000.00"), OFFICIAL, NOW)
-        with pytest.raises(ReturnedTooMuch) as refused:
+        with pytest.raises(RepaymentExceedsDebt) as refused:
             entitlement.record_payment_returned_by_bank(date(2016, 2, 1), REASON, OFFICIAL, NOW)
         assert refused.value.params == {"owed": "6449.90"}
         entitlement.record_payment_returned_by_bank(date(2016, 1, 1), REASON, OFFICIAL, NOW)
@@ -152,14 +152,14 @@ class TestPayments:
         entitlement = build_monthly_entitlement()
         for operation, month in operations:
             day, before = date(2016, month, 15), set(entitlement.paid_months)
-            if operation == "pay" and entitlement.get_due_months(day):
+            if operation == "pay" and entitlement.get_months_due_for_payment(day):
                 entitlement.pay_due_months(day, OFFICIAL, NOW)
                 assert (
-                    not entitlement.stopped_since
-                    or max({*entitlement.paid_months} - before) < entitlement.stopped_since
+                    not entitlement.benefit_stopped_since
+                    or max({*entitlement.paid_months} - before) < entitlement.benefit_stopped_since
                 )
             elif operation == "stop" and not (
-                entitlement.stopped_since and entitlement.stopped_since <= day.replace(day=1)
+                entitlement.benefit_stopped_since and entitlement.benefit_stopped_since <= day.replace(day=1)
             ):
                 entitlement.stop_benefit("death", day, OFFICIAL, NOW, UTC)
             elif operation == "back" and entitlement.paid_months:
@@ -172,7 +172,7 @@ def build_certificate_benefit(valid: dict[str, int], decided: date) -> Giving:
     """Build a right (a certificate) that can be renewed in its last 30 days."""
     names = dict.fromkeys(("kk", "ru", "en"), "-")
     what = {"code": "certificate", "title": names, "assumed": True, "valid": valid, "renew": {"days": 30}}
-    gives = Gives.model_validate({"what": [what]})
+    gives = BenefitRules.model_validate({"what": [what]})
     return calculate_benefit(gives, validate_benefit_proposal(gives, "certificate", None), decided, decided)
 
 
@@ -197,12 +197,12 @@ class TestTimeLimitedRight:
 
     def test_right_is_never_paid_and_stops_on_the_exact_day(self) -> None:
         entitlement = Entitlement(uuid4(), build_certificate_benefit({"months": 36}, date(2024, 3, 26)), NOW)
-        with pytest.raises(NothingDue):
+        with pytest.raises(NoPaymentDue):
             entitlement.pay_due_months(date(2027, 3, 25), OFFICIAL, NOW)
-        with pytest.raises(NothingToStop):
+        with pytest.raises(BenefitEndsBeforeStopDate):
             entitlement.stop_benefit("closed", date(2027, 3, 26), OFFICIAL, NOW, UTC)
         entitlement.stop_benefit("closed", date(2025, 5, 20), OFFICIAL, NOW, UTC)
-        assert (entitlement.stopped_since, entitlement.overpaid_amount) == (date(2025, 5, 20), Decimal(0))
+        assert (entitlement.benefit_stopped_since, entitlement.overpaid_amount) == (date(2025, 5, 20), Decimal(0))
 
     @pytest.mark.parametrize(
         ("fields", "why"),
@@ -216,7 +216,7 @@ class TestTimeLimitedRight:
     def test_benefit_definition_cannot_mix_a_right_with_money(self, fields: dict[str, Any], why: str) -> None:
         names = dict.fromkeys(("kk", "ru", "en"), "-")
         with pytest.raises(ValidationError, match=why):
-            What.model_validate({"code": "it", "title": names, "assumed": True, **fields})
+            BenefitDefinition.model_validate({"code": "it", "title": names, "assumed": True, **fields})
 
 
 class TestLateApplication:
@@ -259,7 +259,7 @@ class TestBudget:
         budget = YearlyBudget("sozak-social", 2015, "4000000.00", OFFICIAL, NOW)
         for _ in range(33):
             budget.reserve_money(uuid4(), Decimal("118920.00"))
-        with pytest.raises(BudgetSpent) as refused:
+        with pytest.raises(InsufficientBudget) as refused:
             budget.reserve_money(uuid4(), Decimal("118920.00"))
         assert refused.value.params == {"year": 2015, "left": "75640.00", "needed": "118920.00"}
         budget.reserve_money(uuid4(), Decimal("75640.00"))
@@ -267,7 +267,7 @@ class TestBudget:
     def test_budget_cannot_be_set_below_the_reserved_amount(self) -> None:
         budget = YearlyBudget("sozak-social", 2015, "200000.00", OFFICIAL, NOW)
         budget.reserve_money(uuid4(), Decimal("118920.00"))
-        with pytest.raises(LessThanReserved):
+        with pytest.raises(BudgetBelowReservedAmount):
             budget.change_budget_amount(Decimal("118919.99"), OFFICIAL, NOW)
         budget.change_budget_amount(Decimal("118920.00"), OFFICIAL, NOW)
         assert budget.remaining_amount == 0

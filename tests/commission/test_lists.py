@@ -7,7 +7,7 @@ import pytest
 from openpyxl import load_workbook
 
 from services.commission.people.pay_list import render_pay_list
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.commission.lists import (
     APPROVED_AT,
     PeopleList,
@@ -45,7 +45,7 @@ async def test_bank_table_is_refused_while_the_list_has_not_arrived(
     people = await PeopleList.register(shared_office, provider, "aigul")
     await people.admit(1)
     await people.approve()
-    shared_office.grants[EXECUTOR] = (Grant(role=Role.EXECUTOR, provider=provider),)
+    shared_office.grants[EXECUTOR] = (AccountRoleGrant(role=Role.EXECUTOR, provider=provider),)
     assert await shared_office.get_refused(EXECUTOR, f"/lists/{people.application}/pay-list.xlsx") == "not-paid-yet"
 
 
@@ -108,7 +108,7 @@ async def test_approver_of_a_list_is_not_asked_to_choose_the_benefit(
     people = await PeopleList.register(shared_office, provider, "aigul")
     await people.admit(1)
     shared_office.clock.at = APPROVED_AT
-    shared_office.grants[HEAD] = (Grant(role=Role.HEAD, provider="akimat"),)
+    shared_office.grants[HEAD] = (AccountRoleGrant(role=Role.HEAD, provider="akimat"),)
     offered = await shared_office.get_json(HEAD, f"/applications/{people.application}/commands")
     [grant] = [command for command in offered if command["name"] == "grant-service"]
     assert grant["form"]["properties"]["what"] == {"const": None}
@@ -119,7 +119,7 @@ async def test_list_can_only_be_granted_its_own_benefit(shared_office: Commissio
     people = await PeopleList.register(shared_office, provider, "aigul")
     await people.admit(1)
     shared_office.clock.at = APPROVED_AT
-    shared_office.grants[HEAD] = (Grant(role=Role.HEAD, provider="akimat"),)
+    shared_office.grants[HEAD] = (AccountRoleGrant(role=Role.HEAD, provider="akimat"),)
     grant = f"/determinations/{people.application}/grant"
     assert await shared_office.post_refused(HEAD, grant, what="mothers") == "unknown-help"
     assert await shared_office.post_refused(HEAD, grant, count="2") == "amount-printed"

@@ -6,9 +6,9 @@ from uuid import UUID, uuid4
 import pytest
 
 from services.commission.main import app as commission
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
-from shared.web.live_socket import LiveSettings
+from shared.web.live_socket import WebSocketTimingSettings
 from tests.commission.office import CLERK, EXECUTOR, MEMBERS, PREFIX, PROVIDER, SECRET, TOKEN_SIGNING_KEY
 from tests.support.sockets import open_live_socket, receive_frame, wait_for_close
 
@@ -17,7 +17,7 @@ def make_role_token(account, role, provider=PROVIDER):
     return issue_token(
         TOKEN_SIGNING_KEY,
         account=account,
-        grants=(Grant(role=role, provider=provider),),
+        grants=(AccountRoleGrant(role=role, provider=provider),),
         language="ru",
         lifetime=timedelta(minutes=5),
     )
@@ -26,7 +26,7 @@ def make_role_token(account, role, provider=PROVIDER):
 @pytest.fixture
 def app(office):
     application = commission(office.node, TOKEN_SIGNING_KEY.public_key(), SECRET)
-    application.state.sockets = LiveSettings(heartbeat_seconds=60)
+    application.state.sockets = WebSocketTimingSettings(heartbeat_seconds=60)
     return application
 
 

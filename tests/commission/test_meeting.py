@@ -4,24 +4,24 @@ from datetime import timedelta
 
 import pytest
 
-from services.commission.body.domain import Composition
+from services.commission.body.domain import DecidingBodyMembership
 from services.commission.sitting.refusals import (
     AbstentionNotAllowed,
-    BeforeRollCall,
-    BodyWithoutChair,
-    ItemDecided,
-    NobodyMayVote,
+    AgendaItemAlreadyDecided,
+    AgendaItemNotDiscussed,
+    AllMembersExcludedFromVote,
+    ApplicationNotOnAgenda,
+    AttendanceNotRecordedYet,
+    DecidingBodyHasNoChair,
+    MemberAbsentFromSitting,
+    MemberAlreadyVoted,
+    MemberExcludedFromVote,
     NoQuorum,
-    NoRollCall,
-    NotDiscussed,
-    NotMember,
-    NotOnAgenda,
-    NotPresent,
-    RecusedFromItem,
-    RollCallHeld,
-    SittingNotBegun,
-    SittingOver,
-    VotedAlready,
+    NotADecidingBodyMember,
+    SittingAlreadyStarted,
+    SittingDidNotTakePlace,
+    SittingNotStartedYet,
+    StatedTimeBeforeRollCall,
     VotesMissing,
 )
 from tests.commission.sittings import (
@@ -62,26 +62,28 @@ class TestRollCall:
         assert [i.removal_reason for i in sitting.items.values()] == ["no-quorum", "no-quorum"]
 
     def test_without_a_quorum_nothing_can_be_decided(self) -> None:
-        with pytest.raises(SittingOver):
+        with pytest.raises(SittingDidNotTakePlace):
             build_begun_sitting(present=(ASEL,)).discuss_agenda_item(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
 
     def test_quorum_counts_the_members_of_the_day_not_those_invited(self) -> None:
         sitting = build_convened_sitting()
-        sitting.take_roll_call((ASEL, BOLAT), Composition(members=(ASEL, BOLAT, FARIDA), chair=ASEL), STARTS_AT)
+        sitting.take_roll_call(
+            (ASEL, BOLAT), DecidingBodyMembership(members=(ASEL, BOLAT, FARIDA), chair=ASEL), STARTS_AT
+        )
         assert sitting.roll_call.quorum  # 2 of 3, though five had been convened
 
     def test_roll_cannot_be_called_before_the_start_time(self) -> None:
-        with pytest.raises(SittingNotBegun) as refused:
+        with pytest.raises(SittingNotStartedYet) as refused:
             build_convened_sitting().take_roll_call(MEMBERS, FULL_COMPOSITION, STARTS_AT - timedelta(minutes=1))
         assert refused.value.params["starts_at"] == STARTS_AT
 
     def test_non_member_cannot_be_recorded_as_present(self) -> None:
-        with pytest.raises(NotMember):
+        with pytest.raises(NotADecidingBodyMember):
             build_convened_sitting().take_roll_call((ASEL, FARIDA), FULL_COMPOSITION, STARTS_AT)
 
     def test_a_body_that_lost_its_chair_cannot_sit(self) -> None:
-        with pytest.raises(BodyWithoutChair):
-            build_convened_sitting().take_roll_call((ASEL,), Composition(members=(ASEL,)), STARTS_AT)
+        with pytest.raises(DecidingBodyHasNoChair):
+            build_convened_sitting().take_roll_call((ASEL,), DecidingBodyMembership(members=(ASEL,)), STARTS_AT)
 
     def test_the_same_roll_call_again_changes_nothing_whatever_its_order(self) -> None:
         sitting = build_begun_sitting(present=(ASEL, BOLAT, CHINGIZ))
@@ -90,7 +92,7 @@ class TestRollCall:
         assert not collect_event_names(sitting)
 
     def test_second_different_roll_call_is_refused(self) -> None:
-        with pytest.raises(RollCallHeld):
+        with pytest.raises(SittingAlreadyStarted):
             build_begun_sitting().take_roll_call((ASEL, BOLAT, CHINGIZ), FULL_COMPOSITION, STARTS_AT)
 
 
@@ -98,7 +100,7 @@ class TestRecusal:
     def test_recused_member_cannot_vote_on_that_item(self) -> None:
         sitting = build_discussed_sitting(BAKERY)
         sitting.recuse_member(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
-        with pytest.raises(RecusedFromItem):
+        with pytest.raises(MemberExcludedFromVote):
             sitting.cast_vote(BAKERY, DANA, FOR)
 
     def test_recused_member_can_vote_on_other_items(self) -> None:
@@ -115,11 +117,11 @@ class TestRecusal:
     def test_member_cannot_recuse_after_voting(self) -> None:
         sitting = build_discussed_sitting()
         sitting.cast_vote(BAKERY, DANA, FOR)
-        with pytest.raises(VotedAlready):
+        with pytest.raises(MemberAlreadyVoted):
             sitting.recuse_member(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
 
     def test_member_cannot_recuse_after_the_decision(self) -> None:
-        with pytest.raises(ItemDecided):
+        with pytest.raises(AgendaItemAlreadyDecided):
             build_decided_sitting().recuse_member(BAKERY, DANA, member_text(DANA, "the applicant is her brother"))
 
     def test_repeated_recusal_changes_nothing(self) -> None:
@@ -130,7 +132,7 @@ class TestRecusal:
         assert not collect_event_names(sitting)
 
     def test_only_members_can_be_recused(self) -> None:
-        with pytest.raises(NotMember):
+        with pytest.raises(NotADecidingBodyMember):
             build_convened_sitting().recuse_member(BAKERY, FARIDA, member_text(FARIDA, "kinship"))
 
     def test_recused_member_counts_for_the_quorum(self) -> None:
@@ -150,11 +152,11 @@ class TestRecusal:
 
 class TestDiscussion:
     def test_discussion_needs_the_roll_call(self) -> None:
-        with pytest.raises(NoRollCall):
+        with pytest.raises(AttendanceNotRecordedYet):
             build_convened_sitting().discuss_agenda_item(BAKERY, applicant_text(BAKERY, "heard"), HELD_AT)
 
     def test_discussion_cannot_be_dated_before_the_roll_call(self) -> None:
-        with pytest.raises(BeforeRollCall):
+        with pytest.raises(StatedTimeBeforeRollCall):
             build_begun_sitting().discuss_agenda_item(
                 BAKERY, applicant_text(BAKERY, "heard"), STARTS_AT - timedelta(minutes=1)
             )
@@ -166,21 +168,21 @@ class TestDiscussion:
         assert not collect_event_names(sitting)
 
     def test_only_agenda_items_can_be_discussed(self) -> None:
-        with pytest.raises(NotOnAgenda):
+        with pytest.raises(ApplicationNotOnAgenda):
             build_begun_sitting(BAKERY).discuss_agenda_item(SAWMILL, applicant_text(SAWMILL, "heard"), HELD_AT)
 
 
 class TestVote:
     def test_vote_needs_the_discussion(self) -> None:
-        with pytest.raises(NotDiscussed):
+        with pytest.raises(AgendaItemNotDiscussed):
             build_begun_sitting().cast_vote(BAKERY, ASEL, FOR)
 
     def test_absent_member_cannot_vote(self) -> None:
-        with pytest.raises(NotPresent):
+        with pytest.raises(MemberAbsentFromSitting):
             build_discussed_sitting(present=(ASEL, BOLAT, CHINGIZ)).cast_vote(BAKERY, ERLAN, FOR)
 
     def test_non_member_cannot_vote(self) -> None:
-        with pytest.raises(NotMember):
+        with pytest.raises(NotADecidingBodyMember):
             build_discussed_sitting().cast_vote(BAKERY, FARIDA, FOR)
 
     def test_the_same_vote_again_changes_nothing(self) -> None:
@@ -193,7 +195,7 @@ class TestVote:
     def test_member_cannot_change_a_cast_vote(self) -> None:
         sitting = build_discussed_sitting()
         sitting.cast_vote(BAKERY, ASEL, FOR)
-        with pytest.raises(VotedAlready):
+        with pytest.raises(MemberAlreadyVoted):
             sitting.cast_vote(BAKERY, ASEL, AGAINST)
         assert sitting.get_agenda_item(BAKERY).votes == {ASEL: FOR}
 
@@ -202,7 +204,7 @@ class TestVote:
             build_discussed_sitting(terms=build_terms(abstention=False)).cast_vote(BAKERY, ASEL, ABSTAIN)
 
     def test_nobody_can_vote_after_the_vote_is_closed(self) -> None:
-        with pytest.raises(ItemDecided):
+        with pytest.raises(AgendaItemAlreadyDecided):
             build_decided_sitting().cast_vote(BAKERY, ASEL, FOR)
 
 
@@ -218,7 +220,7 @@ class TestClosingTheVote:
         assert count.outcome == "refused"
 
     def test_closing_the_vote_needs_the_discussion(self) -> None:
-        with pytest.raises(NotDiscussed):
+        with pytest.raises(AgendaItemNotDiscussed):
             build_begun_sitting().close_vote(BAKERY, applicant_text(BAKERY, "feasible"), DECIDED_AT)
 
     def test_closing_the_vote_waits_for_every_vote(self) -> None:
@@ -245,11 +247,11 @@ class TestClosingTheVote:
         sitting = build_discussed_sitting(present=(ASEL, BOLAT, CHINGIZ))
         for member in (ASEL, BOLAT, CHINGIZ):
             sitting.recuse_member(BAKERY, member, member_text(member, "kinship"))
-        with pytest.raises(NobodyMayVote):
+        with pytest.raises(AllMembersExcludedFromVote):
             sitting.close_vote(BAKERY, applicant_text(BAKERY, "feasible"), DECIDED_AT)
 
     def test_closing_the_vote_again_is_refused(self) -> None:
-        with pytest.raises(ItemDecided):
+        with pytest.raises(AgendaItemAlreadyDecided):
             build_decided_sitting().close_vote(BAKERY, applicant_text(BAKERY, "feasible"), DECIDED_AT)
 
 

@@ -15,7 +15,7 @@ import pytest
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.entitlement.recipient import BenefitRecipient
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from tests.commission.district import IINS, District
 from tests.commission.lists import RECEIVED_AT
@@ -87,7 +87,7 @@ class TestPayList:
     ) -> None:
         path, own = district.payments_path, await district.create_grant(0)
         await district.issue_pay_list()
-        shared_office.grants[EXECUTOR] = (Grant(role=Role.EXECUTOR, provider="elsewhere"),)
+        shared_office.grants[EXECUTOR] = (AccountRoleGrant(role=Role.EXECUTOR, provider="elsewhere"),)
         error_codes = [
             await shared_office.get_refused(EXECUTOR, p)
             for p in (path, f"{path}/entitlements", f"{path}/pay-lists/1", f"/entitlements/{own}")

@@ -10,20 +10,20 @@ import pytest
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_text import build_protocol_content, build_protocol_text
 from services.commission.sitting.refusals import (
-    ItemsUndecided,
-    NoProtocol,
-    NoRollCall,
-    NotDiscussed,
-    NothingDecided,
-    NotPresent,
-    NotPresiding,
-    NotSigner,
-    ProtocolFinal,
+    AgendaItemNotDiscussed,
+    AgendaItemsStillUndecided,
+    AttendanceNotRecordedYet,
+    MemberAbsentFromSitting,
+    MemberAlreadySignedProtocol,
+    NewDecisionReasonsRequired,
+    NoAgendaItemDecided,
+    NotAProtocolSigner,
+    NotThePresidingMember,
+    ProtocolAlreadyApproved,
     ProtocolTextChanged,
-    ReasonsNeeded,
     SignaturesMissing,
-    SignedAlready,
-    SittingOver,
+    SittingDidNotTakePlace,
+    SittingProtocolNotDrafted,
 )
 from services.commission.sitting.signing import ProtocolSigning
 from shared.kernel.commands.aggregate import DomainEvent, replay_events
@@ -61,11 +61,11 @@ from tests.commission.sittings import (
 
 class TestProtocolDrafting:
     def test_drafting_needs_the_roll_call(self) -> None:
-        with pytest.raises(NoRollCall):
+        with pytest.raises(AttendanceNotRecordedYet):
             build_convened_sitting().draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
 
     def test_drafting_waits_until_every_item_is_decided(self) -> None:
-        with pytest.raises(ItemsUndecided) as refused:
+        with pytest.raises(AgendaItemsStillUndecided) as refused:
             build_discussed_sitting(BAKERY, SAWMILL).draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
         assert refused.value.params == {"undecided": 2}
 
@@ -81,11 +81,11 @@ class TestProtocolDrafting:
     def test_drafting_needs_at_least_one_decision(self) -> None:
         sitting = build_begun_sitting(BAKERY)
         sitting.remove_agenda_item(BAKERY, "taken-off", HELD_AT)
-        with pytest.raises(NothingDecided):
+        with pytest.raises(NoAgendaItemDecided):
             sitting.draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
 
     def test_sitting_without_a_quorum_has_no_protocol(self) -> None:
-        with pytest.raises(SittingOver):
+        with pytest.raises(SittingDidNotTakePlace):
             build_begun_sitting(present=(ASEL,)).draft_protocol("1/2019", PROTOCOL_FILE_DIGESTS, DRAWN_AT)
 
     def test_protocol_digest_is_sha_256_of_its_canonical_text(self) -> None:
@@ -147,12 +147,12 @@ class TestProtocolSigning:
 
     def test_absent_member_cannot_sign(self) -> None:
         sitting = build_drafted_sitting(present=(ASEL, BOLAT, CHINGIZ))
-        with pytest.raises(NotSigner):
+        with pytest.raises(NotAProtocolSigner):
             sitting.sign_protocol(DANA, sitting.drafted_protocol.digest, SIGNED_AT)
 
     def test_approver_is_not_a_signer(self) -> None:
         sitting = build_drafted_sitting()
-        with pytest.raises(NotSigner):
+        with pytest.raises(NotAProtocolSigner):
             sitting.sign_protocol(ASEL, sitting.drafted_protocol.digest, SIGNED_AT)
 
     def test_signature_may_include_a_dissenting_opinion(self) -> None:
@@ -177,7 +177,7 @@ class TestProtocolSigning:
     def test_member_who_signed_cannot_be_recorded_as_refusing(self) -> None:
         sitting = build_drafted_sitting()
         sitting.sign_protocol(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
-        with pytest.raises(SignedAlready):
+        with pytest.raises(MemberAlreadySignedProtocol):
             sitting.record_member_did_not_sign(BOLAT, member_text(BOLAT, "on sick leave"), SIGNED_AT)
 
     def test_the_chair_does_not_approve_before_everybody_has_answered(self) -> None:
@@ -196,7 +196,7 @@ class TestProtocolApproval:
 
     def test_only_the_presiding_member_can_approve(self) -> None:
         sitting = build_signed_sitting()
-        with pytest.raises(NotPresiding):
+        with pytest.raises(NotThePresidingMember):
             sitting.approve_protocol(BOLAT, sitting.drafted_protocol.digest, SIGNED_AT)
 
     def test_approval_of_another_digest_is_refused(self) -> None:
@@ -204,7 +204,7 @@ class TestProtocolApproval:
             build_signed_sitting().approve_protocol(ASEL, "0" * 64, SIGNED_AT)
 
     def test_without_a_protocol_there_is_nothing_to_approve(self) -> None:
-        with pytest.raises(NoProtocol):
+        with pytest.raises(SittingProtocolNotDrafted):
             build_decided_sitting().approve_protocol(ASEL, "0" * 64, SIGNED_AT)
 
     def test_recorded_refusal_to_sign_does_not_block_the_approval(self) -> None:
@@ -232,7 +232,7 @@ class TestAnyCorrection:
         sitting.collect_events()
         CORRECTIONS[correction](sitting)
         assert collect_event_names(sitting)[0] == "ProtocolReopened"
-        with pytest.raises(NoProtocol):
+        with pytest.raises(SittingProtocolNotDrafted):
             sitting.sign_protocol(BOLAT, "0" * 64, SIGNED_AT)
 
     def test_everybody_must_sign_again_after_a_correction(self, correction: str) -> None:
@@ -255,7 +255,7 @@ class TestAnyCorrection:
         assert "ProtocolReopened" not in collect_event_names(sitting)
 
     def test_correction_after_the_approval_is_refused(self, correction: str) -> None:
-        with pytest.raises(ProtocolFinal):
+        with pytest.raises(ProtocolAlreadyApproved):
             CORRECTIONS[correction](build_approved_sitting())
 
 
@@ -264,7 +264,7 @@ class TestVoteCorrection:
         # 3 for, 1 against, 1 abstained; with Chingiz and the abstaining Erlan against it would be 2 to 3
         sitting = build_decided_sitting()
         sitting.correct_vote(BAKERY, ERLAN, AGAINST, "misheard", SIGNED_AT)  # 3 to 2: still granted
-        with pytest.raises(ReasonsNeeded):
+        with pytest.raises(NewDecisionReasonsRequired):
             sitting.correct_vote(BAKERY, CHINGIZ, AGAINST, "misheard", SIGNED_AT)
 
     def test_vote_correction_recounts_the_decision(self) -> None:
@@ -289,13 +289,13 @@ class TestVoteCorrection:
         assert sitting.get_agenda_item(BAKERY).vote_count is None
 
     def test_vote_of_an_absent_member_cannot_be_corrected(self) -> None:
-        with pytest.raises(NotPresent):
+        with pytest.raises(MemberAbsentFromSitting):
             build_decided_sitting(present=MEMBERS[:3], votes=(FOR, FOR, AGAINST)).correct_vote(
                 BAKERY, ERLAN, FOR, "x", SIGNED_AT
             )
 
     def test_vote_correction_needs_the_discussion(self) -> None:
-        with pytest.raises(NotDiscussed):
+        with pytest.raises(AgendaItemNotDiscussed):
             build_begun_sitting().correct_vote(BAKERY, ASEL, FOR, "misheard", HELD_AT)
 
 
@@ -312,7 +312,7 @@ class TestRollCallCorrection:
         # for: Asel, Bolat; against: Chingiz, Dana; Erlan abstained; Asel breaks the tie. Without Asel it is 1 to 2
         sitting = build_decided_sitting(votes=(FOR, FOR, AGAINST, AGAINST, ABSTAIN))
         attendees = MEMBERS[1:]
-        with pytest.raises(ReasonsNeeded):
+        with pytest.raises(NewDecisionReasonsRequired):
             sitting.correct_roll_call(attendees, "Asel was ill", SIGNED_AT)
         sitting.correct_roll_call(
             attendees, "Asel was ill", SIGNED_AT, {BAKERY: applicant_text(BAKERY, "not feasible")}
@@ -361,7 +361,7 @@ class TestRollCallCorrection:
 
 class TestReasonsCorrection:
     def test_reasons_of_an_undecided_item_cannot_be_corrected(self) -> None:
-        with pytest.raises(ItemsUndecided):
+        with pytest.raises(AgendaItemsStillUndecided):
             build_discussed_sitting().correct_decision_reasons(
                 BAKERY, applicant_text(BAKERY, "sound plan"), "wording", SIGNED_AT
             )

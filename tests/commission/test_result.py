@@ -9,8 +9,13 @@ from uuid import UUID
 import pytest
 
 from services.commission.result.domain import ResultDocuments
-from services.commission.result.refusals import PapersChanged
-from services.commission.result.signed_texts import ResultTerms, build_signed_texts, hash_texts, select_result_documents
+from services.commission.result.refusals import ResultDocumentsChanged
+from services.commission.result.signed_texts import (
+    ResultDocumentData,
+    build_signed_texts,
+    hash_texts,
+    select_result_documents,
+)
 from shared.contracts.personal import Personal
 
 NOW = datetime(2019, 11, 29, 6, tzinfo=UTC)
@@ -19,7 +24,7 @@ PERSON = UUID(int=2)
 REASONS = Personal(person=PERSON, text="feasible plan")
 
 
-def build_terms(*papers: str, **overrides: Any) -> ResultTerms:
+def build_terms(*papers: str, **overrides: Any) -> ResultDocumentData:
     defaults = {
         "application": UUID(int=1),
         "number": "KRG/2019/000001",
@@ -32,7 +37,7 @@ def build_terms(*papers: str, **overrides: Any) -> ResultTerms:
         "amount": "3000000.00",
         "edition": "e" * 64,
     }
-    return ResultTerms.model_validate(defaults | overrides)
+    return ResultDocumentData.model_validate(defaults | overrides)
 
 
 def build_prepared_result() -> ResultDocuments:
@@ -98,7 +103,7 @@ class TestPreparedResult:
         assert result.signed_by == HEAD
 
     def test_signature_of_other_digests_is_refused(self) -> None:
-        with pytest.raises(PapersChanged):
+        with pytest.raises(ResultDocumentsChanged):
             build_prepared_result().sign_documents(HEAD, {"extract": "0" * 64}, NOW)
 
     def test_preparing_again_voids_signature_and_numbers(self) -> None:

@@ -8,17 +8,17 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.commission.body.rules import Quorum, Rules
-from services.commission.sitting.voting import Choice, count_votes, has_quorum
+from services.commission.body.rules import CommissionVotingRules, Quorum
+from services.commission.sitting.voting import MemberVoteChoice, count_votes, has_quorum
 
-FOR = Choice.FOR
-AGAINST = Choice.AGAINST
-ABSTAIN = Choice.ABSTAIN
+FOR = MemberVoteChoice.FOR
+AGAINST = MemberVoteChoice.AGAINST
+ABSTAIN = MemberVoteChoice.ABSTAIN
 CHAIR = UUID(int=0)
 
 
-def build_rules(more_than: str = "0.5", *, recused_count: bool = True, tie: str = "chair") -> Rules:
-    return Rules.model_validate(
+def build_rules(more_than: str = "0.5", *, recused_count: bool = True, tie: str = "chair") -> CommissionVotingRules:
+    return CommissionVotingRules.model_validate(
         {
             "quorum": {"more_than": more_than},
             "recused_count_for_quorum": recused_count,
@@ -31,7 +31,7 @@ def build_rules(more_than: str = "0.5", *, recused_count: bool = True, tie: str 
     )
 
 
-def build_votes(*choices: Choice) -> dict[UUID, Choice]:
+def build_votes(*choices: MemberVoteChoice) -> dict[UUID, MemberVoteChoice]:
     """Return these choices by member id. The first choice is the chair's."""
     return {UUID(int=n): choice for n, choice in enumerate(choices)}
 
@@ -93,13 +93,13 @@ class TestVoteOutcome:
         assert (count.in_favour, count.against, count.abstained) == (2, 1, 1)
 
 
-VOTES = st.dictionaries(st.integers(0, 14).map(lambda n: UUID(int=n)), st.sampled_from(Choice), max_size=15)
+VOTES = st.dictionaries(st.integers(0, 14).map(lambda n: UUID(int=n)), st.sampled_from(MemberVoteChoice), max_size=15)
 CHAIRS = st.one_of(st.none(), st.integers(0, 14).map(lambda n: UUID(int=n)))
 
 
 @given(VOTES, CHAIRS)
 def test_granted_exactly_when_a_majority_or_the_chairs_casting_vote_is_for(
-    votes: dict[UUID, Choice], chair: UUID | None
+    votes: dict[UUID, MemberVoteChoice], chair: UUID | None
 ) -> None:
     balance = sum({FOR: 1, AGAINST: -1, ABSTAIN: 0}[choice] for choice in votes.values())
     chair_is_for = chair is not None and votes.get(chair) is FOR
@@ -108,7 +108,9 @@ def test_granted_exactly_when_a_majority_or_the_chairs_casting_vote_is_for(
 
 
 @given(VOTES, CHAIRS, st.integers(0, 10))
-def test_abstentions_never_change_the_outcome(votes: dict[UUID, Choice], chair: UUID | None, more: int) -> None:
+def test_abstentions_never_change_the_outcome(
+    votes: dict[UUID, MemberVoteChoice], chair: UUID | None, more: int
+) -> None:
     abstaining = {UUID(int=100 + n): ABSTAIN for n in range(more)}
     assert (
         count_votes(build_rules(), votes | abstaining, chair).outcome
@@ -118,7 +120,7 @@ def test_abstentions_never_change_the_outcome(votes: dict[UUID, Choice], chair: 
 
 @given(VOTES, CHAIRS, st.randoms(use_true_random=False))
 def test_the_order_of_votes_never_matters(
-    votes: dict[UUID, Choice], chair: UUID | None, random: "Callable[..., object]"
+    votes: dict[UUID, MemberVoteChoice], chair: UUID | None, random: "Callable[..., object]"
 ) -> None:
     shuffled = list(votes.items())
     random.shuffle(shuffled)  # type: ignore[attr-defined]
@@ -145,4 +147,4 @@ class TestRulesStoredByOldReleases:
             "majority": "more-for-than-against",
             "not-known-any-more": 1,
         }
-        assert Rules.model_validate(stored_rules).quorum.more_than == Decimal("0.5")
+        assert CommissionVotingRules.model_validate(stored_rules).quorum.more_than == Decimal("0.5")

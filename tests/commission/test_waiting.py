@@ -4,7 +4,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.commission.office import (
     AGENCY,
     ASEL,
@@ -67,7 +67,7 @@ class TestUpcomingSittingTask:
     async def test_member_of_another_provider_has_no_sitting_task(self, office: CommissionDriver) -> None:
         application = await office.create_admitted_application()
         await office.convene_sitting(application)
-        office.grants[BOLAT] = (Grant(role=Role.MEMBER, provider="atyrau-region"),)
+        office.grants[BOLAT] = (AccountRoleGrant(role=Role.MEMBER, provider="atyrau-region"),)
         assert await get_task_kinds(office, BOLAT, application) == []
 
 
@@ -150,7 +150,7 @@ class TestContractTask:
 
     async def test_head_of_another_provider_has_no_contract_task(self, office: CommissionDriver) -> None:
         application = await office.create_granted_application()
-        office.grants[HEAD] = (Grant(role=Role.HEAD, provider="atyrau-region"),)
+        office.grants[HEAD] = (AccountRoleGrant(role=Role.HEAD, provider="atyrau-region"),)
         assert await get_task_kinds(office, HEAD, application) == []
 
 

@@ -58,12 +58,12 @@ class TestSharedBroker:
 class TestKilledBroker:
     async def test_acknowledged_record_survives_broker_kill(self, tmp_path: Path) -> None:
         with LocalKafkaBroker(tmp_path / "a root") as broker:
-            address = broker.bootstrap
+            address = broker.bootstrap_servers
             await make_topic(address, "kept")
             await send(address, "kept", b"one")
             broker.kill()
             broker.start()
-            assert broker.bootstrap == address
+            assert broker.bootstrap_servers == address
             assert await read_first_value(address, "kept") == b"one"
 
 
@@ -88,4 +88,4 @@ class TestPortAlreadyTaken:
             offers = iter([[taken, free[1]], free])
             monkeypatch.setattr(broker_module, "find_free_ports", lambda _: next(offers))
             with LocalKafkaBroker(tmp_path / "root") as broker:
-                assert broker.bootstrap == f"127.0.0.1:{free[0]}"
+                assert broker.bootstrap_servers == f"127.0.0.1:{free[0]}"

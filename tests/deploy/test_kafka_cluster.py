@@ -18,7 +18,7 @@ PASSWORD = "admin-password"
 
 
 def get_admin_settings(brokers: BrokerCluster) -> KafkaCluster:
-    return KafkaCluster(brokers.bootstrap, "admin", PASSWORD)
+    return KafkaCluster(brokers.bootstrap_servers, "admin", PASSWORD)
 
 
 async def make_topic(admin: KafkaCluster, topic: str, replication: int) -> None:

@@ -18,7 +18,7 @@ import pytest
 from deploy.child import ServerStartFailed
 from deploy.postgres import server_user
 from deploy.postgres.binaries import find_postgres_binary
-from deploy.postgres.embedded import AlreadyRunning, EmbeddedPostgres
+from deploy.postgres.embedded import EmbeddedPostgres, PostgresAlreadyRunning
 from deploy.postgres.provision import provision_databases, set_password
 
 pytestmark = pytest.mark.server
@@ -197,7 +197,7 @@ class TestHomeInUse:
     ) -> None:
         read_server_pid(parent_process)
         with pytest.raises(
-            AlreadyRunning, match=f"already in use by another Reglament \\(process {parent_process.pid}\\)"
+            PostgresAlreadyRunning, match=f"already in use by another Reglament \\(process {parent_process.pid}\\)"
         ):
             EmbeddedPostgres(home).start()
 
@@ -233,7 +233,7 @@ class TestNamelessUser:
         assert result.stdout == "True\n", result.stderr
 
     def test_nameless_user_without_namespaces_gets_a_clear_error(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setattr(server_user, "enter_namespace_as_nobody", raise_permission_error)
+        monkeypatch.setattr(server_user, "enter_user_namespace_as_unprivileged_user", raise_permission_error)
         monkeypatch.setattr(os, "geteuid", lambda: 54321)
         with pytest.raises(ServerStartFailed, match="54321 has no name"):
             server_user.choose_os_user_switch_function()
@@ -244,7 +244,7 @@ class TestRootWithoutNamespaces:
     def test_root_without_namespaces_gives_folders_to_user_nobody(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(server_user, "enter_namespace_as_nobody", raise_permission_error)
+        monkeypatch.setattr(server_user, "enter_user_namespace_as_unprivileged_user", raise_permission_error)
         (tmp_path / "file").touch()
         assert server_user.choose_os_user_switch_function(tmp_path) is server_user.switch_to_user_nobody
         assert (tmp_path / "file").owner() == "nobody"

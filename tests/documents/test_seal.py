@@ -14,11 +14,11 @@ from pypdf import PdfReader, PdfWriter
 from shared.documents.rendering import render_pdf
 from shared.documents.samples import build_sample_document
 from shared.documents.seal import (
-    PdfSealBroken,
-    PdfSealMissing,
-    add_pdf_seal,
-    derive_pdf_seal_public_key,
-    verify_pdf_seal,
+    PdfChangedAfterSigning,
+    PdfSystemSignatureMissing,
+    add_system_signature_to_pdf,
+    derive_pdf_signing_public_key,
+    verify_pdf_system_signature,
 )
 from tests.documents.pdf_text import extract_pdf_text
 from tests.documents.test_rendering import EDITION
@@ -35,7 +35,7 @@ def unsealed_pdf() -> bytes:
 
 @cache
 def sealed_pdf() -> bytes:
-    return add_pdf_seal(unsealed_pdf(), INSTALLATION_SECRET)
+    return add_system_signature_to_pdf(unsealed_pdf(), INSTALLATION_SECRET)
 
 
 def resave_pdf(pdf: bytes) -> bytes:
@@ -48,15 +48,15 @@ def resave_pdf(pdf: bytes) -> bytes:
 def test_sealed_pdf_keeps_its_text_and_identifies_its_issuer():
     assert extract_pdf_text(sealed_pdf()) == extract_pdf_text(unsealed_pdf())
     assert PdfReader(io.BytesIO(sealed_pdf()), strict=True).trailer["/Root"]["/Type"] == "/Catalog"
-    assert verify_pdf_seal(sealed_pdf()) == derive_pdf_seal_public_key(INSTALLATION_SECRET)
+    assert verify_pdf_system_signature(sealed_pdf()) == derive_pdf_signing_public_key(INSTALLATION_SECRET)
 
 
 @given(st.integers(0, 2**32), st.integers(1, 255))
 def test_changing_any_byte_breaks_the_seal(offset, mask):
     changed = bytearray(sealed_pdf())
     changed[offset % len(changed)] ^= mask
-    with pytest.raises((PdfSealBroken, PdfSealMissing)):
-        verify_pdf_seal(bytes(changed))
+    with pytest.raises((PdfChangedAfterSigning, PdfSystemSignatureMissing)):
+        verify_pdf_system_signature(bytes(changed))
 
 
 def test_appending_anything_breaks_the_seal():
@@ -64,25 +64,25 @@ def test_appending_anything_breaks_the_seal():
     writer.add_blank_page()
     added = io.BytesIO()
     writer.write(added)
-    for file in (added.getvalue(), sealed_pdf() + b"\n", add_pdf_seal(sealed_pdf(), FORGER_SECRET)):
-        with pytest.raises(PdfSealBroken):
-            verify_pdf_seal(file)
+    for file in (added.getvalue(), sealed_pdf() + b"\n", add_system_signature_to_pdf(sealed_pdf(), FORGER_SECRET)):
+        with pytest.raises(PdfChangedAfterSigning):
+            verify_pdf_system_signature(file)
 
 
 def test_forged_pdf_has_a_different_issuer_key():
-    forged = add_pdf_seal(unsealed_pdf().replace(b"%PDF-1.7", b"%PDF-1.6"), FORGER_SECRET)
-    assert verify_pdf_seal(forged) != derive_pdf_seal_public_key(INSTALLATION_SECRET)
+    forged = add_system_signature_to_pdf(unsealed_pdf().replace(b"%PDF-1.7", b"%PDF-1.6"), FORGER_SECRET)
+    assert verify_pdf_system_signature(forged) != derive_pdf_signing_public_key(INSTALLATION_SECRET)
 
 
 @pytest.mark.parametrize("file", [b"", b"%PDF-", b"no PDF", b"%%EOF" * 1000])
 def test_file_that_was_never_issued_has_no_seal(file):
-    with pytest.raises(PdfSealMissing):
-        verify_pdf_seal(file)
+    with pytest.raises(PdfSystemSignatureMissing):
+        verify_pdf_system_signature(file)
 
 
 def test_resaving_a_pdf_breaks_the_seal():
-    with pytest.raises((PdfSealBroken, PdfSealMissing)):
-        verify_pdf_seal(resave_pdf(sealed_pdf()))
+    with pytest.raises((PdfChangedAfterSigning, PdfSystemSignatureMissing)):
+        verify_pdf_system_signature(resave_pdf(sealed_pdf()))
 
 
 class TestCheckCommand:
@@ -98,7 +98,7 @@ class TestCheckCommand:
     )
     def test_check_command_verifies_a_seal_offline(self, tmp_path, file, issuer, status, message):
         (tmp_path / "contract.pdf").write_bytes(file())
-        issuer_args = ["--issuer", derive_pdf_seal_public_key(issuer)] if issuer else []
+        issuer_args = ["--issuer", derive_pdf_signing_public_key(issuer)] if issuer else []
         command = [CLI_PATH, "paper", "check", tmp_path / "contract.pdf", *issuer_args]
         result = subprocess.run(command, capture_output=True, text=True, cwd=tmp_path)
         assert (result.returncode, result.stderr) == (status, "")

@@ -13,10 +13,14 @@ from typer.testing import CliRunner
 
 from reglament.cli import app
 from shared.contracts.personal import Personal
-from shared.documents.issuing import append_signature_sheet
+from shared.documents.issuing import append_signature_page_to_pdf
 from shared.documents.rendering import PdfDocument, render_pdf
 from shared.documents.samples import build_sample_document
-from shared.documents.seal import add_pdf_seal, derive_pdf_seal_public_key, verify_pdf_seal
+from shared.documents.seal import (
+    add_system_signature_to_pdf,
+    derive_pdf_signing_public_key,
+    verify_pdf_system_signature,
+)
 from shared.documents.values import add_certificates_to_signature_lines
 from shared.eds.proofs import SignatureProof
 from shared.identity.roles import Role
@@ -41,7 +45,7 @@ def render_with_signatures(document: PdfDocument, text: str | None = None) -> tu
     """Return the unsigned pages and the issued PDF. By default the signed text holds the digest of the pages."""
     pages = render_pdf(replace(document, values={**document.values, "signed": ()}))
     signed_text = text or json.dumps({"file": sha256(pages).hexdigest()})
-    return pages, append_signature_sheet(pages, replace(document, signed_text=signed_text))
+    return pages, append_signature_page_to_pdf(pages, replace(document, signed_text=signed_text))
 
 
 def test_issued_pdf_starts_with_the_bytes_whose_digest_was_signed():
@@ -67,8 +71,12 @@ def test_signed_pdf_keeps_its_pages_and_has_one_structure_tree():
 @pytest.mark.parametrize("amount", ["3 000 000", "9 000 000"])
 def test_fully_recreated_document_lacks_the_installations_seal(amount):
     _, issued = render_with_signatures(sample_contract(sum={"kk": amount, "ru": amount}))
-    assert verify_pdf_seal(add_pdf_seal(issued, INSTALLATION_SECRET)) == derive_pdf_seal_public_key(INSTALLATION_SECRET)
-    assert verify_pdf_seal(add_pdf_seal(issued, FORGER_SECRET)) != derive_pdf_seal_public_key(INSTALLATION_SECRET)
+    assert verify_pdf_system_signature(
+        add_system_signature_to_pdf(issued, INSTALLATION_SECRET)
+    ) == derive_pdf_signing_public_key(INSTALLATION_SECRET)
+    assert verify_pdf_system_signature(
+        add_system_signature_to_pdf(issued, FORGER_SECRET)
+    ) != derive_pdf_signing_public_key(INSTALLATION_SECRET)
 
 
 def test_unsigned_document_has_no_signature_sheet():
@@ -93,6 +101,6 @@ async def test_signature_copied_from_another_document_is_detected(tmp_path: Path
         ),
         text,
     )
-    (tmp_path / "a.pdf").write_bytes(add_pdf_seal(file, FORGER_SECRET))
+    (tmp_path / "a.pdf").write_bytes(add_system_signature_to_pdf(file, FORGER_SECRET))
     checked = CliRunner().invoke(app, ["paper", "check", str(tmp_path / "a.pdf")])
     assert (checked.exit_code, message in checked.output) == (code, True)

@@ -8,11 +8,11 @@ from hypothesis import strategies as st
 
 from shared.documents.spelling import (
     MAX_SPELLED_NUMBER,
-    SPELLING_WORDS_BY_LANGUAGE,
-    spell_amount,
+    NUMBER_AND_DATE_WORDS_BY_LANGUAGE,
     spell_date,
     spell_document_date,
-    spell_number,
+    write_amount_in_words,
+    write_number_in_words,
 )
 
 
@@ -23,19 +23,19 @@ def with_plain_spaces(text: str) -> str:
 class TestAmount:
     def test_amount_is_written_in_digits_and_words(self) -> None:
         assert (
-            with_plain_spaces(spell_amount("2750450.50", "kk"))
+            with_plain_spaces(write_amount_in_words("2750450.50", "kk"))
             == "2 750 450 (екі миллион жеті жүз елу мың төрт жүз елу) теңге 50 тиын"
         )
         assert (
-            with_plain_spaces(spell_amount("2750450.50", "ru"))
+            with_plain_spaces(write_amount_in_words("2750450.50", "ru"))
             == "2 750 450 (два миллиона семьсот пятьдесят тысяч четыреста пятьдесят) тенге 50 тиын"
         )
-        assert with_plain_spaces(spell_amount("3000000.00", "kk")) == "3 000 000 (үш миллион) теңге 00 тиын"
+        assert with_plain_spaces(write_amount_in_words("3000000.00", "kk")) == "3 000 000 (үш миллион) теңге 00 тиын"
 
     def test_billions_are_spelled_and_larger_numbers_rejected(self) -> None:
-        assert spell_number(1_002_000_112, "ru") == "один миллиард два миллиона сто двенадцать"
+        assert write_number_in_words(1_002_000_112, "ru") == "один миллиард два миллиона сто двенадцать"
         with pytest.raises(ValueError, match="cannot be spelled out in words"):
-            spell_number(MAX_SPELLED_NUMBER + 1, "ru")
+            write_number_in_words(MAX_SPELLED_NUMBER + 1, "ru")
 
 
 @pytest.mark.parametrize(
@@ -51,13 +51,13 @@ class TestAmount:
     ],
 )
 def test_number_is_spelled_in_kazakh_and_russian(number: int, kk: str, ru: str) -> None:
-    assert (spell_number(number, "kk"), spell_number(number, "ru")) == (kk, ru)
+    assert (write_number_in_words(number, "kk"), write_number_in_words(number, "ru")) == (kk, ru)
 
 
 @given(st.integers(0, MAX_SPELLED_NUMBER), st.integers(0, MAX_SPELLED_NUMBER))
 def test_different_numbers_are_spelled_differently(number: int, other: int) -> None:
     for language in ("kk", "ru"):
-        assert (spell_number(number, language) == spell_number(other, language)) == (number == other)
+        assert (write_number_in_words(number, language) == write_number_in_words(other, language)) == (number == other)
 
 
 class TestDate:
@@ -72,6 +72,6 @@ class TestDate:
 
     def test_each_form_has_twelve_month_names(self) -> None:
         assert [
-            len(set(SPELLING_WORDS_BY_LANGUAGE[a][b]))
+            len(set(NUMBER_AND_DATE_WORDS_BY_LANGUAGE[a][b]))
             for a, b in (("kk", "months"), ("kk", "of_months"), ("ru", "months"))
         ] == [12] * 3

@@ -3,7 +3,7 @@
 import pytest
 
 from shared.eds import gost
-from shared.eds.streebog import compute_streebog_digest
+from shared.eds.streebog import compute_streebog_hash
 
 KEY = bytes.fromhex(
     "02d654d4e1ad728e7b6848e0329e5e6b8b4d89e4a203a77468a50ee56681d3006233aac52279b8896d3180ad80b499d616432b6d8537f4bf9ab5bd02000f0d94"
@@ -18,7 +18,7 @@ TEXT = "Қол қойылған мәтін".encode()
 
 def test_streebog_matches_the_standards_first_example() -> None:
     """The example is from RFC 6986, section 10.1.1, with its bytes reversed into file order."""
-    assert compute_streebog_digest(b"0123456789" * 6 + b"012").hex() == (
+    assert compute_streebog_hash(b"0123456789" * 6 + b"012").hex() == (
         "1b54d01a4af5b9d5cc3d86d68d285462b19abc2475222f35c085122be4ba1ffa00ad30f8767b3a82384c6574f024c311e2a481332b08ef7f41797891c1646f48"
     )
 

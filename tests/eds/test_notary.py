@@ -10,23 +10,28 @@ import pytest
 
 from reglament.demo.certificates import CertificateWithKey
 from shared.eds import notary
-from shared.eds.evidence import Evidence
+from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.notary import SignatureVerifier
-from shared.eds.refusals import CertificateRevoked, RevocationUnknown, SignatureBroken, SignatureNotTaken
-from shared.eds.trust import EMPTY_TRUST_CONFIG, TrustConfig, raise_ocsp_unavailable
+from shared.eds.refusals import (
+    CertificateRevocationStatusUnknown,
+    CertificateRevoked,
+    DigitalSignaturesNotAccepted,
+    SignatureDoesNotMatchText,
+)
+from shared.eds.trust import EMPTY_TRUST_CONFIG, SignatureTrustConfig, raise_ocsp_unavailable
 from tests.eds.keys import NOW, OCSP_GOOD, OCSP_REVOKED, FakeAuthority
 
 TEXT = "Шарт № 1"
 
 
-def make_trust_config(authority: FakeAuthority, status=OCSP_GOOD) -> TrustConfig:
+def make_trust_config(authority: FakeAuthority, status=OCSP_GOOD) -> SignatureTrustConfig:
     async def ask(ocsp_request: bytes) -> bytes:
         return authority.root.build_ocsp_response(ocsp_request, NOW, status)
 
-    return TrustConfig("either", (authority.root.certificate,), ask)
+    return SignatureTrustConfig("either", (authority.root.certificate,), ask)
 
 
-async def verify_and_collect_evidence(trust: TrustConfig, signature: str) -> Evidence:
+async def verify_and_collect_evidence(trust: SignatureTrustConfig, signature: str) -> DigitalSignatureEvidence:
     notary = SignatureVerifier(trust)
     return await notary.collect_signature_evidence(await notary.verify_signature(TEXT, signature, NOW), NOW)
 
@@ -44,10 +49,10 @@ async def test_evidence_verifies_as_of_the_day_of_signing(kind: str) -> None:
     person = authority.issue_person(term=(NOW - timedelta(days=300), NOW + timedelta(days=30)))
     evidence = await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(person))
     signed, at = evidence.verify_at_signing_time(TEXT)
-    assert (signed.holder.name, at) == ("БЕЙСЕНОВ АСҚАР", NOW)
-    with pytest.raises(SignatureBroken):
+    assert (signed.certificate_holder.name, at) == ("БЕЙСЕНОВ АСҚАР", NOW)
+    with pytest.raises(SignatureDoesNotMatchText):
         evidence.verify_at_signing_time(TEXT + ".")
-    with pytest.raises(SignatureBroken):  # the signed cover text does not list the digest of the other text
+    with pytest.raises(SignatureDoesNotMatchText):  # the signed cover text does not list the digest of the other text
         evidence.model_copy(update={"text": TEXT}).verify_at_signing_time("Шарт № 2")
 
 
@@ -81,12 +86,12 @@ class TestUnconfirmedCertificate:
     async def test_unreachable_authority_gives_a_retryable_503(self) -> None:
         authority = FakeAuthority("gost")
         silent = replace(make_trust_config(authority), query_ocsp=raise_ocsp_unavailable)
-        with pytest.raises(RevocationUnknown) as unknown:
+        with pytest.raises(CertificateRevocationStatusUnknown) as unknown:
             await verify_and_collect_evidence(silent, sign_as_pem(authority.issue_person()))
         assert (unknown.value.status, unknown.value.retry_after) == (503, 10)
 
     async def test_installation_without_trusted_authorities_accepts_no_signature(self) -> None:
-        with pytest.raises(SignatureNotTaken):
+        with pytest.raises(DigitalSignaturesNotAccepted):
             await verify_and_collect_evidence(EMPTY_TRUST_CONFIG, sign_as_pem(FakeAuthority("gost").issue_person()))
 
 
@@ -95,7 +100,7 @@ async def test_endless_verification_is_killed_and_the_next_one_works(monkeypatch
     with monkeypatch.context() as patch:
         patch.setattr(notary, "MAX_VERIFY_CPU_SECONDS", 0.1)
         patch.setattr(notary, "verify_cms_signature", _loop_forever)
-        with pytest.raises(SignatureBroken):
+        with pytest.raises(SignatureDoesNotMatchText):
             await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(authority.issue_person()))
     assert await verify_and_collect_evidence(make_trust_config(authority), sign_as_pem(authority.issue_person()))
 

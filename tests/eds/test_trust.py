@@ -42,7 +42,7 @@ def trust_file_error(path: Path) -> str:
 def test_trust_file_gives_the_issuers_and_the_signature_policy(tmp_path: Path) -> None:
     root = FakeAuthority("gost").root
     config = read_trust_config_file(write_trust_file(tmp_path, root, make_issuer(root)))
-    assert (config.signatures, [certificate.holder.name for certificate in config.issuers]) == (
+    assert (config.signatures, [certificate.certificate_holder.name for certificate in config.issuers]) == (
         "eds",
         ["ҰЛТТЫҚ КУӘЛАНДЫРУШЫ ОРТАЛЫҚ"],
     )

@@ -7,14 +7,14 @@ import pytest
 from reglament.demo.certificates import SIGNER_KEY_USAGE, CertificateWithKey
 from shared.eds.refusals import (
     CertificateExpired,
+    CertificateIssuerNotTrusted,
     CertificateNotForSigning,
     CertificateNotYetValid,
+    CertificateRevocationStatusUnknown,
     CertificateRevoked,
-    ChainUntrusted,
-    RevocationUnknown,
-    SignatureBroken,
+    SignatureDoesNotMatchText,
 )
-from shared.eds.verification import require_not_revoked, verify_cms_signature
+from shared.eds.verification import require_certificate_not_revoked, verify_cms_signature
 from tests.eds.keys import BIN, IIN, NOW, OCSP_GOOD, OCSP_REVOKED, OTHERS_IIN, FakeAuthority
 
 TEXT = b'{"file":"7eab16","number":"KRG/2019/000002"}'
@@ -32,19 +32,19 @@ def sign_and_verify(authority: FakeAuthority, person: CertificateWithKey, text: 
 
 class TestSignatureVerification:
     def test_verified_signature_identifies_the_signer(self, authority: FakeAuthority) -> None:
-        holder = sign_and_verify(authority, authority.issue_person()).holder
+        holder = sign_and_verify(authority, authority.issue_person()).certificate_holder
         assert (holder.name, holder.iin, holder.bin) == ("БЕЙСЕНОВ АСҚАР", IIN, None)
 
     def test_organisation_certificate_gives_its_bin_and_signing_authority(self, authority: FakeAuthority) -> None:
         head = authority.issue_person(organisation=BIN, purposes=("1.2.398.3.3.4.1.2", "1.2.398.3.3.4.1.2.1"))
         clerk = authority.issue_person(organisation=BIN, purposes=("1.2.398.3.3.4.1.2", "1.2.398.3.3.4.1.2.5"))
-        assert [sign_and_verify(authority, signer).holder[1:] for signer in (head, clerk)] == [
+        assert [sign_and_verify(authority, signer).certificate_holder[1:] for signer in (head, clerk)] == [
             (IIN, BIN, "«Тұмар» ЖШС", True),
             (IIN, BIN, "«Тұмар» ЖШС", False),
         ]
 
     def test_signature_of_another_text_is_refused(self, authority: FakeAuthority) -> None:
-        with pytest.raises(SignatureBroken):
+        with pytest.raises(SignatureDoesNotMatchText):
             sign_and_verify(authority, authority.issue_person(), TEXT + b" ")
 
     def test_flipped_bit_is_refused_or_leaves_the_signer_unchanged(self, authority: FakeAuthority) -> None:
@@ -54,8 +54,8 @@ class TestSignatureVerification:
             corrupted = bytearray(signature)
             corrupted[offset] ^= 4
             try:
-                signer_iin = verify_cms_signature(TEXT, bytes(corrupted), issuers, NOW).holder.iin
-            except (SignatureBroken, ChainUntrusted):
+                signer_iin = verify_cms_signature(TEXT, bytes(corrupted), issuers, NOW).certificate_holder.iin
+            except (SignatureDoesNotMatchText, CertificateIssuerNotTrusted):
                 continue
             assert signer_iin == IIN
 
@@ -72,7 +72,7 @@ class TestSignatureVerification:
             sign_and_verify(authority, authority.issue_person(usage=SIGNER_KEY_USAGE - {"non_repudiation"}))
 
     def test_certificate_from_another_authority_of_the_same_name_is_refused(self, authority: FakeAuthority) -> None:
-        with pytest.raises(ChainUntrusted):
+        with pytest.raises(CertificateIssuerNotTrusted):
             sign_and_verify(authority, FakeAuthority(authority.kind, "another").issue_person())
 
 
@@ -92,21 +92,21 @@ class TestOcspResponse:
 
     @pytest.mark.parametrize("late", [timedelta(minutes=11), -timedelta(minutes=11)])
     def test_stale_or_future_ocsp_response_counts_as_unknown(self, authority: FakeAuthority, late: timedelta) -> None:
-        with pytest.raises(RevocationUnknown):
+        with pytest.raises(CertificateRevocationStatusUnknown):
             self.check_revocation(authority, OCSP_GOOD, at=NOW - late)
 
     def test_ocsp_response_about_another_certificate_counts_as_unknown(self, authority: FakeAuthority) -> None:
-        with pytest.raises(RevocationUnknown):
+        with pytest.raises(CertificateRevocationStatusUnknown):
             self.check_revocation(authority, OCSP_GOOD, subject=authority.issue_person(OTHERS_IIN))
 
     def test_ocsp_response_signed_by_a_citizen_counts_as_unknown(self, authority: FakeAuthority) -> None:
-        with pytest.raises(RevocationUnknown):
+        with pytest.raises(CertificateRevocationStatusUnknown):
             self.check_revocation(authority, OCSP_GOOD, responder=authority.issue_person(OTHERS_IIN))
 
     def test_malformed_ocsp_response_counts_as_unknown(self, authority: FakeAuthority) -> None:
         verified = sign_and_verify(authority, authority.issue_person())
-        with pytest.raises(RevocationUnknown):
-            require_not_revoked(verified.certificate, verified.issuer, b"<html>", NOW)
+        with pytest.raises(CertificateRevocationStatusUnknown):
+            require_certificate_not_revoked(verified.certificate, verified.issuer, b"<html>", NOW)
 
     def check_revocation(
         self,
@@ -121,4 +121,4 @@ class TestOcspResponse:
             sign_and_verify(authority, subject or authority.issue_person()),
         )
         ocsp_response = (responder or authority.root).build_ocsp_response(queried.ocsp_request, at, status)
-        return require_not_revoked(verified.certificate, verified.issuer, ocsp_response, NOW)
+        return require_certificate_not_revoked(verified.certificate, verified.issuer, ocsp_response, NOW)

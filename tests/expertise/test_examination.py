@@ -5,21 +5,21 @@ from uuid import UUID
 
 import pytest
 
-from services.expertise.conclusion import Findings, Scale
-from services.expertise.domain import Examination
+from services.expertise.conclusion import CriterionPointRange, ExpertFindings
+from services.expertise.domain import ExpertExamination
 from services.expertise.refusals import (
-    ConclusionFiled,
-    ConflictsOpen,
-    ExpertsNamedAlready,
-    ExpertsNotNamed,
-    InConflict,
-    LeadNotAmongThem,
-    NothingFiled,
-    NotItsExpert,
-    NotItsLead,
-    OpinionsMissing,
-    PointsNotInScale,
-    WouldReplaceThemselves,
+    CriterionPointsMissingOrOutOfRange,
+    ExpertConclusionAlreadyFiled,
+    ExpertHasConflictOfInterest,
+    ExpertOpinionsMissing,
+    ExpertsAlreadyAssigned,
+    ExpertsNotAssignedYet,
+    LeadNotAmongAssignedExperts,
+    NoExpertConclusionToCorrect,
+    NotAnAssignedExpert,
+    NotTheLeadExpert,
+    ReplacementExpertNotEligible,
+    UnresolvedConflictsOfInterest,
 )
 from shared.contracts.personal import Personal
 
@@ -27,30 +27,32 @@ APPLICATION = UUID(int=1)
 PERSON = UUID(int=2)
 LAURA, VIKTOR, SAULE = (UUID(int=n) for n in (11, 12, 13))
 NOW = datetime(2019, 11, 14, 5, tzinfo=UTC)
-SCALES = (Scale(criterion="novelty", most=5), Scale(criterion="feasibility", most=3))
+SCALES = (CriterionPointRange(criterion="novelty", most=5), CriterionPointRange(criterion="feasibility", most=3))
 
 
-def build_findings(words: str = "sound", *, recommended: bool = True, points: dict[str, int] | None = None) -> Findings:
+def build_findings(
+    words: str = "sound", *, recommended: bool = True, points: dict[str, int] | None = None
+) -> ExpertFindings:
     given = {"novelty": 4, "feasibility": 2, **(points or {})}
-    return Findings(points=given, recommended=recommended, words=Personal(person=PERSON, text=words))
+    return ExpertFindings(points=given, recommended=recommended, words=Personal(person=PERSON, text=words))
 
 
 def build_reason(expert: UUID, text: str) -> Personal:
     return Personal(person=expert, text=text)
 
 
-def build_opened_examination() -> Examination:
-    return Examination(APPLICATION, "examine", ("a" * 64,), SCALES, NOW)
+def build_opened_examination() -> ExpertExamination:
+    return ExpertExamination(APPLICATION, "examine", ("a" * 64,), SCALES, NOW)
 
 
-def build_examination_with_experts() -> Examination:
+def build_examination_with_experts() -> ExpertExamination:
     """Build an examination that Laura leads, with Viktor as the second expert."""
     examination = build_opened_examination()
     examination.assign_experts((LAURA, VIKTOR), LAURA, NOW)
     return examination
 
 
-def build_examination_with_opinions() -> Examination:
+def build_examination_with_opinions() -> ExpertExamination:
     """Build an examination in which both experts have given their opinion."""
     examination = build_examination_with_experts()
     for expert in (LAURA, VIKTOR):
@@ -58,29 +60,29 @@ def build_examination_with_opinions() -> Examination:
     return examination
 
 
-def build_examination_with_conflict() -> Examination:
+def build_examination_with_conflict() -> ExpertExamination:
     examination = build_examination_with_opinions()
     examination.declare_conflict_of_interest(VIKTOR, Personal(person=VIKTOR, text="a cousin"), NOW)
     return examination
 
 
-def build_concluded_examination() -> Examination:
+def build_concluded_examination() -> ExpertExamination:
     examination = build_examination_with_opinions()
     examination.file_conclusion(LAURA, build_findings(), NOW)
     return examination
 
 
-def get_event_names(examination: Examination) -> list[str]:
+def get_event_names(examination: ExpertExamination) -> list[str]:
     return [type(event).__name__ for event in examination.pending_events]
 
 
 class TestOpenedExamination:
     def test_no_opinion_can_be_given_before_experts_are_assigned(self) -> None:
-        with pytest.raises(ExpertsNotNamed):
+        with pytest.raises(ExpertsNotAssignedYet):
             build_opened_examination().give_opinion(LAURA, build_findings(), NOW)
 
     def test_lead_must_be_one_of_the_experts(self) -> None:
-        with pytest.raises(LeadNotAmongThem):
+        with pytest.raises(LeadNotAmongAssignedExperts):
             build_opened_examination().assign_experts((LAURA,), VIKTOR, NOW)
 
     def test_one_expert_may_examine_alone(self) -> None:
@@ -96,16 +98,16 @@ class TestAssignedExperts:
         assert get_event_names(examination) == ["Opened", "ExpertsNamed"]
 
     def test_assigning_different_experts_is_refused(self) -> None:
-        with pytest.raises(ExpertsNamedAlready):
+        with pytest.raises(ExpertsAlreadyAssigned):
             build_examination_with_experts().assign_experts((SAULE,), SAULE, NOW)
 
     def test_unassigned_expert_cannot_give_an_opinion(self) -> None:
-        with pytest.raises(NotItsExpert):
+        with pytest.raises(NotAnAssignedExpert):
             build_examination_with_experts().give_opinion(SAULE, build_findings(), NOW)
 
     @pytest.mark.parametrize("points", [{"novelty": 6}, {"feasibility": -1}, {"beauty": 1}])
     def test_every_criterion_is_rated_within_its_scale_and_no_other(self, points: dict[str, int]) -> None:
-        with pytest.raises(PointsNotInScale):
+        with pytest.raises(CriterionPointsMissingOrOutOfRange):
             build_examination_with_experts().give_opinion(LAURA, build_findings(points=points), NOW)
 
     def test_opinion_can_be_replaced_and_repeating_it_changes_nothing(self) -> None:
@@ -122,12 +124,12 @@ class TestAssignedExperts:
     def test_the_conclusion_waits_for_every_opinion(self) -> None:
         examination = build_examination_with_experts()
         examination.give_opinion(LAURA, build_findings(), NOW)
-        with pytest.raises(OpinionsMissing) as refused:
+        with pytest.raises(ExpertOpinionsMissing) as refused:
             examination.file_conclusion(LAURA, build_findings(), NOW)
         assert refused.value.params == {"experts": [VIKTOR]}
 
     def test_only_the_lead_files_the_conclusion(self) -> None:
-        with pytest.raises(NotItsLead):
+        with pytest.raises(NotTheLeadExpert):
             build_examination_with_opinions().file_conclusion(VIKTOR, build_findings(), NOW)
 
 
@@ -136,11 +138,11 @@ class TestConflictOfInterest:
         assert set(build_examination_with_conflict().opinions) == {LAURA}
 
     def test_conflicted_expert_cannot_give_an_opinion(self) -> None:
-        with pytest.raises(InConflict):
+        with pytest.raises(ExpertHasConflictOfInterest):
             build_examination_with_conflict().give_opinion(VIKTOR, build_findings(), NOW)
 
     def test_conclusion_waits_until_a_conflicted_expert_is_replaced(self) -> None:
-        with pytest.raises(ConflictsOpen):
+        with pytest.raises(UnresolvedConflictsOfInterest):
             build_examination_with_conflict().file_conclusion(LAURA, build_findings(), NOW)
 
     def test_conflicted_expert_can_be_replaced(self) -> None:
@@ -153,7 +155,7 @@ class TestConflictOfInterest:
 
     @pytest.mark.parametrize("other", [LAURA, VIKTOR])
     def test_assigned_or_conflicted_expert_cannot_be_the_replacement(self, other: UUID) -> None:
-        with pytest.raises(WouldReplaceThemselves):
+        with pytest.raises(ReplacementExpertNotEligible):
             build_examination_with_conflict().replace_expert(VIKTOR, other, build_reason(VIKTOR, "a conflict"), NOW)
 
     def test_replacement_of_the_lead_becomes_the_lead(self) -> None:
@@ -170,15 +172,15 @@ class TestFiledConclusion:
         assert len(examination.conclusions) == 1
 
     def test_filing_a_different_conclusion_is_refused(self) -> None:
-        with pytest.raises(ConclusionFiled):
+        with pytest.raises(ExpertConclusionAlreadyFiled):
             build_concluded_examination().file_conclusion(LAURA, build_findings(recommended=False), NOW)
 
     def test_opinions_and_experts_are_frozen_after_the_conclusion(self) -> None:
-        with pytest.raises(ConclusionFiled):
+        with pytest.raises(ExpertConclusionAlreadyFiled):
             build_concluded_examination().give_opinion(VIKTOR, build_findings("after all", recommended=False), NOW)
-        with pytest.raises(ConclusionFiled):
+        with pytest.raises(ExpertConclusionAlreadyFiled):
             build_concluded_examination().replace_expert(VIKTOR, SAULE, build_reason(VIKTOR, "too late"), NOW)
-        with pytest.raises(ConclusionFiled):
+        with pytest.raises(ExpertConclusionAlreadyFiled):
             build_concluded_examination().declare_conflict_of_interest(
                 VIKTOR, Personal(person=VIKTOR, text="too late"), NOW
             )
@@ -208,7 +210,7 @@ class TestExaminationLegalTime:
     Viktor's opinion, dated the 20th, is entered before Laura's, dated the 18th.
     """
 
-    def build_examination(self) -> Examination:
+    def build_examination(self) -> ExpertExamination:
         examination = build_opened_examination()
         examination.assign_experts((LAURA, VIKTOR), LAURA, self.november(15))
         examination.give_opinion(VIKTOR, build_findings(), self.november(20))
@@ -219,15 +221,15 @@ class TestExaminationLegalTime:
         return NOW.replace(day=day)
 
     def test_opinion_only_has_to_be_dated_after_the_assignment(self) -> None:
-        assert self.build_examination().get_earliest_legal_time(after_all_activity=False) == self.november(15)
+        assert self.build_examination().get_earliest_allowed_action_time(after_all_activity=False) == self.november(15)
 
     def test_conclusion_must_be_dated_after_every_opinion(self) -> None:
-        assert self.build_examination().get_earliest_legal_time(after_all_activity=True) == self.november(20)
+        assert self.build_examination().get_earliest_allowed_action_time(after_all_activity=True) == self.november(20)
 
     def test_opinion_must_be_dated_after_a_replacement(self) -> None:
         examination = self.build_examination()
         examination.replace_expert(VIKTOR, SAULE, build_reason(VIKTOR, "ill"), self.november(21))
-        assert examination.get_earliest_legal_time(after_all_activity=False) == self.november(21)
+        assert examination.get_earliest_allowed_action_time(after_all_activity=False) == self.november(21)
 
     def test_after_filing_everything_must_be_dated_after_the_last_version(self) -> None:
         examination = self.build_examination()
@@ -235,12 +237,12 @@ class TestExaminationLegalTime:
         examination.correct_conclusion(
             LAURA, build_findings(points={"novelty": 1}), "a sum was wrong", self.november(25)
         )
-        assert examination.get_earliest_legal_time(after_all_activity=False) == self.november(25)
+        assert examination.get_earliest_allowed_action_time(after_all_activity=False) == self.november(25)
 
 
 class TestBeforeAnythingIsFiled:
     def test_correction_is_refused_before_a_conclusion_is_filed(self) -> None:
-        with pytest.raises(NothingFiled):
+        with pytest.raises(NoExpertConclusionToCorrect):
             build_examination_with_opinions().correct_conclusion(LAURA, build_findings(), "early", NOW)
 
 

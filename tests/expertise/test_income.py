@@ -8,16 +8,16 @@ import pytest
 
 from services.expertise.report.income import assess_income, build_income_details
 from shared.contracts.personal import Personal
-from shared.procedure.benefits import Means
+from shared.procedure.benefits import HouseholdIncomeTest
 from shared.procedure.figures import (
     InvalidReferenceAmountsFile,
-    MissingFigure,
     ReferenceAmount,
+    ReferenceAmountNotSet,
     get_reference_amount,
     load_reference_amounts,
 )
 
-MEANS = Means.model_validate({"months": 3, "at_most": {"percent": 60, "of": "minimum"}, "assumed": True})
+MEANS = HouseholdIncomeTest.model_validate({"months": 3, "at_most": {"percent": 60, "of": "minimum"}, "assumed": True})
 DAY = date(2031, 3, 3)
 FIGURES_YAML = """
 minimum:
@@ -63,7 +63,7 @@ def test_income_details_include_the_threshold_and_its_source() -> None:
 
 
 def test_missing_figure_is_refused_with_its_title() -> None:
-    with pytest.raises(MissingFigure) as refused:
+    with pytest.raises(ReferenceAmountNotSet) as refused:
         get_reference_amount("minimum", date(2030, 12, 31))
     assert refused.value.params["figure"] == load_reference_amounts()["minimum"].title
 
@@ -71,7 +71,7 @@ def test_missing_figure_is_refused_with_its_title() -> None:
 def test_a_yearly_figure_ends_with_its_year_unless_the_next_is_entered() -> None:
     code, new_year = "minimum-south-kazakhstan", date(2019, 1, 1)
     assert get_reference_amount(code, date(2018, 12, 31)).tenge == 28284
-    with pytest.raises(MissingFigure):
+    with pytest.raises(ReferenceAmountNotSet):
         get_reference_amount(code, new_year)
     entered = {code: {new_year: ReferenceAmount.model_validate({"tenge": "30000", "source": "statistics"})}}
     assert [get_reference_amount(code, day, entered).tenge for day in (date(2018, 12, 31), new_year)] == [28284, 30000]

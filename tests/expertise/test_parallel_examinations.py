@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from services.expertise.domain import Examination
+from services.expertise.domain import ExpertExamination
 from services.expertise.main import build
 from tests.notification.story import PROCEDURE, CaseStory, utc
 from tests.procedure.builders import build_action, modified_edition, procedure_data
@@ -45,7 +45,7 @@ async def test_both_examinations_open_when_the_case_arrives(story: CaseStory) ->
     await story.admit()
 
     async def are_both_opened() -> bool:
-        streams = [Examination.create_id(story.application, step) for step in ("first", "second")]
+        streams = [ExpertExamination.create_id(story.application, step) for step in ("first", "second")]
         return all([await story.log.read_stream(stream) for stream in streams])
 
     await eventually(are_both_opened)

@@ -8,22 +8,22 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.expertise.main import build
-from services.expertise.report.commands import FileReport
+from services.expertise.report.commands import SubmitOfficialReport
 from services.expertise.report.handlers import file_report
 from shared.case.read_access import require_read_access
-from shared.case.refusals import AlreadyDone, NoSuchStep, StepNotOpenYet
+from shared.case.refusals import NoSuchStep, StepAlreadyCompleted, StepNotOpenYet
 from shared.identity.roles import Role
-from shared.identity.tokens import Caller, NotYourProvider
+from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.kernel.commands.idempotency import CommandResult
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
-from shared.procedure.act import Office
+from shared.procedure.act import ParticipatingOffice
 from shared.web.commands import ActorContext
 from tests.notification.story import DOCUMENT_ISSUER, PROCEDURE, CaseStory, official_caller, utc
 from tests.procedure.builders import BLANK_NAMES, build_action, modified_edition, procedure_data
 from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
 
-FIRE_SERVICE = {"fire-service": Office.model_validate({"title": BLANK_NAMES, "assumed": True})}
+FIRE_SERVICE = {"fire-service": ParticipatingOffice.model_validate({"title": BLANK_NAMES, "assumed": True})}
 
 
 def build_actions_with_reports() -> dict[str, object]:
@@ -61,12 +61,14 @@ async def node_and_story(postgres: EmbeddedPostgres) -> AsyncIterator[tuple[Serv
 async def file_test_report(
     node: ServiceNode, story: CaseStory, by: Caller, step: str, outcome: str = "positive"
 ) -> CommandResult:
-    command = FileReport.model_validate({"step": step, "outcome": outcome, "findings": "Үй-жай орнында қаралды."})
+    command = SubmitOfficialReport.model_validate(
+        {"step": step, "outcome": outcome, "findings": "Үй-жай орнында қаралды."}
+    )
 
     async def filing(work: UnitOfWork) -> str:
         return await file_report(work, ActorContext(by), story.application, command, DOCUMENT_ISSUER)
 
-    return await node.execute(filing, SYSTEM_ACTOR)
+    return await node.execute_command(filing, SYSTEM_ACTOR)
 
 
 async def test_each_official_files_the_report_of_their_role(node_and_story: tuple[ServiceNode, CaseStory]) -> None:
@@ -97,21 +99,21 @@ async def test_report_is_refused_for_another_role_twice_or_before_the_check(
     with pytest.raises(StepNotOpenYet):
         await file_test_report(node, story, official_caller(Role.EXECUTOR), "inspection")
     await story.admit()
-    with pytest.raises(NotYourProvider):
+    with pytest.raises(CallerLacksRoleInGovernmentOffice):
         await file_test_report(node, story, official_caller(Role.CHANCELLERY), "inspection")
     with pytest.raises(NoSuchStep):
         await file_test_report(node, story, official_caller(Role.EXECUTOR), "check")
     await file_test_report(node, story, official_caller(Role.EXECUTOR), "inspection")
-    with pytest.raises(AlreadyDone):
+    with pytest.raises(StepAlreadyCompleted):
         await file_test_report(node, story, official_caller(Role.EXECUTOR), "inspection", "negative")
 
 
 async def test_only_an_offices_own_officials_file_its_report(node_and_story: tuple[ServiceNode, CaseStory]) -> None:
     node, story = node_and_story
     await story.admit()
-    with pytest.raises(NotYourProvider):
+    with pytest.raises(CallerLacksRoleInGovernmentOffice):
         await file_test_report(node, story, official_caller(Role.EXECUTOR), "fire")
-    with pytest.raises(NotYourProvider):
+    with pytest.raises(CallerLacksRoleInGovernmentOffice):
         await file_test_report(node, story, official_caller(Role.EXECUTOR, "fire-service"), "inspection")
     await file_test_report(node, story, official_caller(Role.EXECUTOR, "fire-service"), "fire")
 
@@ -121,7 +123,7 @@ async def test_office_can_read_the_case_once_its_report_step_opens(
 ) -> None:
     node, story = node_and_story
     inspector = official_caller(Role.EXECUTOR, "fire-service")
-    with pytest.raises(NotYourProvider):
+    with pytest.raises(CallerLacksRoleInGovernmentOffice):
         await require_read_access(node.store, await story.load_case("intake"), inspector, utc(11, 28, 4))
     await story.admit()
     await require_read_access(node.store, await story.load_case("intake"), inspector, utc(11, 28, 4))

@@ -142,7 +142,7 @@ class CrashableSystem:
     async def _perform(self, key: UUID, application: str) -> tuple[str, str]:
         with use_correlation_id(key):
             request = build_admit_command(application), SYSTEM_ACTOR, IdempotencyKey("clerk", str(key), "body")
-            command_result = await self.nodes["intake"].execute(*request)
+            command_result = await self.nodes["intake"].execute_command(*request)
         return command_result.result, command_result.token
 
     async def wait_until_idle(self) -> None:

@@ -11,7 +11,7 @@ from typing import Any
 from uuid import UUID
 
 from shared.contracts.topics import READERS
-from shared.kernel.checks.stream_integrity import find_stream_problems
+from shared.kernel.checks.stream_integrity import find_event_stream_integrity_problems
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
@@ -40,7 +40,7 @@ async def find_damage(stores: Mapping[str, EventStore], commands: Iterable[SentC
 
 def check_streams_complete(service: str, rows: Sequence[EventRow]) -> Iterator[str]:
     """Yield gaps, duplicates and broken hash chains in streams, and own events that are stored out of order."""
-    for problem in find_stream_problems(sorted(rows, key=lambda r: (r.stream, r.version))):
+    for problem in find_event_stream_integrity_problems(sorted(rows, key=lambda r: (r.stream, r.version))):
         yield f"{service}: {problem.subject}: {problem.what}"
     for name, count in Counter(name for r in rows for name in (f"{r.stream}@{r.version}", f"fact {r.id}")).items():
         if count > 1:
@@ -117,7 +117,7 @@ async def list_stuck(store: EventStore) -> list[str]:
 async def check_read_models(node: ServiceNode) -> list[str]:
     """Rebuild each read model, and report those whose rows changed."""
     problems = []
-    for projector in node.projectors:
+    for projector in node.read_model_projectors:
         before = await _read_rows(node.store, projector.projection.name)
         await rebuild_read_model(projector)
         if before != await _read_rows(node.store, projector.projection.name):
@@ -139,7 +139,10 @@ async def list_lagging(nodes: Mapping[str, ServiceNode]) -> list[str]:
         last = max(
             (r.global_position for r in events_by_service[name] if r.subject is not None), default=START_POSITION
         )
-        for reader in [*(v.name for v in node.projections), *([node.reactor.name] if node.reactions else [])]:
+        for reader in [
+            *(v.name for v in node.projections),
+            *([node.event_handler_runner.name] if node.reactions else []),
+        ]:
             if (await find_checkpoint(node.store, reader) or START_POSITION) < last:
                 problems.append(f"{name}: {reader} is behind")
     for name, node in nodes.items():

@@ -26,13 +26,13 @@ class SharedStage(DemoEnvironment):
 
     async def begin(self, day: datetime) -> None:
         """Set the clock from today's date back to the cases' date. This is the only time that it moves back."""
-        await super().move_clock(day)
+        await super().move_demo_clock(day)
         await self.prepare_demo_data(day)
 
-    async def move_clock(self, to: datetime) -> None:
+    async def move_demo_clock(self, to: datetime) -> None:
         async with self.clock_lock:
             if await self.now() < to:
-                await super().move_clock(to)
+                await super().move_demo_clock(to)
 
     async def now(self) -> datetime:
         return datetime.fromisoformat((await self.operator.get("/api/demonstration/v1/clock"))["now"])
@@ -71,7 +71,7 @@ class RealTimeDriver(ExampleCaseDriver):
             return await super().convene(act.model_copy(update={"sitting": self._format_local_time(self.starts_at)}))
 
     async def sit(self, act: ScriptedCaseAction) -> str:
-        await self.stage.move_clock(self.starts_at)
+        await self.stage.move_demo_clock(self.starts_at)
         return await super().sit(act)
 
     def _format_local_time(self, at: datetime) -> str:

@@ -110,7 +110,7 @@ class SystemChaosRun:
 async def open_nodes(cluster: PostgresCluster) -> AsyncIterator[dict[str, ServiceNode]]:
     """Build the services on an installation's databases, without starting them."""
     event_stores = {s: await stores.open_event_store(cluster, s) for s in SERVICES}
-    vaults = {s: await stores.open_vault(cluster, s) for s in SERVICES}
+    vaults = {s: await stores.open_encryption_key_vault(cluster, s) for s in SERVICES}
     yield {s: NODE_BUILDER_BY_SERVICE[s](event_stores[s], vaults[s], SystemClock()) for s in SERVICES}
     for service in SERVICES:
         await event_stores[service].close()

@@ -32,7 +32,7 @@ EXPECTED_EVENT_COUNTS = {build_case_id(n): EVENTS_PER_CASE for n in range(CASE_C
 async def test_crash_at_any_failpoint_changes_nothing(
     over_kafka: bool, postgres: EmbeddedPostgres, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(failpoints, "hit_failpoint", crash_if_armed)
+    monkeypatch.setattr(failpoints, "trigger_test_failpoint", crash_if_armed)
     bootstrap = request.getfixturevalue("kafka") if over_kafka else None
     failpoint_names = find_failpoints("transport" if over_kafka else "kernel")
     assert len(failpoint_names) >= 5

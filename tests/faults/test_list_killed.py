@@ -38,7 +38,7 @@ async def approve_list(
     case.applicant = replace(case.applicant, people=tuple((number, "Адам") for number in numbers))
     executor = await stage.get_client("executor")
     for act in example_case.acts[:3]:
-        await stage.move_clock(case.parse_local_time(act.at))
+        await stage.move_demo_clock(case.parse_local_time(act.at))
         if act.do == "check":
             for number, ground in struck.items():
                 path = f"/api/intake/v1/applications/{case.application}/people/struck"

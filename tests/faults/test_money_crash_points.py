@@ -98,7 +98,7 @@ async def test_crash_at_any_failpoint_pays_everybody_once(
     service_app = app(node, TOKEN_SIGNING_KEY.public_key(), SECRET)
     async with httpx.AsyncClient(transport=httpx.ASGITransport(service_app), base_url="http://commission") as client:
         crashing_office = CrashingOffice(CommissionDriver(store, vault, node, client), service_app)
-        monkeypatch.setattr(failpoints, "hit_failpoint", crashing_office.reached)
+        monkeypatch.setattr(failpoints, "trigger_test_failpoint", crashing_office.reached)
         try:
             for crashing_office.point in find_failpoints("kernel"):
                 crashing_office.crash_count = 0

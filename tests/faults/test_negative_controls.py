@@ -54,7 +54,7 @@ class ServicePair:
         """Run a command that writes one more event about an application each time it takes effect."""
         command_key = key or str(uuid4())
         with use_correlation_id(UUID(command_key)):
-            command_result = await self.intake.execute(
+            command_result = await self.intake.execute_command(
                 build_admit_command(command_key), SYSTEM_ACTOR, IdempotencyKey("clerk", command_key, "body")
             )
         self.commands.append(
@@ -148,13 +148,13 @@ class TestCheckpointSavedBeforeEffect:
 class TestCheckpointSavedAfterEffect:
     async def test_checkpoint_saved_separately_duplicates_a_reaction(self, pair: ServicePair) -> None:
         await pair.admit()
-        effect = await pair.intake.reactor.handle_events(
+        effect = await pair.intake.event_handler_runner.handle_events(
             await pair.intake.store.read_events_after(START_POSITION, INTEGRATION_EVENTS_FILTER)
         )
         assert effect
         async with pair.intake.store.pool.acquire() as connection, connection.transaction():
             await effect(connection)  # the process is killed here, before the checkpoint is saved
-        async with run_loops(pair.intake.reactor.run()):
+        async with run_loops(pair.intake.event_handler_runner.run()):
             await eventually(lambda: _has_event_count(pair.intake.store, 3))
         await pair.copy_until(3)
         (line,) = await pair.find_damage()

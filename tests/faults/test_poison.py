@@ -11,7 +11,7 @@ import pytest
 from aiokafka import AIOKafkaProducer
 
 from reglament.client.client import Answered
-from shared.transport.wire import WireRecord, encode_event
+from shared.transport.wire import KafkaRecord, encode_event
 from tests.faults.in_process import InProcessSystem
 from tests.kafka.poison import POISON_KINDS
 from tests.kafka.sample_events import build_sample_event
@@ -23,12 +23,12 @@ TESTED_POISON_KINDS = ("body not JSON", "header not UTF-8", "type unknown on the
 PARKED_RECORDS_URL = "/api/commission/v1/records/parked"
 
 
-def build_stray_record(subject: UUID | None = None) -> WireRecord:
+def build_stray_record(subject: UUID | None = None) -> KafkaRecord:
     """Build a valid intake record about a case that no service knows."""
     return encode_event("intake", build_sample_event("intake", "ApplicationAdmitted", subject or uuid4(), 1))
 
 
-async def send(system: InProcessSystem, *records: WireRecord) -> None:
+async def send(system: InProcessSystem, *records: KafkaRecord) -> None:
     cluster = system.system.cluster
     assert cluster
     async with AIOKafkaProducer(**cluster.client_options) as producer:
@@ -86,5 +86,5 @@ class TestPoisonInRunningSystem:
         assert dead_letter["reason"] == "no event type has this topic"
         await over_kafka.operator.command(f"{PARKED_RECORDS_URL}/{dead_letter['record']}/retry")
         assert await over_kafka.list_parked_records("commission") == []
-        (row,) = await store.read_integration_events_about([(record.key or b"").decode()])
+        (row,) = await store.read_integration_events_for_subjects([(record.key or b"").decode()])
         assert (row.data.encode(), row.type, row.origin) == (record.value, "ApplicationAdmitted", "intake")

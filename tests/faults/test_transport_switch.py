@@ -65,7 +65,7 @@ async def play_acts(story: RealTimeDriver, *acts: str) -> None:
 
 async def sign(story: RealTimeDriver, signers: slice) -> None:
     """Make this slice of the protocol's four signers respond."""
-    protocol = await story._fetch_sitting_protocol()
+    protocol = await story._fetch_commission_sitting_minutes()
     for signer in protocol["signers"][signers]:
         await story.sign_or_record_absence(signer["member"], protocol["digest"])
 
@@ -114,7 +114,7 @@ class TestSwitchMidCase:
 
             failing_subjects.clear()
             with LocalKafkaBroker(tmp_path / "another") as another:
-                async with transport.run_system(KafkaCluster(another.bootstrap)) as system:
+                async with transport.run_system(KafkaCluster(another.bootstrap_servers)) as system:
                     assert await admit(http, fresh, key) == admitted
                     retry = f"/api/notification/v1/parked/notification-reactions/{unlucky.application}/retry"
                     await operator.command(retry)

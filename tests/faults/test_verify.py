@@ -98,7 +98,7 @@ class TestVerifyDeletedEvent:
             assert await list_differences(embedded) == [
                 ("commission", "copy", f"{stream}@1", "the event has not arrived")
             ]
-            monkeypatch.setattr(delays, "DELAY_THRESHOLD", timedelta(0))
+            monkeypatch.setattr(delays, "EVENT_PROCESSING_DELAY_THRESHOLD", timedelta(0))
             report = await stuck.stuck(embedded.operator)
             await commission.execute("delete from cursors where name = 'copy:intake'")  # everything is sent again
         (gap,) = [entry for entry in report["waiting"] if entry["kind"] == "gap"]
@@ -227,7 +227,9 @@ async def fetch_application_number(system: InProcessSystem, case: ExampleCaseDri
 async def has_handled_case(system: InProcessSystem, case: ExampleCaseDriver) -> bool:
     """Return True if notification has handled the registration and the admission, and has deferred neither."""
     store = system.system.nodes["notification"].store
-    events = [row for row in await store.read_integration_events_about([case.application]) if row.type in CASE_EVENTS]
+    events = [
+        row for row in await store.read_integration_events_for_subjects([case.application]) if row.type in CASE_EVENTS
+    ]
     checkpoint = await find_checkpoint(store, "notification-reactions")
     held_count = await store.pool.fetchval("select count(*) from held where subject = $1", case.application)
     return (

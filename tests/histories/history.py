@@ -14,7 +14,7 @@ from uuid import UUID
 from shared.case.events import CaseEvent
 from shared.case.progress import CaseProgress, OpenStep
 from shared.contracts.common import CaseFact
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import PublishedEdition, load_all_editions
 
 HISTORIES_DIR = Path(__file__).parent
@@ -28,7 +28,7 @@ class History:
     expected: tuple[dict[str, Any], ...]
 
     @property
-    def edition(self) -> Edition:
+    def edition(self) -> RegulationEdition:
         return load_editions()[self.procedure].edition
 
     def __str__(self) -> str:

@@ -8,9 +8,9 @@ from hypothesis import strategies as st
 from idnumbers.nationalid import KAZ
 
 from shared.identity.number import (
-    NeverIssued,
-    NotTwelveDigits,
-    NumberWarning,
+    IdentificationNumberNotTwelveDigits,
+    IdentificationNumberWarning,
+    ImpossibleIdentificationNumber,
     WrongCheckDigit,
     compute_check_digit,
     find_iin_or_bin_warning,
@@ -53,7 +53,7 @@ class TestSecondWeightedSum:
     @pytest.mark.parametrize("last", "0123456789")
     def test_number_is_never_issued_if_both_remainders_are_ten(self, last: str) -> None:
         # first: 120 = 10·11 + 10; second: 9·3 + 1·6 + 1·8 + 3·9 + 8·1 + 0·2 = 76 = 6·11 + 10
-        with pytest.raises(NeverIssued):
+        with pytest.raises(ImpossibleIdentificationNumber):
             parse_bin("90010130080" + last)
 
 
@@ -62,7 +62,7 @@ class TestMalformedNumber:
         "text", ["", "90010130001", "9001013000170", "90010130001x", "9001 01300017", "٩001013000"]
     )
     def test_anything_but_twelve_digits_is_refused(self, text: str) -> None:
-        with pytest.raises(NotTwelveDigits):
+        with pytest.raises(IdentificationNumberNotTwelveDigits):
             parse_iin(text)
 
 
@@ -98,10 +98,15 @@ class TestNumberWarning:
         assert find_iin_or_bin_warning(number, "entrepreneur" if number[4] == "0" else "legal-entity") is None
 
     def test_iin_given_for_a_legal_entity_gives_a_warning(self) -> None:
-        assert find_iin_or_bin_warning("900101300017", "legal-entity") == NumberWarning.NOT_OF_A_LEGAL_ENTITY
+        assert (
+            find_iin_or_bin_warning("900101300017", "legal-entity") == IdentificationNumberWarning.NOT_OF_A_LEGAL_ENTITY
+        )
 
     def test_bin_given_for_an_entrepreneur_gives_a_warning(self) -> None:
-        assert find_iin_or_bin_warning("201240000010", "entrepreneur") == NumberWarning.NOT_OF_AN_ENTREPRENEUR
+        assert (
+            find_iin_or_bin_warning("201240000010", "entrepreneur")
+            == IdentificationNumberWarning.NOT_OF_AN_ENTREPRENEUR
+        )
 
 
 class TestBirthDate:

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from shared.identity import passwords
-from shared.identity.digests import derive_one_time_code, is_same_one_time_code, keyed_digest
+from shared.identity.digests import compute_keyed_digest, derive_one_time_code, is_same_one_time_code
 from shared.identity.passwords import hash_password, verify_password
 
 SECRET = b"a secret of this installation"
@@ -69,11 +69,11 @@ class TestOneTimeCode:
 
 class TestKeyedDigest:
     def test_keyed_digest_depends_on_part_boundaries(self) -> None:
-        assert keyed_digest(SECRET, "ab", "c") != keyed_digest(SECRET, "a", "bc")
+        assert compute_keyed_digest(SECRET, "ab", "c") != compute_keyed_digest(SECRET, "a", "bc")
 
     def test_keyed_digest_depends_on_the_secret(self) -> None:
-        assert keyed_digest(SECRET, "a") != keyed_digest(b"another", "a")
+        assert compute_keyed_digest(SECRET, "a") != compute_keyed_digest(b"another", "a")
 
     def test_keyed_digest_is_hmac_sha256_of_length_prefixed_parts(self) -> None:
         framed = bytes.fromhex("0000000000000001 61 0000000000000002 d3 99")
-        assert keyed_digest(SECRET, "a", "ә") == hmac.digest(SECRET, framed, "sha256").hex()
+        assert compute_keyed_digest(SECRET, "a", "ә") == hmac.digest(SECRET, framed, "sha256").hex()

@@ -6,11 +6,11 @@ from uuid import UUID
 import jwt
 import pytest
 
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import (
     Caller,
-    NotYourBody,
-    NotYourProvider,
+    CallerLacksRoleInCommissionOrCouncil,
+    CallerLacksRoleInGovernmentOffice,
     TokenExpired,
     TokenInvalid,
     create_key_pair,
@@ -22,7 +22,7 @@ from shared.identity.tokens import (
 
 ACCOUNT = UUID("5b1c1f6e-0000-4000-8000-000000000001")
 BODY = UUID("5b1c1f6e-0000-4000-8000-000000000002")
-GRANTS = (Grant(role=Role.EXECUTOR, provider="karaganda"), Grant(role=Role.SECRETARY, body=BODY))
+GRANTS = (AccountRoleGrant(role=Role.EXECUTOR, provider="karaganda"), AccountRoleGrant(role=Role.SECRETARY, body=BODY))
 
 PRIVATE_PEM, PUBLIC_PEM = create_key_pair()
 KEY = load_private_key(PRIVATE_PEM)
@@ -96,16 +96,16 @@ class TestCallerRoles:
         assert not build_caller().has_role(Role.HEAD)
 
     def test_requiring_a_granted_role_passes(self) -> None:
-        build_caller().require_provider_role(Role.EXECUTOR, provider="karaganda")
-        build_caller().require_body_role(Role.SECRETARY, body=BODY)
+        build_caller().require_service_provider_role(Role.EXECUTOR, provider="karaganda")
+        build_caller().require_commission_or_council_role(Role.SECRETARY, body=BODY)
 
     def test_requiring_role_for_another_provider_is_refused(self) -> None:
-        with pytest.raises(NotYourProvider):
-            build_caller().require_provider_role(Role.EXECUTOR, provider="shymkent")
+        with pytest.raises(CallerLacksRoleInGovernmentOffice):
+            build_caller().require_service_provider_role(Role.EXECUTOR, provider="shymkent")
 
     def test_requiring_role_in_another_body_is_refused(self) -> None:
-        with pytest.raises(NotYourBody):
-            build_caller().require_body_role(Role.SECRETARY, body=ACCOUNT)
+        with pytest.raises(CallerLacksRoleInCommissionOrCouncil):
+            build_caller().require_commission_or_council_role(Role.SECRETARY, body=ACCOUNT)
 
 
 class TestLoadKey:

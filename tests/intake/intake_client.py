@@ -12,7 +12,7 @@ from fastapi import FastAPI
 from httpx import ASGITransport, AsyncClient, Response
 
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import NewEventRow
@@ -72,7 +72,7 @@ class IntakeClient:
         async with AsyncClient(transport=ASGITransport(app), base_url="http://intake") as client:
             yield cls(client, node, app.state.authenticator.key, app)
 
-    async def create_official(self, number: str, *grants: Grant) -> UUID:
+    async def create_official(self, number: str, *grants: AccountRoleGrant) -> UUID:
         """Open an official's account."""
         body = {"number": number, "name": "Official", "grants": [grant.model_dump(mode="json") for grant in grants]}
         response = await self.post("/accounts", body, Role.OPERATOR, provider=None)
@@ -81,7 +81,7 @@ class IntakeClient:
 
     def auth_headers(self, role: Role, provider: str | None = PROVIDER, account: UUID | None = None) -> dict[str, str]:
         account_id = account or self.accounts.setdefault(role, uuid4())
-        grants = (Grant(role=role, provider=provider),)
+        grants = (AccountRoleGrant(role=role, provider=provider),)
         token = issue_token(self.key, account=account_id, grants=grants, language="kk", lifetime=timedelta(minutes=5))
         return {"Authorization": f"Bearer {token}"}
 

@@ -6,7 +6,12 @@ from uuid import UUID
 import pytest
 
 from services.intake.absence.domain import ExecutorAbsences, validate_absence
-from services.intake.absence.refusals import ActsForThemselves, AwayAlready, BackBeforeAway, NotAway
+from services.intake.absence.refusals import (
+    AbsencePeriodsOverlap,
+    ExecutorCannotBeOwnDeputy,
+    ExecutorNotAbsent,
+    ReturnDateNotAfterAbsenceStart,
+)
 
 ERLAN, DANA, SAULE = (UUID(int=n) for n in range(1, 4))
 
@@ -38,7 +43,7 @@ class TestWhileAnExecutorIsAway:
         assert absences.periods[-1] == (SAULE, december(9), december(12))
 
     def test_overlapping_absence_is_refused(self) -> None:
-        with pytest.raises(AwayAlready):
+        with pytest.raises(AbsencePeriodsOverlap):
             make_absences().add_absence(SAULE, december(8), december(12))
 
     def test_recording_the_same_absence_twice_changes_nothing(self) -> None:
@@ -47,15 +52,15 @@ class TestWhileAnExecutorIsAway:
         assert len(absences.pending_events) == 1
 
     def test_return_is_refused_when_executor_is_not_absent(self) -> None:
-        with pytest.raises(NotAway):
+        with pytest.raises(ExecutorNotAbsent):
             make_absences().end_absence_early(december(10))
 
 
 class TestInvalidAbsence:
     def test_executor_cannot_be_their_own_deputy(self) -> None:
-        with pytest.raises(ActsForThemselves):
+        with pytest.raises(ExecutorCannotBeOwnDeputy):
             validate_absence(ERLAN, ERLAN, december(2), december(9))
 
     def test_absence_must_end_after_it_starts(self) -> None:
-        with pytest.raises(BackBeforeAway):
+        with pytest.raises(ReturnDateNotAfterAbsenceStart):
             validate_absence(ERLAN, DANA, december(9), december(9))

@@ -5,11 +5,11 @@ from uuid import uuid4
 import pytest
 
 from services.intake.account.domain import APPLICANT_ROLE_GRANT, Account
-from services.intake.account.refusals import AccountErased, AlreadyClaimed, StillInOffice
+from services.intake.account.refusals import AccountAlreadyActivated, AccountErased, ErasureBlockedByOfficialRole
 from shared.contracts.personal import Personal
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 
-EXECUTOR = Grant(role=Role.EXECUTOR, provider="karaganda-region")
+EXECUTOR = AccountRoleGrant(role=Role.EXECUTOR, provider="karaganda-region")
 
 
 def make_account() -> Account:
@@ -48,7 +48,7 @@ class TestOfficialAccount:
     def test_account_with_an_official_role_cannot_be_erased(self) -> None:
         account = make_account()
         account.grant_role(EXECUTOR)
-        with pytest.raises(StillInOffice):
+        with pytest.raises(ErasureBlockedByOfficialRole):
             account.mark_as_erased()
 
     def test_account_can_be_erased_after_its_role_is_revoked(self) -> None:
@@ -62,14 +62,14 @@ class TestOfficialAccount:
 class TestClaimedAccount:
     def test_claiming_an_account_grants_the_applicant_role(self) -> None:
         account = make_account()
-        account.claim_account(uuid4())
+        account.activate_applicant_account(uuid4())
         assert account.access_token_grants == (APPLICANT_ROLE_GRANT,)
 
     def test_account_cannot_be_claimed_twice(self) -> None:
         account = make_account()
-        account.claim_account(uuid4())
-        with pytest.raises(AlreadyClaimed):
-            account.claim_account(uuid4())
+        account.activate_applicant_account(uuid4())
+        with pytest.raises(AccountAlreadyActivated):
+            account.activate_applicant_account(uuid4())
 
 
 class TestErasedAccount:
@@ -82,7 +82,7 @@ class TestErasedAccount:
     def test_erased_account_has_no_grants(self) -> None:
         account = make_account()
         account.grant_role(APPLICANT_ROLE_GRANT)
-        account.claim_account(uuid4())
+        account.activate_applicant_account(uuid4())
         account.mark_as_erased()
         assert account.access_token_grants == ()
 

@@ -12,10 +12,10 @@ from services.intake.account import handlers
 from services.intake.account.commands import SetPassword
 from services.intake.account.domain import Account
 from services.intake.account.handlers import set_password
-from services.intake.main import app, backfill_official_named_events
+from services.intake.main import app, publish_missing_names_of_officials
 from shared.contracts.intake import ContactGiven, Office, OfficialNamed
 from shared.identity.digests import derive_one_time_code
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller, verify_token
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
@@ -49,7 +49,7 @@ class TestOpenAccount:
         session = (await log_in(counter)).json()
         caller = verify_token(counter.key.public_key(), session["token"])
         assert str(caller.account) == session["account"] == account
-        assert caller.grants == (Grant(role=Role.EXECUTOR, provider="karaganda-region"),)
+        assert caller.grants == (AccountRoleGrant(role=Role.EXECUTOR, provider="karaganda-region"),)
         assert caller.language == "ru"
         assert (datetime.fromisoformat(session["expires_at"]) - datetime.now(UTC)).total_seconds() <= 15 * 60
 
@@ -182,13 +182,15 @@ class TestPublishingOfficialNames:
     ) -> None:
         async def publish_without_offices(work: UnitOfWork, account: Account) -> None:
             await work.prepare_to_record_events(str(account.account))
-            work.record(str(account.account), OfficialNamed(happened_at=work.now, called=account.name))  # type: ignore[arg-type]
+            work.record_integration_event(
+                str(account.account), OfficialNamed(happened_at=work.now, called=account.name)
+            )  # type: ignore[arg-type]
 
         with monkeypatch.context() as earlier:
-            earlier.setattr(handlers, "publish_official_name", publish_without_offices)
+            earlier.setattr(handlers, "publish_name_of_official", publish_without_offices)
             account = await self.open_named_account(counter, "Ерлан Ахметов", EXECUTOR_GRANT)
         for _ in range(2):
-            await backfill_official_named_events(counter.node)
+            await publish_missing_names_of_officials(counter.node)
         assert await self.published_names(counter, account) == ["Ерлан Ахметов"] * 2
 
     async def test_startup_publishes_the_name_of_an_official_from_an_old_release(
@@ -197,10 +199,10 @@ class TestPublishingOfficialNames:
         async def publish_nothing(*_: object) -> None: ...
 
         with monkeypatch.context() as earlier:
-            earlier.setattr(handlers, "publish_official_name", publish_nothing)
+            earlier.setattr(handlers, "publish_name_of_official", publish_nothing)
             account = await self.open_named_account(counter, "Ерлан Ахметов", EXECUTOR_GRANT)
         for _ in range(2):
-            await backfill_official_named_events(counter.node)
+            await publish_missing_names_of_officials(counter.node)
         assert await self.published_names(counter, account) == ["Ерлан Ахметов"]
 
 

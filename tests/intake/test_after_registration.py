@@ -9,7 +9,7 @@ import pytest
 from httpx import Response
 
 from services.intake.account import accounts
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.store.event_store import Conflict
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PROVIDER, SAMPLE_PDF, SECRET, IntakeClient, package_body
 
@@ -199,7 +199,7 @@ class TestWhenAHeadNamesTheExecutor:
 
     async def test_only_the_assigned_executor_checks_and_then_sends_the_materials(self, counter: IntakeClient) -> None:
         application, provider = await self._register_application(counter)
-        executor = await counter.create_official(OTHER_IIN, Grant(role=Role.EXECUTOR, provider=provider))
+        executor = await counter.create_official(OTHER_IIN, AccountRoleGrant(role=Role.EXECUTOR, provider=provider))
         path = f"/applications/{application}"
         early = await counter.post(f"{path}/admission", role=Role.EXECUTOR, provider=provider)
         assert (early.status_code, early.json()["code"]) == (409, "step-not-open-yet")
@@ -219,7 +219,7 @@ class TestWhenAHeadNamesTheExecutor:
 
     async def test_reassignment_lets_the_new_executor_admit(self, counter: IntakeClient) -> None:
         application, provider = await self._register_application(counter)
-        grant = Grant(role=Role.EXECUTOR, provider=provider)
+        grant = AccountRoleGrant(role=Role.EXECUTOR, provider=provider)
         for number in (OTHER_IIN, BIN):
             executor = await counter.create_official(number, grant)
             body = {"executor": str(executor)}
@@ -230,14 +230,14 @@ class TestWhenAHeadNamesTheExecutor:
 
     async def test_cannot_assign_an_executor_of_another_provider(self, counter: IntakeClient) -> None:
         application, provider = await self._register_application(counter)
-        executor = await counter.create_official(OTHER_IIN, Grant(role=Role.EXECUTOR, provider=PROVIDER))
+        executor = await counter.create_official(OTHER_IIN, AccountRoleGrant(role=Role.EXECUTOR, provider=PROVIDER))
         body = {"executor": str(executor)}
         refused = await counter.post(f"/applications/{application}/executor", body, Role.HEAD, provider=provider)
         assert (refused.status_code, refused.json()["code"]) == (422, "not-an-executor")
 
     async def test_deputy_acts_while_the_executor_is_absent(self, counter: IntakeClient) -> None:
         application, provider = await self._register_application(counter)
-        grant = Grant(role=Role.EXECUTOR, provider=provider)
+        grant = AccountRoleGrant(role=Role.EXECUTOR, provider=provider)
         executor, deputy = [await counter.create_official(number, grant) for number in (OTHER_IIN, BIN)]
         await counter.post(
             f"/applications/{application}/executor", {"executor": str(executor)}, Role.HEAD, provider=provider
@@ -254,7 +254,7 @@ class TestWhenAHeadNamesTheExecutor:
 
     async def test_deputy_cannot_act_after_the_executor_returns(self, counter: IntakeClient) -> None:
         application, provider = await self._register_application(counter)
-        grant = Grant(role=Role.EXECUTOR, provider=provider)
+        grant = AccountRoleGrant(role=Role.EXECUTOR, provider=provider)
         executor, deputy = [await counter.create_official(number, grant) for number in (OTHER_IIN, BIN)]
         await counter.post(
             f"/applications/{application}/executor", {"executor": str(executor)}, Role.HEAD, provider=provider
@@ -343,7 +343,7 @@ class TestApplicationReadAccess:
 
 class TestWhenAPersonIsErased:
     async def test_official_in_office_cannot_be_erased(self, counter: IntakeClient) -> None:
-        account = await counter.create_official(IIN, Grant(role=Role.HEAD, provider=PROVIDER))
+        account = await counter.create_official(IIN, AccountRoleGrant(role=Role.HEAD, provider=PROVIDER))
         refused = await self._erase(counter, "", str(account))
         assert (refused.status_code, refused.json()["code"]) == (409, "still-in-office")
         assert "head" in refused.json()["detail"]

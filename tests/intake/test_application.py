@@ -7,10 +7,10 @@ import pytest
 
 from services.intake.application.domain import Application
 from services.intake.application.project import build_stored_form_answers, check_form_answers
-from services.intake.application.refusals import NothingToCorrect
+from services.intake.application.refusals import RegistrationFieldNotFound
 from services.intake.application.registration import (
-    Registration,
     StoredApplicant,
+    StoredApplicationRegistration,
     StoredFiledDocument,
     StoredFormAnswers,
 )
@@ -33,7 +33,7 @@ def make_application() -> Application:
     }
     application = Application(
         application=uuid4(),
-        registration=Registration(
+        registration=StoredApplicationRegistration(
             happened_at=EVENT_TIME,
             number="KRG/2019/000001",
             edition="0" * 64,
@@ -79,7 +79,7 @@ class TestRegisteredApplication:
         assert collect_event_names(application) == []
 
     def test_absent_field_cannot_be_corrected(self) -> None:
-        with pytest.raises(NothingToCorrect):
+        with pytest.raises(RegistrationFieldNotFound):
             make_application().correct_registration_field("representative.name", "Дана", "misspelt", EVENT_TIME)
 
     def test_second_withdrawal_request_is_ignored_while_the_first_is_pending(self) -> None:

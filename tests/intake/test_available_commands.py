@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.intake.intake_client import BIN, IDEAS_PROCEDURE, OTHER_IIN, PROVIDER, SAMPLE_PDF, IntakeClient, package_body
 
-EXECUTOR_GRANT = Grant(role=Role.EXECUTOR, provider=PROVIDER)
+EXECUTOR_GRANT = AccountRoleGrant(role=Role.EXECUTOR, provider=PROVIDER)
 
 
 async def get_available_commands(

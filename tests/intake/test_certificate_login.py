@@ -7,7 +7,7 @@ import pytest
 from services.intake.account import certificate_login
 from shared.eds.notary import SignatureVerifier
 from shared.eds.trust import EMPTY_TRUST_CONFIG
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
@@ -22,7 +22,7 @@ async def get_account_name(counter: IntakeClient, caller: Caller) -> str:
 class TestFirstCertificateLogin:
     async def test_first_login_opens_a_cabinet_with_the_certificates_name(self, visitor: OnlineApplicant) -> None:
         caller = await visitor.log_in_as_caller(IIN)
-        assert caller.grants == (Grant(role=Role.APPLICANT),)
+        assert caller.grants == (AccountRoleGrant(role=Role.APPLICANT),)
         assert await get_account_name(visitor.counter, caller) == "Алия Серікқызы"
 
     async def test_second_certificate_login_reuses_the_account(self, visitor: OnlineApplicant) -> None:
@@ -72,7 +72,7 @@ class TestOrganisationCertificateLogin:
 
 @pytest.mark.parametrize("signs_for", [None, BIN])
 async def test_an_official_has_the_roles_of_their_office(visitor: OnlineApplicant, signs_for: str | None) -> None:
-    executor = Grant(role=Role.EXECUTOR, provider=PROVIDER)
+    executor = AccountRoleGrant(role=Role.EXECUTOR, provider=PROVIDER)
     account = await visitor.counter.create_official(OTHER_IIN, executor)
     caller = await visitor.log_in_as_caller(OTHER_IIN, signs_for)
     assert (caller.account, caller.grants) == (account, (executor,))

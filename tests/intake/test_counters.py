@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from services.intake.search import projections
-from services.intake.search.commands import Filter
+from services.intake.search.commands import ApplicationFilters
 from shared.identity.roles import Role
 from shared.procedure.editions import PublishedEdition
 from tests.intake.intake_client import IntakeClient, applicant_body, package_body
@@ -83,5 +83,7 @@ async def test_application_is_listed_once_for_its_counter_provider_and_auditor(
         == len(await search_titles(counter, "өрт", Role.AUDITOR))
         == 1
     )
-    both_offices_query = Filter().to_application_query(["akim/taukent", "sozak-social"], await counter.node.clock.now())
+    both_offices_query = ApplicationFilters().to_application_query(
+        ["akim/taukent", "sozak-social"], await counter.node.clock.now()
+    )
     assert len(await projections.list_application_rows(counter.node.store, both_offices_query, 10)) == 1

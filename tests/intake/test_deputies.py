@@ -8,7 +8,7 @@ import pytest
 from httpx import Response
 
 from shared.contracts.intake import AbsencesRecorded
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, SAMPLE_PDF, IntakeClient, package_body
 
 INNOVATION_PROCEDURE = "shymkent-2019/innovation-projects"
@@ -63,7 +63,7 @@ async def office(counter: IntakeClient) -> ShymkentOffice:
     response = await counter.post(
         "/applications", package_body(procedure=INNOVATION_PROCEDURE, documents=documents), provider=provider
     )
-    grant = Grant(role=Role.EXECUTOR, provider=provider)
+    grant = AccountRoleGrant(role=Role.EXECUTOR, provider=provider)
     assigned, other = [await counter.create_official(number, grant) for number in EXECUTOR_NUMBERS]
     office = ShymkentOffice(counter, provider, response.json()["id"], assigned, other)
     assert (await office.assign(assigned)).is_success
@@ -130,7 +130,7 @@ class TestExecutorAbsence:
 
     async def test_deputy_must_be_an_executor_of_the_same_provider(self, office: ShymkentOffice) -> None:
         stranger = await office.counter.create_official(
-            IIN, Grant(role=Role.EXECUTOR, provider="atyrau-entrepreneurship")
+            IIN, AccountRoleGrant(role=Role.EXECUTOR, provider="atyrau-entrepreneurship")
         )
         assert status_and_code(await office.record_absence(deputy=str(stranger))) == (422, "not-an-executor")
 

@@ -6,8 +6,8 @@ from uuid import UUID, uuid4
 import pytest
 
 from shared.documents.codes import derive_document_lookup_code
-from shared.documents.seal import verify_pdf_seal
-from shared.identity.roles import Grant, Role
+from shared.documents.seal import verify_pdf_system_signature
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.web import documents as answers
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.intake_client import OTHER_IIN, PREFIX, PROVIDER, SECRET, IntakeClient
@@ -16,7 +16,7 @@ from tests.intake.test_after_registration import REFUSAL_BODY
 
 class TestReceiptDocument:
     async def test_receipt_shows_number_applicant_time_documents_clerk_and_code(self, counter: IntakeClient) -> None:
-        clerk = await counter.create_official(OTHER_IIN, Grant(role=Role.CHANCELLERY, provider=PROVIDER))
+        clerk = await counter.create_official(OTHER_IIN, AccountRoleGrant(role=Role.CHANCELLERY, provider=PROVIDER))
         counter.accounts[Role.CHANCELLERY] = clerk
         application = await counter.register_application()
         response = await counter.get(f"/applications/{application}/receipt/paper")
@@ -36,7 +36,7 @@ class TestReceiptDocument:
     async def test_receipt_is_signed_with_the_installations_public_key(self, counter: IntakeClient) -> None:
         response = await counter.get(f"/applications/{await counter.register_application()}/receipt/paper")
         key = (await counter.client.get(f"{PREFIX}/papers/key")).json()["key"]
-        assert verify_pdf_seal(response.content) == key
+        assert verify_pdf_system_signature(response.content) == key
 
     @pytest.mark.parametrize(
         ("header", "expected"), [(b"%PDF-1.7", "genuine"), (b"%PDF-1.6", "changed"), (b"", "changed")]

@@ -5,7 +5,7 @@ import re
 import pytest
 from pydantic import TypeAdapter, ValidationError
 
-from services.intake.account.commands import Email, GiveContact
+from services.intake.account.commands import Email, SetContactDetails
 
 EMAIL_ADAPTER = TypeAdapter[str](Email)
 
@@ -26,6 +26,6 @@ def test_malformed_or_multi_recipient_email_is_refused(address: str) -> None:
 
 def test_published_email_pattern_works_in_ascii_only_regex_engines() -> None:
     """The regex word class matches only Latin letters in JavaScript and JSON Schema, but all letters in Python."""
-    pattern = GiveContact.model_json_schema()["properties"]["email"]["pattern"]
+    pattern = SetContactDetails.model_json_schema()["properties"]["email"]["pattern"]
     assert re.search(pattern, "әсел@пошта.қаз", re.ASCII)
     assert not re.search(pattern, "aliya@example .kz", re.ASCII)

@@ -15,10 +15,10 @@ from services.intake.draft.filing import retry_pending_submissions
 from services.intake.draft.scan_cleanup import delete_orphaned_scans
 from shared.documents.embedded_signatures import verify_embedded_signatures
 from shared.documents.issuing import DocumentIssuer
-from shared.eds.command_signer import CommandSigner
-from shared.eds.evidence import Evidence
+from shared.eds.command_signer import CommandSignatureRecorder
+from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.notary import SignatureVerifier
-from shared.eds.trust import TrustConfig, raise_ocsp_unavailable
+from shared.eds.trust import SignatureTrustConfig, raise_ocsp_unavailable
 from tests.documents.pdf_text import extract_pdf_text
 from tests.intake.intake_client import IIN, OTHER_IIN, SECRET, package_body
 from tests.intake.online_applicant import APPLICANT_DETAILS, PROJECT, REQUIRED_DOCUMENTS, OnlineApplicant
@@ -221,8 +221,10 @@ class TestOnlineApplicationDocuments:
         assert printed.startswith(preview.content[: preview.content.index(b"startxref")])
         enclosed = {name: content for name, [content] in PdfReader(BytesIO(printed)).attachments.items()}
         proofs = {name: b64encode(enclosed[f"1.{e}"]) for name, e in EVIDENCE_FILE_EXTENSIONS.items()}
-        signed, _ = Evidence.model_validate(proofs).verify_at_signing_time(enclosed["text.json"].decode())
-        assert signed.holder.iin == IIN
+        signed, _ = DigitalSignatureEvidence.model_validate(proofs).verify_at_signing_time(
+            enclosed["text.json"].decode()
+        )
+        assert signed.certificate_holder.iin == IIN
         form = next(d for d in filed["documents"] if d["code"] == "application-form")
         assert form["digest"] in enclosed["text.json"].decode()
 
@@ -340,7 +342,10 @@ class TestFilingWhileOcspIsUnavailable:
         await self.retry_pending(pending_applicant, pending_applicant.authority.trust_configuration)
         paper = await pending_applicant.get(f"/applications/{pending_applicant.draft}/application/paper")
         attachments = verify_embedded_signatures(paper.content)
-        assert (attachments.covers_pages, [signed.holder.iin for signed, _ in attachments.signatures]) == (True, [IIN])
+        assert (attachments.covers_pages, [signed.certificate_holder.iin for signed, _ in attachments.signatures]) == (
+            True,
+            [IIN],
+        )
 
     async def test_pending_submission_is_returned_if_the_certificate_was_revoked(
         self, pending_applicant: OnlineApplicant
@@ -359,8 +364,10 @@ class TestFilingWhileOcspIsUnavailable:
         assert data["refused"]["title"] == "The certificate was revoked"
         assert (await pending_applicant.get("/drafts")).json()[0]["refused"] == data["refused"]
 
-    async def retry_pending(self, visitor: OnlineApplicant, trust: TrustConfig, later: timedelta = RETRY_DELAY) -> None:
+    async def retry_pending(
+        self, visitor: OnlineApplicant, trust: SignatureTrustConfig, later: timedelta = RETRY_DELAY
+    ) -> None:
         visitor.counter.node.clock.at = self.BEFORE_CLOSE + later
         await retry_pending_submissions(
-            visitor.counter.node, DocumentIssuer(CommandSigner(SignatureVerifier(trust), SECRET))
+            visitor.counter.node, DocumentIssuer(CommandSignatureRecorder(SignatureVerifier(trust), SECRET))
         )

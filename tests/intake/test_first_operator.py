@@ -9,7 +9,7 @@ from httpx import Response
 
 from shared.identity.digests import derive_first_operator_setup_code
 from shared.identity.guessable import is_password_guessable
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.intake.intake_client import IIN, OTHER_IIN, PREFIX, SECRET, IntakeClient
 
 PASSWORD = "a long enough password"
@@ -55,7 +55,7 @@ class TestFirstOperator:
         assert sorted(response.status_code for response in both) == [201, 409]
 
     async def test_existing_user_must_give_their_password_to_become_first_operator(self, counter: IntakeClient) -> None:
-        clerk = await counter.create_official(IIN, Grant(role=Role.CHANCELLERY, provider="karaganda-region"))
+        clerk = await counter.create_official(IIN, AccountRoleGrant(role=Role.CHANCELLERY, provider="karaganda-region"))
         body = {"password": "the password of the clerk"}
         await counter.post(f"/accounts/{clerk}/password", body, Role.OPERATOR, provider=None)
         assert await get_installation_status(counter) == {"operated": False, "staffed": True}

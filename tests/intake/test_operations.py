@@ -4,15 +4,15 @@ from httpx import Response
 
 from shared.identity.roles import Role
 from shared.kernel.store.event_store import START_POSITION
-from shared.kernel.subscriptions.held_events import HoldRequest, save_held_back_events
+from shared.kernel.subscriptions.held_events import EventHoldBackRequest, save_held_back_events
 from shared.pagination import encode_cursor
-from shared.transport.dead_letters import DeadLetterCipher, RecordLocation, RejectedRecord, save_dead_letters
-from shared.transport.wire import WireRecord
+from shared.transport.dead_letters import DeadLetterCipher, KafkaRecordLocation, RejectedKafkaRecord, save_dead_letters
+from shared.transport.wire import KafkaRecord
 from tests.intake.intake_client import OTHER_IIN, PREFIX, SECRET, IntakeClient, applicant_body
 from tests.support.waiting import eventually
 
-RECORD_POSITION = RecordLocation("cluster", "ApplicationDecided", 0, 7)
-INVALID_RECORD = WireRecord("ApplicationDecided", b"key", b"not JSON", (("ce_id", b"\xff"),))
+RECORD_POSITION = KafkaRecordLocation("cluster", "ApplicationDecided", 0, 7)
+INVALID_RECORD = KafkaRecord("ApplicationDecided", b"key", b"not JSON", (("ce_id", b"\xff"),))
 
 
 class TestDeadLetteredRecord:
@@ -42,7 +42,7 @@ class TestDeadLetteredRecord:
     async def _create_dead_letter(self, counter: IntakeClient) -> str:
         async with counter.node.store.pool.acquire() as connection:
             await save_dead_letters(
-                connection, DeadLetterCipher(SECRET), [RejectedRecord(RECORD_POSITION, INVALID_RECORD, "not JSON")]
+                connection, DeadLetterCipher(SECRET), [RejectedKafkaRecord(RECORD_POSITION, INVALID_RECORD, "not JSON")]
             )
         return encode_cursor(*RECORD_POSITION)
 
@@ -56,10 +56,12 @@ class TestProjectionFailure:
         application = await counter.register_application()
         # otherwise the projection itself would release the entry inserted below
         await eventually(lambda: register_has_items(counter))
-        [event] = await counter.node.store.read_integration_events_about([application])
+        [event] = await counter.node.store.read_integration_events_for_subjects([application])
         async with counter.node.store.pool.acquire() as connection:
             await save_held_back_events(
-                connection, "applications", [HoldRequest(application, START_POSITION, event.id, error="KeyError")]
+                connection,
+                "applications",
+                [EventHoldBackRequest(application, START_POSITION, event.id, error="KeyError")],
             )
         [entry] = (await counter.get("/parked", Role.OPERATOR)).json()
         assert (entry["reader"], entry["subject"], entry["error"]) == ("applications", application, "KeyError")

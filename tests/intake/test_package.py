@@ -4,17 +4,19 @@ from uuid import uuid4
 
 import pytest
 
-from services.intake.account.attempt_limiter import AttemptLimiter
-from services.intake.application.commands import DocumentGiven
+from services.intake.account.attempt_limiter import FailedAttemptRateLimiter
+from services.intake.application.commands import SubmittedDocumentInput
 from services.intake.application.package import DocumentPackage, compute_document_package_digest
-from services.intake.application.refusals import SamePackage
+from services.intake.application.refusals import SameDocumentsAlreadyFiled
 from shared.refusal import TooManyRequests
 
-BUSINESS_PLAN = DocumentGiven(code="business-plan", digest="a" * 64)
-APPLICATION_FORM = DocumentGiven(code="application-form", sheets=2)
+BUSINESS_PLAN = SubmittedDocumentInput(code="business-plan", digest="a" * 64)
+APPLICATION_FORM = SubmittedDocumentInput(code="application-form", sheets=2)
 
 
-def digest_of_package(*documents: DocumentGiven, number: str = "900101300017", procedure: str = "act/ideas") -> str:
+def digest_of_package(
+    *documents: SubmittedDocumentInput, number: str = "900101300017", procedure: str = "act/ideas"
+) -> str:
     return compute_document_package_digest(b"secret", number, procedure, documents)
 
 
@@ -49,7 +51,7 @@ class TestPackageInUse:
         package = DocumentPackage(
             package=digest_of_package(BUSINESS_PLAN), application=uuid4(), number="KRG/2019/000001"
         )
-        with pytest.raises(SamePackage) as refused:
+        with pytest.raises(SameDocumentsAlreadyFiled) as refused:
             package.require_previous_case_ended(ended=False)
         assert refused.value.params == {"number": "KRG/2019/000001"}
 
@@ -65,7 +67,7 @@ class TestPackageInUse:
 
 class TestAttemptLimiter:
     def test_key_is_blocked_after_the_allowed_number_of_failures(self) -> None:
-        attempts = AttemptLimiter(limit=2)
+        attempts = FailedAttemptRateLimiter(limit=2)
         attempts.start_attempt("a")
         attempts.start_attempt("a")
         with pytest.raises(TooManyRequests):
@@ -73,7 +75,7 @@ class TestAttemptLimiter:
         attempts.start_attempt("b")
 
     def test_successful_attempt_resets_the_failure_count(self) -> None:
-        attempts = AttemptLimiter(limit=1)
+        attempts = FailedAttemptRateLimiter(limit=1)
         attempts.start_attempt("a")
         attempts.record_success("a")
         attempts.start_attempt("a")

@@ -9,7 +9,7 @@ import pytest
 from httpx import Response
 
 from services.intake.account.handlers import open_account_by_certificate
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import verify_token
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, OTHER_IIN, PREFIX, PROVIDER, SECRET, IntakeClient
@@ -159,7 +159,7 @@ class TestCodeIssuedAtTheCounter:
         application = await counter.register_application()
         await self.issue_at_counter(counter, application)
         code = (await counter.get(f"/applications/{application}/receipt")).json()["code"]
-        await counter.create_official(IIN, Grant(role=Role.EXECUTOR, provider=PROVIDER))
+        await counter.create_official(IIN, AccountRoleGrant(role=Role.EXECUTOR, provider=PROVIDER))
         assert status_and_code(await self.issue_at_counter(counter, application)) == (409, "not-at-the-counter")
         assert (
             status_and_code(await choose_password(counter, code)) == CODE_NOT_ACCEPTED
@@ -192,7 +192,7 @@ class TestNewcomerCode:
     ) -> None:
         earlier, executor = (
             (await self.issue_newcomer_code(counter)).json()["code"],
-            Grant(role=Role.EXECUTOR, provider=PROVIDER),
+            AccountRoleGrant(role=Role.EXECUTOR, provider=PROVIDER),
         )
         await (
             counter.register_application() if expected_code == "no-newcomer" else counter.create_official(IIN, executor)
@@ -210,7 +210,7 @@ class TestNewcomerCode:
         log_in_by_certificate = partial(
             open_account_by_certificate, secret=SECRET, number=IIN, name="Асқар Бейсенов", language="kk"
         )
-        await counter.node.execute(log_in_by_certificate, SYSTEM_ACTOR)
+        await counter.node.execute_command(log_in_by_certificate, SYSTEM_ACTOR)
         assert status_and_code(await choose_password(counter, earlier)) == CODE_NOT_ACCEPTED
         assert status_and_code(await self.issue_newcomer_code(counter)) == (422, "account-in-use")
 

@@ -16,7 +16,7 @@ from httpx import Response
 
 from services.intake.act import parsing
 from services.intake.edition.editions import load_edition_in_force
-from services.intake.edition.refusals import NotInForce
+from services.intake.edition.refusals import LegalActNotInForce
 from shared.identity.roles import Role
 from shared.kernel.runtime.limited_subprocess import ResourceLimits
 from tests.intake.archives import copy_act, replace_in_file, zip_act, zip_act_like_windows
@@ -76,7 +76,7 @@ class TestPublishingAnArchive:
         replace_in_file(act / "act.yaml", "{since: 2021-01-01}", "{since: 2021-01-01, until: 2030-01-01}")
         await upload_act(counter, zip_act(act))
         assert await load_edition_in_force(counter.node.store, PROCEDURE_CODE, datetime(2029, 12, 31, tzinfo=UTC))
-        with pytest.raises(NotInForce):
+        with pytest.raises(LegalActNotInForce):
             await load_edition_in_force(counter.node.store, PROCEDURE_CODE, datetime(2030, 1, 1, tzinfo=UTC))
 
     async def test_archive_that_drops_a_procedure_warns_that_it_continues(

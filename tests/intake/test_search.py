@@ -8,7 +8,7 @@ import pytest
 
 from services.intake.search import projections
 from services.intake.search.normalization import build_tsquery, extract_search_words
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.intake.intake_client import (
     BIN,
     IDEAS_PROCEDURE,
@@ -103,7 +103,7 @@ class TestRegister:
         assert await list_titles(counter, procedure="karaganda-2019/infrastructure") == []
 
     async def test_register_filters_by_executor_and_shows_their_name(self, counter, sample_applications):
-        erlan = await counter.create_official(BIN, Grant(role=Role.EXECUTOR, provider=PROVIDER))
+        erlan = await counter.create_official(BIN, AccountRoleGrant(role=Role.EXECUTOR, provider=PROVIDER))
         await counter.post(f"/applications/{sample_applications[BAKERY]}/admission", {}, Role.EXECUTOR, account=erlan)
         await wait_for_register(counter, sample_applications[BAKERY])
         assert await list_titles(counter, executor=str(erlan)) == [BAKERY]

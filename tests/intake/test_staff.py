@@ -7,11 +7,11 @@ import pytest
 
 from services.intake.account import accounts
 from services.intake.staff.posts import list_required_staff_positions
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.editions import load_all_editions
 from tests.intake.intake_client import BIN, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient
 
-EXECUTOR_GRANT, HEAD_GRANT = (Grant(role=role, provider=PROVIDER) for role in (Role.EXECUTOR, Role.HEAD))
+EXECUTOR_GRANT, HEAD_GRANT = (AccountRoleGrant(role=role, provider=PROVIDER) for role in (Role.EXECUTOR, Role.HEAD))
 AS_OPERATOR = {"role": Role.OPERATOR, "provider": None}
 PASSWORD = "қысқа емес құпиясөз"
 
@@ -25,7 +25,7 @@ async def get_json(
     return response.json()
 
 
-async def open_account(counter: IntakeClient, number: str, name: str, *grants: Grant) -> str:
+async def open_account(counter: IntakeClient, number: str, name: str, *grants: AccountRoleGrant) -> str:
     body = {"number": number, "name": name, "grants": [grant.model_dump(mode="json") for grant in grants]}
     accepted = (await counter.post("/accounts", body, **AS_OPERATOR)).json()
     await get_json(counter, "/accounts", after=accepted["after"])
@@ -55,7 +55,7 @@ class TestPosts:
 
     def test_settlement_posts_exist_in_every_settlement(self) -> None:
         required_posts = list_required_staff_positions([load_all_editions()["sozak-2015/hardship"].edition])
-        assert Grant(role=Role.EXECUTOR, provider="site-commission/sozak") in required_posts
+        assert AccountRoleGrant(role=Role.EXECUTOR, provider="site-commission/sozak") in required_posts
         assert len([post for post in required_posts if (post.provider or "").startswith("site-commission/")]) == 12
 
     async def test_posts_show_their_number_of_holders(self, counter: IntakeClient) -> None:
@@ -156,7 +156,7 @@ class TestOperatorAccountCommands:
         assert [grant.role for grant in current] == [Role.AUDITOR]
 
     async def test_operator_cannot_revoke_their_own_operator_role(self, counter: IntakeClient) -> None:
-        account = UUID(await open_account(counter, IIN, "Ахметов Тимур", Grant(role=Role.OPERATOR)))
+        account = UUID(await open_account(counter, IIN, "Ахметов Тимур", AccountRoleGrant(role=Role.OPERATOR)))
         headers = counter.auth_headers(Role.OPERATOR, None, account) | {"Idempotency-Key": str(uuid4())}
         path = f"{PREFIX}/accounts/{account}/grants"
         refused = await counter.client.put(path, json={"grants": []}, headers=headers)

@@ -14,7 +14,7 @@ from uuid import uuid4
 from reglament.client.client import Answered, Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import make_scan_pdf
-from shared.kernel.store.event_store import AppendBatch
+from shared.kernel.store.event_store import EventAppendBatch
 from tests.journeys.installation import Installation, Json
 
 SERVICES = ("intake", "expertise", "commission", "notification")
@@ -124,13 +124,13 @@ COMMANDS_WITHOUT_ALTERNATIVE = {("head", "name-executor")}
 
 
 @contextmanager
-def discard_user_writes(installation: Installation) -> Iterator[list[AppendBatch]]:
+def discard_user_writes(installation: Installation) -> Iterator[list[EventAppendBatch]]:
     """Let users' commands run and respond as usual, but collect their writes in a list instead of storing them."""
-    discarded: list[AppendBatch] = []
+    discarded: list[EventAppendBatch] = []
     logs = [node.store for node in installation.system.nodes.values()]
 
     def wrap_append(append: Any) -> Any:
-        async def append_or_discard(batch: AppendBatch) -> None:
+        async def append_or_discard(batch: EventAppendBatch) -> None:
             if any("account" in json.loads(row.meta) for row in batch.rows):
                 discarded.append(batch)
             elif batch.rows:
@@ -180,7 +180,7 @@ class CommandCheckingDriver(ExampleCaseDriver):
                 )
         return state
 
-    async def _try_commands(self, handle: str, caller: Client, discarded: list[AppendBatch]) -> None:
+    async def _try_commands(self, handle: str, caller: Client, discarded: list[EventAppendBatch]) -> None:
         tomorrow = await self.installation.system.nodes["intake"].clock.now() + timedelta(days=1)
         person, available = (
             FormFiller(caller, tomorrow.isoformat()),
@@ -202,7 +202,7 @@ class CommandCheckingDriver(ExampleCaseDriver):
                 self.problems.append(f"{handle} isn't offered {command['name']}, but it is taken")
 
     async def _attempt_command(
-        self, person: FormFiller, command: Json, discarded: list[AppendBatch]
+        self, person: FormFiller, command: Json, discarded: list[EventAppendBatch]
     ) -> "AttemptResult":
         """Send a command with its required fields and then with all fields, until it changes something.
 

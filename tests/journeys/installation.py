@@ -15,7 +15,7 @@ from reglament.storage.home import InstallationHome
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.topics import READERS
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
@@ -54,7 +54,7 @@ class Installation:
         """Set the legal clock to this Karaganda time. This bypasses HTTP; the example cases cover the HTTP route."""
         clock = self.system.nodes["intake"].clock
         assert isinstance(clock, DemonstrationClock)
-        await clock.set_to(parse_karaganda_time(moment))
+        await clock.set_time(parse_karaganda_time(moment))
 
     def new_iin(self) -> str:
         """Return an IIN (personal identification number) that has not been used yet."""
@@ -70,7 +70,11 @@ class Installation:
         return self.stage.accounts[handle]
 
     def make_client(
-        self, account: str | None = None, *grants: Grant, lifetime_seconds: float = 900, language: Language = "en"
+        self,
+        account: str | None = None,
+        *grants: AccountRoleGrant,
+        lifetime_seconds: float = 900,
+        language: Language = "en",
     ) -> Client:
         """Return a client with a valid token for these grants. The account is a random id unless one is given."""
         account_id = UUID(account) if account else uuid4()
@@ -84,7 +88,7 @@ class Installation:
         return Client(self.http, token, language)
 
     def make_applicant_client(self, account: str, lifetime_seconds: float = 900) -> Client:
-        return self.make_client(account, Grant(role=Role.APPLICANT), lifetime_seconds=lifetime_seconds)
+        return self.make_client(account, AccountRoleGrant(role=Role.APPLICANT), lifetime_seconds=lifetime_seconds)
 
     async def send_ok(self, sender: str | Client, path: str, body: Any = None, **options: Any) -> Json:
         """Send a command that must be accepted, retrying while the events it needs have not arrived."""

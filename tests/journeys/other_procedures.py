@@ -8,12 +8,12 @@ from typing import Any
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.example_case import ExampleCase, ExpectedCaseResult, ScriptedCaseAction, parse_local_time
 from shared.procedure.editions import load_all_editions
-from shared.procedure.format import Names
+from shared.procedure.format import TrilingualName
 from tests.journeys.installation import Installation, Json
 
 EXTRACT_PROCEDURE = "karaganda-2019/infrastructure"
 INNOVATION_PROCEDURE = "shymkent-2019/innovation-projects"
-PLACEHOLDER_TITLE = Names(kk="-", ru="-", en="-")
+PLACEHOLDER_TITLE = TrilingualName(kk="-", ru="-", en="-")
 
 EXTRACT_ACTS = (
     {"do": "register", "receipt": "2019-11-25 10:00", "at": "2019-11-25 10:10"},

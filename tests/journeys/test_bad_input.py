@@ -11,7 +11,7 @@ from hypothesis.errors import Unsatisfiable
 from schemathesis.core.result import Ok
 
 from reglament.client.client import Client
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import CABINET, COMMISSION, INTAKE, NOTIFICATION, create_convened_sitting, form_separate_body
 from tests.journeys.installation import Installation, Json
@@ -106,5 +106,5 @@ def _to_ascii_headers(headers: dict[str, str]) -> dict[str, str]:
 def _client_with_all_roles(installation: Installation) -> Client:
     provider = installation.stage.provider_code
     return installation.make_client(
-        installation.get_account_id("head"), *[Grant(role=role, provider=provider) for role in Role]
+        installation.get_account_id("head"), *[AccountRoleGrant(role=role, provider=provider) for role in Role]
     )

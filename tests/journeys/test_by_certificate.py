@@ -22,7 +22,7 @@ from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import DEMO_USERS, EXPERT_USERNAMES
 from reglament.embedded import running
 from shared.documents.embedded_signatures import verify_embedded_signatures
-from shared.eds.evidence import Evidence
+from shared.eds.evidence import DigitalSignatureEvidence
 from shared.eds.notary import SignatureVerifier
 from tests.documents.pdf_text import extract_pdf_text
 from tests.eds.keys import BIN
@@ -103,8 +103,8 @@ async def test_portal_case_matches_its_example_case_and_its_result_is_signed(
     if any(act.do == "examine" for act in case.example_case.acts):
         head = await case.stage.get_client("institute-head")
         [filed] = (await head.get(f"/api/expertise/v1/expertises/{case.application}"))["conclusions"]
-        signed, _ = Evidence.model_validate(filed["eds"]).verify_at_signing_time(filed["text"])
-        assert signed.holder.iin == DEMO_USERS[EXPERT_USERNAMES[0]].number
+        signed, _ = DigitalSignatureEvidence.model_validate(filed["eds"]).verify_at_signing_time(filed["text"])
+        assert signed.certificate_holder.iin == DEMO_USERS[EXPERT_USERNAMES[0]].number
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ import pytest_asyncio
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import load_example_case
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.conftest import run_installation
 from tests.journeys.installation import Installation
@@ -91,7 +91,7 @@ async def test_benefit_choice_shows_its_unit_and_limit(installation: Installatio
 async def test_receiving_service_centre_prints_and_hands_out_the_permit(installation: Installation) -> None:
     case = await play_until_before(installation, WELL, "notify")
     centre, provider = (
-        installation.make_client(None, Grant(role=Role.CHANCELLERY, provider=at))
+        installation.make_client(None, AccountRoleGrant(role=Role.CHANCELLERY, provider=at))
         for at in ("ertis-centre", "ertis-land")
     )
     [step] = (await case.fetch_case_state(""))["open"]
@@ -174,7 +174,7 @@ class TestReportCorrection:
     ) -> None:
         case, by = (
             await play_until_before(installation, code, kind),
-            installation.make_client(None, Grant(role=Role.EXECUTOR, provider=office)),
+            installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider=office)),
         )
         at = f"{EXPERTISE}/applications/{case.application}/reports/corrections"
         await installation.send_refused(by, at, build_report_correction(step, "negative"), code=why, status=status)
@@ -333,5 +333,5 @@ async def test_first_determination_keeps_the_stream_id_of_earlier_releases(insta
 
 async def test_blocked_grant_command_shows_its_reason(installation: Installation) -> None:
     case = await play_until_before(installation, HARDSHIP, "determine")
-    await case.stage.move_clock(case.parse_local_time("2019-01-10 10:00"))  # a year without a budget
+    await case.stage.move_demo_clock(case.parse_local_time("2019-01-10 10:00"))  # a year without a budget
     assert "2019" in (await get_available_commands(case, "head", COMMISSION))["grant-service"]["blocked"]["detail"]

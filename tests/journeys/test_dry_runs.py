@@ -7,7 +7,7 @@ from uuid import uuid4
 from fastapi.routing import iter_route_contexts
 
 from reglament.demo.people import DEMO_USERNAME_BY_ROLE
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.architecture.test_services import APPS
 from tests.journeys.available_commands import fetch_available_commands
 from tests.journeys.conftest import EMBEDDED_ONLY
@@ -84,7 +84,7 @@ class TestDryRun:
     async def test_routes_with_side_effects_refuse_dry_runs(self, installation: Installation) -> None:
         """These include login (its failures are counted), erasing a person, uploads and dead letters."""
         all_roles_client = installation.make_client(
-            None, *(Grant(role=role, provider=installation.stage.provider_code) for role in Role)
+            None, *(AccountRoleGrant(role=role, provider=installation.stage.provider_code) for role in Role)
         )
         before = await hash_all_tables(installation)
         responses = {

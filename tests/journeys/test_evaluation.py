@@ -74,7 +74,12 @@ async def wait_for_copied_events(installation: Installation, evaluation: str) ->
     """Wait until intake has both integration events of the evaluation (sent and approved), and return them."""
     async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
         while (
-            len(rows := await installation.system.nodes["intake"].store.read_integration_events_about([evaluation])) < 2
+            len(
+                rows := await installation.system.nodes["intake"].store.read_integration_events_for_subjects(
+                    [evaluation]
+                )
+            )
+            < 2
         ):
             await asyncio.sleep(0.02)
     rows = sorted(rows, key=lambda r: r.version)

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from reglament.demo.people import EXPERT_USERNAMES
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.installation import CASE_SERVICES, Installation, Json
 from tests.journeys.other_procedures import INNOVATION_ACTS, INNOVATION_PROCEDURE, StepwiseDriver, prepare_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
@@ -125,7 +125,7 @@ class TestMaterialsSent:
     ) -> None:
         case = await prepare_case(installation, INNOVATION_PROCEDURE, INNOVATION_ACTS)
         await case.play_until("register")
-        stranger = installation.make_client(None, Grant(role=Role.EXECUTOR, provider="elsewhere"))
+        stranger = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider="elsewhere"))
         await installation.send_refused(
             stranger, expertise_path(case), code="not-your-provider", status=403, method="GET"
         )
@@ -250,14 +250,16 @@ class TestAssignedExperts:
         ):
             details = await (await case.stage.get_client(handle)).get(f"{EXPERTISE}/expertises", limit=200)
             assert [line["state"] for line in details["items"] if line["id"] == case.application] == [state]
-        stranger = installation.make_client(None, Grant(role=Role.INSTITUTE_EXPERT, provider=case.stage.provider_code))
+        stranger = installation.make_client(
+            None, AccountRoleGrant(role=Role.INSTITUTE_EXPERT, provider=case.stage.provider_code)
+        )
         assert (await stranger.get(f"{EXPERTISE}/expertises"))["items"] == []
         await installation.send_refused(stranger, expertise_path(case), code="not-its-expert", status=403, method="GET")
 
     async def test_expert_is_reminded_a_week_before_the_deadline(self, installation: Installation) -> None:
         case = await play_until_experts_assigned(installation)
         due = datetime.fromisoformat((await get_expertise(case))["due"])
-        await case.stage.move_clock(due - timedelta(days=6))
+        await case.stage.move_demo_clock(due - timedelta(days=6))
         expert, reminded = await case.stage.get_client(EXPERT_USERNAMES[1]), False
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while not reminded:

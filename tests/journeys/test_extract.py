@@ -4,7 +4,7 @@ import json
 import re
 from typing import Any
 
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.installation import Installation, Json
 from tests.journeys.other_procedures import EXTRACT_ACTS, EXTRACT_PROCEDURE, StepwiseDriver, prepare_case
 
@@ -88,7 +88,7 @@ class TestPreparedResult:
     async def test_secretary_of_another_body_cannot_read_the_result(self, installation: Installation) -> None:
         case = await prepare_case(installation, EXTRACT_PROCEDURE, EXTRACT_ACTS)
         await case.play_until("prepare-result")
-        other = installation.make_client(None, Grant(role=Role.SECRETARY, provider=case.stage.provider_code))
+        other = installation.make_client(None, AccountRoleGrant(role=Role.SECRETARY, provider=case.stage.provider_code))
         path = f"{COMMISSION}/results/{case.application}"
         await installation.send_refused(other, path, code="not-your-body", status=403, method="GET")
         assert (await get_result(case, "secretary"))["outcome"] == "granted"

@@ -6,7 +6,7 @@ from uuid import uuid4
 import jsonschema
 import pytest
 
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import (
     CABINET,
@@ -191,7 +191,7 @@ class TestInvalidRequests:
 
     async def test_the_wrong_role_is_refused_everywhere(self, installation: Installation) -> None:
         wrong_role_client = installation.make_client(
-            None, Grant(role=Role.REGISTRY_OFFICER, provider=installation.stage.provider_code)
+            None, AccountRoleGrant(role=Role.REGISTRY_OFFICER, provider=installation.stage.provider_code)
         )
         any_id = uuid4()
         for method, path in (
@@ -219,7 +219,7 @@ class TestInvalidRequests:
 
     async def test_executor_of_another_provider_cannot_admit_an_application(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
-        elsewhere = installation.make_client(None, Grant(role=Role.EXECUTOR, provider="shymkent"))
+        elsewhere = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider="shymkent"))
         await installation.send_refused(elsewhere, f"{filing.path}/admission", {}, code="not-your-provider", status=403)
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from reglament.client.client import Answered
 from reglament.demo.people import DEMO_PASSWORD
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.filing import (
     CABINET,
     INTAKE,
@@ -117,7 +117,7 @@ class TestCabinetContent:
     async def test_officials_of_another_provider_cannot_see_the_application(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await filing.get_cabinet_state()
-        elsewhere = installation.make_client(None, Grant(role=Role.EXECUTOR, provider="shymkent"))
+        elsewhere = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider="shymkent"))
         for path in (f"{NOTIFICATION}/applications/{filing.id}", filing.path):
             await installation.send_refused(elsewhere, path, method="GET", code="not-your-provider", status=403)
         page = await installation.get(elsewhere, f"{INTAKE}/applications")
@@ -126,7 +126,7 @@ class TestCabinetContent:
     async def test_officials_read_is_recorded_in_the_access_log(self, installation: Installation) -> None:
         filing = await create_registered_application(installation)
         await filing.get_details()
-        auditor = installation.make_client(None, Grant(role=Role.AUDITOR))
+        auditor = installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))
         log_entries: list[dict[str, str]] = []
         cursor = None
         while True:

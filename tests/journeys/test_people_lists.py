@@ -14,7 +14,7 @@ from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import DEMO_PASSWORD
 from services.intake.people import handlers
-from services.intake.people.refusals import StruckAlready
+from services.intake.people.refusals import RecipientAlreadyExcluded
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
@@ -103,7 +103,7 @@ async def test_interrupted_list_import_is_offered_again_until_complete(
     installation: Installation, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def fail_import(*_: object) -> str:
-        raise StruckAlready
+        raise RecipientAlreadyExcluded
 
     async def is_import_offered() -> bool:
         offered = await clerk.get(f"{INTAKE}/applications/{case.application}/commands")
@@ -169,7 +169,7 @@ async def test_erasing_one_person_leaves_the_rest_of_the_list_readable(installat
     operator = case.stage.operator
     account_request = {"number": erased, "name": "Айгүл", "grants": [{"role": "applicant"}], "password": DEMO_PASSWORD}
     account = (await operator.command(f"{INTAKE}/accounts", account_request))["id"]
-    await case.stage.move_clock(parse_local_time("2021-05-06 10:00", "Asia/Almaty"))
+    await case.stage.move_demo_clock(parse_local_time("2021-05-06 10:00", "Asia/Almaty"))
     await operator.command(f"{INTAKE}/persons/{account}/erasure")
     executor = await case.stage.get_client("executor")
     lines = (await executor.get(f"{INTAKE}/applications/{case.application}/people"))["lines"]
@@ -209,7 +209,7 @@ async def test_stopped_person_is_shown_as_struck_and_not_erased_while_in_debt(in
     assert (await installation.send(herself, at, method="GET")).status_code == 404
     [received] = await herself.get("/api/cabinet/v1/received", after=after)
     assert (received["stopped"], received["owed"]) == (line["struck"], "10605.00")
-    await case.stage.move_clock(parse_local_time("2021-05-06 10:00", "Asia/Almaty"))
+    await case.stage.move_demo_clock(parse_local_time("2021-05-06 10:00", "Asia/Almaty"))
     erasure = f"{INTAKE}/persons/{line['person']}/erasure"
     await installation.send_refused(installation.operator, erasure, code="grant-runs", status=409)
     owing = await executor.get(f"{COMMISSION}/payments/sozak-social/entitlements", part="owing", after=after)

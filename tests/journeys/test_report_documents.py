@@ -8,7 +8,7 @@ from reglament.client.client import Answered
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import load_example_case
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
@@ -48,7 +48,7 @@ async def test_reports_are_readable_by_case_readers_and_by_verification_code(ins
     [code] = re.findall(r"[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{5}", extract_pdf_text(household))
     response = await installation.http.get(f"{EXPERTISE}/papers/codes/{code}/file")
     assert response.content == household == (await (await case.stage.get_client("head")).file(listed[0]["href"]))[1]
-    elsewhere = installation.make_client(None, Grant(role=Role.HEAD, provider="karaganda-region"))
+    elsewhere = installation.make_client(None, AccountRoleGrant(role=Role.HEAD, provider="karaganda-region"))
     for stranger, error_code in (
         (installation.make_applicant_client(installation.get_account_id("clerk")), "unknown-application"),
         (elsewhere, "not-your-provider"),

@@ -10,7 +10,7 @@ from reglament.client.client import Answered
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.example_case import ExampleCase, parse_local_time
 from reglament.demo.example_case_loading import load_example_case
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.installation import Installation
@@ -56,7 +56,7 @@ class TestMonthlyBenefit:
         state = await play_acts(case)
         assert state["given"]["gives"]["sum"] == "1\N{NO-BREAK SPACE}982 tenge, every month, payments: 3"
         executor, path = await case.stage.get_client("executor"), f"/api/commission/v1/entitlements/{case.application}"
-        await case.stage.move_clock(case.parse_local_time("2016-01-05 10:00"))
+        await case.stage.move_demo_clock(case.parse_local_time("2016-01-05 10:00"))
         await executor.command(f"{path}/payments", {})
         await executor.command(f"{path}/stop", {"ground": "moved-away", "since": "2015-12-20"})
         done = await executor.command(f"{path}/returns", {"sum": "1000.00"})
@@ -85,7 +85,7 @@ class TestMonthlyBenefit:
         )
         [received] = await (await case.get_applicant_client()).get("/api/cabinet/v1/received", after=done["after"])
         assert (received["paid_at"][:10], received["next"], received["owed"]) == ("2015-12-07", "2016-01-01", "0.00")
-        await case.stage.move_clock(case.parse_local_time("2021-05-06 10:00"))
+        await case.stage.move_demo_clock(case.parse_local_time("2021-05-06 10:00"))
         person = (await installation.load_case("intake", case.application)).person
         await installation.send_refused(
             installation.operator, f"/api/intake/v1/persons/{person}/erasure", code="grant-runs", status=409
@@ -97,7 +97,7 @@ async def test_decision_made_on_paper_last_year_uses_last_years_index(installati
     """60 × 1 982 = 118 920; by the index of 2016 it would be 127 260."""
     case = await prepare_hardship_case(installation)
     await play_acts(case, until="determine")
-    await case.stage.move_clock(case.parse_local_time("2016-01-12 10:00"))
+    await case.stage.move_demo_clock(case.parse_local_time("2016-01-12 10:00"))
     head, path = await case.stage.get_client("head"), f"/api/commission/v1/determinations/{case.application}/grant"
     await head.command(path, {"at": case.parse_local_time("2015-12-04 10:00").isoformat()})
     state = await case.perform_action(case.example_case.acts[-1].model_copy(update={"at": "2016-01-12 12:00"}))
@@ -133,7 +133,7 @@ async def test_vote_cannot_be_closed_before_a_benefit_is_proposed(installation: 
     case = await prepare_hardship_case(installation)
     await play_acts(case, until="sit")
     sits = next(act for act in case.example_case.acts if act.do == "sit")
-    await case.stage.move_clock(case.parse_local_time(sits.at))
+    await case.stage.move_demo_clock(case.parse_local_time(sits.at))
     at, present_accounts = (
         f"/api/commission/v1/sittings/{case.sitting}",
         [case.stage.accounts[entry] for entry in case.present],
@@ -157,7 +157,7 @@ async def test_vote_cannot_be_closed_before_a_benefit_is_proposed(installation: 
 async def test_officials_of_other_providers_do_not_learn_the_household_size(installation: Installation) -> None:
     case = await prepare_hardship_case(installation)
     await play_acts(case, until="compute-income")
-    elsewhere = installation.make_client(None, Grant(role=Role.EXECUTOR, provider="karaganda-region"))
+    elsewhere = installation.make_client(None, AccountRoleGrant(role=Role.EXECUTOR, provider="karaganda-region"))
     path, request = f"/api/expertise/v1/applications/{case.application}/income", {"incomes": {}, "findings": "-"}
     await installation.send_refused(elsewhere, path, request, code="not-your-provider", status=403)
 
@@ -169,7 +169,7 @@ class TestConcurrentHouseholdApplications:
         wife.applicant = replace(wife.applicant, number=husband.applicant.relative, relative=husband.applicant.number)
         for entry in (husband, wife):
             await play_acts(entry, until="determine")
-        await husband.stage.move_clock(husband.parse_local_time("2015-12-04 10:00"))
+        await husband.stage.move_demo_clock(husband.parse_local_time("2015-12-04 10:00"))
         head, details = await husband.stage.get_client("head"), list[str]()
 
         async def grant(entry: ExampleCaseDriver) -> str:
@@ -183,5 +183,5 @@ class TestConcurrentHouseholdApplications:
         answers = await asyncio.gather(grant(husband), grant(wife))
         assert sorted(answers) == ["given-already", "granted"]
         assert (await (husband, wife)[answers.index("granted")].fetch_case_state(""))["number"] in details[0]
-        await husband.stage.move_clock(husband.parse_local_time("2016-01-05 10:00"))
+        await husband.stage.move_demo_clock(husband.parse_local_time("2016-01-05 10:00"))
         assert await grant((husband, wife)[answers.index("given-already")]) == "granted"

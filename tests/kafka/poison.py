@@ -9,14 +9,14 @@ from aiokafka.record.default_records import _DefaultRecordBatchBuilderPy
 
 from shared.kernel.store.size_limit import MAX_EVENT_BYTES
 from shared.transport.cluster import KafkaCluster
-from shared.transport.wire import WireRecord, encode_event
+from shared.transport.wire import KafkaRecord, encode_event
 from tests.kafka.sample_events import build_sample_event
 
 SUBJECT = UUID(int=7)
-RecordMutation = Callable[[WireRecord], WireRecord]
+RecordMutation = Callable[[KafkaRecord], KafkaRecord]
 
 
-def build_valid_record(name: str = "ApplicationAdmitted", subject: UUID = SUBJECT, version: int = 1) -> WireRecord:
+def build_valid_record(name: str = "ApplicationAdmitted", subject: UUID = SUBJECT, version: int = 1) -> KafkaRecord:
     return encode_event("intake", build_sample_event("intake", name, subject, version))
 
 

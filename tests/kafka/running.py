@@ -14,7 +14,7 @@ from shared.transport.cluster import KafkaCluster
 from shared.transport.dead_letters import DeadLetter, DeadLetterCipher, list_dead_letters
 from shared.transport.receiver import run_kafka_event_receiver
 from shared.transport.relay import run_outbox_relay
-from shared.transport.wire import WireRecord
+from shared.transport.wire import KafkaRecord
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 COPIED_EVENTS_FILTER = "origin is not null"
@@ -33,7 +33,7 @@ class KafkaLink:
     def receive(self, store: EventStore) -> Coroutine[Any, Any, None]:
         return run_kafka_event_receiver(store, self.cluster, self.cipher)
 
-    async def send(self, *records: WireRecord, partition: int | None = None) -> None:
+    async def send(self, *records: KafkaRecord, partition: int | None = None) -> None:
         """Send raw records directly, bypassing the relay."""
         async with AIOKafkaProducer(**self.cluster.client_options) as producer:
             for topic, key, value, headers in records:

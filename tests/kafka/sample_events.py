@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 from uuid import UUID, uuid4
 
 from shared.contracts.schema import EXAMPLES
-from shared.kernel.store.event_store import AppendBatch, EventStore, NewEventRow
+from shared.kernel.store.event_store import EventAppendBatch, EventStore, NewEventRow
 
 BASE_TIME = datetime(2019, 9, 10, 10, 0, 0, 123457, UTC)
 
@@ -30,5 +30,5 @@ async def append_sample_events(
         build_sample_event(store.service, name, subject_id, version)
         for version, name in enumerate(names, first_version)
     ]
-    await store.append(AppendBatch(tuple(rows)))
+    await store.append(EventAppendBatch(tuple(rows)))
     return rows

@@ -99,7 +99,7 @@ def brokers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TlsBroker]:
 @pytest.fixture
 async def admin(brokers: BrokerCluster) -> KafkaCluster:
     """Create the installation's topics and ACLs, and return the administrator's connection settings."""
-    cluster = KafkaCluster(brokers.bootstrap, "admin", "admin-password")
+    cluster = KafkaCluster(brokers.bootstrap_servers, "admin", "admin-password")
     await create_topics(cluster)
     await sync_users_and_acls(cluster, PASSWORDS, AGENCIES)
     return cluster

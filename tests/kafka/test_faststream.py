@@ -13,9 +13,9 @@ from shared.contracts.watermark import watermark_topic
 from shared.kernel.store.event_store import EventStore
 from shared.telemetry.metrics import BACKGROUND_LOOP_FAILURES_COUNTER
 from shared.transport import receiver
-from shared.transport.offsets import ConsumerOffsets, OffsetSeeker
+from shared.transport.offsets import ConsumerOffsets, KafkaStoredOffsetSeeker
 from shared.transport.wire import encode_event
-from shared.transport.workarounds.batch_subscriber import parse_without_headers
+from shared.transport.workarounds.batch_subscriber import parse_kafka_batch_without_headers
 from tests.kafka.poison import build_valid_record
 from tests.kafka.running import KafkaLink, run_loops, wait_for_copies
 from tests.kafka.sample_events import append_sample_events
@@ -84,9 +84,9 @@ class TestPolling:
         async def parse_or_fail(records: Any, default_parser: Any) -> Any:
             if pending_errors:
                 raise pending_errors.pop()
-            return await parse_without_headers(records, default_parser)
+            return await parse_kafka_batch_without_headers(records, default_parser)
 
-        monkeypatch.setattr(receiver, "parse_without_headers", parse_or_fail)
+        monkeypatch.setattr(receiver, "parse_kafka_batch_without_headers", parse_or_fail)
         async with run_loops(link.receive(commission)):
             for count in (1, 2):
                 await link.send(build_valid_record(subject=uuid4()), partition=0)
@@ -98,7 +98,7 @@ class TestPolling:
         self, commission: EventStore, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         """OffsetSeeker relies on this: it would not notice a seek that happened in between."""
-        getmany, check_batch = AIOKafkaConsumer.getmany, OffsetSeeker.check_batch
+        getmany, check_batch = AIOKafkaConsumer.getmany, KafkaStoredOffsetSeeker.check_batch_offsets
         steps: list[str] = []
 
         async def recording_getmany(consumer: AIOKafkaConsumer, **options: Any) -> Any:
@@ -106,12 +106,12 @@ class TestPolling:
             asyncio.get_running_loop().call_soon(steps.append, "other task")
             return records
 
-        def recording_check(seeker: OffsetSeeker, consumer: AIOKafkaConsumer) -> Any:
+        def recording_check(seeker: KafkaStoredOffsetSeeker, consumer: AIOKafkaConsumer) -> Any:
             steps.append("handler")
             return check_batch(seeker, consumer)
 
         monkeypatch.setattr(AIOKafkaConsumer, "getmany", recording_getmany)
-        monkeypatch.setattr(OffsetSeeker, "check_batch", recording_check)
+        monkeypatch.setattr(KafkaStoredOffsetSeeker, "check_batch_offsets", recording_check)
         await link.send(build_valid_record(subject=uuid4()))
         async with run_loops(link.receive(commission)):
             await wait_for_copies(commission, 1)
@@ -120,29 +120,31 @@ class TestPolling:
 
 class TestOffsetSeeker:
     @pytest.fixture
-    async def seeker(self, commission: EventStore) -> OffsetSeeker:
+    async def seeker(self, commission: EventStore) -> KafkaStoredOffsetSeeker:
         offsets = ConsumerOffsets(commission, "cluster")
         await offsets.initialize_offsets({PARTITION: 7})
-        return OffsetSeeker(offsets)
+        return KafkaStoredOffsetSeeker(offsets)
 
     @pytest.fixture
     def consumer(self) -> Mock:
         return Mock(assignment=Mock(return_value={PARTITION}), committed=AsyncMock(return_value=None))
 
-    async def is_current(self, seeker: OffsetSeeker, consumer: Mock) -> bool:
-        async with seeker.check_batch(consumer) as is_current:
+    async def is_current(self, seeker: KafkaStoredOffsetSeeker, consumer: Mock) -> bool:
+        async with seeker.check_batch_offsets(consumer) as is_current:
             return is_current
 
-    async def test_accepts_batches_only_after_the_seek(self, seeker: OffsetSeeker, consumer: Mock) -> None:
+    async def test_accepts_batches_only_after_the_seek(self, seeker: KafkaStoredOffsetSeeker, consumer: Mock) -> None:
         assert [await self.is_current(seeker, consumer) for _ in range(3)] == [False, True, True]
         consumer.seek.assert_called_once_with(PARTITION, 7)
 
     async def test_rejects_a_batch_that_waited_for_another_tasks_seek(
-        self, seeker: OffsetSeeker, consumer: Mock
+        self, seeker: KafkaStoredOffsetSeeker, consumer: Mock
     ) -> None:
         assert await asyncio.gather(*(self.is_current(seeker, consumer) for _ in range(2))) == [False, False]
 
-    async def test_seeks_again_after_a_rebalance_and_after_an_error(self, seeker: OffsetSeeker, consumer: Mock) -> None:
+    async def test_seeks_again_after_a_rebalance_and_after_an_error(
+        self, seeker: KafkaStoredOffsetSeeker, consumer: Mock
+    ) -> None:
         await self.is_current(seeker, consumer)
         consumer.assignment.return_value = {PARTITION}
         assert not await self.is_current(seeker, consumer)

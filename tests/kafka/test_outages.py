@@ -57,7 +57,7 @@ def broker(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalKafkaBroke
 async def own_link(broker: LocalKafkaBroker, cipher: DeadLetterCipher) -> KafkaLink:
     if not broker.is_running:  # a failed test left it stopped
         broker.start()
-    link = KafkaLink(KafkaCluster(broker.bootstrap, prefix=f"{uuid4().hex[:8]}."), cipher)
+    link = KafkaLink(KafkaCluster(broker.bootstrap_servers, prefix=f"{uuid4().hex[:8]}."), cipher)
     await create_topics(link.cluster, partitions=1)
     return link
 
@@ -236,7 +236,7 @@ class TestOneOfThreeBrokersDown:
         async def has_three_replicas_in_sync() -> bool:
             return await get_replica_counts(cluster) == {(3, 3)}
 
-        cluster = KafkaCluster(three_brokers.bootstrap, "admin", "password")
+        cluster = KafkaCluster(three_brokers.bootstrap_servers, "admin", "password")
         three_brokers.kill(2)
         try:
             await wait_until(has_two_brokers)
@@ -261,7 +261,7 @@ class TestOneOfThreeBrokersDown:
         three_brokers.kill(2)  # the third broker, whose node id is 3
         try:
             await create_topics(
-                KafkaCluster(three_brokers.bootstrap, "admin", "password", prefix="asked."), partitions=1
+                KafkaCluster(three_brokers.bootstrap_servers, "admin", "password", prefix="asked."), partitions=1
             )
         finally:
             three_brokers.restart_broker(2)
@@ -273,7 +273,7 @@ class TestLeaderKilled:
         self, intake: EventStore, commission: EventStore, cipher: DeadLetterCipher, three_brokers: BrokerCluster
     ) -> None:
         subject_id = uuid4()
-        link = KafkaLink(KafkaCluster(three_brokers.bootstrap, "admin", "password", prefix="led."), cipher)
+        link = KafkaLink(KafkaCluster(three_brokers.bootstrap_servers, "admin", "password", prefix="led."), cipher)
         await create_topics(link.cluster, partitions=1, replication=3)
         async with run_loops(link.relay(intake), link.receive(commission)):
             rows: list[NewEventRow] = []

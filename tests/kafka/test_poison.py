@@ -10,7 +10,7 @@ import pytest
 from cryptography.exceptions import InvalidTag
 
 from shared.contracts.topics import BY_NAME
-from shared.kernel.store.event_store import AppendBatch, EventStore
+from shared.kernel.store.event_store import EventAppendBatch, EventStore
 from shared.refusal import NotFound
 from shared.transport.cluster import cluster_id
 from shared.transport.copying import copy_events_forever
@@ -22,7 +22,7 @@ from shared.transport.dead_letters import (
     load_dead_letter,
     retry_dead_letter,
 )
-from shared.transport.wire import InvalidRecord, WireRecord, encode_event
+from shared.transport.wire import InvalidKafkaRecord, KafkaRecord, encode_event
 from tests.kafka.poison import POISON_KINDS, build_valid_record, send_undecodable
 from tests.kafka.running import KafkaLink, get_comparable_fields, run_loops, wait_for_copies, wait_for_dead_letters
 from tests.kafka.sample_events import append_sample_events, build_sample_event
@@ -38,7 +38,7 @@ class TestPoisonRecords:
     async def test_valid_records_pass_and_each_invalid_one_has_a_reason(
         self, commission: EventStore, link: KafkaLink
     ) -> None:
-        records: list[WireRecord] = []
+        records: list[KafkaRecord] = []
         for mutate, _ in POISON_KINDS.values():
             records += [mutate(build_valid_record()), build_valid_record(subject=uuid4())]
         await link.send(*records, partition=0)
@@ -83,7 +83,7 @@ class TestUndecodableRecord:
         assert len(received_rows) == 20
         assert dead_letter.has_content is False
         assert await load_dead_letter(commission, dead_letter.location, link.cipher) is None
-        with pytest.raises(InvalidRecord, match="the record could not be read"):
+        with pytest.raises(InvalidKafkaRecord, match="the record could not be read"):
             await retry_dead_letter(commission, dead_letter.location, link.cipher)
 
 
@@ -117,7 +117,7 @@ class TestConflictingEvent:
         subject_id = uuid4()
         (other,) = await append_sample_events(intake, TOPIC, subject=subject_id)
         forked = build_sample_event("intake", TOPIC, subject_id, 1)._replace(origin="intake")
-        await commission.append(AppendBatch((forked,)))
+        await commission.append(EventAppendBatch((forked,)))
         async with run_loops(copy_events_forever(intake, commission, cipher)):
             (dead_letter,) = await wait_for_dead_letters(commission, 1)
             rows = await append_sample_events(intake, TOPIC)
@@ -149,11 +149,11 @@ class TestRetryDeadLetter:
         subject_id = uuid4()
         (other,) = await append_sample_events(intake, TOPIC, subject=subject_id)
         await commission.append(
-            AppendBatch((build_sample_event("intake", TOPIC, subject_id, 1)._replace(origin="intake"),))
+            EventAppendBatch((build_sample_event("intake", TOPIC, subject_id, 1)._replace(origin="intake"),))
         )
         async with run_loops(copy_events_forever(intake, commission, cipher)):
             (dead_letter,) = await wait_for_dead_letters(commission, 1)
-        with pytest.raises(InvalidRecord, match="another event has the same stream version or id"):
+        with pytest.raises(InvalidKafkaRecord, match="another event has the same stream version or id"):
             await retry_dead_letter(commission, dead_letter.location, cipher)
         await _delete_conflicting_event(commission)
         await retry_dead_letter(commission, dead_letter.location, cipher)

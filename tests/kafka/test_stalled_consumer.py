@@ -10,7 +10,7 @@ from aiokafka.errors import KafkaError
 from aiokafka.structs import BrokerMetadata
 
 from shared.transport import stalled_consumer as module
-from shared.transport.stalled_consumer import wait_until_stalled
+from shared.transport.stalled_consumer import wait_until_kafka_consumer_stalls
 from tests.kafka.running import KafkaLink
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
@@ -36,7 +36,7 @@ class TestStalledConsumer:
         self, link: KafkaLink, consumer: AIOKafkaConsumer
     ) -> None:
         leave_only_a_dead_broker(consumer)
-        await asyncio.wait_for(wait_until_stalled(link.cluster, consumer), TEST_TIMEOUT_SECONDS)
+        await asyncio.wait_for(wait_until_kafka_consumer_stalls(link.cluster, consumer), TEST_TIMEOUT_SECONDS)
 
     async def test_consumer_is_stalled_if_its_fetch_task_failed(
         self, link: KafkaLink, consumer: AIOKafkaConsumer, monkeypatch: pytest.MonkeyPatch
@@ -47,7 +47,7 @@ class TestStalledConsumer:
         with monkeypatch.context() as patch:
             patch.setattr(consumer._client, "send", failing)
             await asyncio.wait({consumer._fetcher.error_future}, timeout=TEST_TIMEOUT_SECONDS)
-        await asyncio.wait_for(wait_until_stalled(link.cluster, consumer), TEST_TIMEOUT_SECONDS)
+        await asyncio.wait_for(wait_until_kafka_consumer_stalls(link.cluster, consumer), TEST_TIMEOUT_SECONDS)
         with pytest.raises(KafkaError):  # this error makes the receiver restart
             await consumer.stop()
         await consumer._client.close()
@@ -56,7 +56,7 @@ class TestStalledConsumer:
         self, link: KafkaLink, consumer: AIOKafkaConsumer
     ) -> None:
         with pytest.raises(TimeoutError):
-            await asyncio.wait_for(wait_until_stalled(link.cluster, consumer), 5)
+            await asyncio.wait_for(wait_until_kafka_consumer_stalls(link.cluster, consumer), 5)
 
     async def test_consumer_is_not_stalled_if_whole_cluster_is_down(
         self, link: KafkaLink, consumer: AIOKafkaConsumer
@@ -64,4 +64,4 @@ class TestStalledConsumer:
         leave_only_a_dead_broker(consumer)
         unreachable_cluster = replace(link.cluster, bootstrap="127.0.0.1:1")
         with pytest.raises(TimeoutError):
-            await asyncio.wait_for(wait_until_stalled(unreachable_cluster, consumer), 5)
+            await asyncio.wait_for(wait_until_kafka_consumer_stalls(unreachable_cluster, consumer), 5)

@@ -13,7 +13,7 @@ from shared.kernel.store.event_store import EventStore
 from shared.transport.dead_letters import DeadLetterCipher
 from shared.transport.inbox import Inbox
 from shared.transport.offsets import ConsumerOffsets
-from shared.transport.watermark import save_watermarks
+from shared.transport.watermark import save_event_delivery_watermarks
 from shared.transport.watermark_tracker import WatermarkTracker
 from tests.support.waiting import eventually, run_in_background
 
@@ -122,8 +122,8 @@ class TestWatermarkWithUnresponsiveBrokers:
 
 class TestSaveWatermark:
     async def test_watermark_never_moves_backwards(self, commission: EventStore) -> None:
-        await save_watermarks(commission.pool, {"intake": ELEVEN_OCLOCK})
-        await save_watermarks(commission.pool, {"intake": TEN_OCLOCK})
+        await save_event_delivery_watermarks(commission.pool, {"intake": ELEVEN_OCLOCK})
+        await save_event_delivery_watermarks(commission.pool, {"intake": TEN_OCLOCK})
         assert await read_watermark(commission) == ELEVEN_OCLOCK
 
 

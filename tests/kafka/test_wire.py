@@ -13,8 +13,8 @@ from shared.contracts.schema import EXAMPLES
 from shared.contracts.topics import TOPICS, Topic
 from shared.kernel.store.event_store import NewEventRow
 from shared.kernel.store.size_limit import MAX_EVENT_BYTES, check_event_size
-from shared.refusal import TooLarge
-from shared.transport.wire import InvalidRecord, WireRecord, decode_record, encode_event
+from shared.refusal import RequestBodyTooLarge
+from shared.transport.wire import InvalidKafkaRecord, KafkaRecord, decode_record, encode_event
 from tests.kafka.poison import HARMLESS_MUTATIONS, POISON_KINDS, SUBJECT, build_valid_record, set_body_fields
 from tests.kafka.sample_events import build_sample_event
 
@@ -83,32 +83,32 @@ class TestEncodeEvent:
 class TestInvalidRecord:
     @pytest.mark.parametrize(("mutate", "reason"), POISON_KINDS.values(), ids=POISON_KINDS)
     def test_invalid_record_is_rejected_with_its_reason(
-        self, mutate: Callable[[WireRecord], WireRecord], reason: str
+        self, mutate: Callable[[KafkaRecord], KafkaRecord], reason: str
     ) -> None:
-        with pytest.raises(InvalidRecord) as refused:
+        with pytest.raises(InvalidKafkaRecord) as refused:
             decode_record(mutate(build_valid_record()), "commission")
         assert str(refused.value) == reason
 
     def test_record_on_unknown_topic_is_rejected(self) -> None:
-        with pytest.raises(InvalidRecord, match="no event type has this topic"):
+        with pytest.raises(InvalidKafkaRecord, match="no event type has this topic"):
             decode_record(build_valid_record()._replace(topic="ApplicationAdmired"), "commission")
 
     def test_unencrypted_personal_field_is_rejected(self) -> None:
         unencrypted = set_body_fields(reasons={"person": str(SUBJECT), "text": "said in the clear"})(
             build_valid_record("ApplicationRefused")
         )
-        with pytest.raises(InvalidRecord, match=r"^the body isn't ApplicationRefused"):
+        with pytest.raises(InvalidKafkaRecord, match=r"^the body isn't ApplicationRefused"):
             decode_record(unencrypted, "commission")
 
     def test_a_personal_field_without_its_person_is_refused(self) -> None:
         without_person = set_body_fields(reasons={"sealed": "c2VhbGVk"})(build_valid_record("ApplicationRefused"))
-        with pytest.raises(InvalidRecord, match=r"^the body isn't ApplicationRefused"):
+        with pytest.raises(InvalidKafkaRecord, match=r"^the body isn't ApplicationRefused"):
             decode_record(without_person, "commission")
 
 
 class TestUnusualRecord:
     @pytest.mark.parametrize("mutate", HARMLESS_MUTATIONS.values(), ids=HARMLESS_MUTATIONS)
-    def test_unusual_but_valid_record_is_accepted(self, mutate: Callable[[WireRecord], WireRecord]) -> None:
+    def test_unusual_but_valid_record_is_accepted(self, mutate: Callable[[KafkaRecord], KafkaRecord]) -> None:
         record = mutate(build_valid_record())
         row = decode_record(record, "commission")
         assert isinstance(row, NewEventRow)
@@ -122,7 +122,7 @@ class TestEventSizeLimit:
 
     def test_event_one_byte_over_the_limit_is_refused(self) -> None:
         # The last letter takes two bytes: 262,145 in all.
-        with pytest.raises(TooLarge):
+        with pytest.raises(RequestBodyTooLarge):
             check_event_size("x" * (MAX_EVENT_BYTES - 1) + "ң")
 
 

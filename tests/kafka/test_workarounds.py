@@ -28,10 +28,10 @@ from faststream.kafka import KafkaBroker
 from shared.transport.broker import create_broker
 from shared.transport.cluster import open_admin_client
 from shared.transport.workarounds import producer_shutdown
-from shared.transport.workarounds.closed_connections import original_send
+from shared.transport.workarounds.closed_connections import unpatched_kafka_send
 from shared.transport.workarounds.consumer_health import close_connections, fetch_task_has_ended
 from shared.transport.workarounds.producer_shutdown import ensure_producer_shutdown
-from shared.transport.workarounds.undecodable_records import original_next
+from shared.transport.workarounds.undecodable_records import unpatched_next_kafka_record
 from tests.kafka.poison import send_undecodable
 from tests.kafka.running import KafkaLink, wait_until
 from tests.kafka.test_connections import send_on_closed_connection
@@ -67,7 +67,7 @@ class TestBatchSubscriber:
 
 class TestClosedConnections:
     def test_aiokafka_lets_uvloops_runtime_error_escape(self, kafka: str, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setattr(AIOKafkaConnection, "send", original_send)
+        monkeypatch.setattr(AIOKafkaConnection, "send", unpatched_kafka_send)
         with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner, pytest.raises(RuntimeError, match="closed"):
             runner.run(send_on_closed_connection(kafka))
 
@@ -190,7 +190,7 @@ class TestUndecodableRecords:
     async def test_aiokafka_raises_for_a_header_name_that_is_not_utf8(
         self, link: KafkaLink, consumer: AIOKafkaConsumer, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(PartitionRecords, "__next__", original_next)
+        monkeypatch.setattr(PartitionRecords, "__next__", unpatched_next_kafka_record)
         await send_undecodable(link.cluster, TOPIC, partition=0)
         with pytest.raises(UnicodeDecodeError):
             await consumer.getmany(timeout_ms=60_000)

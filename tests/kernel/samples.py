@@ -13,7 +13,7 @@ from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, EventActor, ServiceDefinition, UnitOfWork
-from shared.kernel.store.event_store import AppendBatch, EventRow, EventStore, GlobalPosition, NewEventRow
+from shared.kernel.store.event_store import EventAppendBatch, EventRow, EventStore, EventStorePosition, NewEventRow
 from shared.kernel.store.vault import KeyVault
 from tests.support.stores import MARCH_2019, build_minimal_service
 
@@ -78,16 +78,16 @@ def begin_loan_work(store: EventStore, vault: KeyVault, actor: EventActor = SYST
 
 
 async def open_loan(work: UnitOfWork, title: str, borrower: Personal | None = None) -> str:
-    await work.find(Loan, f"loan:{title}")
-    work.save(Loan(title, borrower))
+    await work.find_aggregate(Loan, f"loan:{title}")
+    work.save_aggregate(Loan(title, borrower))
     return title
 
 
 async def renew_loan(work: UnitOfWork, title: str, days: int = 7) -> str:
-    loan = await work.load(Loan, f"loan:{title}")
+    loan = await work.load_aggregate(Loan, f"loan:{title}")
     await work.prepare_to_record_events(title)
     loan.renew(days)
-    work.save(loan)
+    work.save_aggregate(loan)
     return title
 
 
@@ -113,7 +113,7 @@ def build_foreign_event(
 
 
 async def append_rows(store: EventStore, *rows: NewEventRow) -> None:
-    await store.append(AppendBatch(rows))
+    await store.append(EventAppendBatch(rows))
 
 
 async def read_all_events(store: EventStore) -> list[EventRow]:
@@ -124,7 +124,9 @@ async def read_all_events(store: EventStore) -> list[EventRow]:
 async def is_caught_up(store: EventStore, subscription: str, event_filter: str = "subject is not null") -> bool:
     """Return True if the subscription has reached the end of the event store."""
     checkpoint = await store.pool.fetchrow("select tx, position from cursors where name = $1", subscription)
-    return checkpoint is not None and GlobalPosition(*tuple(checkpoint)) >= await store.get_head_position(event_filter)
+    return checkpoint is not None and EventStorePosition(*tuple(checkpoint)) >= await store.get_head_position(
+        event_filter
+    )
 
 
 async def are_both_listening(store: EventStore) -> bool:

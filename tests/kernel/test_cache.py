@@ -16,7 +16,7 @@ from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.runner import run_projections
 from shared.kernel.store.event_store import PERSON_ERASED_NOTIFY_PAYLOAD, EventStore
 from shared.kernel.store.vault import KeyRing, KeyVault
-from shared.kernel.subscriptions.notify import exchange_commit_notifications
+from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from tests.kernel.samples import (
     MARCH_2019,
     Loan,
@@ -50,7 +50,7 @@ async def lend_to_new_person(store: EventStore, vault: KeyVault) -> tuple[UUID, 
 
 async def read_borrowers(work: UnitOfWork) -> tuple[Personal | None, Personal | None]:
     """Return the borrower as read from the domain event and from the integration event."""
-    loan = await work.load(Loan, "loan:abai")
+    loan = await work.load_aggregate(Loan, "loan:abai")
     [opened] = await work.load_events("abai")
     return loan.borrower, work.parse_event(LoanOpened, opened).borrower
 
@@ -93,7 +93,7 @@ class TestCacheAfterErasure:
         await renew_loan(renewing, "abai")
         await renewing.commit()
         await vault.delete_key(person)
-        assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).borrower.text is None
+        assert (await begin_loan_work(store, vault).load_aggregate(Loan, "loan:abai")).borrower.text is None
 
     async def test_erased_name_is_not_served_after_in_flight_command_commits(
         self, store: EventStore, vault: KeyVault
@@ -104,7 +104,7 @@ class TestCacheAfterErasure:
         await vault.delete_key(person)
         cache.clear_cache()
         await renewing.commit()
-        assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).borrower.text is None
+        assert (await begin_loan_work(store, vault).load_aggregate(Loan, "loan:abai")).borrower.text is None
 
     async def test_erasure_event_clears_cache_and_notifies_other_processes(
         self, store: EventStore, vault: KeyVault
@@ -122,7 +122,7 @@ class TestCacheAfterErasure:
         self, store: EventStore, vault: KeyVault, second_process_store: EventStore
     ) -> None:
         async with run_in_background(
-            exchange_commit_notifications(store), exchange_commit_notifications(second_process_store)
+            send_and_receive_commit_notifications(store), send_and_receive_commit_notifications(second_process_store)
         ):
             await eventually(lambda: are_both_listening(store))
             person, name = await lend_to_new_person(store, vault)
@@ -184,4 +184,4 @@ def test_cache_returns_only_what_the_callers_keys_decrypt(readings: list[Any]) -
         def validate(row: Any = row, caller_keys: KeyRing = caller_keys) -> LoanOpened:
             return LoanOpened.model_validate_json(row.data, context=caller_keys)
 
-        assert cache.get_or_validate_event(row, caller_keys, validate) == validate()
+        assert cache.get_cached_or_parse_event(row, caller_keys, validate) == validate()

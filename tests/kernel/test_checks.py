@@ -2,8 +2,8 @@
 
 import pytest
 
-from shared.kernel.checks.event_copies import Fact, StreamVersion, read_event_range
-from shared.kernel.checks.finding import Wrong
+from shared.kernel.checks.event_copies import StoredEventDigest, StreamVersion, read_event_range
+from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
@@ -32,9 +32,9 @@ async def store_with_loans(store: EventStore, vault: KeyVault) -> EventStore:
     return store
 
 
-async def check_all_streams(store: EventStore, page_size: int) -> tuple[list[Wrong], int]:
+async def check_all_streams(store: EventStore, page_size: int) -> tuple[list[ConsistencyProblem], int]:
     """Check all streams page by page. Return the problems and the number of pages."""
-    problems: list[Wrong] = []
+    problems: list[ConsistencyProblem] = []
     after, pages = HashChainLink(), 0
     while True:
         page_problems, next_cursor = await check_stream_integrity(store, after, page_size)
@@ -72,7 +72,7 @@ class TestEventCopiesCheck:
         await append_rows(
             other_connection, build_foreign_event("abai", 1, service="press")
         )  # another source's events are not included
-        events: list[Fact] = []
+        events: list[StoredEventDigest] = []
         after = StreamVersion()
         while True:
             own = await read_event_range(store_with_loans, "archive", after, None, 4)

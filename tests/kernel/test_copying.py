@@ -16,7 +16,7 @@ from shared.transport.dead_letters import DeadLetterCipher, list_dead_letters
 from shared.transport.inbox_insert import (
     INSERT_EVENT_COPIES_SQL,
     LOCK_EVENT_COPYING_SQL,
-    HistoryDiverged,
+    ReceivedEventConflictsWithHistory,
     insert_event_copies,
     insert_valid_events,
 )
@@ -110,18 +110,18 @@ class TestCopyingBetweenStores:
 class TestDivergedHistory:
     async def test_different_event_at_same_version_is_detected(self, store: EventStore) -> None:
         await append_rows(store, build_foreign_event("abai", 1))
-        with pytest.raises(HistoryDiverged, match="library:abai@1"):
+        with pytest.raises(ReceivedEventConflictsWithHistory, match="library:abai@1"):
             await copy_in_transaction(store, [build_foreign_event("abai", 1)])
 
     async def test_same_event_at_different_version_is_detected(self, store: EventStore) -> None:
         event = build_foreign_event("abai", 1)
         await append_rows(store, event)
-        with pytest.raises(HistoryDiverged, match="library:abai@2"):
+        with pytest.raises(ReceivedEventConflictsWithHistory, match="library:abai@2"):
             await copy_in_transaction(store, [event._replace(version=2)])
 
     async def test_diverged_event_rolls_back_its_whole_batch(self, store: EventStore) -> None:
         await append_rows(store, build_foreign_event("abai", 1))
-        with pytest.raises(HistoryDiverged):
+        with pytest.raises(ReceivedEventConflictsWithHistory):
             await copy_in_transaction(store, [build_foreign_event("auezov", 1), build_foreign_event("abai", 1)])
         assert len(await read_all_events(store)) == 1
 

@@ -26,33 +26,33 @@ async def open_sample_loan(work):
 
 
 async def test_dry_run_reports_a_change_and_writes_nothing(node):
-    assert await node.dry_run(open_sample_loan, SYSTEM_ACTOR) is True
+    assert await node.dry_run_command(open_sample_loan, SYSTEM_ACTOR) is True
     assert await read_all_events(node.store) == []
 
 
 async def test_dry_run_creates_no_person_keys(node, vault):
     person = uuid4()
-    assert await node.dry_run(lambda work: work.vault.create_keys([person]), SYSTEM_ACTOR) is True
+    assert await node.dry_run_command(lambda work: work.vault.create_keys([person]), SYSTEM_ACTOR) is True
     assert not (await vault.load_keys([person])).has_key(person)
 
 
 async def test_dry_run_reconnects_after_first_connection_failed(node, tmp_path):
     real_dsn, node.store.dsn = node.store.dsn, f"postgresql:///nothing?host={tmp_path}"
     with pytest.raises(FileNotFoundError):
-        await node.dry_run(open_sample_loan, SYSTEM_ACTOR)
+        await node.dry_run_command(open_sample_loan, SYSTEM_ACTOR)
     node.store.dsn = real_dsn
-    assert await node.dry_run(open_sample_loan, SYSTEM_ACTOR) is True
+    assert await node.dry_run_command(open_sample_loan, SYSTEM_ACTOR) is True
 
 
 async def test_cancelling_first_dry_run_does_not_affect_the_second(node):
-    leaving = asyncio.create_task(node.dry_run(open_sample_loan, SYSTEM_ACTOR))
-    staying = asyncio.create_task(node.dry_run(open_sample_loan, SYSTEM_ACTOR))
+    leaving = asyncio.create_task(node.dry_run_command(open_sample_loan, SYSTEM_ACTOR))
+    staying = asyncio.create_task(node.dry_run_command(open_sample_loan, SYSTEM_ACTOR))
     await asyncio.sleep(0.002)
     leaving.cancel()
     assert await staying is True
 
 
 async def test_dry_run_works_after_node_was_stopped(node):
-    await node.dry_run(open_sample_loan, SYSTEM_ACTOR)
+    await node.dry_run_command(open_sample_loan, SYSTEM_ACTOR)
     await node.stop()
-    assert await node.dry_run(open_sample_loan, SYSTEM_ACTOR) is True
+    assert await node.dry_run_command(open_sample_loan, SYSTEM_ACTOR) is True

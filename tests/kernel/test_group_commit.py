@@ -6,10 +6,10 @@ from itertools import count
 import pytest
 
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
-from shared.kernel.node import MAX_CONFLICT_ATTEMPTS, ServiceNode
+from shared.kernel.node import MAX_ATTEMPTS_ON_VERSION_CONFLICT, ServiceNode
 from shared.kernel.store import group_commit
 from shared.kernel.store.event_store import Conflict
-from shared.kernel.store.group_commit import MAX_WRITES_PER_COMMIT, MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT, GroupCommit
+from shared.kernel.store.group_commit import MAX_WRITES_PER_COMMIT, MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT, GroupCommit
 from shared.refusal import NotFound
 from tests.kernel.samples import append_rows, build_loan_service, build_row, open_loan, read_all_events, renew_loan
 from tests.support.stores import FixedClock
@@ -45,12 +45,12 @@ def unlimited_commit_wait(monkeypatch):
 @pytest.mark.usefixtures("unlimited_commit_wait")
 class TestGroupCommitWaiting:
     async def test_with_few_running_commands_each_write_commits_at_once(self):
-        store = FakeStore(MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT - 1)
+        store = FakeStore(MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT - 1)
         await store.write_in_sequence("a", "b")
         assert store.groups == [["a"], ["b"]]
 
     async def test_under_load_writes_share_a_commit_and_get_their_own_result(self):
-        store = FakeStore(MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT)
+        store = FakeStore(MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT)
         results = await store.write_in_sequence("a", "wrong", "c", "d")
         assert store.groups == [["a", "wrong", "c", "d"]]
         assert [type(item) for item in results] == [type(None), ValueError, type(None), type(None)]
@@ -62,7 +62,7 @@ class TestGroupCommitWaiting:
     async def test_a_command_that_is_refused_is_waited_for_no_longer(self, store, vault):
         node, barrier = (
             ServiceNode(build_loan_service(), store, vault, FixedClock()),
-            asyncio.Barrier(MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT + 1),
+            asyncio.Barrier(MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT + 1),
         )
 
         async def command(act, title, pause):
@@ -71,9 +71,9 @@ class TestGroupCommitWaiting:
                 await asyncio.sleep(pause)
                 return await act(work, title)
 
-            return await node.execute(run_slowly, SYSTEM_ACTOR)
+            return await node.execute_command(run_slowly, SYSTEM_ACTOR)
 
-        opening = [command(open_loan, f"book {n}", n / 100) for n in range(MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT)]
+        opening = [command(open_loan, f"book {n}", n / 100) for n in range(MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT)]
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             *_, refused = await asyncio.gather(*opening, command(renew_loan, "none", 0.1), return_exceptions=True)
         assert isinstance(refused, NotFound)
@@ -98,14 +98,14 @@ async def test_writes_beyond_max_group_size_go_into_the_next_commit():
 
 async def test_many_concurrent_writers_of_one_stream_take_turns(store, vault):
     node = ServiceNode(build_loan_service(), store, vault, FixedClock())
-    await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
-    writer_count, attempts = MAX_CONFLICT_ATTEMPTS + 20, count()
+    await node.execute_command(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
+    writer_count, attempts = MAX_ATTEMPTS_ON_VERSION_CONFLICT + 20, count()
 
     async def renew(work):
         next(attempts)
         return await renew_loan(work, "abai", 1)
 
-    await asyncio.gather(*(node.execute(renew, SYSTEM_ACTOR) for _ in range(writer_count)))
+    await asyncio.gather(*(node.execute_command(renew, SYSTEM_ACTOR) for _ in range(writer_count)))
     assert len(await store.read_stream("loan:abai")) == 1 + writer_count
     assert (
         next(attempts) <= 3 * writer_count
@@ -125,7 +125,7 @@ async def test_conflict_within_a_group_does_not_split_the_commit(store):
 
 
 async def test_cancelled_write_is_still_committed_before_shutdown():
-    store = FakeStore(MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT)
+    store = FakeStore(MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT)
     store.commits.write("a").cancel()
     await store.commits.wait_for_queued_writes()
     assert store.groups == [["a"]]

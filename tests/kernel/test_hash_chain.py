@@ -9,7 +9,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.kernel.checks.stream_integrity import find_stream_problems
+from shared.kernel.checks.stream_integrity import find_event_stream_integrity_problems
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.hash_chain import compute_event_hash
 from shared.kernel.store.vault import KeyVault
@@ -43,7 +43,7 @@ async def tamper_and_read(store: EventStore, postgres: EmbeddedPostgres, stateme
 
 
 def list_problems(rows: list[EventRow]) -> list[tuple[str, str]]:
-    return [(problem.subject, problem.what) for problem in find_stream_problems(rows)]
+    return [(problem.subject, problem.what) for problem in find_event_stream_integrity_problems(rows)]
 
 
 class TestHashChainVerification:

@@ -8,7 +8,7 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from deploy.postgres.provision import get_owner_role
-from shared.kernel.migrate import MigrationChanged, migrate
+from shared.kernel.migrate import AppliedMigrationWasEdited, migrate
 from tests.support.stores import ScratchDatabase, create_scratch_database
 
 KERNEL_MIGRATIONS = [
@@ -77,7 +77,7 @@ class TestMigrateAgain:
     async def test_edited_migration_is_rejected(self, scratch_database: ScratchDatabase, folder: Path) -> None:
         await migrate(scratch_database.owner_dsn, scratch_database.name, folder)
         (folder / "0001_shelf.sql").write_text("create table shelf(n bigint)")
-        with pytest.raises(MigrationChanged, match=r"archive/0001_shelf\.sql"):
+        with pytest.raises(AppliedMigrationWasEdited, match=r"archive/0001_shelf\.sql"):
             await migrate(scratch_database.owner_dsn, scratch_database.name, folder)
 
 

@@ -16,12 +16,12 @@ from reglament.distributed.processes import find_readiness_problems
 from shared.kernel import node as nodes
 from shared.kernel.commands import idempotency
 from shared.kernel.commands.idempotency import IdempotencyKey
-from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, SubjectNotRead, UnitOfWork
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, ExistingEventsNotReadBeforeWrite, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import (
     ALL_EVENTS_FILTER,
     START_POSITION,
-    AppendBatch,
+    EventAppendBatch,
     EventRow,
     EventStore,
     OutcomeUnknown,
@@ -30,9 +30,9 @@ from shared.kernel.store.read_sql import build_read_query
 from shared.kernel.store.restore_guard import IncompleteRestoreGuard, RestoredBehind
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import held_events
-from shared.kernel.subscriptions.held_events import HoldRequest
-from shared.kernel.subscriptions.subscription import POLL_EVENTS_SQL, DependencyMissing
-from shared.refusal import KeyReused, NotFound, NotOpenYet, Unavailable
+from shared.kernel.subscriptions.held_events import EventHoldBackRequest
+from shared.kernel.subscriptions.subscription import POLL_EVENTS_SQL, EventDependencyMissing
+from shared.refusal import DatabaseUnavailable, IdempotencyKeyReused, NotFound, ProcedureStepNotOpenYet
 from tests.kernel.samples import (
     MARCH_2019,
     LoanOpened,
@@ -86,19 +86,19 @@ async def test_recording_without_reading_raises_instead_of_retrying(node: Servic
     async def record_without_reading(work: UnitOfWork) -> str:
         nonlocal run_count
         run_count += 1
-        work.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
+        work.record_integration_event("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
         return "abai"
 
-    await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
-    with pytest.raises(SubjectNotRead):
-        await node.execute(record_without_reading, SYSTEM_ACTOR)
+    await node.execute_command(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
+    with pytest.raises(ExistingEventsNotReadBeforeWrite):
+        await node.execute_command(record_without_reading, SYSTEM_ACTOR)
     assert run_count == 2
 
 
 class TestIdempotentCommand:
     async def test_repeated_command_returns_same_result_and_writes_nothing(self, node: ServiceNode) -> None:
-        first = await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
-        assert await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key()) == first
+        first = await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key())
+        assert await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key()) == first
         assert first.token == f"archive:{first.result}@1"
         assert await count_loans(node.store) == 1
 
@@ -111,8 +111,8 @@ class TestIdempotentCommand:
             run_count += 1
             return "abai"
 
-        await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
-        assert await node.execute(renew_and_count, SYSTEM_ACTOR, build_key()) == await node.execute(
+        await node.execute_command(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
+        assert await node.execute_command(renew_and_count, SYSTEM_ACTOR, build_key()) == await node.execute_command(
             renew_and_count, SYSTEM_ACTOR, build_key()
         )
         assert run_count == 1
@@ -125,18 +125,18 @@ class TestIdempotentCommand:
                 raise NotFound
             return await open_unique_loan(work)
 
-        first = await node.execute(open_unless_refusing, SYSTEM_ACTOR, build_key())
+        first = await node.execute_command(open_unless_refusing, SYSTEM_ACTOR, build_key())
         refusing = True
-        assert await node.execute(open_unless_refusing, SYSTEM_ACTOR, build_key()) == first
+        assert await node.execute_command(open_unless_refusing, SYSTEM_ACTOR, build_key()) == first
 
     async def test_same_key_with_different_body_is_refused(self, node: ServiceNode) -> None:
-        await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
-        with pytest.raises(KeyReused):
-            await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(body="another"))
+        await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key())
+        with pytest.raises(IdempotencyKeyReused):
+            await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key(body="another"))
 
     async def test_same_key_in_another_scope_is_a_new_command(self, node: ServiceNode) -> None:
-        await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
-        await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(scope="somebody else POST /loans"))
+        await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key())
+        await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key(scope="somebody else POST /loans"))
         assert await count_loans(node.store) == 2
 
     async def test_parallel_duplicates_run_once(self, node: ServiceNode) -> None:
@@ -148,7 +148,9 @@ class TestIdempotentCommand:
             await asyncio.sleep(0.01)
             return await open_unique_loan(work)
 
-        results = await asyncio.gather(*(node.execute(open_slowly, SYSTEM_ACTOR, build_key()) for _ in range(10)))
+        results = await asyncio.gather(
+            *(node.execute_command(open_slowly, SYSTEM_ACTOR, build_key()) for _ in range(10))
+        )
         assert len(set(results)) == 1
         assert run_count == 1
         assert await count_loans(node.store) == 1
@@ -168,7 +170,7 @@ class TestIdempotentCommand:
             return await open_unique_loan(work)
 
         results = await asyncio.gather(
-            *(n.execute(open_when_both_started, SYSTEM_ACTOR, build_key()) for n in (node, second))
+            *(n.execute_command(open_when_both_started, SYSTEM_ACTOR, build_key()) for n in (node, second))
         )
         await second.store.close()
         assert len(set(results)) == 1
@@ -176,20 +178,22 @@ class TestIdempotentCommand:
 
     async def test_refused_command_can_be_sent_again_with_same_key(self, node: ServiceNode) -> None:
         with pytest.raises(NotFound):
-            await node.execute(renew, SYSTEM_ACTOR, build_key())
-        await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR, build_key("other"))
-        assert (await node.execute(renew, SYSTEM_ACTOR, build_key())).result == "abai"
+            await node.execute_command(renew, SYSTEM_ACTOR, build_key())
+        await node.execute_command(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR, build_key("other"))
+        assert (await node.execute_command(renew, SYSTEM_ACTOR, build_key())).result == "abai"
 
     async def test_command_without_events_still_repeats_its_result(self, node: ServiceNode) -> None:
         async def write_nothing(_: UnitOfWork) -> str:
             return str(uuid4())
 
-        assert await node.execute(write_nothing, SYSTEM_ACTOR, build_key()) == await node.execute(
+        assert await node.execute_command(write_nothing, SYSTEM_ACTOR, build_key()) == await node.execute_command(
             write_nothing, SYSTEM_ACTOR, build_key()
         )
 
     async def test_idempotency_locks_are_released(self, node: ServiceNode) -> None:
-        await asyncio.gather(*(node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(str(n % 3))) for n in range(9)))
+        await asyncio.gather(
+            *(node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key(str(n % 3))) for n in range(9))
+        )
         assert len(node._locks) == 0
 
 
@@ -225,7 +229,7 @@ class TestConnectionLostDuringCommit:
         self, node: ServiceNode, when: str, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         lose_connection_on_first_commit(node.store, when, monkeypatch)
-        result = await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
+        result = await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key())
         assert await count_loans(node.store) == 1
         assert [r.subject for r in await read_all_events(node.store) if r.subject] == [result.result]
 
@@ -234,8 +238,8 @@ class TestConnectionLostDuringCommit:
         self, node: ServiceNode, when: str, expected_loans: int, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         lose_connection_on_first_commit(node.store, when, monkeypatch)
-        with pytest.raises(Unavailable):
-            await node.execute(open_unique_loan, SYSTEM_ACTOR)
+        with pytest.raises(DatabaseUnavailable):
+            await node.execute_command(open_unique_loan, SYSTEM_ACTOR)
         assert await count_loans(node.store) == expected_loans
 
     async def test_commands_take_effect_once_despite_repeated_connection_loss(
@@ -248,8 +252,8 @@ class TestConnectionLostDuringCommit:
         async def send(name: str) -> str:
             """Retry until the command succeeds, as a client does when it gets no response."""
             while True:
-                with suppress(Unavailable):
-                    return (await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(name))).result
+                with suppress(DatabaseUnavailable):
+                    return (await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key(name))).result
 
         async def client(number: int) -> list[str]:
             return [await send(f"{number}-{n}") async for n in until_done()]
@@ -279,32 +283,32 @@ class TestConnectionLostDuringCommit:
 
 class TestVersionConflict:
     async def test_command_is_retried_after_version_conflict(self, node: ServiceNode) -> None:
-        await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
-        await asyncio.gather(*(node.execute(renew, SYSTEM_ACTOR) for _ in range(10)))
+        await node.execute_command(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
+        await asyncio.gather(*(node.execute_command(renew, SYSTEM_ACTOR) for _ in range(10)))
         assert len([r for r in await read_all_events(node.store) if r.type == "loan.renewed"]) == 10
 
     async def test_command_that_always_conflicts_raises_unavailable(
         self, node: ServiceNode, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(nodes, "MAX_CONFLICT_ATTEMPTS", 3)
-        await node.execute(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
+        monkeypatch.setattr(nodes, "MAX_ATTEMPTS_ON_VERSION_CONFLICT", 3)
+        await node.execute_command(lambda work: open_loan(work, "abai"), SYSTEM_ACTOR)
 
         async def renew_with_conflict(work: UnitOfWork) -> str:
             result = await renew(work)
-            await node.execute(renew, SYSTEM_ACTOR)
+            await node.execute_command(renew, SYSTEM_ACTOR)
             return result
 
-        with pytest.raises(Unavailable):
-            await node.execute(renew_with_conflict, SYSTEM_ACTOR)
+        with pytest.raises(DatabaseUnavailable):
+            await node.execute_command(renew_with_conflict, SYSTEM_ACTOR)
 
 
 class TestMissingDependency:
     async def test_missing_dependency_is_refused_with_retry_after(self, node: ServiceNode) -> None:
         async def wait_for_edition(_: UnitOfWork) -> str:
-            raise DependencyMissing("edition")
+            raise EventDependencyMissing("edition")
 
-        with pytest.raises(NotOpenYet) as refused:
-            await node.execute(wait_for_edition, SYSTEM_ACTOR)
+        with pytest.raises(ProcedureStepNotOpenYet) as refused:
+            await node.execute_command(wait_for_edition, SYSTEM_ACTOR)
         assert refused.value.retry_after == 1
 
 
@@ -332,7 +336,7 @@ class TestStartedNode:
         await eventually(lambda: has_dead_letter_count(store, 1))
         await node.stop()
         fixed_node = ServiceNode(build_loan_service(), store, vault, FixedClock(), {"Noted": when_noted_then_open_loan})
-        await fixed_node.retry_held_events("archive-reactions", "abai", discard_event_id=bad.id)
+        await fixed_node.retry_held_back_events("archive-reactions", "abai", discard_event_id=bad.id)
         assert [r.stream for r in await read_all_events(store) if r.type == "loan.opened"] == ["loan:abai-2"]
         assert await has_dead_letter_count(store, 0)
 
@@ -356,8 +360,8 @@ class TestStartedNode:
         assert await node.check_readiness() == {}
 
     async def test_idempotency_records_expire_after_a_day(self, node: ServiceNode) -> None:
-        await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key("old"))
-        await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key("new"))
+        await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key("old"))
+        await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key("new"))
         await node.store.pool.execute("update answers set at = now() - interval '25 hours' where key = 'old'")
         await node.start()
         await eventually(lambda: has_idempotency_keys(node.store, ["new"]))
@@ -373,7 +377,7 @@ class TestReadOnlyDatabase:
     async def test_read_only_database_is_reported_and_commands_are_unavailable(
         self, store: EventStore, vault: KeyVault, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(nodes, "MAX_CONFLICT_ATTEMPTS", 2)
+        monkeypatch.setattr(nodes, "MAX_ATTEMPTS_ON_VERSION_CONFLICT", 2)
         node = ServiceNode(
             build_loan_service(),
             await EventStore("archive", store.dsn).open(default_transaction_read_only="on"),
@@ -381,18 +385,18 @@ class TestReadOnlyDatabase:
             FixedClock(),
         )
         assert await node.check_readiness() == {"store": "ReadOnly"}
-        with pytest.raises(Unavailable):
-            await node.execute(open_unique_loan, SYSTEM_ACTOR)
+        with pytest.raises(DatabaseUnavailable):
+            await node.execute_command(open_unique_loan, SYSTEM_ACTOR)
         await node.store.close()
 
 
 class TestRestoredNodeWithMissingEvents:
     async def test_restored_node_repeats_old_results_but_refuses_new_commands(self, node: ServiceNode) -> None:
-        first = await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key())
+        first = await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key())
         node.restore_guard = IncompleteRestoreGuard(node.store, missing_count=2, _checked_at=inf)
-        assert await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key()) == first
+        assert await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key()) == first
         with pytest.raises(RestoredBehind):
-            await node.execute(open_unique_loan, SYSTEM_ACTOR, build_key(scope="somebody else POST /loans"))
+            await node.execute_command(open_unique_loan, SYSTEM_ACTOR, build_key(scope="somebody else POST /loans"))
         node.restore_guard = IncompleteRestoreGuard(node.store)
 
     async def test_restored_node_reports_missing_events_but_still_gets_traffic(
@@ -408,7 +412,7 @@ def lose_connection_on_first_commit(store: EventStore, when: str, monkeypatch: p
     """Simulate a lost connection on the first commit, just before or just after it takes effect."""
     commit, lost = store._commit, False
 
-    async def commit_losing_first(batches: list[AppendBatch]) -> Exception | None:
+    async def commit_losing_first(batches: list[EventAppendBatch]) -> Exception | None:
         nonlocal lost
         if lost:
             return await commit(batches)
@@ -446,7 +450,9 @@ class TestRetryHeldEvents:
         async with store.pool.acquire() as connection:
             for subscription in ("archive-reactions", "loans"):
                 await held_events.save_held_back_events(
-                    connection, subscription, [HoldRequest("abai", event.global_position, event.id, error="KeyError")]
+                    connection,
+                    subscription,
+                    [EventHoldBackRequest("abai", event.global_position, event.id, error="KeyError")],
                 )
         return event
 
@@ -457,14 +463,14 @@ class TestRetryHeldEvents:
         self, store: EventStore, vault: KeyVault, held_event: EventRow, subscription: str, subject: str
     ) -> None:
         with pytest.raises(NotFound):
-            await build_node_with_subscriptions(store, vault).retry_held_events(subscription, subject)
+            await build_node_with_subscriptions(store, vault).retry_held_back_events(subscription, subject)
         assert await has_dead_letter_count(store, 2)
 
     async def test_discarding_an_event_that_is_not_held_raises_not_found(
         self, store: EventStore, vault: KeyVault, held_event: EventRow
     ) -> None:
         with pytest.raises(NotFound):
-            await build_node_with_subscriptions(store, vault).retry_held_events(
+            await build_node_with_subscriptions(store, vault).retry_held_back_events(
                 "archive-reactions", "abai", discard_event_id=uuid4()
             )
         assert await has_dead_letter_count(store, 2)
@@ -473,7 +479,7 @@ class TestRetryHeldEvents:
         self, store: EventStore, vault: KeyVault, held_event: EventRow
     ) -> None:
         with pytest.raises(NotFound):
-            await build_node_with_subscriptions(store, vault).retry_held_events(
+            await build_node_with_subscriptions(store, vault).retry_held_back_events(
                 "loans", "abai", discard_event_id=held_event.id
             )
         assert await has_dead_letter_count(store, 2)

@@ -7,7 +7,7 @@ import pytest
 
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.subscriptions import subscription as following
-from shared.kernel.subscriptions.notify import exchange_commit_notifications
+from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
 from shared.kernel.subscriptions.subscription import run_subscription
 from tests.kernel.samples import COUNT_LISTENERS_SQL, append_rows, are_both_listening, build_row
 from tests.support.waiting import TEST_TIMEOUT_SECONDS, eventually, run_in_background
@@ -36,7 +36,8 @@ class TestNotificationsBetweenProcesses:
 
         async with run_in_background(run_subscription(second_process_store, "tail", handler)):
             notify_tasks = [
-                asyncio.create_task(exchange_commit_notifications(item)) for item in (store, second_process_store)
+                asyncio.create_task(send_and_receive_commit_notifications(item))
+                for item in (store, second_process_store)
             ]
             await eventually(lambda: are_both_listening(store))
             await append_rows(store, build_row("w", 1, "w"))
@@ -56,7 +57,9 @@ class TestNotificationsBetweenProcesses:
         )
         for item, first in zip((store, second_process_store), listening, strict=True):
             item.subscription_wakeups.add(first)
-        notifying = [asyncio.create_task(exchange_commit_notifications(item)) for item in (store, second_process_store)]
+        notifying = [
+            asyncio.create_task(send_and_receive_commit_notifications(item)) for item in (store, second_process_store)
+        ]
         await eventually(lambda: asyncio.sleep(0, all(first.is_set() for first in listening)))
         for item in (store, second_process_store):
             item.subscription_wakeups.add(subscription_wakeup)
@@ -74,7 +77,7 @@ class TestNotificationsBetweenProcesses:
 
     async def test_a_process_does_not_wake_itself_twice(self, store: EventStore) -> None:
         wakeup = asyncio.Event()
-        notifying = asyncio.create_task(exchange_commit_notifications(store))
+        notifying = asyncio.create_task(send_and_receive_commit_notifications(store))
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while not await store.pool.fetchval(COUNT_LISTENERS_SQL, f"{store.service}-bells"):
                 await asyncio.sleep(0.01)
@@ -90,7 +93,7 @@ class TestNotificationsBetweenProcesses:
 
 class TestLostListenConnection:
     async def test_notification_loop_raises_when_its_connection_is_lost(self, store: EventStore) -> None:
-        notifying = asyncio.create_task(exchange_commit_notifications(store))
+        notifying = asyncio.create_task(send_and_receive_commit_notifications(store))
         async with asyncio.timeout(TEST_TIMEOUT_SECONDS):
             while not await store.pool.fetchval(COUNT_LISTENERS_SQL, f"{store.service}-bells"):
                 await asyncio.sleep(0.01)

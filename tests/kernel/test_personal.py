@@ -32,7 +32,7 @@ async def lend_to_person(store: EventStore, vault: KeyVault, person: UUID) -> No
 
 async def read_borrower_names(work: UnitOfWork) -> tuple[str | None, str | None]:
     """Return the borrower's name as read from the domain events and from the integration event."""
-    loan = await work.load(Loan, "loan:abai")
+    loan = await work.load_aggregate(Loan, "loan:abai")
     [opened, *_] = await work.load_events("abai")
     public = work.parse_event(LoanOpened, opened)
     assert loan.borrower is not None
@@ -61,7 +61,7 @@ class TestEncryptedPersonalField:
     async def test_name_has_no_text_without_the_key(self, store: EventStore, vault: KeyVault) -> None:
         person = await create_person(vault)
         await lend_to_person(store, vault, person)
-        [opened] = await store.read_integration_events_about(["abai"])
+        [opened] = await store.read_integration_events_for_subjects(["abai"])
         event = LoanOpened.model_validate_json(opened.data, context=KeyRing({}))
         assert event.borrower == Personal(person=person, text=None)
 
@@ -90,7 +90,7 @@ class TestDeletedKey:
         work = begin_loan_work(store, vault)
         await renew_loan(work, "abai")
         await work.commit()
-        assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).days == 21
+        assert (await begin_loan_work(store, vault).load_aggregate(Loan, "loan:abai")).days == 21
 
     async def test_new_key_does_not_restore_erased_name(self, store: EventStore, vault: KeyVault) -> None:
         person = await create_person(vault)

@@ -10,7 +10,7 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from shared.kernel.postgres.connections import open_pool
-from shared.kernel.postgres.pool import Pool
+from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.store.event_store import CONNECTION_ERRORS
 
 SELECT_BACKEND_PID_SQL = "select pg_backend_pid()"
@@ -18,7 +18,7 @@ TAKE_LOCK_SQL = "select pg_advisory_xact_lock(7)"
 
 
 @pytest.fixture
-async def pool(postgres: EmbeddedPostgres) -> AsyncIterator[Pool[Any]]:
+async def pool(postgres: EmbeddedPostgres) -> AsyncIterator[DatabaseConnectionPool[Any]]:
     """Yield a pool with a single connection, so that a leak is noticed."""
     pool = await open_pool(postgres.build_database_dsn("postgres"), 1, asyncpg.Record)
     yield pool
@@ -44,7 +44,7 @@ async def let_tasks_run() -> None:
         await asyncio.sleep(0)
 
 
-async def test_every_query_method_returns_its_connection(pool: Pool[Any]) -> None:
+async def test_every_query_method_returns_its_connection(pool: DatabaseConnectionPool[Any]) -> None:
     for _ in range(2):
         await pool.executemany("select $1::int", [(1,), (2,)])
         await pool.execute("select 1")
@@ -52,7 +52,7 @@ async def test_every_query_method_returns_its_connection(pool: Pool[Any]) -> Non
         assert await pool.fetchval("select 1") == 1
 
 
-async def test_connection_is_reused_after_sql_error(pool: Pool[Any]) -> None:
+async def test_connection_is_reused_after_sql_error(pool: DatabaseConnectionPool[Any]) -> None:
     before = await pool.fetchval(SELECT_BACKEND_PID_SQL)
     with pytest.raises(asyncpg.DivisionByZeroError):
         async with pool.acquire() as connection, connection.transaction():
@@ -60,7 +60,7 @@ async def test_connection_is_reused_after_sql_error(pool: Pool[Any]) -> None:
     assert await pool.fetchval(SELECT_BACKEND_PID_SQL) == before
 
 
-async def test_lost_connection_is_not_reused(pool: Pool[Any], other_connection: Any) -> None:
+async def test_lost_connection_is_not_reused(pool: DatabaseConnectionPool[Any], other_connection: Any) -> None:
     lost = await pool.fetchval(SELECT_BACKEND_PID_SQL)
     await other_connection.execute("select pg_terminate_backend($1, 10000)", lost)
     with suppress(*CONNECTION_ERRORS):  # it may have been noticed already
@@ -69,7 +69,9 @@ async def test_lost_connection_is_not_reused(pool: Pool[Any], other_connection: 
 
 
 class TestPoolCancellation:
-    async def test_cancelling_a_query_leaves_a_working_connection(self, pool: Pool[Any], other_connection: Any) -> None:
+    async def test_cancelling_a_query_leaves_a_working_connection(
+        self, pool: DatabaseConnectionPool[Any], other_connection: Any
+    ) -> None:
         async with other_connection.transaction():
             await other_connection.execute(TAKE_LOCK_SQL)
             waiting = asyncio.create_task(pool.execute(TAKE_LOCK_SQL))
@@ -77,14 +79,16 @@ class TestPoolCancellation:
             waiting.cancel()
             assert await pool.fetchval("select 2") == 2
 
-    async def test_cancelled_waiter_passes_its_turn_to_the_next(self, pool: Pool[Any]) -> None:
+    async def test_cancelled_waiter_passes_its_turn_to_the_next(self, pool: DatabaseConnectionPool[Any]) -> None:
         async with pool.acquire():
             cancelled, next_one = [asyncio.create_task(pool.fetchval("select 1")) for _ in range(2)]
             await let_tasks_run()
             cancelled.cancel()
         assert await next_one == 1
 
-    async def test_waiter_cancelled_at_handover_passes_the_connection_on(self, pool: Pool[Any]) -> None:
+    async def test_waiter_cancelled_at_handover_passes_the_connection_on(
+        self, pool: DatabaseConnectionPool[Any]
+    ) -> None:
         async with pool.acquire():
             cancelled, next_one = [asyncio.create_task(pool.fetchval("select 1")) for _ in range(2)]
             await let_tasks_run()
@@ -93,7 +97,9 @@ class TestPoolCancellation:
 
 
 class TestPoolClosing:
-    async def test_close_waits_for_running_query(self, pool: Pool[Any], other_connection: Any) -> None:
+    async def test_close_waits_for_running_query(
+        self, pool: DatabaseConnectionPool[Any], other_connection: Any
+    ) -> None:
         async with other_connection.transaction():
             await other_connection.execute(TAKE_LOCK_SQL)
             working = asyncio.create_task(pool.execute(TAKE_LOCK_SQL))
@@ -104,7 +110,7 @@ class TestPoolClosing:
         await closing
         assert await working == "SELECT 1"
 
-    async def test_close_rejects_waiting_and_later_callers(self, pool: Pool[Any]) -> None:
+    async def test_close_rejects_waiting_and_later_callers(self, pool: DatabaseConnectionPool[Any]) -> None:
         async with pool.acquire():
             waiting = asyncio.create_task(pool.fetchval("select 1"))
             await let_tasks_run()

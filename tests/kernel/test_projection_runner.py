@@ -15,7 +15,7 @@ from shared.kernel.projections.rebuild import ensure_read_model_built
 from shared.kernel.projections.runner import recompute_read_model_rows, run_projections
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
-from shared.kernel.subscriptions.reactions import ReactionRunner
+from shared.kernel.subscriptions.reactions import EventHandlerRunner
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from tests.kernel.samples import append_rows, begin_loan_work, build_foreign_event, build_loan_service, is_caught_up
 from tests.kernel.test_projections import LOANS, has_renewals, record_loan_opened, record_loan_renewed
@@ -70,7 +70,7 @@ async def test_reaction_sees_read_model_updated_for_its_event(store: EventStore,
     async def record_read_model(_: UnitOfWork, __: EventRow) -> None:
         seen.append(await read_parts(store))
 
-    reactor = ReactionRunner(
+    reactor = EventHandlerRunner(
         "archive-reactions", store, partial(open_work, store, vault), {"LoanOpened": record_read_model}
     )
     async with run_in_background(run_projections([Projector(PARTS, store, vault)], reactor)):
@@ -101,7 +101,7 @@ async def test_only_the_reset_projection_replays_events(store: EventStore, vault
 
 
 async def test_lagging_reactor_skips_irrelevant_events(store: EventStore, vault: KeyVault) -> None:
-    reactor = ReactionRunner("archive-reactions", store, partial(open_work, store, vault), {"Noted": do_nothing})
+    reactor = EventHandlerRunner("archive-reactions", store, partial(open_work, store, vault), {"Noted": do_nothing})
     async with run_in_background(run_projections([Projector(PARTS, store, vault)], reactor)):
         await record_loan_opened(store, vault, "abai")
         await eventually(lambda: is_caught_up(store, reactor.name))

@@ -16,7 +16,7 @@ from shared.kernel.projections.runner import recompute_read_model_rows, run_proj
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyRing, KeyVault
 from shared.kernel.subscriptions import held_events
-from shared.kernel.subscriptions.subscription import DependencyMissing
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from tests.kernel.samples import (
     LoanOpened,
     LoanRenewed,
@@ -37,13 +37,13 @@ create index {name}_renewals on {table}(renewals)
 
 
 async def read_keys(_: EventStore, vault: KeyVault, rows: Sequence[EventRow]) -> KeyRing:
-    return await vault.load_keys_for_texts(r.data for r in rows)
+    return await vault.load_keys_to_decrypt_texts(r.data for r in rows)
 
 
 def fold_loan(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:
     opened = next((r for r in rows if r.type == "LoanOpened"), None)
     if opened is None:
-        raise DependencyMissing(subject)
+        raise EventDependencyMissing(subject)
     borrower = LoanOpened.model_validate_json(opened.data, context=keys).borrower
     renewals = sum(r.type == "LoanRenewed" for r in rows)
     name, person = (borrower.text, str(borrower.person)) if borrower else (None, None)
@@ -59,14 +59,14 @@ async def record_loan_opened(store: EventStore, vault: KeyVault, title: str, bor
     work = begin_loan_work(store, vault)
     if borrower:
         await work.load_person_keys([borrower.person])
-    work.record(title, LoanOpened(happened_at=MARCH_2019, title=title, borrower=borrower))
+    work.record_integration_event(title, LoanOpened(happened_at=MARCH_2019, title=title, borrower=borrower))
     await work.commit()
 
 
 async def record_loan_renewed(store: EventStore, vault: KeyVault, title: str) -> None:
     work = begin_loan_work(store, vault)
     await work.prepare_to_record_events(title)
-    work.record(title, LoanRenewed(happened_at=MARCH_2019, days=7))
+    work.record_integration_event(title, LoanRenewed(happened_at=MARCH_2019, days=7))
     await work.commit()
 
 

@@ -28,12 +28,12 @@ LOAN_STREAMS = Projection("lent", TABLE_DDL, lambda _: True, load_no_context, fo
 async def open_or_renew_loan(store: EventStore, vault: KeyVault, title: str) -> None:
     work = begin_loan_work(store, vault)
     await work.prepare_to_record_events(title)
-    loan = await work.find(Loan, Loan.create_id(title))
+    loan = await work.find_aggregate(Loan, Loan.create_id(title))
     if loan is None:
         loan = Loan(title)
     else:
         loan.renew(7)
-    work.save(loan)
+    work.save_aggregate(loan)
     await work.commit()
 
 

@@ -12,10 +12,10 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, Conflict, EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import held_events
-from shared.kernel.subscriptions.reactions import Reaction, ReactionRunner
+from shared.kernel.subscriptions.reactions import EventHandlerRunner, Reaction
 from shared.kernel.subscriptions.subscription import (
-    CheckpointMoved,
-    DependencyMissing,
+    CheckpointMovedByAnotherWorker,
+    EventDependencyMissing,
     HandlerResultWriter,
     get_or_create_checkpoint,
 )
@@ -42,11 +42,13 @@ async def when_noted_then_open_loan(work: UnitOfWork, event: EventRow) -> None:
     await open_loan(work, f"{event.subject}-{event.version}")
 
 
-def build_reactor(store: EventStore, vault: KeyVault, reaction: Reaction = when_noted_then_open_loan) -> ReactionRunner:
+def build_reactor(
+    store: EventStore, vault: KeyVault, reaction: Reaction = when_noted_then_open_loan
+) -> EventHandlerRunner:
     async def open_work() -> UnitOfWork:
         return begin_loan_work(store, vault)
 
-    return ReactionRunner(REACTOR_NAME, store, open_work, {"Noted": reaction})
+    return EventHandlerRunner(REACTOR_NAME, store, open_work, {"Noted": reaction})
 
 
 async def run_reactor(store: EventStore, vault: KeyVault, reaction: Reaction = when_noted_then_open_loan) -> None:
@@ -102,7 +104,7 @@ class TestReactions:
 
         await append_rows(store, *(build_foreign_event("s", version) for version in (1, 2, 3)))
         await run_reactor(store, vault, open_or_renew)
-        assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).days == 28  # 14, and 7 twice
+        assert (await begin_loan_work(store, vault).load_aggregate(Loan, "loan:abai")).days == 28  # 14, and 7 twice
 
 
 class TestReactionsWithConcurrentCommands:
@@ -135,7 +137,7 @@ class TestReactionsWithConcurrentCommands:
 
         async with run_in_background(build_reactor(store, vault, renew_by_one).run()):
             await asyncio.gather(stop_when_caught_up(), *(disturb(n) for n in range(4)))
-        days = [(await begin_loan_work(store, vault).load(Loan, f"loan:{title}")).days for title in titles]
+        days = [(await begin_loan_work(store, vault).load_aggregate(Loan, f"loan:{title}")).days for title in titles]
         assert [d % 1000 for d in days] == [19] * 10  # 14 at first, and five reactions of a day
 
 
@@ -248,7 +250,7 @@ class TestEventArrivesDuringRetry:
         )
         assert effect is not None
         await node.retry_held_back_events("bad")
-        with pytest.raises(CheckpointMoved):
+        with pytest.raises(CheckpointMovedByAnotherWorker):
             await commit_effect(store, effect)
         await run_reactor(store, vault)
         assert await count_loans(store) == {"bad-1": 1, "bad-2": 1}
@@ -268,7 +270,7 @@ class TestEventArrivesDuringRetry:
             return len(await list_held_summary(store)) > 1
 
         node = build_reactor(store, vault, react_concurrently)
-        with pytest.raises(CheckpointMoved):
+        with pytest.raises(CheckpointMovedByAnotherWorker):
             await node.retry_held_back_events("bad")
         assert await count_loans(store) == {}
         await node.retry_held_back_events("bad")
@@ -309,8 +311,8 @@ class TestDeferredEvent:
         awaited = build_foreign_event("auezov", 1)
 
         async def wait_for_event(work: UnitOfWork, event: EventRow) -> None:
-            if not await store.read_integration_events_about(["auezov"]):
-                raise DependencyMissing(str(awaited.id))
+            if not await store.read_integration_events_for_subjects(["auezov"]):
+                raise EventDependencyMissing(str(awaited.id))
             await when_noted_then_open_loan(work, event)
 
         await append_rows(store, build_foreign_event("abai", 1))
@@ -331,7 +333,7 @@ class TestDeferredEvent:
         async def decides_then_waits(work: UnitOfWork, event: EventRow) -> None:
             await when_noted_then_open_loan(work, event)
             if event.subject == "early":
-                raise DependencyMissing("edition")
+                raise EventDependencyMissing("edition")
 
         await append_rows(store, build_foreign_event("early", 1), build_foreign_event("good", 1))
         await run_reactor(store, vault, decides_then_waits)
@@ -345,22 +347,24 @@ class TestDeferredEvent:
         await work.commit()
 
         async def changes_then_waits(work: UnitOfWork, event: EventRow) -> None:
-            loan = await work.load(Loan, "loan:abai")
+            loan = await work.load_aggregate(Loan, "loan:abai")
             await work.prepare_to_record_events("abai")
             loan.renew(1)
             if event.subject == "early":
-                raise DependencyMissing("edition")
-            work.save(loan)
+                raise EventDependencyMissing("edition")
+            work.save_aggregate(loan)
 
         await append_rows(store, build_foreign_event("early", 1), build_foreign_event("good", 1))
         await run_reactor(store, vault, changes_then_waits)
-        assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).days == 15  # 14, and one day, once
+        assert (
+            await begin_loan_work(store, vault).load_aggregate(Loan, "loan:abai")
+        ).days == 15  # 14, and one day, once
 
     async def test_reaction_that_records_without_reading_is_dead_lettered(
         self, store: EventStore, vault: KeyVault
     ) -> None:
         async def record_without_reading(work: UnitOfWork, event: EventRow) -> None:
-            work.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
+            work.record_integration_event("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
 
         work = begin_loan_work(store, vault)
         await open_loan(work, "abai")
@@ -394,8 +398,8 @@ def build_waiting_reaction(awaited_version: str) -> Reaction:
     subject, version = awaited_version.split("@")
 
     async def reaction(work: UnitOfWork, event: EventRow) -> None:
-        if int(version) not in [r.version for r in await work.store.read_integration_events_about([subject])]:
-            raise DependencyMissing(subject)
+        if int(version) not in [r.version for r in await work.store.read_integration_events_for_subjects([subject])]:
+            raise EventDependencyMissing(subject)
         await when_noted_then_open_loan(work, event)
 
     return reaction

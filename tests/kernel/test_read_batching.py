@@ -6,7 +6,7 @@ from uuid import uuid4
 import asyncpg
 import pytest
 
-from shared.kernel.store.event_store import AppendBatch, IdempotencyRecord, ReadRequest
+from shared.kernel.store.event_store import EventAppendBatch, EventStoreReadRequest, IdempotencyRecord
 from shared.kernel.store.read_batching import ReadBatcher
 from tests.kernel.samples import append_rows, build_foreign_event, build_row
 
@@ -64,7 +64,7 @@ async def test_cancelled_read_does_not_affect_its_batch():
 async def read_in_one_batch(log, *read_requests):
     """Run the requests while another read is active. Return each one's event versions and idempotency record."""
     found = await asyncio.gather(
-        *map(log.read_for_command, (ReadRequest([], {}), *read_requests)), return_exceptions=True
+        *map(log.read_events_for_command, (EventStoreReadRequest([], {}), *read_requests)), return_exceptions=True
     )
     return [
         result
@@ -82,7 +82,9 @@ async def test_each_batched_read_gets_only_its_events_from_its_version(store):
         *(build_row("loan:abai", version) for version in (1, 2, 3)),
     )
     found = await read_in_one_batch(
-        store, ReadRequest(["abai"], {"loan:abai": 3}), ReadRequest(["abai", "nobody"], {"loan:abai": 2})
+        store,
+        EventStoreReadRequest(["abai"], {"loan:abai": 3}),
+        EventStoreReadRequest(["abai", "nobody"], {"loan:abai": 2}),
     )
     assert found == [({"abai": [1], "loan:abai": [3]}, None), ({"abai": [1], "nobody": [], "loan:abai": [2, 3]}, None)]
 
@@ -91,7 +93,7 @@ async def test_each_batched_read_gets_only_its_events_from_its_version(store):
 async def test_inline_and_array_queries_return_the_same_events(store, extra_count):
     record, names = IdempotencyRecord("clerk", "first", "digest", 200, "{}"), [f"other {n}" for n in range(extra_count)]
     await store.append(
-        AppendBatch(
+        EventAppendBatch(
             (
                 build_foreign_event("abai", 2),
                 build_foreign_event("abai", 1),
@@ -101,8 +103,10 @@ async def test_inline_and_array_queries_return_the_same_events(store, extra_coun
             (record,),
         )
     )
-    asked = ReadRequest(["abai", "abai", *names], {"loan:abai": 2} | {f"loan:{name}": 1 for name in names}, record[:2])
-    rows, idempotency_record = await store.read_for_command(asked)
+    asked = EventStoreReadRequest(
+        ["abai", "abai", *names], {"loan:abai": 2} | {f"loan:{name}": 1 for name in names}, record[:2]
+    )
+    rows, idempotency_record = await store.read_events_for_command(asked)
     assert {name: [r.version for r in found] for name, found in rows.items() if found} == {
         "abai": [1, 2],
         "loan:abai": [2],
@@ -112,18 +116,22 @@ async def test_inline_and_array_queries_return_the_same_events(store, extra_coun
 
 async def test_idempotency_record_is_not_returned_for_another_scope(store):
     record = IdempotencyRecord("clerk", "first", "digest", 200, "{}")
-    await store.append(AppendBatch((), (record,)))
+    await store.append(EventAppendBatch((), (record,)))
     keys = ("clerk", "second"), ("head", "first"), ("clerk", "first")
     assert [
         idempotency_record
-        for _, idempotency_record in await read_in_one_batch(store, *(ReadRequest([], {}, key) for key in keys))
+        for _, idempotency_record in await read_in_one_batch(
+            store, *(EventStoreReadRequest([], {}, key) for key in keys)
+        )
     ] == [None, None, record]
 
 
 @pytest.mark.parametrize("invalid_subject", ["a\x00b", "\ud800"], ids=["nul", "half a character"])
 async def test_invalid_read_fails_without_affecting_its_batch(store, invalid_subject):
     await append_rows(store, build_foreign_event("abai", 1))
-    refused, found = await read_in_one_batch(store, ReadRequest([invalid_subject], {}), ReadRequest(["abai"], {}))
+    refused, found = await read_in_one_batch(
+        store, EventStoreReadRequest([invalid_subject], {}), EventStoreReadRequest(["abai"], {})
+    )
     assert isinstance(refused, asyncpg.DataError)
     assert found == ({"abai": [1]}, None)
 

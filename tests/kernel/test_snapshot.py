@@ -20,7 +20,7 @@ async def run_command(log, vault, command, *arguments):
 
 
 async def load_loan_days(log, vault):
-    return (await begin_loan_work(log, vault).load(Loan, "loan:abai")).days
+    return (await begin_loan_work(log, vault).load_aggregate(Loan, "loan:abai")).days
 
 
 @pytest.fixture
@@ -35,14 +35,14 @@ async def cached_loan(store, vault):
 class TestCachedAggregate:
     async def test_cached_aggregate_is_read_from_its_last_event_on(self, store, vault, monkeypatch):
         await run_command(store, vault, renew_loan, 1)
-        versions, real_read = [], store.read_for_command
+        versions, real_read = [], store.read_events_for_command
 
         async def read_and_record(read_request):
             rows, idempotency_record = await real_read(read_request)
             versions.extend(row.version for row in rows.get("loan:abai", ()))
             return rows, idempotency_record
 
-        monkeypatch.setattr(store, "read_for_command", read_and_record)
+        monkeypatch.setattr(store, "read_events_for_command", read_and_record)
         assert await load_loan_days(store, vault) == 22
         assert versions == [3]
 
@@ -63,7 +63,7 @@ class TestCachedAggregate:
     async def test_cache_ignores_changes_made_after_save(self, store, vault):
         work = begin_loan_work(store, vault)
         await renew_loan(work, "abai", 1)
-        (await work.load(Loan, "loan:abai")).renew(100)
+        (await work.load_aggregate(Loan, "loan:abai")).renew(100)
         await work.commit()
         assert await load_loan_days(store, vault) == 22
 
@@ -73,10 +73,10 @@ class TestCachedAggregate:
 
     async def test_prefetched_aggregate_is_unaffected_by_later_commit(self, store, vault):
         slow = begin_loan_work(store, vault)
-        await slow.prefetch((), ["loan:abai"])
+        await slow.prefetch_events((), ["loan:abai"])
         await run_command(store, vault, renew_loan, 1)
         assert await load_loan_days(store, vault) == 22
-        assert (await slow.load(Loan, "loan:abai")).days == 21
+        assert (await slow.load_aggregate(Loan, "loan:abai")).days == 21
         assert await load_loan_days(store, vault) == 22
 
     @pytest.mark.parametrize(

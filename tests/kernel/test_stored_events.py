@@ -74,7 +74,7 @@ class TestUpcasting:
     async def test_old_event_is_upcast_when_loaded_from_store(self, store: EventStore, vault: KeyVault) -> None:
         await append_rows(store, build_row("shelf:a", 1, kind="shelf.built", data='{"name": "A", "width": 2}'))
         service = build_minimal_service("archive", {"shelf.built": Shelf.Built})
-        shelf = await UnitOfWork(store, service, vault, MARCH_2019).load(Shelf, "shelf:a")
+        shelf = await UnitOfWork(store, service, vault, MARCH_2019).load_aggregate(Shelf, "shelf:a")
         assert (shelf.label, shelf.width) == ("A", 200)
 
 

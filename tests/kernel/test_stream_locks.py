@@ -50,25 +50,25 @@ def begin_shelf_work(store: EventStore, vault: KeyVault) -> UnitOfWork:
 
 async def create_shelf(store: EventStore, vault: KeyVault) -> None:
     shelf_work = begin_shelf_work(store, vault)
-    shelf_work.save(Shelf("poems"))
+    shelf_work.save_aggregate(Shelf("poems"))
     await shelf_work.commit()
 
 
 async def prepare_loan(store: EventStore, vault: KeyVault, title: str) -> UnitOfWork:
     """Return an uncommitted unit of work that opens a loan and depends on the shelf being open."""
     shelf_work = begin_shelf_work(store, vault)
-    shelf = await shelf_work.load(Shelf, "shelf:poems")
+    shelf = await shelf_work.load_aggregate(Shelf, "shelf:poems")
     assert shelf.open
-    shelf_work.lock_version(shelf)
-    shelf_work.save(Loan(title))
+    shelf_work.lock_aggregate_version(shelf)
+    shelf_work.save_aggregate(Loan(title))
     return shelf_work
 
 
 async def prepare_shutting(store: EventStore, vault: KeyVault) -> UnitOfWork:
     shelf_work = begin_shelf_work(store, vault)
-    shelf = await shelf_work.load(Shelf, "shelf:poems")
+    shelf = await shelf_work.load_aggregate(Shelf, "shelf:poems")
     shelf.shut()
-    shelf_work.save(shelf)
+    shelf_work.save_aggregate(shelf)
     return shelf_work
 
 

@@ -9,8 +9,8 @@ import asyncpg
 import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.kernel.store.event_store import AppendBatch as OneBatch
-from shared.kernel.store.event_store import Conflict, EventRow, EventStore, GlobalPosition, append_batches
+from shared.kernel.store.event_store import Conflict, EventRow, EventStore, EventStorePosition, append_event_batches
+from shared.kernel.store.event_store import EventAppendBatch as OneBatch
 from shared.kernel.subscriptions import subscription as following
 from shared.kernel.subscriptions.subscription import (
     MOVE_CHECKPOINT_SQL,
@@ -32,7 +32,7 @@ async def write_in_transactions(store: EventStore, writer: int) -> None:
     connection = await asyncpg.connect(store.dsn)
     for version in range(1, EVENTS_PER_WRITER + 1):
         async with connection.transaction():
-            await append_batches(connection, [OneBatch((build_row(f"w{writer}", version, f"w{writer}"),))])
+            await append_event_batches(connection, [OneBatch((build_row(f"w{writer}", version, f"w{writer}"),))])
             await connection.execute("select pg_sleep(random() * 0.004)")
     await connection.close()
 
@@ -82,7 +82,7 @@ def build_counting_handler(store: EventStore) -> Any:
 
     async def handler(rows: list[EventRow]) -> HandlerResultWriter:
         effects = [build_row(f"effect:{r.stream}", r.version) for r in rows]
-        return lambda connection: append_batches(connection, [OneBatch(tuple(effects))])
+        return lambda connection: append_event_batches(connection, [OneBatch(tuple(effects))])
 
     return handler
 
@@ -96,7 +96,7 @@ async def store_hundred_events(store: EventStore) -> dict[tuple[str, int], int]:
     return {(f"effect:s{n}", 1): 1 for n in range(100)}
 
 
-async def are_all_checkpoints_at(store: EventStore, position: GlobalPosition) -> bool:
+async def are_all_checkpoints_at(store: EventStore, position: EventStorePosition) -> bool:
     return {row.global_position for row in await store.pool.fetch("select tx, position from cursors")} == {position}
 
 
@@ -237,7 +237,7 @@ class TestRepeatedConflicts:
                 contested_stream = f"effect:{rows[-1].stream}"
                 await append_rows(store, build_row(contested_stream, versions[rows[-1].stream]))
             effect_rows = [build_row(f"effect:{s}", v) for s, v in versions.items()]
-            return lambda connection: append_batches(connection, [OneBatch(tuple(effect_rows))])
+            return lambda connection: append_event_batches(connection, [OneBatch(tuple(effect_rows))])
 
         async with run_in_background(
             run_subscription(store, "reader", handler, event_filter="subject is not null", limit=40)

@@ -6,12 +6,12 @@ from uuid import UUID
 import pytest
 
 from shared.contracts.common import PublicFact
-from shared.kernel.commands.unit_of_work import SubjectNotRead
+from shared.kernel.commands.unit_of_work import ExistingEventsNotReadBeforeWrite
 from shared.kernel.store.event_store import Conflict, EventStore
 from shared.kernel.store.prefetch import MAX_ENTRIES_PER_PREFETCH_HINT, PrefetchHint
 from shared.kernel.store.size_limit import MAX_EVENT_BYTES
 from shared.kernel.store.vault import KeyVault
-from shared.refusal import NotFound, TooLarge
+from shared.refusal import NotFound, RequestBodyTooLarge
 from tests.kernel.samples import (
     CLERK,
     Loan,
@@ -52,7 +52,7 @@ class TestUnitOfWorkCommit:
         work = begin_loan_work(store, vault)
         await renew_loan(work, "abai", 7)
         await work.commit()
-        assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).days == 21  # 14 at first, and 7
+        assert (await begin_loan_work(store, vault).load_aggregate(Loan, "loan:abai")).days == 21  # 14 at first, and 7
 
     async def test_second_commit_on_the_same_version_conflicts(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
@@ -71,7 +71,7 @@ class TestUnitOfWorkCommit:
         await renew_loan(quick, "abai")
         await quick.commit()
         await late.load_events("abai")
-        late.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
+        late.record_integration_event("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
         with pytest.raises(Conflict):
             await late.commit()
 
@@ -84,7 +84,7 @@ class TestUnitOfWorkCommit:
     async def test_saving_unchanged_aggregate_writes_nothing(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
         work = begin_loan_work(store, vault)
-        work.save(await work.load(Loan, "loan:abai"))
+        work.save_aggregate(await work.load_aggregate(Loan, "loan:abai"))
         await work.commit()
         assert len(await read_all_events(store)) == 2
         assert work.build_consistency_token() == ""
@@ -92,28 +92,28 @@ class TestUnitOfWorkCommit:
 
 class TestEmptyStream:
     async def test_aggregate_without_events_is_not_found(self, store: EventStore, vault: KeyVault) -> None:
-        assert await begin_loan_work(store, vault).find(Loan, "loan:abai") is None
+        assert await begin_loan_work(store, vault).find_aggregate(Loan, "loan:abai") is None
         with pytest.raises(NotFound):
-            await begin_loan_work(store, vault).load(Loan, "loan:abai")
+            await begin_loan_work(store, vault).load_aggregate(Loan, "loan:abai")
 
 
 class TestRecordIntegrationEvent:
     async def test_event_about_new_subject_needs_no_prior_read(self, store: EventStore, vault: KeyVault) -> None:
         work = begin_loan_work(store, vault)
-        work.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
+        work.record_integration_event("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
         await work.commit()
         assert [r.version for r in await read_all_events(store)] == [1]
 
     async def test_event_about_unread_existing_subject_is_detected(self, store: EventStore, vault: KeyVault) -> None:
         await commit_new_loan(store, vault)
         work = begin_loan_work(store, vault)
-        work.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
-        with pytest.raises(SubjectNotRead, match="archive:abai isn't new"):
-            await work.require_existing_events_read()
+        work.record_integration_event("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
+        with pytest.raises(ExistingEventsNotReadBeforeWrite, match="archive:abai isn't new"):
+            await work.require_events_loaded_before_write()
 
     async def test_oversized_event_is_refused(self, store: EventStore, vault: KeyVault) -> None:
-        with pytest.raises(TooLarge):
-            begin_loan_work(store, vault).record(
+        with pytest.raises(RequestBodyTooLarge):
+            begin_loan_work(store, vault).record_integration_event(
                 "abai", LoanOpened(happened_at=MARCH_2019, title="a" * MAX_EVENT_BYTES)
             )
 
@@ -129,7 +129,7 @@ class TestRecordIntegrationEvent:
         work = begin_loan_work(store, vault)
         await work.prepare_to_record_events("abai")
         work.loaded_subjects["abai"] = Observer()
-        work.record("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
+        work.record_integration_event("abai", LoanOpened(happened_at=MARCH_2019, title="abai"))
         assert observed == [(2, "LoanOpened")]
 
 
@@ -138,20 +138,20 @@ class TestPrefetch:
         self, store: EventStore, vault: KeyVault, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         await commit_new_loan(store, vault)
-        query_counts, real_read = list[int](), store.read_for_command
+        query_counts, real_read = list[int](), store.read_events_for_command
 
         async def read_and_count(read_request):
             query_counts[-1] += 1
             return await real_read(read_request)
 
-        monkeypatch.setattr(store, "read_for_command", read_and_count)
+        monkeypatch.setattr(store, "read_events_for_command", read_and_count)
         for _ in range(3):
             query_counts.append(0)
             work = begin_loan_work(store, vault)
             await renew_loan(work, "abai")
             await work.commit()
         assert query_counts == [2, 1, 1]
-        assert (await begin_loan_work(store, vault).load(Loan, "loan:abai")).days == 35
+        assert (await begin_loan_work(store, vault).load_aggregate(Loan, "loan:abai")).days == 35
 
     async def test_command_that_needs_less_than_prefetched_writes_normally(
         self, store: EventStore, vault: KeyVault
@@ -173,4 +173,4 @@ class TestPrefetch:
         for n in range(MAX_ENTRIES_PER_PREFETCH_HINT):
             await work.prepare_to_record_events(str(n))
         await work.commit()
-        assert store.prefetch_hints.get_hint("loan:abai") == PrefetchHint()
+        assert store.prefetch_hints.get_prefetch_hint("loan:abai") == PrefetchHint()

@@ -6,8 +6,8 @@ from typing import Any
 
 from services.intake.lint.finding import ProcedureLintInput
 from services.intake.lint.report import lint_procedure, load_procedures_for_lint
-from shared.procedure.act import Act
-from shared.procedure.editions import BUILT_IN_ACTS_DIR
+from shared.procedure.act import LegalAct
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR
 from shared.procedure.format import Procedure
 
 Change = Callable[[dict[str, Any]], object]
@@ -17,7 +17,7 @@ Change = Callable[[dict[str, Any]], object]
 def built_in_procedures() -> dict[str, ProcedureLintInput]:
     return {
         text.code: text
-        for act in sorted(BUILT_IN_ACTS_DIR.glob("*/act.yaml"))
+        for act in sorted(BUILT_IN_LEGAL_ACTS_DIR.glob("*/act.yaml"))
         for text in load_procedures_for_lint(act.parent)
     }
 
@@ -43,7 +43,7 @@ def finding_names(text: ProcedureLintInput) -> set[str]:
 def consistent_procedure() -> ProcedureLintInput:
     """Return a procedure without contradictions: its 5 + 1 + 3 + 2 working days equal the stated total of 11."""
     council = built_in_procedures()["shymkent-2019/infrastructure"]
-    act = Act.model_validate(council.act.model_dump(mode="json") | {"code": "invented-2030"})
+    act = LegalAct.model_validate(council.act.model_dump(mode="json") | {"code": "invented-2030"})
     total = {"term": {"working_days": 11}, "from": {"moment": "receipt"}, "paragraph": "annex 2 §5"}
     clean = with_changes(council, lambda p: p.update(total=total, contradictions=[], code="support"))
     return ProcedureLintInput(act, clean.procedure, ())

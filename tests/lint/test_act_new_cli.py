@@ -5,10 +5,10 @@ from pathlib import Path
 import pytest
 import yaml
 
-from services.intake.act.units import parse_settlements
+from services.intake.act.units import parse_towns_and_villages
 from services.intake.lint.notes import COPIED_LINE_YAML_COMMENT
 from shared.procedure.display_names import get_display_names
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, load_all_editions, load_editions_from_act_folder
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_all_editions, load_editions_from_act_folder
 from tests.faults.process import REGLAMENT_EXECUTABLE
 from tests.lint.test_lint_cli import run_cli
 from tests.support.terminal import run_in_terminal
@@ -39,7 +39,7 @@ def run_act_new(folder: Path, source: str = IDEAS, **overrides: str) -> tuple[in
 
 
 @pytest.mark.parametrize(
-    "source", [code for code in load_all_editions() if (BUILT_IN_ACTS_DIR / code.split("/")[0]).is_dir()]
+    "source", [code for code in load_all_editions() if (BUILT_IN_LEGAL_ACTS_DIR / code.split("/")[0]).is_dir()]
 )
 def test_copy_of_any_procedure_passes_lint_once_its_markers_are_removed(source: str, tmp_path: Path) -> None:
     folder = tmp_path / "abai-2027"
@@ -82,7 +82,7 @@ def test_copy_shares_no_office_or_settlement_code_with_its_source(tmp_path: Path
 
 
 def test_slash_in_an_abbreviation_does_not_separate_settlement_names() -> None:
-    [names] = parse_settlements("Қарауыл а/о / с/о Карауыл/Karauyl").values()
+    [names] = parse_towns_and_villages("Қарауыл а/о / с/о Карауыл/Karauyl").values()
     assert (names.kk, names.ru, names.en) == ("Қарауыл а/о", "с/о Карауыл", "Karauyl")
 
 

@@ -5,7 +5,7 @@ Shymkent's working day ends at 18:30.
 
 import pytest
 
-from services.intake.lint.calls import find_application_calls_closing_late
+from services.intake.lint.calls import find_application_periods_closing_late
 from tests.lint.acts import built_in_procedures, with_changes
 
 SHYMKENT = built_in_procedures()["shymkent-2019/new-business-ideas"]
@@ -18,10 +18,10 @@ SHYMKENT = built_in_procedures()["shymkent-2019/new-business-ideas"]
 )
 def test_only_a_call_closing_after_working_hours_is_reported(closes: str, expected_count: int) -> None:
     text = with_changes(SHYMKENT, lambda p: p["calls"]["announced"][0].update(closes=closes))
-    assert len(list(find_application_calls_closing_late(text))) == expected_count
+    assert len(list(find_application_periods_closing_late(text))) == expected_count
 
 
 def test_built_in_calls_close_within_working_hours() -> None:
     assert [
-        fault for text in built_in_procedures().values() for fault in find_application_calls_closing_late(text)
+        fault for text in built_in_procedures().values() for fault in find_application_periods_closing_late(text)
     ] == []

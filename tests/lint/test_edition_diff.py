@@ -7,9 +7,9 @@ from typing import Any, get_args
 import pytest
 from pydantic import BaseModel
 
-from reglament.law.procedures.compare import compare_editions
+from reglament.law.procedures.compare import compare_regulation_editions
 from reglament.law.procedures.wording import DIFF_PHRASES_BY_MODEL_AND_FIELD, MODELS_COMPARED_AS_ONE_VALUE
-from shared.procedure.act import Act, Edition
+from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.editions import load_all_editions
 from shared.procedure.format import Procedure
 
@@ -23,7 +23,10 @@ def describe_change(change: Change) -> list[tuple[str, str]]:
     """
     data = json.loads(COUNCIL.text)
     change(data["act"], data["procedure"])
-    return [(c.affects, c.description) for c in compare_editions(COUNCIL.edition, Edition.model_validate(data))]
+    return [
+        (c.affects, c.description)
+        for c in compare_regulation_editions(COUNCIL.edition, RegulationEdition.model_validate(data))
+    ]
 
 
 def step(p: dict[str, Any], action: int, step_index: int) -> dict[str, Any]:
@@ -105,7 +108,7 @@ def _iter_nested_models(annotation: Any) -> Iterator[type[BaseModel]]:
 
 class TestDiffWording:
     @pytest.mark.parametrize(
-        "model", sorted(set(_iter_nested_models(Act | Procedure)), key=str), ids=lambda m: m.__name__
+        "model", sorted(set(_iter_nested_models(LegalAct | Procedure)), key=str), ids=lambda m: m.__name__
     )
     def test_diff_has_wording_for_every_model_field(self, model: type[BaseModel]) -> None:
         assert DIFF_PHRASES_BY_MODEL_AND_FIELD[model].keys() == model.model_fields.keys()

@@ -11,8 +11,8 @@ import yaml
 
 from reglament.demo.case_checks import find_example_case_errors
 from reglament.demo.example_case import ExampleCase
-from shared.procedure.act import InForce
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, load_procedure_file
+from shared.procedure.act import LegalActValidityPeriod
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_procedure_file
 from shared.procedure.format import Procedure
 
 Change = Callable[[dict[str, Any]], object]
@@ -21,12 +21,12 @@ IDEAS = "new-business-ideas"
 
 @cache
 def load_ideas_procedure(act: str) -> Procedure:
-    return load_procedure_file(BUILT_IN_ACTS_DIR / act / f"{IDEAS}.yaml").edition.procedure
+    return load_procedure_file(BUILT_IN_LEGAL_ACTS_DIR / act / f"{IDEAS}.yaml").edition.procedure
 
 
 def faults_after_change(act: str, name: str, change: Change) -> list[tuple[str, str]]:
     """Apply a change to a copy of an example case and return the location and message of each fault."""
-    case_data = yaml.safe_load((BUILT_IN_ACTS_DIR / act / "cases" / IDEAS / f"{name}.yaml").read_text())
+    case_data = yaml.safe_load((BUILT_IN_LEGAL_ACTS_DIR / act / "cases" / IDEAS / f"{name}.yaml").read_text())
     change(case_data)
     case_faults = find_example_case_errors(ExampleCase.model_validate(case_data), load_ideas_procedure(act))
     return [(".".join(map(str, fault.loc)), fault.message) for fault in case_faults]
@@ -132,8 +132,8 @@ class TestAWithdrawnCase:
 
 
 def test_case_that_starts_before_the_act_is_in_force_is_reported() -> None:
-    case_data = yaml.safe_load((BUILT_IN_ACTS_DIR / "karaganda-2019/cases" / IDEAS / "refused.yaml").read_text())
-    later = InForce(since=date(2020, 1, 1), until=date(2021, 1, 1))
+    case_data = yaml.safe_load((BUILT_IN_LEGAL_ACTS_DIR / "karaganda-2019/cases" / IDEAS / "refused.yaml").read_text())
+    later = LegalActValidityPeriod(since=date(2020, 1, 1), until=date(2021, 1, 1))
     [fault] = find_example_case_errors(
         ExampleCase.model_validate(case_data), load_ideas_procedure("karaganda-2019"), later
     )

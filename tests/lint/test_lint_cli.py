@@ -9,9 +9,9 @@ import pytest
 from typer.testing import CliRunner, Result
 
 from reglament.cli import app
-from shared.procedure.editions import BUILT_IN_ACTS_DIR
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR
 
-KARAGANDA = BUILT_IN_ACTS_DIR / "karaganda-2019"
+KARAGANDA = BUILT_IN_LEGAL_ACTS_DIR / "karaganda-2019"
 
 
 def run_cli(*arguments: str | Path) -> Result:
@@ -201,7 +201,7 @@ class TestLintOfAFolder:
 
     def test_invalid_files_of_several_acts_are_all_reported(self, tmp_path: Path) -> None:
         for name in ("karaganda-2019", "atyrau-2019"):
-            shutil.copytree(BUILT_IN_ACTS_DIR / name, tmp_path / name)
+            shutil.copytree(BUILT_IN_LEGAL_ACTS_DIR / name, tmp_path / name)
             replace_in_file(
                 tmp_path / name / "infrastructure.yaml", "channels: [paper, portal]", "channels: [paper, pigeon]"
             )
@@ -342,7 +342,7 @@ class TestLintOfAFolderOfActs:
         assert all("already exists" in message for message in warnings)
 
     def test_two_providers_with_the_same_number_prefix_are_refused(self, acts_folder: Path) -> None:
-        other = Path(shutil.copytree(BUILT_IN_ACTS_DIR / "atyrau-2019", acts_folder / "atyrau-2019"))
+        other = Path(shutil.copytree(BUILT_IN_LEGAL_ACTS_DIR / "atyrau-2019", acts_folder / "atyrau-2019"))
         for path in (other / "grants.yaml", other / "infrastructure.yaml"):
             path.write_text(re.sub("number_prefix: [A-Z]+", "number_prefix: KRG", path.read_text()))
         result = run_cli("lint", acts_folder)

@@ -11,7 +11,7 @@ import pytest
 from reglament.law.lint.formatting import format_lint_report
 from services.intake.lint.finding import ProcedureLintInput
 from services.intake.lint.report import lint_procedure
-from shared.procedure.act import Act
+from shared.procedure.act import LegalAct
 from shared.procedure.format import Procedure
 from shared.procedure.text_details import Section
 from tests.lint.acts import Change, built_in_procedures, consistent_procedure, finding_keys, finding_names, with_changes
@@ -60,7 +60,7 @@ class TestBuiltInProcedureFindings:
         assert finding_keys(built_in_procedures()[code]) == EXPECTED_FINDINGS[code]
 
     def test_every_finding_of_a_built_in_procedure_is_declared(self, code: str) -> None:
-        assert lint_procedure(built_in_procedures()[code]).unexplained_findings == []
+        assert lint_procedure(built_in_procedures()[code]).undeclared_lint_findings == []
 
     def test_declared_finding_keys_equal_the_actual_findings(self, code: str) -> None:
         text = built_in_procedures()[code]
@@ -92,7 +92,7 @@ def _with_other_codes_and_paragraphs(text: ProcedureLintInput) -> ProcedureLintI
             action["code"] = f"x-{action['code']}"
         return Procedure.model_validate(data)
 
-    act = Act.model_validate(rename(text.act.model_dump(mode="json")))
+    act = LegalAct.model_validate(rename(text.act.model_dump(mode="json")))
     return ProcedureLintInput(act, apply(text.procedure), tuple(map(apply, text.siblings)))
 
 
@@ -329,10 +329,10 @@ class TestADeclaredContradiction:
                 mention["term"] = {"working_days": days}
 
         assert key in {
-            f.key for f in lint_procedure(with_changes(built_in_procedures()[code], misprint)).unexplained_findings
+            f.key for f in lint_procedure(with_changes(built_in_procedures()[code], misprint)).undeclared_lint_findings
         }
 
     def test_declaration_does_not_cover_a_different_total(self) -> None:
         other = {"term": {"working_days": 30}, "from": {"moment": "receipt"}, "paragraph": "§5"}
         text = with_changes(built_in_procedures()[KARAGANDA], lambda p: p.update(total=other))
-        assert [f.key for f in lint_procedure(text).unexplained_findings] == ["sum:total=30/28/27"]
+        assert [f.key for f in lint_procedure(text).undeclared_lint_findings] == ["sum:total=30/28/27"]

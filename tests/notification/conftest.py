@@ -15,7 +15,7 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from services.notification.cabinet import projections
 from services.notification.cabinet.schemas import render_application_state
 from services.notification.main import build
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.migrate import migrate
 from shared.kernel.node import ServiceNode
@@ -48,7 +48,7 @@ class NotificationHarness:
 
     async def wait_until_idle(self) -> None:
         """Wait until all projections and reactions have processed every event."""
-        readers = [*(v.name for v in self.node.projections), self.node.reactor.name]
+        readers = [*(v.name for v in self.node.projections), self.node.event_handler_runner.name]
 
         async def is_idle() -> bool:
             checkpoints = [await get_or_create_checkpoint(self.store, name) for name in readers]
@@ -136,7 +136,7 @@ async def story(harness: NotificationHarness) -> CaseStory:
 def make_token(
     account: UUID, *roles: Role, provider: str | None = PROVIDER, language: Language = "en", seconds: float = 600
 ) -> str:
-    grants = tuple(Grant(role=r, provider=None if r == Role.APPLICANT else provider) for r in roles)
+    grants = tuple(AccountRoleGrant(role=r, provider=None if r == Role.APPLICANT else provider) for r in roles)
     return issue_token(
         SIGNING_KEY, account=account, grants=grants, language=language, lifetime=timedelta(seconds=seconds)
     )

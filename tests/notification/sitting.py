@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 from uuid import UUID, uuid4
 
 from services.notification.convocation import mails
-from services.notification.mail.deliver import MailSendingPass
+from services.notification.mail.deliver import PendingEmailSender
 from services.notification.settings import MailSettings
 from shared.contracts.commission import SittingScheduled
 from shared.contracts.common import PublicFact
@@ -55,7 +55,7 @@ class SittingScenario:
         """Run one mail round at this legal time, `after` from now in system time. Return the number of attempts."""
         await self.harness.wait_until_idle()
         self.harness.clock.at = legal_time
-        round_ = MailSendingPass(self.harness.node, self.settings, datetime.now(UTC) + after, {})
+        round_ = PendingEmailSender(self.harness.node, self.settings, datetime.now(UTC) + after, {})
         return await round_.try_sending_batch(
             [parcel async for parcel in mails.iter_pending_mail(self.harness.node, round_.now)]
         )

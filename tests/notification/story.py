@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
-from services.notification.notice.commands import NoticeGiven
+from services.notification.notice.commands import RecordApplicantNotification
 from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.loading import parse_case_event
@@ -13,10 +13,10 @@ from shared.contracts.case import ApplicationWithdrawn, WithdrawalDeclined
 from shared.contracts.common import Because, CaseFact, PublicFact, StepDone
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
-from shared.eds.command_signer import CommandSigner
+from shared.eds.command_signer import CommandSignatureRecorder
 from shared.eds.notary import SignatureVerifier
 from shared.eds.trust import EMPTY_TRUST_CONFIG
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller
 from shared.kernel.store.event_store import EventStore, NewEventRow
 from shared.kernel.store.vault import KeyRing, KeyVault
@@ -32,8 +32,10 @@ SITTING = UUID(int=71)
 BODY = UUID(int=72)
 ASEL, BOLAT, DANA = (UUID(int=n) for n in (81, 82, 83))
 DIGEST = "0" * 64
-ON_PAPER = NoticeGiven(channel="paper")
-DOCUMENT_ISSUER = DocumentIssuer(CommandSigner(SignatureVerifier(EMPTY_TRUST_CONFIG), b"secret of the tests"))
+ON_PAPER = RecordApplicantNotification(channel="paper")
+DOCUMENT_ISSUER = DocumentIssuer(
+    CommandSignatureRecorder(SignatureVerifier(EMPTY_TRUST_CONFIG), b"secret of the tests")
+)
 
 
 def utc(month: int, day: int, hour: int, minute: int = 0, year: int = 2019) -> datetime:
@@ -41,7 +43,7 @@ def utc(month: int, day: int, hour: int, minute: int = 0, year: int = 2019) -> d
 
 
 def official_caller(role: Role = Role.CHANCELLERY, provider: str = PROVIDER) -> Caller:
-    grants = (Grant(role=role, provider=provider),)
+    grants = (AccountRoleGrant(role=role, provider=provider),)
     return Caller(account=UUID(int=91), grants=grants, language="kk", expires_at=utc(12, 31, 0))
 
 

@@ -8,11 +8,11 @@ from uuid import UUID, uuid4
 import httpx
 import pytest
 
-from services.notification.main import create_applicant_cabinet_app, create_notification_app
+from services.notification.main import create_applicant_account_api_app, create_notification_app
 from shared.identity.roles import Role
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
-from shared.refusal import BadAfter
+from shared.refusal import InvalidAfterQueryParameter
 from shared.web.access import find_routes_without_access_rule
 from shared.web.idempotency import find_routes_without_idempotency_key
 from shared.web.read_your_writes import wait_for_consistency_token
@@ -25,7 +25,7 @@ ALIYA = UUID(int=101)
 
 @pytest.fixture
 async def cabinet_client(harness: NotificationHarness) -> AsyncIterator[httpx.AsyncClient]:
-    app = create_applicant_cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET)
+    app = create_applicant_account_api_app(harness.node, SIGNING_KEY.public_key(), SECRET)
     async with httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://test/api/cabinet/v1") as client:
         client.headers["Authorization"] = f"Bearer {make_token(ALIYA, Role.APPLICANT)}"
         yield client
@@ -36,7 +36,7 @@ class TestRoutes:
         self, harness: NotificationHarness
     ) -> None:
         for app in (
-            create_applicant_cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET),
+            create_applicant_account_api_app(harness.node, SIGNING_KEY.public_key(), SECRET),
             create_notification_app(harness.node, SIGNING_KEY.public_key(), SECRET),
         ):
             assert find_routes_without_access_rule(app) == []
@@ -134,14 +134,14 @@ class TestReadYourWrites:
     ) -> None:
         await story.register()
         await harness.wait_until_idle()
-        await rebuild_read_model(harness.node.projectors[0])
+        await rebuild_read_model(harness.node.read_model_projectors[0])
         assert await wait_for_consistency_token(harness.store, "cabinet", f"intake:{story.subject}@1")
 
     @pytest.mark.parametrize(
         "invalid_token", ["x", "intake:x@0", "intake:x@-1", "@1", "intake:x@1 ", "intake:x@9999999999"]
     )
     async def test_malformed_after_token_is_rejected(self, harness: NotificationHarness, invalid_token: str) -> None:
-        with pytest.raises(BadAfter):
+        with pytest.raises(InvalidAfterQueryParameter):
             await wait_for_consistency_token(harness.store, "cabinet", invalid_token)
 
 

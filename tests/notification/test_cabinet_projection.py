@@ -7,15 +7,15 @@ import random
 
 import pytest
 
-from services.notification.cabinet.projections import APPLICANT_CABINET_PROJECTION
-from services.notification.cabinet.schemas import State
+from services.notification.cabinet.projections import APPLICATION_STATE_PROJECTION
+from services.notification.cabinet.schemas import ApplicationStateResponse
 from services.notification.notice.handlers import notify_applicant
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
-from shared.procedure.act import Edition
-from shared.procedure.basics import Names
+from shared.procedure.act import RegulationEdition
+from shared.procedure.basics import TrilingualName
 from shared.procedure.editions import to_published_edition
 from shared.procedure.messages import MessageText
 from shared.procedure.messages import load_built_in_messages as said_by_house
@@ -77,7 +77,10 @@ class TestApprovedCase:
         self, harness: NotificationHarness, story: CaseStory, language: Language
     ) -> None:
         state = await harness.cabinet_state(story, language, NOW)
-        assert State.model_validate({**state, "version": 11}).model_dump(mode="json")["number"] == "KRG/2019/000001"
+        assert (
+            ApplicationStateResponse.model_validate({**state, "version": 11}).model_dump(mode="json")["number"]
+            == "KRG/2019/000001"
+        )
 
     async def test_steps_and_deadline_reasons_are_in_the_readers_language(
         self, harness: NotificationHarness, story: CaseStory
@@ -130,7 +133,7 @@ class TestApprovedCase:
 
     async def test_rebuild_gives_the_same_row(self, harness: NotificationHarness, story: CaseStory) -> None:
         before = await harness.cabinet_row(story)
-        rebuilt = await rebuild_read_model(Projector(APPLICANT_CABINET_PROJECTION, harness.store, harness.vault))
+        rebuilt = await rebuild_read_model(Projector(APPLICATION_STATE_PROJECTION, harness.store, harness.vault))
         assert rebuilt == 1
         assert dict(await harness.cabinet_row(story) or {}) == dict(before or {})
 
@@ -153,11 +156,13 @@ class TestCustomMessageTexts:
     @pytest.fixture(autouse=True)
     async def case_with_custom_texts(self, harness: NotificationHarness, story: CaseStory) -> CaseStory:
         edition, placeholders = story.published.edition, "{number}, {due:instant}"
-        words = Names(kk=f"Қабылданды: {placeholders}", ru=f"Принята: {placeholders}", en=f"Taken: {placeholders}")
-        messages = {"registered": MessageText(title=Names(kk="Хабар", ru="Весть", en="News"), text=words)}
+        words = TrilingualName(
+            kk=f"Қабылданды: {placeholders}", ru=f"Принята: {placeholders}", en=f"Taken: {placeholders}"
+        )
+        messages = {"registered": MessageText(title=TrilingualName(kk="Хабар", ru="Весть", en="News"), text=words)}
         procedure = edition.procedure.model_copy(update={"messages": messages})
         self.custom_story = await harness.new_story()
-        self.custom_story.published = to_published_edition(Edition(act=edition.act, procedure=procedure))
+        self.custom_story.published = to_published_edition(RegulationEdition(act=edition.act, procedure=procedure))
         await self.custom_story.publish_edition()
         await self.custom_story.register()
         return self.custom_story
@@ -196,7 +201,7 @@ class TestContractMessage:
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
         harness.clock.at = utc(12, 10, 5)
-        await harness.node.execute(
+        await harness.node.execute_command(
             lambda work: notify_applicant(
                 work, ActorContext(official_caller()), story.application, ON_PAPER, DOCUMENT_ISSUER
             ),
@@ -267,7 +272,7 @@ class TestRefusal:
         await story.refuse()
         await harness.wait_until_idle()
         await story.vault.delete_key(story.person)
-        await rebuild_read_model(harness.node.projectors[0])
+        await rebuild_read_model(harness.node.read_model_projectors[0])
         state = await harness.cabinet_state(story, "kk", NOW)
         assert state["messages"][-1]["text"].endswith("Себептері: жойылған")
 
@@ -312,7 +317,7 @@ class TestWithdrawalRequest:
     ) -> None:
         await harness.advance_to_approval(story, "refused")
         request = await story.request_withdrawal(utc(12, 9, 5))
-        await harness.node.execute(
+        await harness.node.execute_command(
             lambda work: notify_applicant(
                 work, ActorContext(official_caller()), story.application, ON_PAPER, DOCUMENT_ISSUER
             ),
@@ -331,5 +336,5 @@ class TestClosedCase:
         await story.close_case(utc(11, 26, 9), "Заявитель не пришёл.")
         assert (await harness.cabinet_state(story, "ru", NOW))["messages"][-1]["text"].endswith("Заявитель не пришёл.")
         await story.vault.delete_key(story.person)
-        await rebuild_read_model(harness.node.projectors[0])
+        await rebuild_read_model(harness.node.read_model_projectors[0])
         assert (await harness.cabinet_state(story, "ru", NOW))["messages"][-1]["text"].endswith("Причина: удалено")

@@ -17,8 +17,8 @@ from shared.contracts.commission import SittingCancelled
 from shared.identity.roles import Role
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
-from shared.procedure.act import Edition
-from shared.procedure.basics import Names
+from shared.procedure.act import RegulationEdition
+from shared.procedure.basics import TrilingualName
 from shared.procedure.editions import to_published_edition
 from shared.procedure.messages import MessageText
 from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
@@ -141,10 +141,12 @@ class TestMissingApplication:
 class TestCustomLetterText:
     async def test_invitation_uses_the_procedures_own_text(self, scenario: SittingScenario) -> None:
         custom_story, edition = await scenario.harness.new_story(), scenario.story.published.edition
-        text = Names(kk="Күні: {starts_at:instant}", ru="Дата: {starts_at:instant}", en="Day: {starts_at:instant}")
-        message_text = MessageText(title=Names(kk="Келіңіз", ru="Приходите", en="Please come"), text=text)
+        text = TrilingualName(
+            kk="Күні: {starts_at:instant}", ru="Дата: {starts_at:instant}", en="Day: {starts_at:instant}"
+        )
+        message_text = MessageText(title=TrilingualName(kk="Келіңіз", ru="Приходите", en="Please come"), text=text)
         custom_story.published = to_published_edition(
-            Edition(
+            RegulationEdition(
                 act=edition.act,
                 procedure=edition.procedure.model_copy(update={"messages": {"convocation": message_text}}),
             )

@@ -8,7 +8,7 @@ import pytest
 
 from services.notification.main import create_notification_app
 from shared.identity.roles import Role
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import to_published_edition
 from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import PROVIDER, CaseStory
@@ -22,7 +22,7 @@ async def case_without_edition(harness: NotificationHarness, story: CaseStory) -
     waiting = await harness.new_story()
     edition = story.published.edition
     other = edition.procedure.model_copy(update={"code": "other-ideas"})
-    waiting.published = to_published_edition(Edition(act=edition.act, procedure=other))
+    waiting.published = to_published_edition(RegulationEdition(act=edition.act, procedure=other))
     await waiting.register()
     await harness.wait_until_idle()
     return waiting

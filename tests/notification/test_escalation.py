@@ -11,7 +11,7 @@ from services.notification.notice.handlers import notify_applicant
 from services.notification.queues.sweep import escalate_overdue_actions
 from shared.contracts.case import CaseSuspended
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
-from shared.kernel.store.event_store import AppendBatch, EventRow
+from shared.kernel.store.event_store import EventAppendBatch, EventRow
 from shared.web.commands import ActorContext
 from tests.notification.conftest import NotificationHarness
 from tests.notification.story import DOCUMENT_ISSUER, ON_PAPER, CaseStory, advance_watermarks, official_caller, utc
@@ -185,7 +185,7 @@ class TestFailedWrite:
         await advance_watermarks(harness.store)
         append = harness.store.append
 
-        async def refuse_one(batch: AppendBatch) -> None:
+        async def refuse_one(batch: EventAppendBatch) -> None:
             if any(row.subject == stories[1].subject for row in batch.rows):
                 raise ValueError("can't be written")
             await append(batch)
@@ -245,7 +245,7 @@ class TestPartlySignedContract:
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
         await harness.advance_to_approval(story)
-        await harness.node.execute(
+        await harness.node.execute_command(
             lambda work: notify_applicant(
                 work, ActorContext(official_caller()), story.application, ON_PAPER, DOCUMENT_ISSUER
             ),

@@ -18,22 +18,22 @@ from websockets.asyncio.client import ClientConnection, connect
 from services.notification.cabinet import live, projections
 from services.notification.cabinet.dispatch import ApplicationUpdatesDispatcher
 from services.notification.cabinet.projections import ApplicationStateRow
-from services.notification.cabinet.schemas import State, render_application_state
-from services.notification.main import create_applicant_cabinet_app
+from services.notification.cabinet.schemas import ApplicationStateResponse, render_application_state
+from services.notification.main import create_applicant_account_api_app
 from shared.identity.roles import Role
 from shared.kernel.projections.rebuild import rebuild_read_model
-from shared.kernel.store.event_store import EventStore, GlobalPosition
+from shared.kernel.store.event_store import EventStore, EventStorePosition
 from shared.texts.languages import Language
-from shared.web.live_socket import LiveSettings
+from shared.web.live_socket import WebSocketTimingSettings
 from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import CaseStory
 from tests.support.sockets import receive_frame, wait_for_close
 from tests.support.waiting import eventually
 
 ALIYA = UUID(int=101)
-NO_HEARTBEAT_SETTINGS = LiveSettings(heartbeat_seconds=600, send_seconds=30)
-FAST_HEARTBEAT_SETTINGS = LiveSettings(heartbeat_seconds=0.05, send_seconds=30)
-SHORT_SEND_TIMEOUT_SETTINGS = LiveSettings(heartbeat_seconds=600, send_seconds=0.3, close_seconds=60)
+NO_HEARTBEAT_SETTINGS = WebSocketTimingSettings(heartbeat_seconds=600, send_seconds=30)
+FAST_HEARTBEAT_SETTINGS = WebSocketTimingSettings(heartbeat_seconds=0.05, send_seconds=30)
+SHORT_SEND_TIMEOUT_SETTINGS = WebSocketTimingSettings(heartbeat_seconds=600, send_seconds=0.3, close_seconds=60)
 
 
 @dataclass
@@ -52,8 +52,10 @@ class CabinetServer:
 
 
 @asynccontextmanager
-async def serve_cabinet(harness: NotificationHarness, settings: LiveSettings) -> AsyncIterator[CabinetServer]:
-    app = create_applicant_cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET)
+async def serve_cabinet(
+    harness: NotificationHarness, settings: WebSocketTimingSettings
+) -> AsyncIterator[CabinetServer]:
+    app = create_applicant_account_api_app(harness.node, SIGNING_KEY.public_key(), SECRET)
     app.state.sockets = settings
     listener = socket.create_server(("127.0.0.1", 0))
     server = uvicorn.Server(uvicorn.Config(app, log_config=None, lifespan="off", timeout_graceful_shutdown=5))
@@ -97,7 +99,7 @@ class TestLiveCabinet:
         assert (first["application"], first["version"]) == (story.subject, 1)
         assert first["state"]["status"]["title"] == "На рассмотрении"
         assert [o["step"] for o in first["state"]["open"]] == ["check"]
-        assert State.model_validate(first["state"]).version == 1
+        assert ApplicationStateResponse.model_validate(first["state"]).version == 1
 
     async def test_each_change_is_sent_as_a_newer_state(self, server: CabinetServer, story: CaseStory) -> None:
         async with server.open_socket() as ws:
@@ -142,7 +144,7 @@ class TestLiveCabinet:
     ) -> None:
         async with server.open_socket() as ws:
             cursor = (await receive_frame(ws))["cursor"]
-        await rebuild_read_model(harness.node.projectors[0])
+        await rebuild_read_model(harness.node.read_model_projectors[0])
         async with server.open_socket(cursor=cursor) as ws:
             await story.admit()
             assert (await receive_frame(ws))["version"] > 1
@@ -152,7 +154,7 @@ class TestLiveCabinet:
     ) -> None:
         async with server.open_socket() as ws:
             await receive_frame(ws)
-            await rebuild_read_model(harness.node.projectors[0])
+            await rebuild_read_model(harness.node.read_model_projectors[0])
             await story.admit()
             assert (await receive_frame(ws))["version"] > 1
 
@@ -184,8 +186,8 @@ class TestLiveCabinet:
         real_fetch, failed = projections.fetch_changed_applications, 0
 
         async def fail_once(
-            store: EventStore, after: GlobalPosition, now: datetime
-        ) -> tuple[list[ApplicationStateRow], GlobalPosition]:
+            store: EventStore, after: EventStorePosition, now: datetime
+        ) -> tuple[list[ApplicationStateRow], EventStorePosition]:
             nonlocal failed
             failed += 1
             if failed == 1:

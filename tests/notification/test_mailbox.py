@@ -13,7 +13,7 @@ from services.notification.cabinet.mailbox import (
     decode_cursor_text,
 )
 from services.notification.cabinet.projections import ApplicationStateRow
-from shared.kernel.store.event_store import GlobalPosition
+from shared.kernel.store.event_store import EventStorePosition
 from shared.procedure.editions import load_all_editions
 from tests.notification.story import PROCEDURE, utc
 
@@ -25,13 +25,13 @@ SECOND_APPLICATION = str(UUID(int=2))
 
 def cabinet_row(application: str, version: int, position: int) -> ApplicationStateRow:
     return ApplicationStateRow(
-        application, UUID(int=9), "x", utc(12, 1, 1), version, GlobalPosition(7, position), EDITION, "{}", "[]"
+        application, UUID(int=9), "x", utc(12, 1, 1), version, EventStorePosition(7, position), EDITION, "{}", "[]"
     )
 
 
 def drain(mailbox: WebSocketOutgoingQueue) -> list[tuple[str, int]]:
     sent = []
-    while row := mailbox.peek():
+    while row := mailbox.peek_next_state():
         sent.append((row.application, row.version))
         mailbox.mark_sent(row)
     return sent
@@ -40,56 +40,56 @@ def drain(mailbox: WebSocketOutgoingQueue) -> list[tuple[str, int]]:
 class TestTwoChangedApplications:
     def test_newest_state_of_each_application_is_sent_once(self) -> None:
         mailbox = WebSocketOutgoingQueue(INITIAL_CURSOR)
-        mailbox.enqueue_newer_rows(
-            [cabinet_row(FIRST_APPLICATION, 1, 1), cabinet_row(SECOND_APPLICATION, 1, 2)], GlobalPosition(7, 2)
+        mailbox.enqueue_newer_application_states(
+            [cabinet_row(FIRST_APPLICATION, 1, 1), cabinet_row(SECOND_APPLICATION, 1, 2)], EventStorePosition(7, 2)
         )
-        mailbox.enqueue_newer_rows([cabinet_row(FIRST_APPLICATION, 2, 3)], GlobalPosition(7, 3))
-        mailbox.enqueue_newer_rows([cabinet_row(FIRST_APPLICATION, 2, 3)], GlobalPosition(7, 3))
+        mailbox.enqueue_newer_application_states([cabinet_row(FIRST_APPLICATION, 2, 3)], EventStorePosition(7, 3))
+        mailbox.enqueue_newer_application_states([cabinet_row(FIRST_APPLICATION, 2, 3)], EventStorePosition(7, 3))
         assert sorted(drain(mailbox)) == [(FIRST_APPLICATION, 2), (SECOND_APPLICATION, 1)]
         assert drain(mailbox) == []
-        assert mailbox.cursor == WebSocketResumeCursor(GlobalPosition(7, 3), {})
+        assert mailbox.cursor == WebSocketResumeCursor(EventStorePosition(7, 3), {})
 
     def test_the_cursor_of_the_first_frame_doesnt_skip_the_second(self) -> None:
         mailbox = WebSocketOutgoingQueue(INITIAL_CURSOR)
-        mailbox.enqueue_newer_rows(
-            [cabinet_row(FIRST_APPLICATION, 1, 1), cabinet_row(SECOND_APPLICATION, 1, 2)], GlobalPosition(7, 2)
+        mailbox.enqueue_newer_application_states(
+            [cabinet_row(FIRST_APPLICATION, 1, 1), cabinet_row(SECOND_APPLICATION, 1, 2)], EventStorePosition(7, 2)
         )
-        first = mailbox.peek()
+        first = mailbox.peek_next_state()
         assert first is not None
         assert mailbox.get_cursor_after_sending(first) == WebSocketResumeCursor(
-            GlobalPosition(0, 0), {FIRST_APPLICATION: 1}
+            EventStorePosition(0, 0), {FIRST_APPLICATION: 1}
         )
         mailbox.mark_sent(first)
-        second = mailbox.peek()
+        second = mailbox.peek_next_state()
         assert second is not None
-        assert mailbox.get_cursor_after_sending(second) == WebSocketResumeCursor(GlobalPosition(7, 2), {})
+        assert mailbox.get_cursor_after_sending(second) == WebSocketResumeCursor(EventStorePosition(7, 2), {})
 
 
 class TestReadModelBehindAfterRebuild:
     def test_older_state_is_not_sent_after_a_newer_one(self) -> None:
         mailbox = WebSocketOutgoingQueue(INITIAL_CURSOR)
-        mailbox.enqueue_newer_rows([cabinet_row(FIRST_APPLICATION, 3, 3)], GlobalPosition(7, 3))
+        mailbox.enqueue_newer_application_states([cabinet_row(FIRST_APPLICATION, 3, 3)], EventStorePosition(7, 3))
         drain(mailbox)
-        mailbox.enqueue_newer_rows([cabinet_row(FIRST_APPLICATION, 2, 2)], GlobalPosition(7, 2))
+        mailbox.enqueue_newer_application_states([cabinet_row(FIRST_APPLICATION, 2, 2)], EventStorePosition(7, 2))
         assert drain(mailbox) == []
-        assert mailbox.cursor.position == GlobalPosition(7, 3)
+        assert mailbox.cursor.position == EventStorePosition(7, 3)
 
 
 class TestResume:
     def test_versions_sent_ahead_of_the_cursor_are_not_resent(self) -> None:
         mailbox = WebSocketOutgoingQueue(
             decode_cursor_text(
-                WebSocketResumeCursor(GlobalPosition(7, 1), {FIRST_APPLICATION: 2}).encode(STORE_ID), STORE_ID
+                WebSocketResumeCursor(EventStorePosition(7, 1), {FIRST_APPLICATION: 2}).encode(STORE_ID), STORE_ID
             )
         )
-        mailbox.enqueue_newer_rows(
-            [cabinet_row(FIRST_APPLICATION, 2, 3), cabinet_row(SECOND_APPLICATION, 1, 2)], GlobalPosition(7, 2)
+        mailbox.enqueue_newer_application_states(
+            [cabinet_row(FIRST_APPLICATION, 2, 3), cabinet_row(SECOND_APPLICATION, 1, 2)], EventStorePosition(7, 2)
         )
         assert drain(mailbox) == [(SECOND_APPLICATION, 1)]
         # The read model's checkpoint is still before the third event, so the cursor keeps that version in `ahead`.
-        assert mailbox.cursor == WebSocketResumeCursor(GlobalPosition(7, 2), {FIRST_APPLICATION: 2})
-        mailbox.enqueue_newer_rows([cabinet_row(FIRST_APPLICATION, 2, 3)], GlobalPosition(7, 3))
-        assert mailbox.cursor == WebSocketResumeCursor(GlobalPosition(7, 3), {})
+        assert mailbox.cursor == WebSocketResumeCursor(EventStorePosition(7, 2), {FIRST_APPLICATION: 2})
+        mailbox.enqueue_newer_application_states([cabinet_row(FIRST_APPLICATION, 2, 3)], EventStorePosition(7, 3))
+        assert mailbox.cursor == WebSocketResumeCursor(EventStorePosition(7, 3), {})
 
 
 class TestCursor:
@@ -99,12 +99,12 @@ class TestCursor:
         st.dictionaries(st.uuids().map(str), st.integers(0, 10**9 - 1)),
     )
     def test_cursor_round_trips_through_text(self, tx: int, position: int, ahead: dict[str, Any]) -> None:
-        cursor = WebSocketResumeCursor(GlobalPosition(tx, position), ahead)
+        cursor = WebSocketResumeCursor(EventStorePosition(tx, position), ahead)
         assert decode_cursor_text(cursor.encode(STORE_ID), STORE_ID) == cursor
 
     def test_cursor_from_another_store_means_nothing_was_sent(self) -> None:
         assert (
-            decode_cursor_text(WebSocketResumeCursor(GlobalPosition(7, 1), {}).encode("ffffffff"), STORE_ID)
+            decode_cursor_text(WebSocketResumeCursor(EventStorePosition(7, 1), {}).encode("ffffffff"), STORE_ID)
             == INITIAL_CURSOR
         )
 

@@ -5,7 +5,7 @@ from string import Formatter
 
 import pytest
 
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 from shared.procedure.editions import load_all_editions
 from shared.procedure.kinds import STEP_KINDS
 from shared.procedure.messages import BuiltInMessageText, check_message_text, load_built_in_messages
@@ -25,13 +25,13 @@ def placeholders_of(sentence: str) -> set[tuple[str | None, str | None]]:
 
 @pytest.mark.parametrize("text", SENTENCES)
 class TestMessageText:
-    def test_message_uses_the_same_placeholders_in_each_language(self, text: Names) -> None:
+    def test_message_uses_the_same_placeholders_in_each_language(self, text: TrilingualName) -> None:
         assert placeholders_of(text.kk) == placeholders_of(text.ru) == placeholders_of(text.en)
 
-    def test_message_is_translated_into_each_language(self, text: Names) -> None:
+    def test_message_is_translated_into_each_language(self, text: TrilingualName) -> None:
         assert len({text.kk, text.ru, text.en}) == len(LANGUAGES)
 
-    def test_no_word_ending_is_attached_to_a_placeholder(self, text: Names) -> None:
+    def test_no_word_ending_is_attached_to_a_placeholder(self, text: TrilingualName) -> None:
         assert not any(re.search(r"\}[\w’'-]|\w\{", getattr(text, language)) for language in LANGUAGES)
 
 

@@ -4,11 +4,11 @@ import json
 
 import pytest
 
-from services.notification.notice.commands import NoticeGiven
+from services.notification.notice.commands import RecordApplicantNotification
 from services.notification.notice.handlers import notify_applicant
-from shared.case.refusals import BeforeItsGround, InTheFuture, StepNotOpenYet
+from shared.case.refusals import StatedTimeInFuture, StepNotOpenYet, StepTimeBeforePrerequisite
 from shared.identity.roles import Role
-from shared.identity.tokens import Caller, NotYourProvider
+from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.kernel.node import CommandFunction
 from shared.web.commands import ActorContext
@@ -69,7 +69,7 @@ class TestManualNotice:
     async def test_chancellery_notifies_the_applicant_of_the_approval(
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        performed = await harness.node.execute(_notify_command(story, official_caller()), SYSTEM_ACTOR)
+        performed = await harness.node.execute_command(_notify_command(story, official_caller()), SYSTEM_ACTOR)
         row = (await harness.published_events(story))[-1]
         data = json.loads(row.data)
         assert performed.token == f"notification:{story.subject}@2"
@@ -86,31 +86,33 @@ class TestManualNotice:
     async def test_repeated_notice_command_changes_nothing(
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        first = await harness.node.execute(_notify_command(story, official_caller()), SYSTEM_ACTOR)
-        again = await harness.node.execute(_notify_command(story, official_caller()), SYSTEM_ACTOR)
+        first = await harness.node.execute_command(_notify_command(story, official_caller()), SYSTEM_ACTOR)
+        again = await harness.node.execute_command(_notify_command(story, official_caller()), SYSTEM_ACTOR)
         assert (again.result, again.token) == (first.result, "")
         assert len(await harness.published_events(story)) == 2
 
     async def test_another_provider_cannot_send_the_notice(
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        with pytest.raises(NotYourProvider):
-            await harness.node.execute(_notify_command(story, official_caller(provider="elsewhere")), SYSTEM_ACTOR)
+        with pytest.raises(CallerLacksRoleInGovernmentOffice):
+            await harness.node.execute_command(
+                _notify_command(story, official_caller(provider="elsewhere")), SYSTEM_ACTOR
+            )
 
     async def test_another_role_cannot_send_the_notice(self, harness: NotificationHarness, story: CaseStory) -> None:
-        with pytest.raises(NotYourProvider):
-            await harness.node.execute(_notify_command(story, official_caller(Role.EXECUTOR)), SYSTEM_ACTOR)
+        with pytest.raises(CallerLacksRoleInGovernmentOffice):
+            await harness.node.execute_command(_notify_command(story, official_caller(Role.EXECUTOR)), SYSTEM_ACTOR)
 
     async def test_notice_cannot_be_dated_before_the_approval_or_in_the_future(
         self, harness: NotificationHarness, story: CaseStory
     ) -> None:
-        with pytest.raises(BeforeItsGround):
-            await harness.node.execute(_notify_command(story, official_caller(), hour=3), SYSTEM_ACTOR)
-        with pytest.raises(InTheFuture):
-            await harness.node.execute(_notify_command(story, official_caller(), hour=10), SYSTEM_ACTOR)
+        with pytest.raises(StepTimeBeforePrerequisite):
+            await harness.node.execute_command(_notify_command(story, official_caller(), hour=3), SYSTEM_ACTOR)
+        with pytest.raises(StatedTimeInFuture):
+            await harness.node.execute_command(_notify_command(story, official_caller(), hour=10), SYSTEM_ACTOR)
 
     async def test_notice_document_is_stored(self, harness: NotificationHarness, story: CaseStory) -> None:
-        await harness.node.execute(_notify_command(story, official_caller()), SYSTEM_ACTOR)
+        await harness.node.execute_command(_notify_command(story, official_caller()), SYSTEM_ACTOR)
         count_sql = "select count(*) from documents where person = $1"
         assert await harness.node.store.pool.fetchval(count_sql, story.person) == 1
 
@@ -119,10 +121,10 @@ class TestNoticeBeforeApproval:
     async def test_notice_is_refused_before_the_approval(self, harness: NotificationHarness, story: CaseStory) -> None:
         await story.register()
         with pytest.raises(StepNotOpenYet) as refused:
-            await harness.node.execute(_notify_command(story, official_caller()), SYSTEM_ACTOR)
+            await harness.node.execute_command(_notify_command(story, official_caller()), SYSTEM_ACTOR)
         assert [name.en for name in refused.value.params["awaited"]] == ["Signing and approving the protocol"]
 
 
 def _notify_command(story: CaseStory, caller: Caller, hour: int | None = None) -> CommandFunction:
-    notice = NoticeGiven(channel="paper", at=utc(12, 9, hour) if hour else None)
+    notice = RecordApplicantNotification(channel="paper", at=utc(12, 9, hour) if hour else None)
     return lambda work: notify_applicant(work, ActorContext(caller), story.application, notice, DOCUMENT_ISSUER)

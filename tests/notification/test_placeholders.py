@@ -15,7 +15,7 @@ from services.notification.cabinet.placeholders import (
 )
 from services.notification.cabinet.projections import ApplicationStateRow
 from services.notification.cabinet.schemas import render_application_state
-from shared.calendar.reason import Reason
+from shared.calendar.reason import DeadlineReason
 from shared.kernel.store.event_store import START_POSITION
 from shared.procedure.editions import load_all_editions
 from shared.texts.languages import LANGUAGES, Language
@@ -43,7 +43,11 @@ def test_name_placeholder_is_rendered_in_the_readers_language(language: Language
 
 def test_reason_placeholder_is_rendered_with_its_parameters() -> None:
     assert render_stored_state(
-        {"because": build_deadline_reason_placeholders([Reason(code="term-working-days", params={"count": "2"})])}
+        {
+            "because": build_deadline_reason_placeholders(
+                [DeadlineReason(code="term-working-days", params={"count": "2"})]
+            )
+        }
     ) == {"because": ["Time limit: 2 working days"]}
 
 

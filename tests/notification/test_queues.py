@@ -14,7 +14,7 @@ from services.notification.queues.sweep import escalate_overdue_actions
 from shared.contracts.intake import Absence, AbsencesRecorded, ContactGiven, ExecutorAssigned
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
-from shared.procedure.format import Step
+from shared.procedure.format import ProcedureStep
 from shared.web.commands import ActorContext
 from tests.notification.conftest import SECRET, SIGNING_KEY, NotificationHarness, make_token
 from tests.notification.story import (
@@ -165,7 +165,7 @@ class TestReopenedTask:
 
 class TestQueueRole:
     def test_examination_goes_to_the_institutes_head_until_experts_are_named(self) -> None:
-        step = Step.model_validate({"kind": "examine", "role": "institute-expert", "after": ["send"]})
+        step = ProcedureStep.model_validate({"kind": "examine", "role": "institute-expert", "after": ["send"]})
         assert get_role_responsible_for_task(step, "", "paper") == Role.INSTITUTE_HEAD
         assert get_role_responsible_for_task(step, str(ASEL), "paper") == Role.INSTITUTE_EXPERT
 
@@ -184,7 +184,7 @@ class TestQueueRole:
     def test_task_goes_to_the_contract_partys_role_or_else_the_steps_role(
         self, part: str, channel: str, role: Role
     ) -> None:
-        step = Step.model_validate({"kind": "sign-contract", "role": "secretary", "after": ["notify"]})
+        step = ProcedureStep.model_validate({"kind": "sign-contract", "role": "secretary", "after": ["notify"]})
         assert get_role_responsible_for_task(step, part, channel) == role
 
 
@@ -289,7 +289,7 @@ class TestContractOpenForSigning:
         self, api_client: httpx.AsyncClient, harness: NotificationHarness, story: CaseStory
     ) -> None:
         await harness.advance_to_approval(story)
-        await harness.node.execute(
+        await harness.node.execute_command(
             lambda work: notify_applicant(
                 work, ActorContext(official_caller()), story.application, ON_PAPER, DOCUMENT_ISSUER
             ),

@@ -7,7 +7,7 @@ from uuid import UUID, uuid4
 import httpx
 import pytest
 
-from services.notification.main import create_applicant_cabinet_app
+from services.notification.main import create_applicant_account_api_app
 from services.notification.received.projections import fetch_benefits_of_person
 from shared.contracts.commission import Giving
 from shared.contracts.common import PublicFact
@@ -77,7 +77,7 @@ async def test_benefit_appears_when_the_list_arrives_after_its_approval(
 
 @pytest.fixture
 async def cabinet_client(harness: NotificationHarness) -> AsyncIterator[httpx.AsyncClient]:
-    app = create_applicant_cabinet_app(harness.node, SIGNING_KEY.public_key(), SECRET)
+    app = create_applicant_account_api_app(harness.node, SIGNING_KEY.public_key(), SECRET)
     async with httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://test/api/cabinet/v1") as client:
         yield client
 

@@ -9,8 +9,8 @@ import pytest
 
 from services.notification.cabinet.timeline import (
     CompletedAction,
-    Standing,
     TimelineEntry,
+    TimelineEventStatus,
     build_timeline,
     list_completed_actions,
 )
@@ -76,7 +76,7 @@ class TestGrantedCase:
     def test_every_entry_of_a_granted_case_is_in_effect_and_on_time(self) -> None:
         timeline = timeline_entries(f"{IDEAS}/granted")
         assert len(timeline) == 15
-        assert {e.standing for e in timeline} == {Standing.STANDS}
+        assert {e.standing for e in timeline} == {TimelineEventStatus.STANDS}
         assert not any(e.late for e in timeline)
 
 
@@ -115,12 +115,12 @@ class TestMovedAgendaItem:
     def test_timeline_shows_superseded_and_repeated_steps(self) -> None:
         timeline = [(e.event.name, e.standing) for e in timeline_entries(f"{IDEAS}/item-moved")[3:]]
         assert timeline == [
-            ("ApplicationScheduled", Standing.FELL),
-            ("SittingHeld", Standing.FELL),
-            ("ApplicationUnscheduled", Standing.UNDID),
-            ("ApplicationScheduled", Standing.STANDS),
-            ("SittingHeld", Standing.STANDS),
-            ("ApplicationDecided", Standing.STANDS),
+            ("ApplicationScheduled", TimelineEventStatus.FELL),
+            ("SittingHeld", TimelineEventStatus.FELL),
+            ("ApplicationUnscheduled", TimelineEventStatus.UNDID),
+            ("ApplicationScheduled", TimelineEventStatus.STANDS),
+            ("SittingHeld", TimelineEventStatus.STANDS),
+            ("ApplicationDecided", TimelineEventStatus.STANDS),
         ]
 
     def test_sitting_action_runs_from_the_first_convening_until_the_vote(self) -> None:
@@ -151,18 +151,18 @@ class TestCorrectedProtocol:
             if e.step.code == "sign-protocol"
         ]
         assert timeline == [
-            ("member-1", Standing.FELL),
-            ("member-2", Standing.FELL),
-            ("member-3", Standing.STANDS),
-            ("member-1", Standing.STANDS),
-            ("member-2", Standing.STANDS),
+            ("member-1", TimelineEventStatus.FELL),
+            ("member-2", TimelineEventStatus.FELL),
+            ("member-3", TimelineEventStatus.STANDS),
+            ("member-1", TimelineEventStatus.STANDS),
+            ("member-2", TimelineEventStatus.STANDS),
         ]
 
 
 class TestEventAfterHandOver:
     def test_event_recorded_after_the_hand_over_is_marked_later(self) -> None:
         timeline = timeline_entries(f"{IDEAS}/check-again-after-handover")
-        assert [e.standing for e in timeline if e.event.name == "ApplicationRefused"] == [Standing.LATER]
+        assert [e.standing for e in timeline if e.event.name == "ApplicationRefused"] == [TimelineEventStatus.LATER]
 
 
 class TestVoteArrivesFirst:
@@ -172,7 +172,7 @@ class TestVoteArrivesFirst:
         timeline = build_timeline(
             case_history.edition.procedure, arrived, calculate_progress(case_history.edition.procedure, arrived)
         )
-        assert [e.standing for e in timeline if e.event.name == "ApplicationDecided"] == [Standing.WAITS]
+        assert [e.standing for e in timeline if e.event.name == "ApplicationDecided"] == [TimelineEventStatus.WAITS]
 
 
 class TestWithdrawalBeforeVote:

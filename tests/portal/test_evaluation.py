@@ -7,7 +7,7 @@ from starlette.responses import JSONResponse
 from services.portal.evaluation.comparison import ScoreComparisonRow, build_criterion_rows, build_state_body_score_rows
 from services.portal.evaluation.evaluations import group_evaluations_by_state_body
 from services.portal.form_signing import FormSigner
-from services.portal.table_errors import TableError, group_table_errors
+from services.portal.table_errors import SpreadsheetCellsError, group_spreadsheet_errors
 from tests.portal.test_pages import fake_token, portal_browser, stub_api
 
 HEALTH = {"en": "Health"}
@@ -26,9 +26,9 @@ class TestTableErrors:
             api_error("/file/C3", "Unknown word"),
             api_error("/file/E7", title="Date"),
         ]
-        assert group_table_errors({"errors": errors}) == [
-            TableError("", "Date", "No day", "Write a day.", ["E3", "E7"]),
-            TableError("", None, "Unknown word", "Write a day.", ["C3"]),
+        assert group_spreadsheet_errors({"errors": errors}) == [
+            SpreadsheetCellsError("", "Date", "No day", "Write a day.", ["E3", "E7"]),
+            SpreadsheetCellsError("", None, "Unknown word", "Write a day.", ["C3"]),
         ]
 
     @pytest.mark.parametrize(
@@ -41,15 +41,15 @@ class TestTableErrors:
         ],
     )
     def test_table_error_names_its_sheet(self, pointer, sheet, cells):
-        [error] = group_table_errors({"errors": [api_error(pointer)]})
+        [error] = group_spreadsheet_errors({"errors": [api_error(pointer)]})
         assert (error.sheet, error.cells) == (sheet, cells)
 
     def test_consecutive_cells_are_shown_as_a_range(self):
-        [error] = group_table_errors({"errors": [api_error(f"/file/E{row}") for row in (2, 3, 8, 9, 10, 11, 13)]})
+        [error] = group_spreadsheet_errors({"errors": [api_error(f"/file/E{row}") for row in (2, 3, 8, 9, 10, 11, 13)]})
         assert error.cells == ["E2", "E3", "E8:E11", "E13"]
 
     def test_form_field_error_is_not_a_table_error(self):
-        assert group_table_errors({"errors": [api_error("/reason")]}) == []
+        assert group_spreadsheet_errors({"errors": [api_error("/reason")]}) == []
 
 
 @pytest.mark.parametrize(

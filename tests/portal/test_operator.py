@@ -8,7 +8,7 @@ import pytest
 from services.portal.form_signing import FormSigner
 from services.portal.operator.bodies import find_understaffed_commissions
 from services.portal.operator.causes import group_events_by_cause
-from services.portal.operator.people import find_unfilled_roles
+from services.portal.operator.people import find_roles_with_no_user
 from services.portal.operator.trace import build_causal_chain
 from tests.portal.test_pages import fake_token, portal_browser, stub_api
 
@@ -67,7 +67,7 @@ def test_vacant_role_links_to_the_form_that_grants_it():
         {"role": "head", "role_name": "басшы", "provider": "town", "place": "Әкімдік", "people": 0},
         {"role": "executor", "role_name": "орындаушы", "provider": "town", "place": "Әкімдік", "people": 2},
     ]
-    assert find_unfilled_roles(posts) == [("Әкімдік", {"басшы": '{"provider": "town", "role": "head"}'})]
+    assert find_roles_with_no_user(posts) == [("Әкімдік", {"басшы": '{"provider": "town", "role": "head"}'})]
 
 
 def test_body_is_incomplete_without_a_chair_a_secretary_or_members():

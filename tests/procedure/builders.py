@@ -8,7 +8,7 @@ from uuid import UUID
 from shared.case.events import CaseEvent
 from shared.case.progress import CaseProgress, calculate_progress
 from shared.contracts.common import CaseFact, Decision, StepDone
-from shared.procedure.act import Edition, Office
+from shared.procedure.act import ParticipatingOffice, RegulationEdition
 from shared.procedure.editions import PublishedEdition, load_all_editions, to_published_edition
 from shared.procedure.format import Procedure
 
@@ -21,10 +21,14 @@ def procedure_data(code: str = "karaganda-2019/new-business-ideas") -> dict[str,
     return load_all_editions()[code].edition.procedure.model_dump(mode="json", by_alias=True, exclude_unset=True)
 
 
-def modified_edition(code: str, offices: dict[str, Office] | None = None, **overrides: Any) -> PublishedEdition:
+def modified_edition(
+    code: str, offices: dict[str, ParticipatingOffice] | None = None, **overrides: Any
+) -> PublishedEdition:
     """Return a new edition of a built-in procedure with some fields replaced."""
     act = load_all_editions()[code].edition.act.model_copy(update={"offices": offices or {}})
-    return to_published_edition(Edition(act=act, procedure=Procedure.model_validate(procedure_data(code) | overrides)))
+    return to_published_edition(
+        RegulationEdition(act=act, procedure=Procedure.model_validate(procedure_data(code) | overrides))
+    )
 
 
 def build_action(code: str, *steps: dict[str, Any], **overrides: Any) -> dict[str, Any]:

@@ -6,10 +6,10 @@ from typing import Any
 import pytest
 from pydantic import ValidationError
 
-from shared.procedure.calls import Calls, local_time_to_instant
+from shared.procedure.calls import ApplicationPeriodSchedule, local_time_to_instant
 
 ZONE = "Asia/Almaty"  # +06 in 2019
-CALLS = Calls.model_validate(
+CALLS = ApplicationPeriodSchedule.model_validate(
     {
         "assumed": True,
         "announced": [
@@ -61,4 +61,4 @@ class TestCallValidation:
     @pytest.mark.parametrize(("message", "announced"), INVALID_CALLS, ids=[w[0] for w in INVALID_CALLS])
     def test_invalid_call_periods_are_rejected(self, message: str, announced: list[dict[str, Any]]) -> None:
         with pytest.raises(ValidationError, match=message):
-            Calls.model_validate({"assumed": True, "announced": announced})
+            ApplicationPeriodSchedule.model_validate({"assumed": True, "announced": announced})

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from shared.procedure.checks import check_procedure_consistency
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, InvalidRegulation, load_editions_from_act_folder
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, InvalidRegulation, load_editions_from_act_folder
 from shared.procedure.form_checks import check_application_form_schema
 from shared.procedure.format import Procedure
 from shared.texts.strict_yaml import find_duplicate_keys, find_line_of_key_path
@@ -172,7 +172,7 @@ class TestInconsistentProcedure:
     ) -> None:
         data = procedure_data()
         change(data)
-        (tmp_path / "act.yaml").write_text((BUILT_IN_ACTS_DIR / "karaganda-2019/act.yaml").read_text())
+        (tmp_path / "act.yaml").write_text((BUILT_IN_LEGAL_ACTS_DIR / "karaganda-2019/act.yaml").read_text())
         (tmp_path / "wrong.yaml").write_text(yaml.safe_dump(data, sort_keys=False))
         with pytest.raises(InvalidRegulation, match=message) as refused:
             load_editions_from_act_folder(tmp_path)

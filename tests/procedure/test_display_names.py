@@ -7,9 +7,9 @@ from uuid import UUID
 
 import pytest
 
-from services.intake.application.available_commands import build_register_command
+from services.intake.application.available_commands import build_register_application_command
 from shared.identity.tokens import Caller
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import (
     InvalidRegulation,
@@ -18,7 +18,7 @@ from shared.procedure.editions import (
     parse_edition,
     to_published_edition,
 )
-from shared.procedure.wording import Wording, select_used_display_names
+from shared.procedure.wording import DisplayNamesFile, select_used_display_names
 from shared.web.available_commands.form import build_command_form
 
 RELEASED_DIGESTS = {
@@ -37,7 +37,7 @@ MAX_NAME_LENGTH = 60
 """The number of characters that fit on two lines of a phone screen."""
 
 
-def find_too_long(names: Names) -> list[str]:
+def find_too_long(names: TrilingualName) -> list[str]:
     return [text for text in names.text_by_language.values() if len(text) > MAX_NAME_LENGTH]
 
 
@@ -77,7 +77,7 @@ class TestOperatorAct:
         path.write_text(path.read_text().replace(anchor, "properties:\n      roof_area: {type: string}\n      title:"))
         (published,) = load_editions_from_act_folder(operator_act)
         form = build_command_form(
-            build_register_command(published.edition, CLERK, "2021-02-01T10:00:00+06:00", "ru"), "ru"
+            build_register_application_command(published.edition, CLERK, "2021-02-01T10:00:00+06:00", "ru"), "ru"
         )
         titles = {name: field["title"] for name, field in form["properties"]["project"]["properties"].items()}
         assert (titles["roof_area"], titles["title"]) == ("Roof area", "Название проекта")
@@ -96,7 +96,9 @@ class TestOperatorAct:
     ) -> None:
         (plain,) = load_editions_from_act_folder(operator_act)
         translations = {"kk": "Стартапқа қолдау", "ru": "Старт", "en": "Start"}
-        wording = Wording(procedures={"startups": Names(**translations), "others": Names(**translations)})
+        wording = DisplayNamesFile(
+            procedures={"startups": TrilingualName(**translations), "others": TrilingualName(**translations)}
+        )
         words = select_used_display_names(wording, plain.edition.procedure)
         published = to_published_edition(plain.edition.model_copy(update={"words": words}))
         monkeypatch.delenv("REGLAMENT_REGULATIONS")

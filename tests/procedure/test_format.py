@@ -13,23 +13,23 @@ from pydantic import ValidationError
 
 from shared.calendar.calendar import get_calendar
 from shared.calendar.deadline import compute_deadline
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import (
-    BUILT_IN_ACTS_DIR,
+    BUILT_IN_LEGAL_ACTS_DIR,
     InvalidRegulation,
     load_all_editions,
     load_editions_from_act_folder,
     parse_edition,
     to_published_edition,
 )
-from shared.procedure.format import After, Procedure
+from shared.procedure.format import Procedure, StepPrecondition
 from shared.procedure.kinds import STEP_KINDS
 from tests.procedure.builders import procedure_data
 
 EDITIONS = {
     code: published.edition
     for code, published in load_all_editions().items()
-    if (BUILT_IN_ACTS_DIR / code.split("/")[0]).is_dir()
+    if (BUILT_IN_LEGAL_ACTS_DIR / code.split("/")[0]).is_dir()
 }
 BUSINESS_IDEAS = EDITIONS["karaganda-2019/new-business-ideas"].procedure
 INFRASTRUCTURE = EDITIONS["karaganda-2019/infrastructure"].procedure
@@ -104,7 +104,7 @@ class TestShymkentInnovation:
 
     def test_check_has_a_time_limit_only_for_a_refusal(self) -> None:
         assert [a.code for a in INNOVATION.actions if a.term_for] == ["check"]
-        assert INNOVATION.steps["check"][0].term_for == After(step="check", outcome="refused")
+        assert INNOVATION.steps["check"][0].term_for == StepPrecondition(step="check", outcome="refused")
 
     def test_materials_go_to_the_institute_within_five_days_of_receipt(self) -> None:
         action, _ = INNOVATION.steps["send"]
@@ -289,14 +289,14 @@ class TestInvalidProcedure:
     ) -> None:
         data = procedure_data()
         change(data)
-        (tmp_path / "act.yaml").write_text((BUILT_IN_ACTS_DIR / "karaganda-2019/act.yaml").read_text())
+        (tmp_path / "act.yaml").write_text((BUILT_IN_LEGAL_ACTS_DIR / "karaganda-2019/act.yaml").read_text())
         (tmp_path / "wrong.yaml").write_text(yaml.safe_dump(data))
         with pytest.raises(InvalidRegulation, match=message) as refused:
             load_editions_from_act_folder(tmp_path)
         assert {error.path.name for error in refused.value.errors} == {"wrong.yaml"}
 
     def test_key_that_yaml_reads_as_boolean_is_rejected(self, tmp_path: Path) -> None:
-        text = (BUILT_IN_ACTS_DIR / "karaganda-2019/act.yaml").read_text().replace("{day:", "{on:")
+        text = (BUILT_IN_LEGAL_ACTS_DIR / "karaganda-2019/act.yaml").read_text().replace("{day:", "{on:")
         (tmp_path / "act.yaml").write_text(text)
         with pytest.raises(InvalidRegulation, match="registered"):
             load_editions_from_act_folder(tmp_path)
@@ -321,7 +321,7 @@ class TestInvalidAct:
     def test_act_with_invalid_zone_calendar_dates_or_hours_is_rejected(
         self, old: str, new: str, message: str, tmp_path: Path
     ) -> None:
-        text = (BUILT_IN_ACTS_DIR / "karaganda-2019/act.yaml").read_text()
+        text = (BUILT_IN_LEGAL_ACTS_DIR / "karaganda-2019/act.yaml").read_text()
         assert old in text
         (tmp_path / "act.yaml").write_text(text.replace(old, new))
         with pytest.raises(InvalidRegulation, match=message):
@@ -332,14 +332,14 @@ class TestEdition:
     def test_edition_digest_does_not_depend_on_key_order(self) -> None:
         edition = EDITIONS["karaganda-2019/new-business-ideas"]
         backwards = dict(reversed(procedure_data().items()))
-        again = Edition(act=edition.act, procedure=Procedure.model_validate(backwards))
+        again = RegulationEdition(act=edition.act, procedure=Procedure.model_validate(backwards))
         assert to_published_edition(again).digest == to_published_edition(edition).digest
 
     def test_edition_digest_changes_when_a_time_limit_changes(self) -> None:
         edition = EDITIONS["karaganda-2019/new-business-ideas"]
         changed = procedure_data()
         changed["actions"][1]["term"] = {"working_days": 3}
-        other = Edition(act=edition.act, procedure=Procedure.model_validate(changed))
+        other = RegulationEdition(act=edition.act, procedure=Procedure.model_validate(changed))
         assert to_published_edition(other).digest != to_published_edition(edition).digest
 
     @pytest.mark.parametrize("code", sorted(EDITIONS))
@@ -383,8 +383,8 @@ class TestOperatorRegulationsFolder:
             load_all_editions()
 
     def test_operator_act_cannot_reuse_a_built_in_code(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-        (tmp_path / "act.yaml").write_text((BUILT_IN_ACTS_DIR / "atyrau-2019/act.yaml").read_text())
-        (tmp_path / "grants.yaml").write_text((BUILT_IN_ACTS_DIR / "atyrau-2019/grants.yaml").read_text())
+        (tmp_path / "act.yaml").write_text((BUILT_IN_LEGAL_ACTS_DIR / "atyrau-2019/act.yaml").read_text())
+        (tmp_path / "grants.yaml").write_text((BUILT_IN_LEGAL_ACTS_DIR / "atyrau-2019/grants.yaml").read_text())
         monkeypatch.setenv("REGLAMENT_REGULATIONS", str(tmp_path))
         with pytest.raises(InvalidRegulation, match="atyrau-2019/grants already exists"):
             load_all_editions()
@@ -393,7 +393,7 @@ class TestOperatorRegulationsFolder:
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         act = (
-            (BUILT_IN_ACTS_DIR / "karaganda-2019/act.yaml")
+            (BUILT_IN_LEGAL_ACTS_DIR / "karaganda-2019/act.yaml")
             .read_text()
             .replace("code: karaganda-2019", "code: invented-2030")
         )

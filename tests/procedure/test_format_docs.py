@@ -14,13 +14,13 @@ from services.intake.lint.coverage import list_subparagraph_coverage
 from services.intake.lint.report import lint_procedure, load_procedures_for_lint
 from services.notification.cabinet.timeline import list_completed_actions
 from shared.identity.roles import Role
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, load_editions_from_act_folder
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, load_editions_from_act_folder
 from shared.procedure.kinds import STEP_KINDS
 from shared.procedure.schema import render_schema_files
 from tests.procedure.simulation import SimulatedCase
 
 FORMAT_DOCS = "".join(
-    (BUILT_IN_ACTS_DIR.parents[1] / "docs/regulations" / name).read_text() for name in ("example.md", "format.md")
+    (BUILT_IN_LEGAL_ACTS_DIR.parents[1] / "docs/regulations" / name).read_text() for name in ("example.md", "format.md")
 )
 
 
@@ -38,7 +38,7 @@ def example_act(tmp_path: Path) -> Path:
 class TestDocumentedExample:
     def test_documented_example_loads_without_undeclared_lint_findings(self, example_act: Path) -> None:
         (text,) = load_procedures_for_lint(example_act)
-        assert lint_procedure(text).unexplained_findings == []
+        assert lint_procedure(text).undeclared_lint_findings == []
 
     def test_documented_example_covers_every_sub_item_of_its_act(self, example_act: Path) -> None:
         (text,) = load_procedures_for_lint(example_act)
@@ -82,7 +82,7 @@ def _load_act_files() -> list[tuple[Path, dict[str, Any]]]:
     """Load every YAML file of the built-in acts, with dates as strings."""
     return [
         (p, json.loads(json.dumps(yaml.safe_load(p.read_text()), default=str)))
-        for p in sorted(BUILT_IN_ACTS_DIR.glob("*/*.yaml"))
+        for p in sorted(BUILT_IN_LEGAL_ACTS_DIR.glob("*/*.yaml"))
     ]
 
 
@@ -93,12 +93,12 @@ class TestPublishedSchema:
     @pytest.mark.parametrize(("path", "data"), ACT_FILES, ids=lambda v: v.stem if isinstance(v, Path) else "")
     def test_every_built_in_file_validates_against_the_schema(self, path: Path, data: dict[str, Any]) -> None:
         name = "act.schema.json" if path.name == "act.yaml" else "procedure.schema.json"
-        schema = json.loads((BUILT_IN_ACTS_DIR / name).read_text())
+        schema = json.loads((BUILT_IN_LEGAL_ACTS_DIR / name).read_text())
         Draft202012Validator.check_schema(schema)
         assert [e.message for e in Draft202012Validator(schema).iter_errors(data)] == []
 
     def test_schema_rejects_an_unknown_key(self) -> None:
-        schema = json.loads((BUILT_IN_ACTS_DIR / "procedure.schema.json").read_text())
+        schema = json.loads((BUILT_IN_LEGAL_ACTS_DIR / "procedure.schema.json").read_text())
         data = next(data for path, data in ACT_FILES if path.name != "act.yaml")
         assert not Draft202012Validator(schema).is_valid(data | {"deadline": 3})
 

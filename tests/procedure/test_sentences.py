@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, InvalidRegulation, load_editions_from_act_folder
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, InvalidRegulation, load_editions_from_act_folder
 from shared.texts.languages import LANGUAGES
 from shared.texts.sentences import load_translations, message_in_language, translate_message
 from tests.architecture.sources import Source, list_sources
@@ -69,7 +69,7 @@ def test_message_is_an_english_string_and_translates_nested_messages() -> None:
 
 def test_file_errors_are_available_in_each_language(tmp_path) -> None:
     for file in ("act.yaml", "infrastructure.yaml"):
-        text = (BUILT_IN_ACTS_DIR / "atyrau-2019" / file).read_text()
+        text = (BUILT_IN_LEGAL_ACTS_DIR / "atyrau-2019" / file).read_text()
         (tmp_path / file).write_text(text.replace("zone:", "zones:").replace("number_prefix: ATR", "number_prefix: A7"))
     with pytest.raises(InvalidRegulation) as raised:
         load_editions_from_act_folder(tmp_path)

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, InvalidRegulation, load_procedure_file
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, InvalidRegulation, load_procedure_file
 from shared.procedure.kinds import STEP_KINDS
 
-KARAGANDA_DIR = BUILT_IN_ACTS_DIR / "karaganda-2019"
+KARAGANDA_DIR = BUILT_IN_LEGAL_ACTS_DIR / "karaganda-2019"
 
 
 def load_errors_after_edit(tmp_path: Path, name: str, old: str, new: str) -> tuple[list[str], int]:
@@ -80,7 +80,7 @@ class TestErrorMessages:
 
 
 def test_number_with_leading_zero_is_decimal_not_octal(tmp_path: Path) -> None:
-    sozak = BUILT_IN_ACTS_DIR / "sozak-2015"
+    sozak = BUILT_IN_LEGAL_ACTS_DIR / "sozak-2015"
     (tmp_path / "act.yaml").write_text((sozak / "act.yaml").read_text())
     text = (sozak / "hardship.yaml").read_text()
     zeros = text.replace('mci: "50"', "mci: 050").replace("working_days: 20", "working_days: 020")

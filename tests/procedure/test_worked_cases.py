@@ -5,10 +5,12 @@ import pytest
 from reglament.demo.example_case import ExampleCase
 from reglament.demo.example_case_loading import find_example_case_files, read_example_case
 from services.notification.cabinet.timeline import list_completed_actions
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, PublishedEdition, load_all_editions
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, PublishedEdition, load_all_editions
 from tests.procedure.simulation import SimulatedCase
 
-EDITIONS = {code: p for code, p in load_all_editions().items() if (BUILT_IN_ACTS_DIR / code.split("/")[0]).is_dir()}
+EDITIONS = {
+    code: p for code, p in load_all_editions().items() if (BUILT_IN_LEGAL_ACTS_DIR / code.split("/")[0]).is_dir()
+}
 CASES = {
     (code, name): read_example_case(path, EDITIONS[code].edition.procedure)
     for code in sorted(EDITIONS)

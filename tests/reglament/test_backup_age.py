@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from reglament.storage.backup import CannotRestore
+from reglament.storage.backup import BackupOrRestoreError
 from reglament.storage.restore import require_recent_backup
 
 
@@ -24,5 +24,5 @@ def test_demo_backup_never_expires(tmp_path: Path) -> None:
 def test_real_backup_expires_after_thirty_days(tmp_path: Path) -> None:
     backup_folder = write_vault_backup(tmp_path, demonstration=False)
     require_recent_backup(backup_folder, datetime(2027, 1, 17, 10, 0, tzinfo=UTC))
-    with pytest.raises(CannotRestore, match="30 days old; the limit is 30 days"):
+    with pytest.raises(BackupOrRestoreError, match="30 days old; the limit is 30 days"):
         require_recent_backup(backup_folder, datetime(2027, 1, 17, 10, 1, tzinfo=UTC))

@@ -56,11 +56,11 @@ def test_full_log_is_copied_aside_and_truncated(tmp_path: Path, monkeypatch: pyt
         for path in paths:
             with path.open("a") as stream:
                 stream.write(line)
-        rotator.rotate_if_due(now)
+        rotator.rotate_logs_if_due(now)
     assert [path.read_text() for path in paths] == ["more\nshort\n"] * 2
     assert Path(f"{paths[1]}.before").read_text() == "the first line\n"
 
 
 def test_log_rotation_ignores_a_missing_file(tmp_path: Path) -> None:
     (tmp_path / "reglament.log").symlink_to(tmp_path / "elsewhere")
-    LogRotator(tmp_path).rotate_if_due(100.0)
+    LogRotator(tmp_path).rotate_logs_if_due(100.0)

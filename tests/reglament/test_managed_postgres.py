@@ -11,7 +11,7 @@ from deploy.postgres.requirements import check_postgres_requirements
 from reglament.settings import Settings
 from reglament.stack.compose import load_compose_services
 from reglament.storage import stores
-from reglament.storage.backup import CannotRestore, create_backup
+from reglament.storage.backup import BackupOrRestoreError, create_backup
 from reglament.storage.home import InstallationHome
 from reglament.storage.home_folder import InstallationHomeUnusable
 from reglament.storage.restore import restore_full_backup
@@ -83,7 +83,10 @@ async def test_provisioning_keeps_other_systems_connect_privileges(postgres: Emb
 async def test_installation_uses_prefixed_databases_and_roles(settings: Settings) -> None:
     for _ in ("at first", "with the next release"):
         assert await stores.prepare_databases(settings, True, PASSWORDS) == dict.fromkeys(SERVICES, 0)
-    store, vault = await stores.open_event_store(settings, "intake"), await stores.open_vault(settings, "intake")
+    store, vault = (
+        await stores.open_event_store(settings, "intake"),
+        await stores.open_encryption_key_vault(settings, "intake"),
+    )
     identity = await store.pool.fetchrow("select current_user::text as role, current_database()::text as name")
     assert dict(identity or {}) == {"role": "grants_intake", "name": "grants_reglament_intake"}
     assert await vault.pool.fetchval("select count(*) from keys") == 0
@@ -110,7 +113,7 @@ async def test_backup_and_restore_work_on_a_managed_server(
     }.items():
         monkeypatch.setenv(name, value)
     assert len(await create_backup(home, tmp_path / "kept")) == len(stores.DATABASES)
-    with pytest.raises(CannotRestore, match="already has the database grants_reglament_commission"):
+    with pytest.raises(BackupOrRestoreError, match="already has the database grants_reglament_commission"):
         await restore_full_backup(tmp_path / "anew", tmp_path / "kept")
     admin = await asyncpg.connect(settings.build_database_dsn("postgres"))
     for name in stores.DATABASES:

@@ -7,9 +7,9 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.storage.moved_stores import (
-    IS_STORE_FROM_OTHER_CLUSTER_SQL,
-    is_store_from_other_cluster,
-    repair_store_from_other_cluster,
+    IS_RESTORED_FROM_OTHER_CLUSTER_SQL,
+    is_restored_from_other_postgres_cluster,
+    repair_event_store_after_cluster_move,
 )
 from shared.kernel.store.event_store import START_POSITION, EventStore
 from shared.kernel.subscriptions.subscription import find_checkpoint
@@ -52,15 +52,15 @@ async def test_subscribers_resume_without_gaps_after_a_moved_store_is_adopted(
     for reader in (REACTION_SUBSCRIPTION, "kafka:one"):
         await store.pool.execute("insert into cursors values($1, $2, $3)", reader, *await store.get_head_position())
     await append_rows(store, build_foreign_event("untaken", 1))
-    assert not await is_store_from_other_cluster(store_database.owner_dsn)
+    assert not await is_restored_from_other_postgres_cluster(store_database.owner_dsn)
     await simulate_move(store_database)
     await append_rows(store, build_foreign_event("written there", 1))
     assert (
         await read_unprocessed_subjects(store, REACTION_SUBSCRIPTION) == []
     )  # The subscriber would skip the new events.
-    assert await is_store_from_other_cluster(store_database.owner_dsn)
-    await repair_store_from_other_cluster(store_database.owner_dsn, store_database.name)
-    assert not await is_store_from_other_cluster(store_database.owner_dsn)
+    assert await is_restored_from_other_postgres_cluster(store_database.owner_dsn)
+    await repair_event_store_after_cluster_move(store_database.owner_dsn, store_database.name)
+    assert not await is_restored_from_other_postgres_cluster(store_database.owner_dsn)
     await append_rows(store, build_foreign_event("written since", 1))
     assert await read_unprocessed_subjects(store, REACTION_SUBSCRIPTION) == [
         "untaken",
@@ -78,5 +78,5 @@ async def test_concurrent_write_is_not_mistaken_for_a_moved_store(
         # Take a transaction id first, as query planning does.
         await connection.execute("select pg_current_xact_id()")
         await append_rows(store, build_foreign_event("written meanwhile", 1))
-        assert not await connection.fetchval(IS_STORE_FROM_OTHER_CLUSTER_SQL)
+        assert not await connection.fetchval(IS_RESTORED_FROM_OTHER_CLUSTER_SQL)
     await connection.close()

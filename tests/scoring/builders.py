@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import islice
 from typing import Any
 
-from services.scoring.sheet.facts import Facts, Organisation
+from services.scoring.sheet.facts import OrganisationWithReportedData, StateBodyReportedData
 from shared.identity.number import compute_check_digit
 
 PERIOD = 2022
@@ -63,9 +63,11 @@ def build_organisation_json(n: int, part: str, **changes: Any) -> dict[str, Any]
     return details | {"facts": build_fact_list(**changes)}
 
 
-def parse_facts(*organisations: Mapping[str, Any]) -> Facts:
-    return Facts.model_validate_json(json.dumps({"period": PERIOD, "organisations": organisations}, default=str))
+def parse_facts(*organisations: Mapping[str, Any]) -> StateBodyReportedData:
+    return StateBodyReportedData.model_validate_json(
+        json.dumps({"period": PERIOD, "organisations": organisations}, default=str)
+    )
 
 
-def build_organisation(n: int, part: str, **changes: Any) -> Organisation:
+def build_organisation(n: int, part: str, **changes: Any) -> OrganisationWithReportedData:
     return parse_facts(build_organisation_json(n, part, **changes)).organisations[0]

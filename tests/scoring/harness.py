@@ -14,7 +14,7 @@ from httpx import ASGITransport, AsyncClient, Response
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring import main
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.vault import DisabledKeyVault
@@ -45,9 +45,9 @@ class ScoringHarness:
     # -- access tokens
 
     def token(self, role: Role, **scope: Any) -> str:
-        return self.token_with_grants(Grant(role=role, **scope))
+        return self.token_with_grants(AccountRoleGrant(role=role, **scope))
 
-    def token_with_grants(self, *grants: Grant) -> str:
+    def token_with_grants(self, *grants: AccountRoleGrant) -> str:
         """Issue a token for one account that holds all these grants."""
         account = self.accounts.setdefault(grants[0].role, uuid4())
         return issue_token(SIGNING_KEY, account=account, grants=grants, language="en", lifetime=timedelta(minutes=10))
@@ -161,7 +161,9 @@ class ScoringHarness:
 
     async def list_published_events(self, kind: str) -> list[Json]:
         """Return the payloads of the evaluation's integration events of this type, in order."""
-        rows = sorted(await self.node.store.read_integration_events_about([self.evaluation]), key=lambda r: r.version)
+        rows = sorted(
+            await self.node.store.read_integration_events_for_subjects([self.evaluation]), key=lambda r: r.version
+        )
         return [json.loads(r.data) for r in rows if r.type == kind]
 
 

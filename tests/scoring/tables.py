@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
-from services.scoring.importing.check import read_validated_rows, validate_fact_file
-from services.scoring.sheet.facts import Organisation
+from services.scoring.importing.check import read_validated_rows, validate_import_file
+from services.scoring.sheet.facts import OrganisationWithReportedData
 from shared.tables.check import TableValidationResult
 
 # Check digits with weights 1 to 11: the weighted sums are 94, 105 and 79, which give 6, 6 and 2 modulo 11.
@@ -29,7 +29,7 @@ class ImportResult:
 
     def __init__(self, file: Path) -> None:
         self.rows_file = file.with_suffix(".kept")
-        self.checked: TableValidationResult = validate_fact_file(file, 2022, self.rows_file)
+        self.checked: TableValidationResult = validate_import_file(file, 2022, self.rows_file)
 
     @property
     def errors(self) -> list[tuple[str | None, str]]:
@@ -37,6 +37,6 @@ class ImportResult:
         return [(problem.cell, problem.code) for problem in self.checked.problems]
 
     @property
-    def organisations(self) -> list[Organisation]:
+    def organisations(self) -> list[OrganisationWithReportedData]:
         assert self.checked.problems == ()
         return list(read_validated_rows(self.rows_file))

@@ -11,28 +11,28 @@ from pydantic import ValidationError
 
 from services.scoring.aggregates import EVENT_NAMES
 from services.scoring.evaluation.domain import Evaluation, Stage
-from services.scoring.evaluation.figures import Figures, SignedRow
+from services.scoring.evaluation.figures import ComputedEvaluationScores, SignedEvaluationSheetRow
 from services.scoring.evaluation.objections import Objection
 from services.scoring.evaluation.schemas import build_evaluation_response
 from shared.kernel.commands.aggregate import build_event_envelope, replay_events
 from shared.kernel.store.vault import KeyRing
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 from tests.scoring.harness import APRIL_2023
 
 EVALUATION_ID = UUID(int=1)
 BODY_ID = UUID(int=2)
 ACCOUNT_ID = UUID(int=3)
-NAME = Names(kk="Басқарма", ru="Управление", en="Department")
+NAME = TrilingualName(kk="Басқарма", ru="Управление", en="Department")
 StoredEvents = list[tuple[str, str]]
 """Domain events as stored: (name, JSON text)."""
 
 
-def make_figures(total: int) -> Figures:
-    row = SignedRow(
+def make_figures(total: int) -> ComputedEvaluationScores:
+    row = SignedEvaluationSheetRow(
         number="1", criterion=NAME, outcome="none", points=total, max=2, paragraph="annex 1 §1", because=NAME,
         organisations=1, assumed=0, named=("050140000011",),
     )  # fmt: skip
-    return Figures(rows=(row,), total=total, max=2, organisations=1, facts="0" * 64)
+    return ComputedEvaluationScores(rows=(row,), total=total, max=2, organisations=1, facts="0" * 64)
 
 
 def make_open_evaluation() -> Evaluation:
@@ -50,7 +50,7 @@ def make_approved_evaluation() -> Evaluation:
 
 
 def advance_to_sent(evaluation: Evaluation, total: int) -> None:
-    evaluation.close_reporting(APRIL_2023)
+    evaluation.close_data_reporting(APRIL_2023)
     evaluation.record_computed_scores(NAME, make_figures(total), APRIL_2023)
     evaluation.send_for_objections(APRIL_2023 + timedelta(days=14), "Asia/Almaty", APRIL_2023)
 

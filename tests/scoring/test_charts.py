@@ -6,29 +6,29 @@ from xml.etree import ElementTree
 
 import pytest
 
-from services.scoring.papers.charts import PeriodTotal, render_periods_chart, render_points_chart
+from services.scoring.papers.charts import YearlyTotalScore, render_points_chart, render_yearly_scores_chart
 from services.scoring.papers.form import PrintableSheet, SheetMetadata, build_sheet_view_model
 from services.scoring.papers.page import render_sheet_html_page
-from services.scoring.sheet.edition import find_edition_for_period
-from services.scoring.sheet.result import Sheet, SheetRow
-from shared.procedure.basics import Names
+from services.scoring.sheet.edition import find_scoring_rules_for_period
+from services.scoring.sheet.result import ComputedSheetPart, SheetRow
+from shared.procedure.basics import TrilingualName
 from shared.texts.languages import LANGUAGES, Language
 
 SVG_NAMESPACE = "{http://www.w3.org/2000/svg}"
-PERIODS = (PeriodTotal(2021, 4, 10), PeriodTotal(2022, 6, 10), PeriodTotal(2023, None, 10))
+PERIODS = (YearlyTotalScore(2021, 4, 10), YearlyTotalScore(2022, 6, 10), YearlyTotalScore(2023, None, 10))
 POINTS_COLOR = "#0b4a8f"
 MAXIMUM_COLOR = "#949494"
 POINTS = {"1": 2, "2.1": 0, "2.2": 1, "2.3": None, "3": 2}
 
 
 def make_form(language: Language, points: dict[str, int | None] = POINTS, body: str = "Әкімдік") -> PrintableSheet:
-    edition, reason = find_edition_for_period(2022), Names(kk="Себебі", ru="Потому что", en="Because")
+    edition, reason = find_scoring_rules_for_period(2022), TrilingualName(kk="Себебі", ru="Потому что", en="Because")
     rows = tuple(
         SheetRow(row.number, row.title, None, points[row.number], 2, "annex 1 §1", reason, 1, ("990240002116",), 0)
         for row in edition.get_scored_rows("state-institutions")
     )
-    sheet = Sheet(edition.digest, "state-institutions", 2022, rows, 10, ())
-    about = SheetMetadata(Names(kk=body, ru=body, en=body), date(2023, 2, 1))
+    sheet = ComputedSheetPart(edition.digest, "state-institutions", 2022, rows, 10, ())
+    about = SheetMetadata(TrilingualName(kk=body, ru=body, en=body), date(2023, 2, 1))
     return build_sheet_view_model(sheet, edition.get_sheet_part("state-institutions"), about, language)
 
 
@@ -57,17 +57,17 @@ class TestPointsChart:
 
 class TestPeriodsChart:
     def test_periods_chart_has_a_column_for_each_scored_period(self) -> None:
-        first, second = find_bars(render_periods_chart(PERIODS, "kk"), POINTS_COLOR)
+        first, second = find_bars(render_yearly_scores_chart(PERIODS, "kk"), POINTS_COLOR)
         assert float(second.get("height", 0)) / float(first.get("height", 1)) == pytest.approx(6 / 4)
 
     def test_periods_chart_of_one_period_has_one_column(self) -> None:
-        assert len(find_bars(render_periods_chart(PERIODS[:1], "kk"), POINTS_COLOR)) == 1
+        assert len(find_bars(render_yearly_scores_chart(PERIODS[:1], "kk"), POINTS_COLOR)) == 1
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 class TestChartMarkup:
     def test_chart_has_an_accessible_title_and_description(self, language: Language) -> None:
-        for svg in (render_points_chart(make_form(language)), render_periods_chart(PERIODS, language)):
+        for svg in (render_points_chart(make_form(language)), render_yearly_scores_chart(PERIODS, language)):
             root = ElementTree.fromstring(svg)
             assert (root.get("role"), root.get("lang")) == ("img", language)
             labels = {element.get("id"): element.text for element in root if element.get("id")}

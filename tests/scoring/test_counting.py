@@ -12,10 +12,10 @@ from services.scoring.evaluation.counting import (
     open_read_snapshot,
 )
 from services.scoring.evaluation.domain import Evaluation
-from services.scoring.sheet.edition import find_edition_for_period
+from services.scoring.sheet.edition import find_scoring_rules_for_period
 from tests.scoring.harness import APRIL_2023, ScoringHarness, start_scoring
 
-EDITION = find_edition_for_period(2022)
+EDITION = find_scoring_rules_for_period(2022)
 PART = "state-institutions"
 ALL_PASSED_STANDINGS = "++." + "+.." * 4
 """Standings for five rows: no loss in either year, three norms met, no assets awaiting a passport."""

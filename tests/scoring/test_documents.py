@@ -14,18 +14,21 @@ from services.scoring.papers.form import PrintableSheet, SheetMetadata, build_sh
 from services.scoring.papers.page import render_sheet_html_page
 from services.scoring.papers.pdf import render_pdf
 from services.scoring.papers.workbook import render_workbook
-from services.scoring.sheet.edition import find_edition_for_period
-from services.scoring.sheet.result import MissingFact, Sheet, SheetRow
-from shared.procedure.basics import Names
+from services.scoring.sheet.edition import find_scoring_rules_for_period
+from services.scoring.sheet.result import ComputedSheetPart, MissingReportedFact, SheetRow
+from shared.procedure.basics import TrilingualName
 from shared.texts.languages import LANGUAGES, Language
 
-BODY_NAME = Names(kk="«Үлгі ауданының әкімдігі»", ru="Акимат района Үлгі", en="Akimat of Ulgi district")
+BODY_NAME = TrilingualName(kk="«Үлгі ауданының әкімдігі»", ru="Акимат района Үлгі", en="Akimat of Ulgi district")
 LISTED_BINS = ("990240002116", "990240002126")
 
 
-def make_sheet(part: str = "state-institutions", points: int | None = 1) -> Sheet:
+def make_sheet(part: str = "state-institutions", points: int | None = 1) -> ComputedSheetPart:
     """Return a sheet with the same points in every row, or with a missing fact in every row for None."""
-    edition, reason = find_edition_for_period(2022), Names(kk="Себебі", ru="Потому что", en="Because of that")
+    edition, reason = (
+        find_scoring_rules_for_period(2022),
+        TrilingualName(kk="Себебі", ru="Потому что", en="Because of that"),
+    )
     rows = tuple(
         SheetRow(
             r.number,
@@ -41,17 +44,19 @@ def make_sheet(part: str = "state-institutions", points: int | None = 1) -> Shee
         )
         for r in edition.get_scored_rows(part)
     )
-    lacks = tuple(MissingFact(r.number, LISTED_BINS[0], "solvency", "not-reported", reason, reason) for r in rows)
-    return Sheet(
+    lacks = tuple(
+        MissingReportedFact(r.number, LISTED_BINS[0], "solvency", "not-reported", reason, reason) for r in rows
+    )
+    return ComputedSheetPart(
         edition.digest, part, 2022, rows, edition.get_sheet_part(part).max, () if points is not None else lacks
     )
 
 
-def make_form(language: Language, sheet: Sheet | None = None, **about: Any) -> PrintableSheet:
+def make_form(language: Language, sheet: ComputedSheetPart | None = None, **about: Any) -> PrintableSheet:
     sheet = sheet or make_sheet()
     return build_sheet_view_model(
         sheet,
-        find_edition_for_period(2022).get_sheet_part(sheet.part),
+        find_scoring_rules_for_period(2022).get_sheet_part(sheet.part),
         SheetMetadata(BODY_NAME, date(2023, 2, 1), **about),
         language,
     )
@@ -66,7 +71,7 @@ def extract_pdf_text(content: bytes) -> str:
 class TestSheetPdf:
     def test_pdf_has_every_row_and_the_total(self, language: Language) -> None:
         pdf_text = extract_pdf_text(render_pdf(make_form(language)))
-        part = find_edition_for_period(2022).get_sheet_part("state-institutions")
+        part = find_scoring_rules_for_period(2022).get_sheet_part("state-institutions")
         for title in (BODY_NAME, part.title, *(row.title for row in part.rows)):
             assert " ".join(getattr(title, language).split()) in pdf_text
         assert {"kk": "Жиыны: 5", "ru": "Итого: 5", "en": "Total: 5"}[language] in pdf_text
@@ -92,7 +97,7 @@ class TestSheetPdf:
 class TestWholeSheet:
     """The whole sheet has four parts, each with its own total (annex 2)."""
 
-    PARTS = find_edition_for_period(2022).evaluation.parts
+    PARTS = find_scoring_rules_for_period(2022).evaluation.parts
 
     def make_all_forms(self, language: Language) -> list[PrintableSheet]:
         return [
@@ -176,7 +181,7 @@ class TestSheetWorkbook:
         cells = [[cell.value for cell in row] for row in first.iter_rows(min_row=8)]
         headings = {"kk": "Р/с №", "ru": "№ п/п", "en": "No."}
         assert cells[0][0] == headings[language]
-        part = find_edition_for_period(2022).get_sheet_part("state-institutions")
+        part = find_scoring_rules_for_period(2022).get_sheet_part("state-institutions")
         assert [row[0] for row in cells[1:7]] == [row.number for row in part.rows]
         assert [row[2] for row in cells[1:8]] == [1, None, 1, 1, 1, 1, 5]  # 2 is a heading
 

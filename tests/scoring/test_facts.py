@@ -7,9 +7,9 @@ import pytest
 from jsonschema import Draft202012Validator
 from pydantic import ValidationError
 
-from services.scoring.sheet.fact_resolution import resolve_facts
-from services.scoring.sheet.fact_validation import validate_facts
-from services.scoring.sheet.facts import Facts, NetResult
+from services.scoring.sheet.fact_resolution import resolve_conflicting_reported_facts
+from services.scoring.sheet.fact_validation import validate_reported_facts
+from services.scoring.sheet.facts import NetFinancialResult, StateBodyReportedData
 from services.scoring.sheet.json_schema import generate_schema_files
 from tests.scoring.builders import REPORT_METADATA, build_organisation, build_organisation_json, nth_bin, parse_facts
 
@@ -24,10 +24,10 @@ def as_assumed(fact: dict[str, Any]) -> dict[str, Any]:
 
 def resolve_net_result(*reports: dict[str, Any]) -> str | None:
     """Return the net result that counts among these reports, or None if they conflict."""
-    fact = resolve_facts(build_organisation(0, "llp-interests", without=["net-result:2022"], also=reports).facts)[
-        "net-result:2022"
-    ]
-    assert fact is None or isinstance(fact, NetResult)
+    fact = resolve_conflicting_reported_facts(
+        build_organisation(0, "llp-interests", without=["net-result:2022"], also=reports).facts
+    )["net-result:2022"]
+    assert fact is None or isinstance(fact, NetFinancialResult)
     return None if fact is None else str(fact.amount)
 
 
@@ -53,7 +53,9 @@ class TestFactResolution:
         transfer = {"fact": "transfer", "due": "5", "due_by": "2022-06-01"}
         both = [transfer | {"payments": paid}, transfer | {"payments": paid[::-1]}]
         assert (
-            resolve_facts(build_organisation(0, "llp-interests", without=["transfer"], also=both).facts)["transfer"]
+            resolve_conflicting_reported_facts(
+                build_organisation(0, "llp-interests", without=["transfer"], also=both).facts
+            )["transfer"]
             is not None
         )
 
@@ -66,7 +68,7 @@ class TestPlanWithoutIndicators:
 
     def check_resolved(self, *reports: dict[str, Any]) -> tuple[bool, bool]:
         """Return whether the plan quality fact and the indicators fact are resolved."""
-        effective = resolve_facts(
+        effective = resolve_conflicting_reported_facts(
             build_organisation(0, "llp-interests", without=["plan-quality", "indicators"], also=reports).facts
         )
         return effective["plan-quality"] is not None, effective["indicators"] is not None
@@ -127,17 +129,17 @@ class TestInvalidFact:
 
 class TestFactsInPeriod:
     def test_facts_of_the_period_and_last_years_result_are_valid(self) -> None:
-        assert list(validate_facts(parse_facts(build_organisation_json(0, "llp-interests")))) == []
+        assert list(validate_reported_facts(parse_facts(build_organisation_json(0, "llp-interests")))) == []
 
     def test_net_result_of_another_year_is_invalid(self) -> None:
         old = {"fact": "net-result", "year": 2020, "amount": "1"}
-        (fault,) = validate_facts(parse_facts(build_organisation_json(0, "llp-interests", also=[old])))
+        (fault,) = validate_reported_facts(parse_facts(build_organisation_json(0, "llp-interests", also=[old])))
         assert fault.loc == ("organisations", 0, "facts", 13, "year")
         assert "the year before" in fault.message
 
     def test_null_net_result_is_invalid_for_the_evaluated_year(self) -> None:
         unborn = [{"fact": "net-result", "year": year, "amount": None} for year in (2021, 2022)]
-        (fault,) = validate_facts(parse_facts(build_organisation_json(0, "llp-interests", instead=unborn)))
+        (fault,) = validate_reported_facts(parse_facts(build_organisation_json(0, "llp-interests", instead=unborn)))
         assert fault.loc == ("organisations", 0, "facts", 12, "amount")
         assert "didn't exist in the period" in fault.message
 
@@ -151,7 +153,7 @@ class TestFactsInPeriod:
         ],
     )
     def test_audit_or_deadline_outside_the_period_is_invalid(self, field: str, fact: dict[str, Any]) -> None:
-        (fault,) = validate_facts(parse_facts(build_organisation_json(0, "llp-interests", instead=[fact])))
+        (fault,) = validate_reported_facts(parse_facts(build_organisation_json(0, "llp-interests", instead=[fact])))
         assert fault.loc == ("organisations", 0, "facts", 12, field)
         assert "in the period" in fault.message
 
@@ -169,14 +171,14 @@ class TestFactsInPeriod:
         early, late = (
             parse_facts(build_organisation_json(0, "llp-interests") | {"facts": [report]}) for report in known
         )
-        (fault,) = validate_facts(early)
+        (fault,) = validate_reported_facts(early)
         assert fault.loc[-1] == field
         assert "later than the fact's own date" in fault.message
-        assert list(validate_facts(late)) == []
+        assert list(validate_reported_facts(late)) == []
 
     def test_same_bin_with_different_details_is_invalid(self) -> None:
         both = (build_organisation_json(0, "llp-interests"), build_organisation_json(0, "state-enterprises"))
-        (fault,) = validate_facts(parse_facts(*both))
+        (fault,) = validate_reported_facts(parse_facts(*both))
         assert fault.loc == ("organisations", 1, "kind")
 
 
@@ -196,7 +198,9 @@ class TestPublishedFactsSchema:
         self.VALIDATOR.validate(self.build_payload())
 
     def test_facts_schema_accepts_the_models_output(self) -> None:
-        parsed = Facts.model_validate_json(json.dumps(self.build_payload(build_organisation_json(0, "llp-interests"))))
+        parsed = StateBodyReportedData.model_validate_json(
+            json.dumps(self.build_payload(build_organisation_json(0, "llp-interests")))
+        )
         self.VALIDATOR.validate(parsed.model_dump(mode="json"))
 
     @pytest.mark.parametrize(
@@ -207,7 +211,7 @@ class TestPublishedFactsSchema:
         payload = self.build_payload(build_organisation_json(0, "llp-interests", instead=[fact]))
         assert not self.VALIDATOR.is_valid(payload)
         with pytest.raises(ValidationError):
-            Facts.model_validate_json(json.dumps(payload))
+            StateBodyReportedData.model_validate_json(json.dumps(payload))
 
     def test_facts_schema_rejects_an_incomplete_bin(self) -> None:
         payload = self.build_payload(build_organisation_json(0, "llp-interests") | {"bin": nth_bin(0)[:11]})

@@ -10,7 +10,16 @@ import pytest
 from openpyxl import load_workbook
 
 from services.scoring.importing.template import build_import_template
-from services.scoring.sheet.facts import Audits, Indicators, NetResult, Objects, Plans, Solvency, Source, Transfer
+from services.scoring.sheet.facts import (
+    AssetRecordKeepingBacklog,
+    DevelopmentPlanSubmissions,
+    IncomeTransferToBudget,
+    KeyPerformanceIndicators,
+    NetFinancialResult,
+    OrganisationSolvency,
+    ReportedDataSource,
+    ResourceLimitAudits,
+)
 from services.scoring.table.columns import list_columns
 from shared.texts.languages import LANGUAGES
 from tests.scoring.builders import make_bins
@@ -36,7 +45,7 @@ class TestCsvImport:
     )
     def test_csv_import_reads_spreadsheet_booleans(self, tmp_path: Path, cell_text: str, expected: bool) -> None:
         [fact] = ImportResult(write_csv(tmp_path / "facts.csv", [make_row(solvent=cell_text)])).organisations[0].facts
-        assert isinstance(fact, Solvency)
+        assert isinstance(fact, OrganisationSolvency)
         assert fact.solvent is expected
 
     def test_csv_import_reads_counts_with_zero_decimals(self, tmp_path: Path) -> None:
@@ -44,7 +53,7 @@ class TestCsvImport:
             solvent="", objects_inventory="0,00", objects_passporting="2.0", objects_revaluation="1 500,00"
         )
         [fact] = ImportResult(write_csv(tmp_path / "facts.csv", [counted])).organisations[0].facts
-        assert isinstance(fact, Objects)
+        assert isinstance(fact, AssetRecordKeepingBacklog)
         assert (fact.inventory, fact.passporting, fact.revaluation) == (0, 2, 1500)
 
     @pytest.mark.parametrize("kind", ["мемлекеттiк мекеме", "МЕМЛЕКЕТТIК МЕКЕМЕ", "мeмлекеттік мекeме"])
@@ -57,7 +66,7 @@ class TestCsvImport:
     def test_csv_import_reads_multiline_cells(self, tmp_path: Path) -> None:
         paid = make_row(due="10", due_by="2022-04-15", payments="2022-04-01: 4\n15.04.2022: 6")
         [transfer, _] = ImportResult(write_csv(tmp_path / "facts.csv", [paid])).organisations[0].facts
-        assert isinstance(transfer, Transfer)
+        assert isinstance(transfer, IncomeTransferToBudget)
         assert {payment.on for payment in transfer.payments} == {date(2022, 4, 1), date(2022, 4, 15)}
 
     @pytest.mark.parametrize("language", LANGUAGES)
@@ -77,7 +86,7 @@ class TestXlsxImport:
     def test_xlsx_import_reads_native_dates_numbers_and_booleans(self, tmp_path: Path) -> None:
         write_xlsx(tmp_path / "facts.xlsx", [make_row(date=date(2022, 12, 31), solvent=True, net_result=-1500.5)])
         result = ImportResult(tmp_path / "facts.xlsx").organisations[0].facts[0]
-        assert isinstance(result, NetResult)
+        assert isinstance(result, NetFinancialResult)
         assert (result.date, result.amount, result.year) == (date(2022, 12, 31), Decimal("-1500.5"), 2022)
 
     def test_xlsx_import_reads_escaped_line_breaks(self, tmp_path: Path) -> None:
@@ -85,7 +94,7 @@ class TestXlsxImport:
         write_xlsx(tmp_path / "facts.xlsx", [paid | {"payments": "2022-04-01: 4_x000D_\n2022-04-02: 6"}])
         [organisation] = ImportResult(tmp_path / "facts.xlsx").organisations
         [transfer] = organisation.facts
-        assert isinstance(transfer, Transfer)
+        assert isinstance(transfer, IncomeTransferToBudget)
         assert (organisation.name, len(transfer.payments)) == ("ТОО «Бұлақ», филиал", 2)
 
 
@@ -213,8 +222,8 @@ class TestRowFacts:
     def test_fact_uses_its_own_source_or_else_the_rows(self, tmp_path: Path) -> None:
         both = make_row(net_result="1", net_result_source="register: R-1")
         result, solvency = ImportResult(write_csv(tmp_path / "facts.csv", [both])).organisations[0].facts
-        assert result.source == Source(kind="register", reference="R-1")
-        assert solvency.source == Source(kind="document", reference="No. 5")
+        assert result.source == ReportedDataSource(kind="register", reference="R-1")
+        assert solvency.source == ReportedDataSource(kind="document", reference="No. 5")
 
     def test_empty_cell_means_unreported_and_none_means_an_empty_list(self, tmp_path: Path) -> None:
         facts = (
@@ -222,19 +231,19 @@ class TestRowFacts:
             .organisations[0]
             .facts
         )
-        audits = [fact for fact in facts if isinstance(fact, Audits)]
+        audits = [fact for fact in facts if isinstance(fact, ResourceLimitAudits)]
         assert [(fact.norm, fact.audits) for fact in audits] == [("areas", ())]
 
     def test_none_as_last_years_result_means_the_organisation_did_not_exist(self, tmp_path: Path) -> None:
         both = make_row(net_result="5", net_result_before="none")
         facts = ImportResult(write_csv(tmp_path / "facts.csv", [both])).organisations[0].facts
-        results = [(fact.year, fact.amount) for fact in facts if isinstance(fact, NetResult)]
+        results = [(fact.year, fact.amount) for fact in facts if isinstance(fact, NetFinancialResult)]
         assert results == [(2022, Decimal(5)), (2021, None)]
 
     def test_import_reads_submitted_and_unsubmitted_plans(self, tmp_path: Path) -> None:
         plans = make_row(plans="2022-02-01: 2022-01-31; 2022-09-01: none", solvent="")
         [fact] = ImportResult(write_csv(tmp_path / "facts.csv", [plans])).organisations[0].facts
-        assert isinstance(fact, Plans)
+        assert isinstance(fact, DevelopmentPlanSubmissions)
         assert {s.given_on for s in fact.submissions} == {date(2022, 1, 31), None}
 
     def test_import_reads_indicators_with_their_direction(self, tmp_path: Path) -> None:
@@ -242,7 +251,7 @@ class TestRowFacts:
             indicators="Water: thousand m³: 100: 104,5: more is better; Days without: 9: 8: less is better", solvent=""
         )
         [fact] = ImportResult(write_csv(tmp_path / "facts.csv", [planned])).organisations[0].facts
-        assert isinstance(fact, Indicators)
+        assert isinstance(fact, KeyPerformanceIndicators)
         assert {(i.name, i.reached, i.better) for i in fact.indicators} == {
             ("Water: thousand m³", Decimal("104.5"), "more"),
             ("Days without", Decimal(8), "less"),

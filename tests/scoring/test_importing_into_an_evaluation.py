@@ -14,10 +14,10 @@ from httpx import Response
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring.importing import upload
-from services.scoring.importing.check import read_validated_rows, validate_fact_file
+from services.scoring.importing.check import read_validated_rows, validate_import_file
 from services.scoring.organisation.projections import ORGANISATIONS_PROJECTION
 from services.scoring.reporting import handlers
-from services.scoring.sheet.facts import Organisation
+from services.scoring.sheet.facts import OrganisationWithReportedData
 from shared.identity.roles import Role
 from shared.identity.tokens import verify_token
 from shared.kernel.commands.unit_of_work import EventActor
@@ -343,7 +343,7 @@ class TestInterruptedImport:
         part = [o for o in all_rows if o.bin in first]
         evaluation = UUID(scoring.evaluation)
         who = EventActor(caller.account, Role.EVALUATOR)
-        await scoring.node.execute(
+        await scoring.node.execute_command(
             lambda w: handlers.import_batch(w, acting, evaluation, name, len(all_rows), part), who
         )
 
@@ -392,8 +392,8 @@ class TestOrganisationsReadModel:
         assert sheet["organisations"] == 1
 
 
-def _parse_organisations(content: bytes, folder: Path) -> list[Organisation]:
+def _parse_organisations(content: bytes, folder: Path) -> list[OrganisationWithReportedData]:
     file, rows_file = folder / "file", folder / "kept"
     file.write_bytes(content)
-    assert validate_fact_file(file, 2022, rows_file).problems == ()
+    assert validate_import_file(file, 2022, rows_file).problems == ()
     return list(read_validated_rows(rows_file))

@@ -4,16 +4,16 @@ from datetime import UTC, datetime
 from uuid import UUID
 
 from services.scoring.organisation.domain import ManagedOrganisation
-from services.scoring.sheet.fact_resolution import resolve_facts
-from services.scoring.sheet.facts import FACT_ADAPTER, Audits
+from services.scoring.sheet.fact_resolution import resolve_conflicting_reported_facts
+from services.scoring.sheet.facts import REPORTED_FACT_ADAPTER, ResourceLimitAudits
 
 NOW = datetime(2023, 4, 3, 5, tzinfo=UTC)
 SETTLEMENT_REASON = "The act was annulled in part."
 
 
-def make_car_audit(violations: int, source: str = "Act 5") -> Audits:
+def make_car_audit(violations: int, source: str = "Act 5") -> ResourceLimitAudits:
     """Return a fact with one audit of the norm for cars and this many violations."""
-    fact = FACT_ADAPTER.validate_python(
+    fact = REPORTED_FACT_ADAPTER.validate_python(
         {
             "fact": "audits",
             "norm": "cars",
@@ -23,7 +23,7 @@ def make_car_audit(violations: int, source: str = "Act 5") -> Audits:
             "audits": [{"on": NOW.date().replace(year=2022), "violations": violations}],
         }
     )
-    assert isinstance(fact, Audits)
+    assert isinstance(fact, ResourceLimitAudits)
     return fact
 
 
@@ -36,8 +36,8 @@ def make_organisation() -> ManagedOrganisation:
 
 def get_effective_violations(organisation: ManagedOrganisation) -> int | None:
     """Return the number of violations that counts, or None while the reports conflict."""
-    fact = resolve_facts(organisation.scoring_input.facts)["audits:cars"]
-    assert fact is None or isinstance(fact, Audits)
+    fact = resolve_conflicting_reported_facts(organisation.scoring_input.facts)["audits:cars"]
+    assert fact is None or isinstance(fact, ResourceLimitAudits)
     return fact.audits[0].violations if fact else None
 
 
@@ -50,7 +50,7 @@ def make_reported_organisation() -> ManagedOrganisation:
 def make_settled_organisation() -> ManagedOrganisation:
     organisation = make_reported_organisation()
     organisation.record_reported_facts([make_car_audit(0, "Letter 7")], "evaluated", NOW)
-    organisation.set_final_fact_value(make_car_audit(3), SETTLEMENT_REASON, NOW)
+    organisation.set_final_value_of_reported_fact(make_car_audit(3), SETTLEMENT_REASON, NOW)
     return organisation
 
 
@@ -89,19 +89,19 @@ class TestSettledFact:
         organisation = make_settled_organisation()
         organisation.record_reported_facts([make_car_audit(1, "Letter 8")], "evaluated", NOW)
         # The authority's own report matches the settlement; the two letters differ from it.
-        overruled = [(f.source.reference, f.content) for f in organisation.overruled_facts if f.source]
+        overruled = [(f.source.reference, f.content) for f in organisation.overridden_reported_facts if f.source]
         assert overruled == [("Letter 7", make_car_audit(0).content), ("Letter 8", make_car_audit(1).content)]
 
     def test_repeating_a_report_or_settlement_records_no_event(self) -> None:
         organisation = make_settled_organisation()
         before = organisation.version
         organisation.record_reported_facts([make_car_audit(0, "Letter 7")], "evaluated", NOW)
-        organisation.set_final_fact_value(make_car_audit(3), "As before.", NOW)
+        organisation.set_final_value_of_reported_fact(make_car_audit(3), "As before.", NOW)
         assert organisation.version == before
 
     def test_new_settlement_replaces_the_old_one(self) -> None:
         organisation = make_settled_organisation()
-        organisation.set_final_fact_value(make_car_audit(0, "Letter 7"), "The court annulled act 5.", NOW)
+        organisation.set_final_value_of_reported_fact(make_car_audit(0, "Letter 7"), "The court annulled act 5.", NOW)
         assert get_effective_violations(organisation) == 0
 
 

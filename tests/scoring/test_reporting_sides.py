@@ -6,7 +6,7 @@ from uuid import UUID, uuid4
 import pytest_asyncio
 
 from deploy.postgres.embedded import EmbeddedPostgres
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.scoring.harness import ScoringHarness, audits_fact, complete_facts, objects_fact, start_scoring
 
 CLINIC = "050140000011"
@@ -76,15 +76,17 @@ class TestCallerWithSeveralGrants:
     async def test_report_is_recorded_under_the_grant_that_allowed_it(self, scoring: ScoringHarness) -> None:
         body = UUID(scoring.body)
         several = scoring.token_with_grants(
-            Grant(role=Role.EVALUATED_BODY, body=uuid4()),
-            Grant(role=Role.REPORTER, body=body, provider=SCHOOL),
-            Grant(role=Role.REPORTER, body=body, provider=CLINIC),
+            AccountRoleGrant(role=Role.EVALUATED_BODY, body=uuid4()),
+            AccountRoleGrant(role=Role.REPORTER, body=body, provider=SCHOOL),
+            AccountRoleGrant(role=Role.REPORTER, body=body, provider=CLINIC),
         )
         await scoring.report(CLINIC, objects_fact(), token=several)
         assert (await scoring.list_event_authors(CLINIC))[-1] == ("reporter", CLINIC)
 
     async def test_auditor_grant_does_not_allow_reporting_for_another_body(self, scoring: ScoringHarness) -> None:
-        both = scoring.token_with_grants(Grant(role=Role.AUDITOR), Grant(role=Role.EVALUATED_BODY, body=uuid4()))
+        both = scoring.token_with_grants(
+            AccountRoleGrant(role=Role.AUDITOR), AccountRoleGrant(role=Role.EVALUATED_BODY, body=uuid4())
+        )
         payload = {"name": "Clinic", "kind": "state-institution", "region": "KZ-35", "facts": complete_facts()}
         await scoring.expect_refusal(both, scoring.path("organisations", CLINIC), payload, code="unknown-evaluation")
 

@@ -6,10 +6,10 @@ from typing import Any
 import pytest
 import yaml
 
-from services.scoring.importing.check import read_validated_rows, validate_fact_file
+from services.scoring.importing.check import read_validated_rows, validate_import_file
 from services.scoring.sheet.compute import score_sheet_part
-from services.scoring.sheet.edition import find_edition_for_period
-from services.scoring.sheet.facts import Facts
+from services.scoring.sheet.edition import find_scoring_rules_for_period
+from services.scoring.sheet.facts import StateBodyReportedData
 
 EXAMPLES = Path(__file__).parents[2] / "shared/regulations/evaluation-2022/examples"
 TABLES = sorted(path for path in EXAMPLES.iterdir() if path.suffix in (".csv", ".xlsx"))
@@ -20,18 +20,22 @@ def load_expected_sheet(table: Path) -> Any:
 
 
 def test_every_part_has_a_sample_table() -> None:
-    assert {table.stem for table in TABLES} == {part.code for part in find_edition_for_period(2022).evaluation.parts}
+    assert {table.stem for table in TABLES} == {
+        part.code for part in find_scoring_rules_for_period(2022).evaluation.parts
+    }
 
 
 @pytest.mark.parametrize("table", TABLES, ids=lambda table: table.name)
 class TestSampleTable:
     def test_sample_table_is_valid(self, table: Path, tmp_path: Path) -> None:
-        assert validate_fact_file(table, load_expected_sheet(table)["period"], tmp_path / "kept").problems == ()
+        assert validate_import_file(table, load_expected_sheet(table)["period"], tmp_path / "kept").problems == ()
 
     def test_sample_table_produces_the_hand_calculated_sheet(self, table: Path, tmp_path: Path) -> None:
         expected = load_expected_sheet(table)
-        validate_fact_file(table, expected["period"], tmp_path / "kept")
-        facts = Facts(period=expected["period"], organisations=tuple(read_validated_rows(tmp_path / "kept")))
-        sheet = score_sheet_part(find_edition_for_period(facts.period), table.stem, facts)
+        validate_import_file(table, expected["period"], tmp_path / "kept")
+        facts = StateBodyReportedData(
+            period=expected["period"], organisations=tuple(read_validated_rows(tmp_path / "kept"))
+        )
+        sheet = score_sheet_part(find_scoring_rules_for_period(facts.period), table.stem, facts)
         assert {row.number: {"outcome": row.outcome, "points": row.points} for row in sheet.rows} == expected["rows"]
         assert (sheet.total, sheet.max) == (expected["total"], expected["max"])

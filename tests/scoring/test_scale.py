@@ -8,18 +8,18 @@ from pathlib import Path
 import pytest
 
 from services.scoring.sheet.edition import (
-    EditionNotFound,
-    PartNotFound,
-    create_edition,
-    find_edition_for_period,
-    load_edition_from_folder,
-    load_installed_editions,
-    parse_edition,
+    ScoringRulesEditionNotFound,
+    SheetPartNotFound,
+    create_scoring_rules_edition,
+    find_scoring_rules_for_period,
+    load_installed_scoring_rules_editions,
+    load_scoring_rules_from_folder,
+    parse_scoring_rules_edition,
 )
-from shared.procedure.editions import BUILT_IN_ACTS_DIR, InvalidRegulation, load_all_editions
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR, InvalidRegulation, load_all_editions
 
-FOLDER = BUILT_IN_ACTS_DIR / "evaluation-2022"
-EDITION = load_edition_from_folder(FOLDER)
+FOLDER = BUILT_IN_LEGAL_ACTS_DIR / "evaluation-2022"
+EDITION = load_scoring_rules_from_folder(FOLDER)
 SCALE = EDITION.evaluation.scale
 
 
@@ -74,13 +74,15 @@ class TestScaleOf2022:
 
 class TestScaleEdition:
     def test_edition_round_trips_through_its_canonical_text(self) -> None:
-        assert parse_edition(EDITION.text).evaluation == EDITION.evaluation
-        assert create_edition(parse_edition(EDITION.text).evaluation).digest == EDITION.digest
+        assert parse_scoring_rules_edition(EDITION.text).evaluation == EDITION.evaluation
+        assert (
+            create_scoring_rules_edition(parse_scoring_rules_edition(EDITION.text).evaluation).digest == EDITION.digest
+        )
 
     def test_edition_applies_to_periods_that_end_while_it_is_in_force(self) -> None:
-        assert find_edition_for_period(2022).digest == EDITION.digest
-        with pytest.raises(EditionNotFound, match="in force on 2021-12-31"):
-            find_edition_for_period(2021)
+        assert find_scoring_rules_for_period(2022).digest == EDITION.digest
+        with pytest.raises(ScoringRulesEditionNotFound, match="in force on 2021-12-31"):
+            find_scoring_rules_for_period(2021)
 
     def test_later_edition_added_by_an_operator_takes_over(
         self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -92,12 +94,12 @@ class TestScaleEdition:
         )
         (later / "act.yaml").write_text(act_text)
         monkeypatch.setenv("REGLAMENT_REGULATIONS", str(later))
-        assert len(load_installed_editions()) == 2
-        assert find_edition_for_period(2029).evaluation.act.code == "evaluation-2022"
-        assert find_edition_for_period(2030).evaluation.act.in_force.since == date(2030, 1, 1)
+        assert len(load_installed_scoring_rules_editions()) == 2
+        assert find_scoring_rules_for_period(2029).evaluation.act.code == "evaluation-2022"
+        assert find_scoring_rules_for_period(2030).evaluation.act.in_force.since == date(2030, 1, 1)
 
     def test_unknown_part_error_lists_the_known_parts(self) -> None:
-        with pytest.raises(PartNotFound, match="llp-interests"):
+        with pytest.raises(SheetPartNotFound, match="llp-interests"):
             EDITION.get_scored_rows("llp")
 
 
@@ -161,5 +163,5 @@ def test_inconsistent_rules_are_rejected_with_file_line_and_fix(
     folder = Path(shutil.copytree(FOLDER, tmp_path / "evaluation-2022"))
     path = change(folder)
     with pytest.raises(InvalidRegulation, match=expected_message) as refused:
-        load_edition_from_folder(folder)
+        load_scoring_rules_from_folder(folder)
     assert all(error.path == path and error.line for error in refused.value.errors)

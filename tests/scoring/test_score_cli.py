@@ -10,7 +10,7 @@ import pytest
 from typer.testing import CliRunner, Result
 
 from reglament.cli import app
-from shared.procedure.editions import BUILT_IN_ACTS_DIR
+from shared.procedure.editions import BUILT_IN_LEGAL_ACTS_DIR
 from tests.scoring.builders import REPORT_METADATA, build_organisation_json, nth_bin
 
 LOSS = {"fact": "net-result", "year": 2022, "amount": "-1"}
@@ -104,7 +104,7 @@ class TestReadmeExample:
     def test_readme_example_produces_the_documented_sheet(self, folder: Path) -> None:
         (example,) = re.findall(
             r"```json\n(.*?)```",
-            (BUILT_IN_ACTS_DIR.parents[1] / "docs/services/evaluation-scoring.md").read_text(),
+            (BUILT_IN_LEGAL_ACTS_DIR.parents[1] / "docs/services/evaluation-scoring.md").read_text(),
             re.S,
         )
         path = folder / "facts.json"
@@ -222,7 +222,7 @@ class TestScoreWithInvalidInput:
 
 class TestEvaluationLint:
     def test_lint_shows_contradictions_and_choices_with_the_reading_in_use(self) -> None:
-        data = parse_json_output(run_cli("lint", BUILT_IN_ACTS_DIR / "evaluation-2022", "--json"))
+        data = parse_json_output(run_cli("lint", BUILT_IN_LEGAL_ACTS_DIR / "evaluation-2022", "--json"))
         (evaluation,) = data["evaluations"]
         assert data["procedures"] == []
         found = {f"{f['rule']}:{f['subject']}" for f in evaluation["findings"]}
@@ -246,7 +246,7 @@ class TestEvaluationLint:
         assert "by reading  last-year-unknown" in result.stdout
 
     def test_lint_exits_with_1_on_an_undeclared_contradiction(self, folder: Path) -> None:
-        copy = Path(shutil.copytree(BUILT_IN_ACTS_DIR / "evaluation-2022", folder / "evaluation-2022"))
+        copy = Path(shutil.copytree(BUILT_IN_LEGAL_ACTS_DIR / "evaluation-2022", folder / "evaluation-2022"))
         scale = copy / "evaluation" / "scale.yaml"
         scale.write_text(scale.read_text().replace('    shows: ["read-otherwise:7.1/not-all"]\n', ""))
         result = run_cli("lint", copy)
@@ -254,7 +254,7 @@ class TestEvaluationLint:
         assert "UNDECLARED  read-otherwise:7.1/not-all" in result.stdout
 
     def test_lint_exits_with_2_and_the_line_on_invalid_data(self, folder: Path) -> None:
-        copy = Path(shutil.copytree(BUILT_IN_ACTS_DIR / "evaluation-2022", folder / "evaluation-2022"))
+        copy = Path(shutil.copytree(BUILT_IN_LEGAL_ACTS_DIR / "evaluation-2022", folder / "evaluation-2022"))
         part = copy / "evaluation" / "parts" / "llp-interests.yaml"
         part.write_text(part.read_text().replace("max: 16", "max: 15"))
         result = run_cli("lint", copy)

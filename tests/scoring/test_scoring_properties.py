@@ -7,13 +7,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from services.scoring.sheet.compute import assess_organisations, count_verdicts_by_row, score_sheet_part
-from services.scoring.sheet.edition import find_edition_for_period
+from services.scoring.sheet.edition import find_scoring_rules_for_period
 from services.scoring.sheet.effect import find_row_changes
-from services.scoring.sheet.facts import Facts
-from services.scoring.sheet.result import Sheet
+from services.scoring.sheet.facts import StateBodyReportedData
+from services.scoring.sheet.result import ComputedSheetPart
 from tests.scoring.builders import KIND_BY_PART, PERIOD, build_organisation_json, parse_facts
 
-EDITION = find_edition_for_period(2022)
+EDITION = find_scoring_rules_for_period(2022)
 PART_STRATEGY = st.sampled_from(sorted(KIND_BY_PART))
 NORMS = ("areas", "cars", "telephones-furniture", "special-vehicles")
 SUBMISSIONS = [{"due_by": "2022-06-01", "given_on": day} for day in (None, "2022-05-05", "2022-07-07")]
@@ -93,7 +93,7 @@ def body_strategy(
     return part, [build_organisation_json(i, part, **change) for i, change in enumerate(item)]
 
 
-def score_body(part: str, body: Sequence[dict[str, Any]]) -> Sheet:
+def score_body(part: str, body: Sequence[dict[str, Any]]) -> ComputedSheetPart:
     return score_sheet_part(EDITION, part, parse_facts(*body))
 
 
@@ -192,7 +192,7 @@ def test_what_if_prediction_matches_a_full_recount(body: tuple[str, Body], other
     """Moving one organisation in the tallies must give the same result as counting all of them again."""
     part, organisations = body
     old = parse_facts(*organisations)
-    new: Facts = parse_facts(
+    new: StateBodyReportedData = parse_facts(
         *(build_organisation_json(i, part) | {"facts": o["facts"]} for i, o in enumerate(other[1]))
     )
     if not old.organisations or not new.organisations:

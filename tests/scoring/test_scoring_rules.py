@@ -10,29 +10,34 @@ import pytest
 
 from services.scoring.organisation.projections import ORGANISATIONS_PROJECTION
 from services.scoring.sheet import questions
-from services.scoring.sheet.compute import assess_organisations, build_sheet, count_verdicts_by_row, score_sheet_part
+from services.scoring.sheet.compute import (
+    assess_organisations,
+    build_evaluation_sheet,
+    count_verdicts_by_row,
+    score_sheet_part,
+)
 from services.scoring.sheet.edition import (
     EvaluationRules,
     ScoredRowDefinition,
     ScoringRulesEdition,
-    create_edition,
-    find_edition_for_period,
+    create_scoring_rules_edition,
+    find_scoring_rules_for_period,
 )
-from services.scoring.sheet.effect import RowChange, find_row_changes, replace_fact
-from services.scoring.sheet.facts import Facts
+from services.scoring.sheet.effect import SimulatedRowScoreChange, find_row_changes, replace_reported_fact
+from services.scoring.sheet.facts import StateBodyReportedData
 from services.scoring.sheet.questions import assess_organisation
 from services.scoring.sheet.rules import decide_row_outcome
 from services.scoring.sheet.rules_version import compute_rules_version
 from services.scoring.sheet.tally import (
     CriterionResult,
     CriterionResultCount,
+    MissingOrConflictingReportedFact,
     OrganisationVerdict,
     RowResultCounts,
-    UnusableFact,
 )
 from tests.scoring.builders import build_organisation, build_organisation_json, nth_bin, parse_facts
 
-EDITION = find_edition_for_period(2022)
+EDITION = find_scoring_rules_for_period(2022)
 ENTERPRISES = "state-enterprises"
 
 
@@ -41,7 +46,7 @@ def edition_with_choices(**answers: str) -> ScoringRulesEdition:
     data = json.loads(EDITION.text)
     for choice in data["scale"]["choices"]:
         choice["in_use"] = answers.get(choice["code"].replace("-", "_"), choice["in_use"])
-    return create_edition(EvaluationRules.model_validate(data))
+    return create_scoring_rules_edition(EvaluationRules.model_validate(data))
 
 
 def get_row(number: str, part: str = ENTERPRISES, edition: ScoringRulesEdition = EDITION) -> ScoredRowDefinition:
@@ -105,7 +110,7 @@ class TestAlternativeInterpretations:
         assert get_outcome_code(get_row(number, edition=other), make_tally(apart=1, kept=1)) == get_outcome_code(
             get_row(number), idle
         )
-        sheet = build_sheet(other, ENTERPRISES, 2022, {number: idle}, lambda *_: (), lambda _: ())
+        sheet = build_evaluation_sheet(other, ENTERPRISES, 2022, {number: idle}, lambda *_: (), lambda _: ())
         assert [(m.organisation, m.fact) for m in sheet.missing if m.row == number] == [(None, fact)]
 
     def test_choice_can_treat_equally_many_losses_as_fewer(self) -> None:
@@ -128,7 +133,7 @@ class TestShareRule:
         data = json.loads(EDITION.text)
         solvency = next(c for c in data["scale"]["criteria"] if c["number"] == "7.2")
         solvency["outcomes"][0]["at_most"] = "0.1"
-        return get_row("7.2", edition=create_edition(EvaluationRules.model_validate(data)))
+        return get_row("7.2", edition=create_scoring_rules_edition(EvaluationRules.model_validate(data)))
 
     @pytest.mark.parametrize(
         ("against", "kept", "row_outcome"), [(0, 9, "none"), (1, 9, "none"), (2, 17, "some"), (1, 8, "some")]
@@ -166,11 +171,11 @@ class TestTally:
         def list_deciding(row: ScoredRowDefinition, _: object) -> list[str]:
             return [nth_bin(i) for i in ((1, 2) if row.number == "1" else (0, 1, 2))]
 
-        assert build_sheet(EDITION, ENTERPRISES, 2022, tallies, list_deciding, lambda _: ()) == in_memory
+        assert build_evaluation_sheet(EDITION, ENTERPRISES, 2022, tallies, list_deciding, lambda _: ()) == in_memory
         assert in_memory.total == 19  # 1 now, 2 the year before: fewer 1 instead of 2
 
     def test_missing_tally_counts_as_empty(self) -> None:
-        sheet = build_sheet(EDITION, ENTERPRISES, 2022, {}, lambda *_: (), lambda _: ())
+        sheet = build_evaluation_sheet(EDITION, ENTERPRISES, 2022, {}, lambda *_: (), lambda _: ())
         assert sheet.total is None
         assert {m.fact for m in sheet.missing} == {"organisation"}
 
@@ -179,8 +184,8 @@ class TestVerdict:
     def test_verdict_lists_each_missing_fact_with_its_year(self) -> None:
         nothing = build_organisation(0, ENTERPRISES, without=["net-result:2022", "net-result:2021"])
         lacks = (
-            UnusableFact("net-result:2022", "not-reported"),
-            UnusableFact("net-result:2021", "not-reported", before=True),
+            MissingOrConflictingReportedFact("net-result:2022", "not-reported"),
+            MissingOrConflictingReportedFact("net-result:2021", "not-reported", before=True),
         )
         assert assess_organisation(get_row("1"), nothing, 2022) == OrganisationVerdict("missing", "missing", lacks)
 
@@ -194,7 +199,7 @@ class TestVerdict:
 class TestWhatIfChange:
     LOSS: dict[str, Any] = {"fact": "net-result", "year": 2022, "amount": "-1"}
 
-    def build_body(self, *changes: dict[str, Any]) -> Facts:
+    def build_body(self, *changes: dict[str, Any]) -> StateBodyReportedData:
         return parse_facts(*(build_organisation_json(i, ENTERPRISES, **change) for i, change in enumerate(changes)))
 
     def test_what_if_lists_the_rows_that_would_change(self) -> None:
@@ -202,7 +207,7 @@ class TestWhatIfChange:
         new = build_organisation(1, ENTERPRISES, instead=[self.LOSS])
         tallies = count_verdicts_by_row(assess_organisations(EDITION, ENTERPRISES, data))
         changes = find_row_changes(EDITION, ENTERPRISES, 2022, tallies, data.organisations[1], new)
-        assert changes == (RowChange("1", ("none", 2), ("not-fewer", 0)),)
+        assert changes == (SimulatedRowScoreChange("1", ("none", 2), ("not-fewer", 0)),)
 
     def test_what_if_lists_nothing_when_no_outcome_changes(self) -> None:
         data = self.build_body({"instead": [self.LOSS]}, {})
@@ -214,15 +219,15 @@ class TestWhatIfChange:
         contradictory = build_organisation(0, ENTERPRISES, also=[self.LOSS])
         (gain,) = (f for f in build_organisation(0, ENTERPRISES).facts if f.key == "net-result:2022")
         assert assess_organisation(get_row("1"), contradictory, 2022).standing == "missing"
-        assert assess_organisation(get_row("1"), replace_fact(contradictory, gain), 2022).standing == "for"
+        assert assess_organisation(get_row("1"), replace_reported_fact(contradictory, gain), 2022).standing == "for"
 
 
 class TestRulesVersion:
     def test_changing_the_rules_source_changes_the_read_models_version(self, tmp_path: Path) -> None:
         copy = Path(shutil.copytree(Path(questions.__file__).parent, tmp_path / "sheet"))
         folded = replace(ORGANISATIONS_PROJECTION, inputs_version=lambda: compute_rules_version(copy))
-        assert folded.fingerprint == ORGANISATIONS_PROJECTION.fingerprint
+        assert folded.definition_fingerprint == ORGANISATIONS_PROJECTION.definition_fingerprint
         source = copy / "questions.py"
         source.write_text(source.read_text().replace("fact.amount < 0", "fact.amount <= 0"))
         compute_rules_version.cache_clear()
-        assert folded.fingerprint != ORGANISATIONS_PROJECTION.fingerprint
+        assert folded.definition_fingerprint != ORGANISATIONS_PROJECTION.definition_fingerprint

@@ -3,16 +3,16 @@
 import pytest
 
 from services.scoring.sheet.compute import score_sheet_part
-from services.scoring.sheet.edition import find_edition_for_period
-from services.scoring.sheet.result import Sheet
+from services.scoring.sheet.edition import find_scoring_rules_for_period
+from services.scoring.sheet.result import ComputedSheetPart
 from tests.scoring.worked_sheets import WorkedSheet as Worked
 from tests.scoring.worked_sheets import load_worked_sheets
 
-EDITION = find_edition_for_period(2022)
+EDITION = find_scoring_rules_for_period(2022)
 WORKED_SHEETS = list(load_worked_sheets())
 
 
-def score_worked_sheet(worked: Worked) -> Sheet:
+def score_worked_sheet(worked: Worked) -> ComputedSheetPart:
     return score_sheet_part(EDITION, worked.part, worked.facts)
 
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import yaml
 
-from services.scoring.sheet.facts import Facts
+from services.scoring.sheet.facts import StateBodyReportedData
 from tests.scoring.builders import build_organisation_json, nth_bin, parse_facts
 
 SHEETS_FOLDER = Path(__file__).parent / "sheets"
@@ -22,7 +22,7 @@ class WorkedSheet:
 
     part: str
     name: str
-    facts: Facts
+    facts: StateBodyReportedData
     rows: dict[str, ExpectedRow]
     assumed: dict[str, int]
     total: int | None

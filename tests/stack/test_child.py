@@ -40,7 +40,7 @@ class ChildHarness:
 
     def tick_at(self, *instants: float) -> ProcessPhase:
         for instant in instants:
-            self.child.advance_state(instant)
+            self.child.advance_process_state(instant)
         return self.child.phase
 
 
@@ -85,7 +85,7 @@ class TestSpawnFailure:
 
         child = SupervisedProcess("some", fail_to_spawn, lambda: True)
         for instant in (0, 0.05, 0.11):
-            child.advance_state(instant)
+            child.advance_process_state(instant)
         assert (len(tries), child.phase) == (2, ProcessPhase.WAITING)
 
 

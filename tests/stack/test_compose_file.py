@@ -133,8 +133,8 @@ class TestComposeFileAsLocalProcesses:
     def test_worker_starts_after_migrations_and_topics(self, worker: ComposeService) -> None:
         completed = "service_completed_successfully"
         assert worker.depends_on == {"provision": completed, "topics": completed}
-        assert not worker.runs_once
-        assert load_compose_services({})["provision"].runs_once
+        assert not worker.is_one_time_job
+        assert load_compose_services({})["provision"].is_one_time_job
 
 
 def test_every_compose_variable_that_is_set_reaches_the_local_processes(

@@ -11,7 +11,7 @@ from reglament.stack.control import (
     StackNotRunning,
     StackState,
     SupervisorRequest,
-    claim_data_folder,
+    claim_data_folder_for_supervisor,
     create_initial_stack_state,
     get_process_start_time,
     pop_supervisor_requests,
@@ -53,13 +53,13 @@ class TestWhenASupervisorRuns:
     def test_second_supervisor_cannot_overwrite_the_saved_state(
         self, running_state: StackState, tmp_path: Path
     ) -> None:
-        assert not claim_data_folder(tmp_path, create_initial_stack_state("http://127.0.0.1:9000"))
+        assert not claim_data_folder_for_supervisor(tmp_path, create_initial_stack_state("http://127.0.0.1:9000"))
         assert read_stack_state(tmp_path) == running_state
 
 
 class TestStartingSupervisor:
     def test_starting_supervisor_is_recorded_without_processes(self, tmp_path: Path) -> None:
-        assert claim_data_folder(tmp_path, create_initial_stack_state("http://127.0.0.1:8000"))
+        assert claim_data_folder_for_supervisor(tmp_path, create_initial_stack_state("http://127.0.0.1:8000"))
         assert (read_stack_state(tmp_path).supervisor, read_stack_state(tmp_path).processes) == (os.getpid(), [])
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from pydantic import BaseModel, TypeAdapter
 
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 from shared.tables.cells import day, tenge, text
 from shared.tables.check import (
     ProgressCallback,
@@ -16,15 +16,15 @@ from shared.tables.check import (
     validate_table_file,
 )
 from shared.tables.columns import ColumnDefinition, TableDefinition
-from shared.tables.refusals import Unimportable
+from shared.tables.refusals import TableImportError
 from shared.tables.rows import TableRowReader
 
 
-class NoParcelsTable(Unimportable):
+class NoParcelsTable(TableImportError):
     """The file has no header row for parcels."""
 
 
-class NoParcels(Unimportable):
+class NoParcels(TableImportError):
     """The table has a header row but no parcels."""
 
 
@@ -38,8 +38,10 @@ class Parcel(BaseModel):
 
 
 def make_column(code: str, reads: str, kk: str, ru: str, required: bool = False) -> ColumnDefinition:
-    hint = Names(kk=f"{kk}: мысал", ru=f"{ru}: пример", en=f"{code}: an example")
-    return ColumnDefinition(code=code, reads=reads, heading=Names(kk=kk, ru=ru, en=code), hint=hint, required=required)
+    hint = TrilingualName(kk=f"{kk}: мысал", ru=f"{ru}: пример", en=f"{code}: an example")
+    return ColumnDefinition(
+        code=code, reads=reads, heading=TrilingualName(kk=kk, ru=ru, en=code), hint=hint, required=required
+    )
 
 
 PARCELS = TableDefinition(

@@ -10,14 +10,14 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 from shared.tables import archive, check, delimited, sheets
 from shared.tables.template import build_xlsx_template
 from tests.tables.files import write_csv, write_xlsx
 from tests.tables.parcels import PARCELS, CheckedParcels, make_row
 
 SHEET_PATH = "xl/worksheets/sheet1.xml"
-SHEET_NAME = Names(kk="Сәлемдемелер", ru="Посылки", en="Parcels")
+SHEET_NAME = TrilingualName(kk="Сәлемдемелер", ru="Посылки", en="Parcels")
 
 
 def write_patched_workbook(path: Path, part: str, pattern: bytes, replacement: bytes, **cells: object) -> Path:

@@ -10,13 +10,13 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from shared.kernel.gauges import OldestTransactionTracker, refresh_gauges_forever
 from shared.kernel.store.event_store import (
     OWN_INTEGRATION_EVENTS_FILTER,
-    AppendBatch,
+    EventAppendBatch,
     EventRow,
     EventStore,
-    GlobalPosition,
+    EventStorePosition,
     NewEventRow,
 )
-from shared.kernel.subscriptions.held_events import HoldRequest, save_held_back_events
+from shared.kernel.subscriptions.held_events import EventHoldBackRequest, save_held_back_events
 from shared.kernel.subscriptions.subscription import run_subscription
 from shared.telemetry.metrics import METRICS_REGISTRY
 from tests.support.stores import MARCH_2019, open_empty_store
@@ -36,18 +36,20 @@ def read_gauge(name: str, **labels: str) -> float | None:
 
 async def append_events(store: EventStore, count: int) -> None:
     rows = [NewEventRow(uuid4(), f"archive:{n}", 1, str(n), "Shelved", "{}", "{}", MARCH_2019) for n in range(count)]
-    await store.append(AppendBatch(tuple(rows)))
+    await store.append(EventAppendBatch(tuple(rows)))
 
 
 class TestHeldEventGauges:
     async def test_held_events_are_counted_by_reason(self, store: EventStore) -> None:
         async with store.pool.acquire() as connection:
-            failed = [HoldRequest("a", GlobalPosition(1, n), uuid4(), error="ValueError") for n in (1, 2)]
+            failed = [EventHoldBackRequest("a", EventStorePosition(1, n), uuid4(), error="ValueError") for n in (1, 2)]
             await save_held_back_events(
-                connection, "reader", [*failed, HoldRequest("b", GlobalPosition(1, 3), uuid4(), awaits=("c",))]
+                connection,
+                "reader",
+                [*failed, EventHoldBackRequest("b", EventStorePosition(1, 3), uuid4(), awaits=("c",))],
             )
             await save_held_back_events(
-                connection, "reader", [HoldRequest("a", GlobalPosition(1, 4), uuid4())]
+                connection, "reader", [EventHoldBackRequest("a", EventStorePosition(1, 4), uuid4())]
             )  # queued behind the failed ones
         async with run_in_background(refresh_gauges_forever(store)):
 

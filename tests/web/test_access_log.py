@@ -13,7 +13,7 @@ from deploy.postgres.embedded import EmbeddedPostgres
 from services.commission import main as commission
 from services.expertise import main as expertise
 from services.notification import main as notification
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store import access_log
@@ -73,5 +73,7 @@ def test_access_log_describes_routes_in_plain_words(route: str, what: str) -> No
 
 
 def build_auth_headers(role: Role) -> dict[str, str]:
-    token = issue_token(KEY, account=uuid4(), grants=(Grant(role=role),), language="kk", lifetime=timedelta(minutes=5))
+    token = issue_token(
+        KEY, account=uuid4(), grants=(AccountRoleGrant(role=role),), language="kk", lifetime=timedelta(minutes=5)
+    )
     return {"Authorization": f"Bearer {token}"}

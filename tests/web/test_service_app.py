@@ -17,13 +17,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field
 
-from shared.identity.digests import keyed_digest
+from shared.identity.digests import compute_keyed_digest
 from shared.identity.number import parse_iin
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller, create_key_pair, issue_token, load_private_key, load_public_key
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
-from shared.refusal import NotOpenYet
+from shared.refusal import ProcedureStepNotOpenYet
 from shared.telemetry.correlation import get_current_correlation_id
 from shared.telemetry.log import JsonLinesFormatter, log
 from shared.telemetry.tracing import current_traceparent
@@ -60,7 +60,7 @@ class Kept(BaseModel):
 
 @router.post("/cases/{case}/orders")
 async def give_order(case: int, order: Order, caller: Executor, key: Key) -> Kept:
-    caller.require_provider_role(Role.EXECUTOR, provider="karaganda")
+    caller.require_service_provider_role(Role.EXECUTOR, provider="karaganda")
     return Kept(scope=key.scope, key=key.key, digest=key.body_digest)
 
 
@@ -89,7 +89,7 @@ async def replace_case(expected: ExpectedVersions) -> None:
 @router.get("/fails/{how}", dependencies=[Depends(allow_anyone)])
 async def fail(how: str) -> dict[str, str]:
     errors: dict[str, Exception] = {
-        "not-open": NotOpenYet(paragraph="000 §5.2"),
+        "not-open": ProcedureStepNotOpenYet(paragraph="000 §5.2"),
         "connection": asyncpg.ConnectionDoesNotExistError(),
         "refused": ConnectionRefusedError(),
         "nul": asyncpg.CharacterNotInRepertoireError(),
@@ -129,7 +129,7 @@ def log_output() -> Iterator[io.StringIO]:
 
 
 def build_auth_headers(role: Role = Role.EXECUTOR, provider: str = "karaganda", minutes: int = 5) -> dict[str, str]:
-    grants = (Grant(role=role, provider=provider),)
+    grants = (AccountRoleGrant(role=role, provider=provider),)
     lifetime = timedelta(minutes=minutes)
     token = issue_token(load_private_key(PRIVATE_PEM), account=ACCOUNT, grants=grants, language="kk", lifetime=lifetime)
     return {"Authorization": f"Bearer {token}"}
@@ -153,13 +153,15 @@ class TestIdempotencyKey:
     async def test_idempotency_key_is_scoped_to_account_and_route(self, client: AsyncClient) -> None:
         response = await client.post(ORDERS_URL, json=ORDER, headers={**build_auth_headers(), "Idempotency-Key": "k-1"})
         assert response.json()["scope"] == f"{ACCOUNT} POST {PREFIX}/cases/3/orders"
-        assert response.json()["key"] == keyed_digest(b"secret", "k-1")  # hashed, because it may contain a person's IIN
+        assert response.json()["key"] == compute_keyed_digest(
+            b"secret", "k-1"
+        )  # hashed, because it may contain a person's IIN
 
     async def test_idempotency_key_may_be_quoted(self, client: AsyncClient) -> None:
         response = await client.post(
             ORDERS_URL, json=ORDER, headers={**build_auth_headers(), "Idempotency-Key": '"k-1"'}
         )
-        assert response.json()["key"] == keyed_digest(b"secret", "k-1")
+        assert response.json()["key"] == compute_keyed_digest(b"secret", "k-1")
 
     async def test_body_digest_changes_only_with_the_body(self, client: AsyncClient) -> None:
         headers = {**build_auth_headers(), "Idempotency-Key": "k-1"}

@@ -14,10 +14,10 @@ import pytest
 from pydantic import BaseModel, Field, ValidationError
 
 from shared.contracts.topics import TOPICS
-from shared.identity.number import NumberWarning
+from shared.identity.number import IdentificationNumberWarning
 from shared.identity.roles import Role
 from shared.refusal import Refused
-from shared.tables.refusals import Unimportable
+from shared.tables.refusals import TableImportError
 from shared.texts.languages import LANGUAGES, choose_locale
 from shared.texts.texts import (
     TrilingualText,
@@ -128,7 +128,7 @@ class TestRefusalDefinitions:
     def test_input_refusals_name_the_field_to_highlight(self) -> None:
         """A refusal that is a ValueError is exempt, because the field's own validator raises it."""
         of_input = {r for r in find_all_refusals() if r.status == 422 and not issubclass(r, ValueError)}
-        without_field = {r.__name__ for r in of_input if not r.field and not issubclass(r, Unimportable)}
+        without_field = {r.__name__ for r in of_input if not r.field and not issubclass(r, TableImportError)}
         assert without_field == REFUSALS_WITHOUT_FIELD
 
     def test_refusal_rejects_undeclared_params(self) -> None:
@@ -204,7 +204,7 @@ class TestTextCatalog:
 
     def test_every_role_and_every_warning_has_a_name(self) -> None:
         assert set(load_display_names("roles")) == set(Role)
-        assert set(load_display_names("number-warnings")) == set(NumberWarning)
+        assert set(load_display_names("number-warnings")) == set(IdentificationNumberWarning)
 
 
 class TestTextParameters:

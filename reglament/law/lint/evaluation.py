@@ -8,25 +8,29 @@ from pathlib import Path
 
 from services.intake.lint.finding import LintFinding
 from services.intake.lint.report import LintReport
-from services.scoring.sheet.edition import ScoringRulesEdition, get_scale_path, load_edition_from_folder
+from services.scoring.sheet.edition import ScoringRulesEdition, get_scoring_scale_path, load_scoring_rules_from_folder
 
 
-def lint_evaluation_acts(acts: Iterable[Path]) -> list[LintReport]:
+def lint_evaluation_regulations(acts: Iterable[Path]) -> list[LintReport]:
     """Return a lint report for each of these folders that holds a legal act on evaluating state bodies. Raises
     InvalidRegulation.
 
     A finding counts as declared if the data lists it under `contradictions` or under `choices` (assumptions).
     """
-    return [_build_lint_report(load_edition_from_folder(folder)) for folder in acts if get_scale_path(folder).is_file()]
+    return [
+        _build_lint_report(load_scoring_rules_from_folder(folder))
+        for folder in acts
+        if get_scoring_scale_path(folder).is_file()
+    ]
 
 
 def _build_lint_report(edition: ScoringRulesEdition) -> LintReport:
     scale = edition.evaluation.scale
-    found = (*_find_citation_mismatches(edition), *_find_outcomes_deviating_from_legal_text(edition))
+    found = (*_find_legal_citation_mismatches(edition), *_find_outcomes_deviating_from_legal_text(edition))
     return LintReport("evaluation", edition.evaluation.act.code, (*scale.contradictions, *scale.choices), found)
 
 
-def _find_citation_mismatches(edition: ScoringRulesEdition) -> Iterator[LintFinding]:
+def _find_legal_citation_mismatches(edition: ScoringRulesEdition) -> Iterator[LintFinding]:
     """Yield a lint finding for each row of the evaluation sheet that cites one legal norm while its scoring criterion
     cites another.
     """

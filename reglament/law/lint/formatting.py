@@ -6,7 +6,7 @@ from services.intake.lint.coverage import find_invalid_citations, list_subparagr
 from services.intake.lint.finding import ProcedureLintInput
 from services.intake.lint.report import LintReport
 from shared.procedure.editions import RegulationFileFault
-from shared.procedure.format import Contradiction
+from shared.procedure.format import LegalTextContradiction
 
 
 def format_lint_report(report: LintReport) -> Iterator[str]:
@@ -16,15 +16,15 @@ def format_lint_report(report: LintReport) -> Iterator[str]:
         where = ", ".join(finding.paragraphs)
         yield f"  {'declared' if declared else 'UNDECLARED'}  {finding.key}  {finding.message} ({where})"
         if declared:
-            yield f"      {_format_interpretations(declared)}"
-    for contradiction in report.contradictions_without_findings:
+            yield f"      {_format_legal_interpretations(declared)}"
+    for contradiction in report.contradictions_not_found_by_lint:
         yield f"  by reading  {contradiction.code}  {contradiction.about.en}"
-        yield f"      {_format_interpretations(contradiction)}"
+        yield f"      {_format_legal_interpretations(contradiction)}"
     for item in report.not_compared:
         yield f"  not compared  {item}"
 
 
-def _format_interpretations(contradiction: Contradiction) -> str:
+def _format_legal_interpretations(contradiction: LegalTextContradiction) -> str:
     readings = " | ".join(f"{r.value} ({r.paragraph or 'assumed'}): {r.says.en}" for r in contradiction.readings)
     return f"{readings}; in use {contradiction.in_use}: {contradiction.why.en}"
 
@@ -50,4 +50,4 @@ def format_legal_text_coverage(text: ProcedureLintInput, report: LintReport) -> 
     yield f"  sub-items without data: {', '.join(missing) or 'none'}"
     invalid = [f"{entry} ({paragraph})" for entry, paragraph in find_invalid_citations(text)]
     yield f"  data citing a paragraph that the act lacks: {', '.join(invalid) or 'none'}"
-    yield f"  undeclared contradictions: {', '.join(f.key for f in report.unexplained_findings) or 'none'}"
+    yield f"  undeclared contradictions: {', '.join(f.key for f in report.undeclared_lint_findings) or 'none'}"

@@ -12,46 +12,48 @@ import typer
 from reglament.demo import example_case_loading
 from reglament.law.input import load_input_or_exit, validation_error_to_json
 from reglament.law.lint import formatting
-from reglament.law.lint.evaluation import lint_evaluation_acts
+from reglament.law.lint.evaluation import lint_evaluation_regulations
 from reglament.output import print_json, print_lines
 from services.intake.lint import coverage
-from services.intake.lint.calls import find_application_calls_closing_late
+from services.intake.lint.calls import find_application_periods_closing_late
 from services.intake.lint.finding import ProcedureLintInput
-from services.intake.lint.notes import find_copied_lines
+from services.intake.lint.notes import find_yaml_lines_marked_as_copied
 from services.intake.lint.report import LintReport, lint_procedure, load_procedures_for_lint
 from shared.procedure.editions import (
     InvalidRegulation,
     RegulationFileFault,
     check_codes_and_prefixes_are_unique,
-    find_act_folders,
-    find_all_act_folders,
+    find_all_legal_act_folders,
+    find_legal_act_folders,
     load_editions_from_act_folder,
     run_loaders_and_collect_errors,
 )
 
-EXIT_CODE_UNDECLARED_FINDINGS = 1
+EXIT_CODE_UNACKNOWLEDGED_LINT_FINDINGS = 1
 
 
 def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> int:
     """Lint the acts in the folder, or all available acts, and return the exit code."""
-    acts = load_input_or_exit(lambda: list(find_act_folders(folder) if folder else find_all_act_folders()), as_json)
+    acts = load_input_or_exit(
+        lambda: list(find_legal_act_folders(folder) if folder else find_all_legal_act_folders()), as_json
+    )
     by_act = load_input_or_exit(lambda: _load_procedures_for_lint(acts), as_json)
     procedure_texts = [text for _, text in by_act]
-    evaluation_reports = load_input_or_exit(lambda: lint_evaluation_acts(acts), as_json)
+    evaluation_reports = load_input_or_exit(lambda: lint_evaluation_regulations(acts), as_json)
     procedure_reports = [lint_procedure(text) for text in procedure_texts]
     reports = [*procedure_reports, *evaluation_reports]
-    undeclared = sum(len(r.unexplained_findings) for r in reports)
+    undeclared = sum(len(r.undeclared_lint_findings) for r in reports)
     if show_coverage:
-        missing = _print_coverage(procedure_texts, procedure_reports, as_json)
-        return EXIT_CODE_UNDECLARED_FINDINGS if missing or undeclared else 0
+        missing = _print_legal_text_coverage(procedure_texts, procedure_reports, as_json)
+        return EXIT_CODE_UNACKNOWLEDGED_LINT_FINDINGS if missing or undeclared else 0
     bad_citations = [(text.code, *where) for text in procedure_texts for where in coverage.find_invalid_citations(text)]
-    conflicts = [str(fault) for fault in _find_conflicts_with_installed_acts(by_act)] if folder else []
+    conflicts = [str(fault) for fault in _find_conflicts_with_installed_legal_acts(by_act)] if folder else []
     late = [
         f"{text.code}: {fault.message}"
         for text in procedure_texts
-        for fault in find_application_calls_closing_late(text)
+        for fault in find_application_periods_closing_late(text)
     ]
-    unreviewed_notes = [note for act in acts for note in find_copied_lines(act)]
+    unreviewed_notes = [note for act in acts for note in find_yaml_lines_marked_as_copied(act)]
     if as_json:
         found = {
             "procedures": [r.to_dict() for r in procedure_reports],
@@ -68,7 +70,7 @@ def lint_legal_acts(folder: Path | None, show_coverage: bool, as_json: bool) -> 
         typer.echo(
             "".join(f"conflict with the installed acts: {conflict}\n" for conflict in conflicts), err=True, nl=False
         )
-    return EXIT_CODE_UNDECLARED_FINDINGS if undeclared or bad_citations or unreviewed_notes else 0
+    return EXIT_CODE_UNACKNOWLEDGED_LINT_FINDINGS if undeclared or bad_citations or unreviewed_notes else 0
 
 
 def _load_procedures_for_lint(acts: list[Path]) -> list[tuple[Path, ProcedureLintInput]]:
@@ -86,7 +88,9 @@ def _load_procedures_for_lint(acts: list[Path]) -> list[tuple[Path, ProcedureLin
     return [(act, text) for act, procedure_texts in by_act for text in procedure_texts]
 
 
-def _find_conflicts_with_installed_acts(by_act: list[tuple[Path, ProcedureLintInput]]) -> list[RegulationFileFault]:
+def _find_conflicts_with_installed_legal_acts(
+    by_act: list[tuple[Path, ProcedureLintInput]],
+) -> list[RegulationFileFault]:
     """Return the validation errors that would appear only if these legal acts were installed next to the existing
     ones.
     """
@@ -94,7 +98,7 @@ def _find_conflicts_with_installed_acts(by_act: list[tuple[Path, ProcedureLintIn
     try:
         installed = [
             (act, p.edition)
-            for act in find_all_act_folders()
+            for act in find_all_legal_act_folders()
             if act.resolve() not in linted_folders
             for p in load_editions_from_act_folder(act)
         ]
@@ -104,7 +108,9 @@ def _find_conflicts_with_installed_acts(by_act: list[tuple[Path, ProcedureLintIn
     return []
 
 
-def _print_coverage(procedure_texts: list[ProcedureLintInput], reports: list[LintReport], as_json: bool) -> bool:
+def _print_legal_text_coverage(
+    procedure_texts: list[ProcedureLintInput], reports: list[LintReport], as_json: bool
+) -> bool:
     """Print how well the data covers the legal text.
 
     Return True if a sub-item of the text has no data, or if the data cites an unknown paragraph.
@@ -126,5 +132,5 @@ def _coverage_to_json(text: ProcedureLintInput, lint_report: LintReport) -> dict
         "sub_items": [{"about": c.about, "paragraph": c.paragraph, "facts": c.entries} for c in items],
         "missing": [c.paragraph for c in items if not c.entries],
         "astray": [{"fact": f, "paragraph": p} for f, p in coverage.find_invalid_citations(text)],
-        "undeclared": [f.key for f in lint_report.unexplained_findings],
+        "undeclared": [f.key for f in lint_report.undeclared_lint_findings],
     }

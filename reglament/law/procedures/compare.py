@@ -12,11 +12,11 @@ from reglament.law.procedures.wording import (
     format_value,
     get_list_item_name,
 )
-from shared.procedure.act import Edition
-from shared.procedure.format import Action, Procedure
+from shared.procedure.act import RegulationEdition
+from shared.procedure.format import PrescribedAction, Procedure
 
 
-class EditionChange(NamedTuple):
+class RegulationEditionChange(NamedTuple):
     """One difference between two editions of a regulation.
 
     `affects` says who is affected: a role in the procedure, the applicant or everybody.
@@ -26,14 +26,17 @@ class EditionChange(NamedTuple):
     description: str
 
 
-def compare_editions(old: Edition, new: Edition) -> list[EditionChange]:
+def compare_regulation_editions(old: RegulationEdition, new: RegulationEdition) -> list[RegulationEditionChange]:
     """Return the differences between two editions of a regulation: first in the legal act's details, then in the
     procedure.
 
     They are listed in the order of the fields in the file format.
     """
     return [
-        *(EditionChange("everybody", description) for description in diff_models("the act", old.act, new.act)),
+        *(
+            RegulationEditionChange("everybody", description)
+            for description in diff_models("the act", old.act, new.act)
+        ),
         *(
             change
             for name in Procedure.model_fields
@@ -42,17 +45,17 @@ def compare_editions(old: Edition, new: Edition) -> list[EditionChange]:
     ]
 
 
-def _diff_procedure_field(name: str, old: Procedure, new: Procedure) -> Iterator[EditionChange]:
+def _diff_procedure_field(name: str, old: Procedure, new: Procedure) -> Iterator[RegulationEditionChange]:
     old_value, new_value = getattr(old, name), getattr(new, name)
     if name == "actions":
         actors = {a.code: str(a.actor) for a in (*old_value, *new_value)}
         yield from (
-            EditionChange(actors.get(code, "everybody"), description)
+            RegulationEditionChange(actors.get(code, "everybody"), description)
             for code, description in _diff_list("the procedure", "action", old_value, new_value)
         )
     else:
         yield from (
-            EditionChange(AFFECTED_PARTY_BY_CHANGED_FIELD.get(name, "everybody"), description)
+            RegulationEditionChange(AFFECTED_PARTY_BY_CHANGED_FIELD.get(name, "everybody"), description)
             for description in _diff_field("the procedure", Procedure, name, old_value, new_value)
         )
 
@@ -96,7 +99,7 @@ def _diff_list(
     for code in (code for code in after if code in before):
         where = (
             _format_item_label(after[code])
-            if isinstance(after[code], Action)
+            if isinstance(after[code], PrescribedAction)
             else f"{noun} {_format_item_label(after[code])} of {owner}"
         )
         yield from ((code, description) for description in diff_models(where, before[code], after[code]))
@@ -123,7 +126,7 @@ def _format_item_label(item: BaseModel) -> str:
     paragraph = getattr(item, "paragraph", None)
     return (
         f"{get_list_item_name(item)} ({paragraph})"
-        if paragraph and isinstance(item, Action)
+        if paragraph and isinstance(item, PrescribedAction)
         else get_list_item_name(item)
     )
 

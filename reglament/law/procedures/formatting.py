@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 
 from services.intake.lint.phrases import describe_time_limit, describe_time_limit_start
-from shared.procedure.act import Edition
-from shared.procedure.format import Action, Body
+from shared.procedure.act import RegulationEdition
+from shared.procedure.format import DecisionMakingBody, PrescribedAction
 from shared.texts.languages import Language
 
 
-def format_procedure(edition: Edition, language: Language) -> Iterator[str]:
+def format_procedure(edition: RegulationEdition, language: Language) -> Iterator[str]:
     act, procedure = edition.act, edition.procedure
     until = act.in_force.until or "…"
     yield f"{edition.code}: {getattr(procedure.title, language)}"
@@ -33,13 +33,13 @@ def format_procedure(edition: Edition, language: Language) -> Iterator[str]:
         yield f"    {getattr(c.why, language)}"
 
 
-def _format_signers(body: Body) -> str:
+def _format_signers(body: DecisionMakingBody) -> str:
     members = "all members" if body.signers.who == "all" else "the members present"
     source = ", ".join(filter(None, (body.signers.paragraph, "assumed" if body.signers.assumed else None)))
     return f"{members}{' and the secretary' if body.secretary_signs else ''} ({source})"
 
 
-def _format_action(action: Action, language: Language) -> Iterator[str]:
+def _format_action(action: PrescribedAction, language: Language) -> Iterator[str]:
     time_limit = (
         f"{describe_time_limit(action.term)} from {describe_time_limit_start(action.runs_from)}"
         if action.term

@@ -8,7 +8,7 @@ from reglament.law.procedures import compare, find
 from reglament.law.procedures import formatting as shown
 from reglament.output import print_json, print_lines
 from services.intake.lint.report import lint_procedure
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import load_all_editions
 
 
@@ -25,7 +25,7 @@ def print_procedure_list(as_json: bool) -> None:
         print_lines(_format_procedure_list_line(code, p.edition) for code, p in sorted(published.items()))
 
 
-def _format_procedure_list_line(code: str, edition: Edition) -> str:
+def _format_procedure_list_line(code: str, edition: RegulationEdition) -> str:
     interval = edition.act.in_force
     return f"{code}  in force {interval.since} to {interval.until or '…'}  {edition.procedure.title.en}"
 
@@ -36,7 +36,7 @@ def _build_procedure_list_entry(code: str, in_force: Any, title: str) -> dict[st
 
 def print_procedure(code: str, lang: str, as_json: bool) -> None:
     language = load_input_or_exit(lambda: parse_language(lang), as_json)
-    text = load_input_or_exit(lambda: find.find_procedure_with_siblings(code), as_json)
+    text = load_input_or_exit(lambda: find.find_procedure_and_others_in_same_act(code), as_json)
     found, edition = lint_procedure(text), text.edition
     if as_json:
         print_json({**edition.model_dump(mode="json", by_alias=True, exclude_unset=True), "lint": found.to_dict()})
@@ -53,7 +53,7 @@ def print_diff(old: str, new: str, as_json: bool) -> None:
     before, after = load_input_or_exit(
         lambda: (find.find_procedure_edition(old), find.find_procedure_edition(new)), as_json
     )
-    found = compare.compare_editions(before, after)
+    found = compare.compare_regulation_editions(before, after)
     if as_json:
         print_json([{"whom": c.affects, "says": c.description} for c in found])
     else:

@@ -24,17 +24,21 @@ from shared.procedure import (
     text_details,
     time_limit_changes,
 )
-from shared.procedure.basics import After, Moment, Names, Sourced
+from shared.procedure.basics import RuleWithLegalSource, StepPrecondition, TimeLimitStartPoint, TrilingualName
 
-MODELS_COMPARED_AS_ONE_VALUE = (Term, Moment, After, portal.Way)
+MODELS_COMPARED_AS_ONE_VALUE = (Term, TimeLimitStartPoint, StepPrecondition, portal.PortalStepTransition)
 """Models that are compared and printed as a single value."""
 
-LEGAL_SOURCE_FIELD_PHRASES = {"paragraph": "is stated in", "assumed": "is assumed:"}
-CODE_AND_TITLE_FIELD_PHRASES = {"code": "is called", "title": "the title"}
+DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS = {"paragraph": "is stated in", "assumed": "is assumed:"}
+DIFF_PHRASES_FOR_CODE_AND_TITLE = {"code": "is called", "title": "the title"}
 DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
-    act.Office: {**LEGAL_SOURCE_FIELD_PHRASES, "title": "is called", "per_unit": "exists in each unit:"},
-    act.Act: {
-        **CODE_AND_TITLE_FIELD_PHRASES,
+    act.ParticipatingOffice: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
+        "title": "is called",
+        "per_unit": "exists in each unit:",
+    },
+    act.LegalAct: {
+        **DIFF_PHRASES_FOR_CODE_AND_TITLE,
         "number": "has the number",
         "adopted": "was adopted on",
         "registered": "the registration",
@@ -49,8 +53,8 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "unnamed_part": "has paragraphs without a part in",
         "sections": "list",
     },
-    act.Registered: {"day": "is of", "number": "has the number"},
-    act.InForce: {"since": "begins on", "until": "ends before", "assumed": "is assumed:"},
+    act.LegalActRegistration: {"day": "is of", "number": "has the number"},
+    act.LegalActValidityPeriod: {"since": "begins on", "until": "ends before", "assumed": "is assumed:"},
     text_details.Section: {
         "procedure": "is of",
         "about": "lists",
@@ -58,7 +62,7 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "items": "has a sub-item count of",
     },
     format.Procedure: {
-        **CODE_AND_TITLE_FIELD_PHRASES,
+        **DIFF_PHRASES_FOR_CODE_AND_TITLE,
         "provider": "the provider",
         "channels": "accepts the channels",
         "applicants": "is open to",
@@ -87,21 +91,33 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "messages": "the messages",
         "demonstration": "the demonstration",
     },
-    format.Provider: {
-        **LEGAL_SOURCE_FIELD_PHRASES,
-        **CODE_AND_TITLE_FIELD_PHRASES,
+    format.PublicServiceProvider: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
+        **DIFF_PHRASES_FOR_CODE_AND_TITLE,
         "number_prefix": "begins numbers with",
     },
-    format.Form: {
-        **LEGAL_SOURCE_FIELD_PHRASES,
+    format.ApplicationFormDefinition: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
         "project": "the project fields",
         "standard_annexes": "the annexes of the Standard",
     },
-    format.Document: {**LEGAL_SOURCE_FIELD_PHRASES, **CODE_AND_TITLE_FIELD_PHRASES, "required": "has to be handed in:"},
-    format.Ground: {**LEGAL_SOURCE_FIELD_PHRASES, **CODE_AND_TITLE_FIELD_PHRASES, "shown_by": "can be named after"},
-    benefits.Means: {**LEGAL_SOURCE_FIELD_PHRASES, "months": "has a period in months of", "at_most": "the threshold"},
-    benefits.Threshold: {"percent": "has a percentage of", "of": "is of the figure"},
-    benefits.Gives: {
+    format.Document: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
+        **DIFF_PHRASES_FOR_CODE_AND_TITLE,
+        "required": "has to be handed in:",
+    },
+    format.LegalGroundForRefusal: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
+        **DIFF_PHRASES_FOR_CODE_AND_TITLE,
+        "shown_by": "can be named after",
+    },
+    benefits.HouseholdIncomeTest: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
+        "months": "has a period in months of",
+        "at_most": "the threshold",
+    },
+    benefits.IncomeThreshold: {"percent": "has a percentage of", "of": "is of the figure"},
+    benefits.BenefitRules: {
         "what": "benefit",
         "once_a_year": "the limit to once a year",
         "budget": "the budget",
@@ -109,10 +125,14 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "stops": "ground for stopping payments",
         "recovery": "the recovery of overpayments",
     },
-    benefits.Stop: {**LEGAL_SOURCE_FIELD_PHRASES, **CODE_AND_TITLE_FIELD_PHRASES, "for_good": "the permanent stop"},
-    benefits.What: {
-        **LEGAL_SOURCE_FIELD_PHRASES,
-        **CODE_AND_TITLE_FIELD_PHRASES,
+    benefits.Stop: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
+        **DIFF_PHRASES_FOR_CODE_AND_TITLE,
+        "for_good": "the permanent stop",
+    },
+    benefits.BenefitDefinition: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
+        **DIFF_PHRASES_FOR_CODE_AND_TITLE,
         "mci": "has an amount in MCI of",
         "tenge": "has an amount in tenge of",
         "valid": "is valid for",
@@ -124,15 +144,15 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "within": "is applied for within",
         "day": "is for the day",
     },
-    body.Body: {
+    body.DecisionMakingBody: {
         "kind": "is",
         "title": "the title",
         "rules": "the rules",
         "signers": "the signers",
         "secretary_signs": "the secretary's signature",
     },
-    body.BodyRules: {
-        **LEGAL_SOURCE_FIELD_PHRASES,
+    body.QuorumAndVotingRules: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
         "quorum": "the quorum",
         "recused_count_for_quorum": "count recused members for the quorum:",
         "abstention": "allow abstaining:",
@@ -140,35 +160,35 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "tie": "leave a tie to",
         "acting_chair": "have for an absent chair",
     },
-    body.Quorum: {"more_than": "is more than"},
-    body.Signers: {**LEGAL_SOURCE_FIELD_PHRASES, "who": "are of the members"},
-    Sourced: LEGAL_SOURCE_FIELD_PHRASES,
-    format.Expertise: {**LEGAL_SOURCE_FIELD_PHRASES, "criteria": "criterion"},
-    format.Criterion: {**CODE_AND_TITLE_FIELD_PHRASES, "most": "gives at most"},
-    calls.Calls: {**LEGAL_SOURCE_FIELD_PHRASES, "announced": "call"},
-    calls.Call: {"code": "is called", "opens": "opens at", "closes": "closes at"},
-    act.ProviderHours: {
-        **LEGAL_SOURCE_FIELD_PHRASES,
+    body.QuorumRule: {"more_than": "is more than"},
+    body.MinutesSignersRule: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, "who": "are of the members"},
+    RuleWithLegalSource: DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
+    format.ExpertReviewRules: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, "criteria": "criterion"},
+    format.ExpertReviewCriterion: {**DIFF_PHRASES_FOR_CODE_AND_TITLE, "most": "gives at most"},
+    calls.ApplicationPeriodSchedule: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, "announced": "call"},
+    calls.ApplicationPeriod: {"code": "is called", "opens": "opens at", "closes": "closes at"},
+    act.OfficeWorkingHours: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
         "week": "has the days",
         "hours": "has the hours",
         "pause": "has the break",
     },
-    time_limit_changes.Corrections: {
-        **LEGAL_SOURCE_FIELD_PHRASES,
+    time_limit_changes.DocumentCorrectionRule: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
         "during": "are asked for during",
         "role": "are asked for by",
         "term": "are due within",
         "times": "have a request limit of",
     },
-    time_limit_changes.Suspension: {**LEGAL_SOURCE_FIELD_PHRASES, "role": "is up to"},
-    time_limit_changes.Extension: {
-        **LEGAL_SOURCE_FIELD_PHRASES,
+    time_limit_changes.CaseSuspensionRule: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, "role": "is up to"},
+    time_limit_changes.DeadlineExtensionRule: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
         "role": "is up to",
         "actions": "the maximum time limits",
     },
-    text_details.Participants: {"paragraph": "is stated in", "listed": "names"},
+    text_details.ProcedureParticipantList: {"paragraph": "is stated in", "listed": "names"},
     portal.PortalStep: {
-        **CODE_AND_TITLE_FIELD_PHRASES,
+        **DIFF_PHRASES_FOR_CODE_AND_TITLE,
         "paragraph": "is stated in",
         "kind": "is a",
         "where": "is taken at",
@@ -176,9 +196,9 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "optional": "is optional:",
         "ends": "ends the path with",
     },
-    format.Action: {
-        **LEGAL_SOURCE_FIELD_PHRASES,
-        **CODE_AND_TITLE_FIELD_PHRASES,
+    format.PrescribedAction: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
+        **DIFF_PHRASES_FOR_CODE_AND_TITLE,
         "actor": "is done by",
         "term": "has",
         "runs_from": "runs from",
@@ -189,8 +209,8 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "result": "the result",
         "steps": "step",
     },
-    text_details.OtherTerm: {"outcome": "is for", "term": "is", "runs_from": "runs from"},
-    text_details.Place: {
+    text_details.OutcomeDependentTimeLimit: {"outcome": "is for", "term": "is", "runs_from": "runs from"},
+    text_details.AlternativeActionDescription: {
         "paragraph": "is stated in",
         "term": "prints",
         "other_terms": "time limit by outcome",
@@ -198,7 +218,7 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "runs_from": "runs from",
     },
     text_details.ActionResult: {"paragraph": "is stated in", "starts": "starts"},
-    format.Step: {
+    format.ProcedureStep: {
         "code": "is called",
         "kind": "is of the kind",
         "role": "is done by",
@@ -212,11 +232,11 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "automatic": "is automatic:",
         "assumed": "is assumed:",
     },
-    format.Total: {**LEGAL_SOURCE_FIELD_PHRASES, "term": "is", "runs_from": "runs from"},
-    text_details.Given: {**LEGAL_SOURCE_FIELD_PHRASES, "papers": "is", "form": "is given as"},
-    format.End: {**LEGAL_SOURCE_FIELD_PHRASES, "after": "comes after", "outcome": "is"},
-    format.Withdrawal: {**LEGAL_SOURCE_FIELD_PHRASES, "until": "is closed by"},
-    format.Contradiction: {
+    format.OverallTimeLimit: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, "term": "is", "runs_from": "runs from"},
+    text_details.ResultDocumentsRule: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, "papers": "is", "form": "is given as"},
+    format.CaseEndingRule: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, "after": "comes after", "outcome": "is"},
+    format.ApplicationWithdrawalRule: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, "until": "is closed by"},
+    format.LegalTextContradiction: {
         "code": "is called",
         "shows": "explains",
         "about": "the subject",
@@ -224,10 +244,14 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "in_use": "is read as",
         "why": "the reason for the reading in use",
     },
-    contradictions.Reading: {**LEGAL_SOURCE_FIELD_PHRASES, "value": "is called", "says": "the text"},
+    contradictions.LegalTextInterpretation: {
+        **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
+        "value": "is called",
+        "says": "the text",
+    },
     messages.MessageText: {"title": "the title", "text": "the text"},
-    format.Demonstration: {"starts_on": "starts on"},
-    Names: {"kk": "in Kazakh is", "ru": "in Russian is", "en": "in English is"},
+    format.DemoCaseSettings: {"starts_on": "starts on"},
+    TrilingualName: {"kk": "in Kazakh is", "ru": "in Russian is", "en": "in English is"},
 }
 
 AFFECTED_PARTY_BY_CHANGED_FIELD = {
@@ -244,7 +268,7 @@ A changed action affects the role that performs it. Any other field that is not 
 
 def get_list_item_name(item: BaseModel) -> str:
     """Return the name that identifies a list item: its code, or another field that distinguishes it."""
-    if isinstance(item, format.End):
+    if isinstance(item, format.CaseEndingRule):
         return f"{item.outcome} after {format_value(item.after)}"
     if isinstance(item, text_details.Section):
         return f"of {item.about} at {item.paragraph}"
@@ -259,13 +283,13 @@ def format_value(value: Any) -> str:
         return "yes" if value else "no"
     if isinstance(value, Term):
         return describe_time_limit(value)
-    if isinstance(value, Moment):
+    if isinstance(value, TimeLimitStartPoint):
         return describe_time_limit_start(value)
     if isinstance(value, Enum):
         return str(value.value)
     if isinstance(value, tuple):
         return ", ".join(map(format_value, value))
-    if isinstance(value, Names):
+    if isinstance(value, TrilingualName):
         return value.en
     if isinstance(value, BaseModel) and not isinstance(value, MODELS_COMPARED_AS_ONE_VALUE):
         return _describe_added_list_item(value)

@@ -7,7 +7,7 @@ from uuid import UUID
 from services.commission.access import PROVIDER_OFFICIAL_ROLES
 from services.commission.body.domain import DecidingBody
 from shared.identity.roles import Role
-from shared.identity.tokens import Caller, NotYourBody
+from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 DECIDING_BODY_STREAMS_SQL = (
@@ -23,13 +23,13 @@ async def find_deciding_body_stream_ids(work: UnitOfWork, **filters: str) -> lis
 async def load_all_deciding_bodies(work: UnitOfWork) -> list[DecidingBody]:
     """Load all deciding bodies, reading their streams in one query."""
     streams = await find_deciding_body_stream_ids(work)
-    await work.prefetch((), streams)
-    return [await work.load(DecidingBody, stream) for stream in streams]
+    await work.prefetch_events((), streams)
+    return [await work.load_aggregate(DecidingBody, stream) for stream in streams]
 
 
 async def load_deciding_body(work: UnitOfWork, body_id: UUID) -> DecidingBody:
     """Load a deciding body by id. Raises NotFound."""
-    return await work.load(DecidingBody, DecidingBody.create_id(body_id))
+    return await work.load_aggregate(DecidingBody, DecidingBody.create_id(body_id))
 
 
 def require_deciding_body_access(caller: Caller, body: DecidingBody, *days: date) -> None:
@@ -41,4 +41,4 @@ def require_deciding_body_access(caller: Caller, body: DecidingBody, *days: date
     seated = any(t.account == caller.account and t.is_seat_held_on(day) for t in body.tenures for day in days)
     official = any(caller.has_role(role, provider=body.provider) for role in PROVIDER_OFFICIAL_ROLES)
     if not (seated or official or caller.has_role(Role.AUDITOR)):
-        raise NotYourBody(role=Role.MEMBER)
+        raise CallerLacksRoleInCommissionOrCouncil(role=Role.MEMBER)

@@ -5,23 +5,26 @@ from uuid import UUID
 
 from pydantic import Field
 
-from services.commission.body.domain import Seat
+from services.commission.body.domain import DecidingBodySeat
+from shared.contracts.schema_names import published_as
 from shared.procedure.format import Code
 from shared.web.commands import Command, NonEmptyInputText
 
 
-class FormBody(Command):
+@published_as("FormBody")
+class CreateDecidingBody(Command):
     """Creates a commission or council for a service provider."""
 
     kind: Code = Field(examples=["competition-commission"])
     provider: Code = Field(examples=["karaganda-region"])
 
 
-class Appoint(Command):
+@published_as("Appoint")
+class AppointToDecidingBody(Command):
     """Appoints a person to a position in a commission or council."""
 
     account: UUID
-    seat: Seat
+    seat: DecidingBodySeat
     since: date = Field(description="First day in the seat", examples=["2019-11-01"])
     name: NonEmptyInputText | None = Field(
         None,
@@ -30,9 +33,10 @@ class Appoint(Command):
     )
 
 
-class Relieve(Command):
+@published_as("Relieve")
+class RemoveFromDecidingBody(Command):
     """Removes a person from a position in a commission or council."""
 
     account: UUID
-    seat: Seat
+    seat: DecidingBodySeat
     until: date = Field(description="First day without the seat", examples=["2020-01-01"])

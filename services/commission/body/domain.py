@@ -8,12 +8,20 @@ from uuid import UUID
 from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict
 
-from services.commission.body.refusals import AppointedAlready, NotSeated, OtherBody, RelievedBeforeAppointed, SeatTaken
+from services.commission.body.refusals import (
+    CommissionSeatAlreadyTaken,
+    PersonAlreadyAppointed,
+    PersonDoesNotHoldPosition,
+    RemovalDateBeforeAppointment,
+    WrongDecidingBodyForApplication,
+)
 from shared.contracts.personal import Personal
+from shared.contracts.schema_names import published_as
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
-class Seat(StrEnum):
+@published_as("Seat")
+class DecidingBodySeat(StrEnum):
     """A position in a commission or council.
 
     The chair and the deputy chair vote like members. The secretary votes only if also appointed as a member.
@@ -25,10 +33,11 @@ class Seat(StrEnum):
     SECRETARY = "secretary"
 
 
-POSITIONS_WITH_VOTING_RIGHT = (Seat.MEMBER, Seat.CHAIR, Seat.DEPUTY)
+POSITIONS_WITH_VOTING_RIGHT = (DecidingBodySeat.MEMBER, DecidingBodySeat.CHAIR, DecidingBodySeat.DEPUTY)
 
 
-class Composition(BaseModel):
+@published_as("Composition")
+class DecidingBodyMembership(BaseModel):
     """The people (account ids) in a commission or council on one day.
 
     `members` lists all voters, including the chair and deputy.
@@ -42,7 +51,7 @@ class Composition(BaseModel):
     secretary: UUID | None = None
 
 
-class SeatTenure(BaseModel):
+class CommissionMembershipPeriod(BaseModel):
     """The period in which a person holds a position in a commission or council.
 
     `until` is the first day after that period.
@@ -51,7 +60,7 @@ class SeatTenure(BaseModel):
     model_config = ConfigDict(frozen=True)
 
     account: UUID
-    seat: Seat
+    seat: DecidingBodySeat
     since: date
     until: date | None = None
 
@@ -85,13 +94,13 @@ class DecidingBody(Aggregate):
 
     class PersonAppointed(Aggregate.Event):
         account: UUID
-        seat: Seat
+        seat: DecidingBodySeat
         since: date
         name: Personal | None
 
     class PersonRemovedFromSeat(Aggregate.Event):
         account: UUID
-        seat: Seat
+        seat: DecidingBodySeat
         until: date
 
     class SittingDateSet(Aggregate.Event):
@@ -110,13 +119,13 @@ class DecidingBody(Aggregate):
     @event(DecidingBodyFormed)
     def __init__(self, body: UUID, kind: str, provider: str) -> None:
         self.body, self.kind, self.provider = body, kind, provider
-        self.tenures: list[SeatTenure] = []
+        self.tenures: list[CommissionMembershipPeriod] = []
         self.names: dict[UUID, Personal] = {}
         self.sittings: dict[UUID, SittingCalendarEntry] = {}
 
     # -- rules
 
-    def appoint_to_seat(self, account: UUID, seat: Seat, since: date, name: Personal | None = None) -> None:
+    def appoint_to_seat(self, account: UUID, seat: DecidingBodySeat, since: date, name: Personal | None = None) -> None:
         """Appoint the account to a position in the commission or council, from the day `since`.
 
         There is only one chair, one deputy and one secretary at a time. Raises SeatTaken, or AppointedAlready if the
@@ -125,22 +134,22 @@ class DecidingBody(Aggregate):
         tenures = [t for t in self.tenures if t.seat == seat and t.is_seat_held_on_or_after(since)]
         if own_tenure := next((t for t in tenures if t.account == account), None):
             if own_tenure.since != since:
-                raise AppointedAlready(since=own_tenure.since)
+                raise PersonAlreadyAppointed(since=own_tenure.since)
             return
-        if seat is not Seat.MEMBER and tenures:
-            raise SeatTaken
+        if seat is not DecidingBodySeat.MEMBER and tenures:
+            raise CommissionSeatAlreadyTaken
         self._record_person_appointed(account, seat, since, name)
 
-    def remove_from_seat(self, account: UUID, seat: Seat, until: date) -> None:
+    def remove_from_seat(self, account: UUID, seat: DecidingBodySeat, until: date) -> None:
         """Remove a person from a position in the commission or council. `until` is their first day without it.
 
         Raises NotSeated or RelievedBeforeAppointed.
         """
         tenure = next((t for t in reversed(self.tenures) if (t.account, t.seat) == (account, seat)), None)
         if tenure is None or (tenure.until is not None and tenure.until != until):
-            raise NotSeated
+            raise PersonDoesNotHoldPosition
         if until < tenure.since:
-            raise RelievedBeforeAppointed(since=tenure.since)
+            raise RemovalDateBeforeAppointment(since=tenure.since)
         if tenure.until is None:
             self._record_person_removed_from_seat(account, seat, until)
 
@@ -149,7 +158,7 @@ class DecidingBody(Aggregate):
         requires.
         """
         if (kind, provider) != (self.kind, self.provider):
-            raise OtherBody
+            raise WrongDecidingBodyForApplication
 
     def set_sitting_date(self, sitting: UUID, day: date) -> None:
         """Record the day of a sitting in the commission's or council's calendar.
@@ -168,15 +177,15 @@ class DecidingBody(Aggregate):
     def list_sittings_on_or_after(self, day: date) -> list[UUID]:
         return [sitting for sitting, entry in self.sittings.items() if entry.day >= day]
 
-    def get_membership_on_day(self, day: date) -> Composition:
+    def get_membership_on_day(self, day: date) -> DecidingBodyMembership:
         """Return the members, chair, deputy chair and secretary of the commission or council on that day."""
         tenures = [t for t in self.tenures if t.is_seat_held_on(day)]
-        holder_by_seat = {t.seat: t.account for t in tenures if t.seat is not Seat.MEMBER}
-        return Composition(
+        holder_by_seat = {t.seat: t.account for t in tenures if t.seat is not DecidingBodySeat.MEMBER}
+        return DecidingBodyMembership(
             members=tuple(dict.fromkeys(t.account for t in tenures if t.seat in POSITIONS_WITH_VOTING_RIGHT)),
-            chair=holder_by_seat.get(Seat.CHAIR),
-            deputy=holder_by_seat.get(Seat.DEPUTY),
-            secretary=holder_by_seat.get(Seat.SECRETARY),
+            chair=holder_by_seat.get(DecidingBodySeat.CHAIR),
+            deputy=holder_by_seat.get(DecidingBodySeat.DEPUTY),
+            secretary=holder_by_seat.get(DecidingBodySeat.SECRETARY),
         )
 
     def is_secretary(self, account: UUID, day: date) -> bool:
@@ -186,13 +195,15 @@ class DecidingBody(Aggregate):
     # -- state
 
     @event(PersonAppointed)
-    def _record_person_appointed(self, account: UUID, seat: Seat, since: date, name: Personal | None) -> None:
-        self.tenures.append(SeatTenure(account=account, seat=seat, since=since))
+    def _record_person_appointed(
+        self, account: UUID, seat: DecidingBodySeat, since: date, name: Personal | None
+    ) -> None:
+        self.tenures.append(CommissionMembershipPeriod(account=account, seat=seat, since=since))
         if name is not None:
             self.names[account] = name
 
     @event(PersonRemovedFromSeat)
-    def _record_person_removed_from_seat(self, account: UUID, seat: Seat, until: date) -> None:
+    def _record_person_removed_from_seat(self, account: UUID, seat: DecidingBodySeat, until: date) -> None:
         self.tenures = [
             t.model_copy(update={"until": until}) if (t.account, t.seat, t.until) == (account, seat, None) else t
             for t in self.tenures

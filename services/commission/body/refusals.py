@@ -3,24 +3,24 @@
 from shared.refusal import NotFound, Refused
 
 
-class SeatTaken(Refused):
+class CommissionSeatAlreadyTaken(Refused, code="seat-taken"):
     """Another person holds this position in the commission or council on or after that day.
 
     Remove that person first.
     """
 
 
-class AppointedAlready(Refused):
+class PersonAlreadyAppointed(Refused, code="appointed-already"):
     """The person already holds this position in the commission or council, with a different start date."""
 
     param_names = ("since",)
 
 
-class NotSeated(Refused):
+class PersonDoesNotHoldPosition(Refused, code="not-seated"):
     """The person does not hold this position in the commission or council."""
 
 
-class RelievedBeforeAppointed(Refused):
+class RemovalDateBeforeAppointment(Refused, code="relieved-before-appointed"):
     """The person's position in the commission or council would end before it began."""
 
     status = 422
@@ -28,7 +28,7 @@ class RelievedBeforeAppointed(Refused):
     param_names = ("since",)
 
 
-class OtherBody(Refused):
+class WrongDecidingBodyForApplication(Refused, code="other-body"):
     """The procedure requires a commission or council of another kind, or of another service provider, for this
     application.
     """

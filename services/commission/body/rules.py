@@ -21,7 +21,7 @@ class Quorum(BaseModel):
     more_than: Decimal
 
 
-class Rules(BaseModel):
+class CommissionVotingRules(BaseModel):
     """The voting rules of a commission or council, as they were when the sitting was convened.
 
     Other data from the regulation is left out.
@@ -46,7 +46,7 @@ class SittingRules(BaseModel):
 
     model_config = ConfigDict(frozen=True)
 
-    rules: Rules
+    rules: CommissionVotingRules
     signers: Literal["all", "present"]
     zone: str
     approved: bool = True

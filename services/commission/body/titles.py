@@ -3,17 +3,19 @@
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from shared.procedure.act import Edition
-from shared.procedure.basics import Names
+from shared.procedure.act import RegulationEdition
+from shared.procedure.basics import TrilingualName
 from shared.procedure.display_names import get_display_names
 
 
 class DecidingBodyTitles(NamedTuple):
-    title: Names
-    provider_title: Names
+    title: TrilingualName
+    provider_title: TrilingualName
 
 
-def collect_required_deciding_bodies(editions: Iterable[Edition]) -> dict[tuple[str, str], DecidingBodyTitles]:
+def collect_required_deciding_bodies(
+    editions: Iterable[RegulationEdition],
+) -> dict[tuple[str, str], DecidingBodyTitles]:
     """Return the titles of each commission or council that a procedure requires, by kind and service provider.
 
     Titles come from the newest edition of the regulation.

@@ -7,13 +7,13 @@ from fastapi import APIRouter, Depends, File, Form, Request, Response, UploadFil
 
 from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
 from services.commission.circumstance import handlers, manual_stops, registry, upload
-from services.commission.circumstance.commands import LiftCircumstance, TellCircumstance
-from services.commission.circumstance.refusals import WrongRegistry
+from services.commission.circumstance.commands import CancelReasonToStopBenefits, RecordReasonToStopBenefits
+from services.commission.circumstance.refusals import InvalidRowsInBenefitStopTable
 from services.commission.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.entitlement.commands import ResumePayments, StopPayments
-from shared.tables.check import WrongTable
+from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
-from shared.web.command_execution import Accepted
+from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
@@ -28,9 +28,9 @@ entitlement_router = APIRouter(prefix=COMMISSION_API_PREFIX + "/entitlements/{en
 
 @router.post("", name="tell", status_code=201, summary="Record that a person died or left, and stop all their benefits")
 async def report_reason_to_stop_benefits(
-    provider: str, request: Request, by: ExecutorCommandRequest, command: TellCircumstance
-) -> Accepted:
-    entry = registry.StopReasonTableEntry(iin=command.number, since=command.since)
+    provider: str, request: Request, by: ExecutorCommandRequest, command: RecordReasonToStopBenefits
+) -> CommandAcceptedResponse:
+    entry = registry.BenefitStopTableEntry(iin=command.number, since=command.since)
     return await by.execute(
         handlers.record_reasons_to_stop_benefits, request.app.state.secret, provider, command.ground, [entry]
     )
@@ -43,25 +43,27 @@ async def report_reason_to_stop_benefits(
     summary="Record circumstances from a table",
     dependencies=[Depends(UPLOAD_CONCURRENCY_LIMIT)],
 )
-async def import_table_of_stop_reasons(
+async def import_benefit_stop_reason_table(
     provider: str,
     request: Request,
     by: ExecutorCommandRequest,
     ground: Annotated[str, Form(max_length=64)],
     table: Annotated[UploadFile, File()],
-) -> Accepted:
+) -> CommandAcceptedResponse:
     try:
-        return await upload.import_stop_reason_table(by, provider, ground, table)
-    except WrongTable as wrong:
-        return build_cell_errors_response(request, WrongRegistry(problems=len(wrong.checked.problems)), wrong)  # type: ignore[return-value]
+        return await upload.import_benefit_stop_table(by, provider, ground, table)
+    except TableHasInvalidRows as wrong:
+        return build_cell_errors_response(
+            request, InvalidRowsInBenefitStopTable(problems=len(wrong.checked.problems)), wrong
+        )  # type: ignore[return-value]
 
 
 @router.post(
     "/lifted", name="lift", status_code=201, summary="Lift a circumstance that was a mistake or no longer applies"
 )
 async def cancel_reason_to_stop_benefits(
-    provider: str, request: Request, by: ExecutorCommandRequest, command: LiftCircumstance
-) -> Accepted:
+    provider: str, request: Request, by: ExecutorCommandRequest, command: CancelReasonToStopBenefits
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.cancel_reason_to_stop_benefits, request.app.state.secret, provider, command)
 
 
@@ -72,7 +74,7 @@ async def cancel_reason_to_stop_benefits(
     response_class=Response,
     responses=describe_file_response(XLSX_MEDIA_TYPE),
 )
-async def download_stop_reasons_table_template(
+async def download_benefit_stop_table_template(
     provider: str, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> Response:
     require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
@@ -87,12 +89,12 @@ async def download_stop_reasons_table_template(
 )
 async def stop_benefit_payments(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: StopPayments
-) -> Accepted:
+) -> CommandAcceptedResponse:
     return await by.execute(manual_stops.stop_payments, entitlement, command)
 
 
 @entitlement_router.post("/resumption", name="resume", status_code=201, summary="Take back a stop that was a mistake")
 async def resume_benefit_payments(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: ResumePayments
-) -> Accepted:
+) -> CommandAcceptedResponse:
     return await by.execute(manual_stops.resume_payments, entitlement, command)

@@ -5,10 +5,12 @@ from typing import Literal
 from pydantic import Field
 
 from services.commission.entitlement.commands import IinOrBin, PaymentStopReasonCode
+from shared.contracts.schema_names import published_as
 from shared.web.commands import Command, NonEmptyInputText, PlausibleDate
 
 
-class TellCircumstance(Command):
+@published_as("TellCircumstance")
+class RecordReasonToStopBenefits(Command):
     """Records a reason to stop a person's benefits, such as death or moving away.
 
     `ground`: the code of one of the service provider's reasons to stop benefits; `since`: the day on which it arose.
@@ -19,7 +21,8 @@ class TellCircumstance(Command):
     since: PlausibleDate
 
 
-class LiftCircumstance(Command):
+@published_as("LiftCircumstance")
+class CancelReasonToStopBenefits(Command):
     """Cancels a recorded reason to stop a person's benefits, because it was a mistake or no longer applies."""
 
     number: IinOrBin

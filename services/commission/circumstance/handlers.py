@@ -5,19 +5,19 @@ Each reason is recorded once. The same commit stops all benefits that the person
 
 from collections.abc import AsyncIterator, Sequence
 
-from services.commission.circumstance.commands import LiftCircumstance
-from services.commission.circumstance.registry import StopReasonTableEntry
+from services.commission.circumstance.commands import CancelReasonToStopBenefits
+from services.commission.circumstance.registry import BenefitStopTableEntry
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.earlier_grants import require_no_overlapping_grant
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payer import PayingProvider, load_payer
-from services.commission.entitlement.payment_handlers import act_as_executor, load_entitlement_with_case
+from services.commission.entitlement.payment_handlers import authorize_caller_as_executor, load_entitlement_with_case
 from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
-from services.commission.entitlement.refusals import NotArisenYet
-from services.commission.entitlement.updates import load_recipients, updating_entitlement
+from services.commission.entitlement.refusals import BenefitStopDateInFuture
+from services.commission.entitlement.updates import load_recipients, save_entitlement_and_budget_on_exit
 from services.commission.people.shares import load_listed_person_entitlement, stop_benefit_for_recorded_reasons
 from shared.case.case import Case
-from shared.case.refusals import UnknownGround
+from shared.case.refusals import UnknownRefusalGround
 from shared.identity.digests import compute_person_pseudonym
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
@@ -29,16 +29,16 @@ async def record_reasons_to_stop_benefits(
     secret: bytes,
     provider: str,
     ground: str,
-    entries: Sequence[StopReasonTableEntry],
+    entries: Sequence[BenefitStopTableEntry],
 ) -> str:
     """Record a reason to stop benefits (such as death) for each person in `entries`, and stop their benefits.
 
     People without a benefit are recorded too, because a list of benefit recipients may name them later. Repeating the
     command changes nothing. Raises NotArisenYet.
     """
-    today = (await load_payer_and_check_stop_reason(work, acting, provider, ground)).today
+    today = (await load_payer_and_check_benefit_stop_reason(work, acting, provider, ground)).today
     if any(entry.since > today for entry in entries):
-        raise NotArisenYet
+        raise BenefitStopDateInFuture
     marks = [compute_person_pseudonym(secret, entry.iin) for entry in entries]
     recipients_by_mark = await load_recipients(work, provider, marks)
     for mark, entry in zip(marks, entries, strict=True):
@@ -52,24 +52,24 @@ async def stop_all_entitlements(
     work: UnitOfWork, recipient: BenefitRecipient, circumstance: ReasonToStopBenefits
 ) -> None:
     if recipient.record_reason_to_stop_benefits(circumstance, work.now):
-        work.save(recipient)
+        work.save_aggregate(recipient)
         async for case, entitlement in _iter_entitlements(work, recipient):
             await stop_benefit_for_recorded_reasons(work, case, entitlement, [circumstance])
 
 
 async def cancel_reason_to_stop_benefits(
-    work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: LiftCircumstance
+    work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: CancelReasonToStopBenefits
 ) -> str:
     """Cancel a recorded reason to stop a person's benefits. If it was a mistake, also resume the payments that it
     stopped.
 
     Raises NotStopped, GivenBackAlready, BudgetSpent or MonthsGivenAnew.
     """
-    await load_payer_and_check_stop_reason(work, acting, provider, command.ground)
+    await load_payer_and_check_benefit_stop_reason(work, acting, provider, command.ground)
     mark, mistaken = compute_person_pseudonym(secret, command.number), command.why == "mistaken"
     recipient = (await load_recipients(work, provider, [mark]))[mark]
     lifted = recipient.cancel_reason_to_stop_benefits(command.ground, mistaken, acting.account, work.now)
-    work.save(recipient)
+    work.save_aggregate(recipient)
     if mistaken:
         await resume_all_entitlements(work, recipient, lifted._replace(by=acting.account), command.reason)
     return provider
@@ -84,14 +84,14 @@ async def resume_all_entitlements(
     """
     async for case, entitlement in _iter_entitlements(work, recipient):
         if stop := entitlement.find_payment_stop(mistake.ground, mistake.since):
-            async with updating_entitlement(work, entitlement):
+            async with save_entitlement_and_budget_on_exit(work, entitlement):
                 entitlement.resume_benefit(
                     stop, get_payee(case, entitlement).as_personal_data(reason), mistake.by, work.now
                 )
             await require_no_overlapping_grant(work, case, entitlement)
 
 
-async def load_payer_and_check_stop_reason(
+async def load_payer_and_check_benefit_stop_reason(
     work: UnitOfWork, acting: ActorContext, provider: str, ground: str
 ) -> PayingProvider:
     """Return the service provider that pays the benefits.
@@ -99,10 +99,10 @@ async def load_payer_and_check_stop_reason(
     The caller must be its executor, and `ground` must be one of its reasons to stop payments. Raises NotYourProvider,
     NotFound or UnknownGround.
     """
-    act_as_executor(work, acting, provider)
+    authorize_caller_as_executor(work, acting, provider)
     payer = await load_payer(work, provider)
     if ground not in payer.stop_grounds:
-        raise UnknownGround
+        raise UnknownRefusalGround
     return payer
 
 

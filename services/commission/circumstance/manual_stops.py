@@ -13,10 +13,10 @@ from services.commission.entitlement.earlier_grants import require_no_overlappin
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payment_handlers import open_entitlement_for_update
 from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
-from services.commission.entitlement.refusals import BeforeApplying, NotArisenYet
+from services.commission.entitlement.refusals import BenefitStopDateInFuture, DateTooLongBeforeApplication
 from services.commission.entitlement.updates import get_payee_pseudonym, load_recipients
 from shared.case.case import Case
-from shared.case.refusals import UnknownGround
+from shared.case.refusals import UnknownRefusalGround
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
@@ -30,13 +30,13 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         if not (case.procedure.gives and case.procedure.gives.find_benefit_stop_reason(command.ground)):
-            raise UnknownGround
+            raise UnknownRefusalGround
         if command.since > case.calendar.to_local_date(work.now):
-            raise NotArisenYet
+            raise BenefitStopDateInFuture
         if command.since < case.calendar.to_local_date(case.registered.moments["receipt"]) - ONE_YEAR:
-            raise BeforeApplying
+            raise DateTooLongBeforeApplication
         entitlement.stop_benefit(command.ground, command.since, acting.account, work.now, case.calendar.zone)
-    if recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground):
+    if recipient := await _load_recipient_for_permanent_benefit_stop(work, case, entitlement, command.ground):
         await stop_all_entitlements(
             work, recipient, ReasonToStopBenefits(command.ground, command.since, acting.account)
         )
@@ -57,10 +57,12 @@ async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, com
         entitlement.resume_benefit(mistaken_stop, reason, acting.account, work.now)
     await require_no_overlapping_grant(work, case, entitlement)
     if mistaken_stop and (
-        recipient := await _load_recipient_if_stop_is_permanent(work, case, entitlement, command.ground)
+        recipient := await _load_recipient_for_permanent_benefit_stop(work, case, entitlement, command.ground)
     ):
-        recipient.retract_mistaken_stop_reason(mistaken_stop.ground, mistaken_stop.arose, acting.account, work.now)
-        work.save(recipient)
+        recipient.retract_mistaken_benefit_stop_reason(
+            mistaken_stop.ground, mistaken_stop.arose, acting.account, work.now
+        )
+        work.save_aggregate(recipient)
         await resume_all_entitlements(
             work,
             recipient,
@@ -70,7 +72,7 @@ async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, com
     return str(key)
 
 
-async def _load_recipient_if_stop_is_permanent(
+async def _load_recipient_for_permanent_benefit_stop(
     work: UnitOfWork, case: Case, entitlement: Entitlement, ground: str
 ) -> BenefitRecipient | None:
     """Return the benefit's recipient if the reason to stop payments is permanent, such as death.

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import yaml
 
-from services.commission.circumstance.refusals import OfAnotherGround, TooLongAgo
+from services.commission.circumstance.refusals import BenefitStopDateTooLongAgo, TableHeadingContradictsStopReason
 from services.commission.entitlement.payer import PayingProvider
-from services.commission.entitlement.refusals import NotArisenYet
-from shared.procedure.basics import Names, RegulationModel
+from services.commission.entitlement.refusals import BenefitStopDateInFuture
+from shared.procedure.basics import RegulationModel, TrilingualName
 from shared.tables import cells, people
 from shared.tables import check as tables
 from shared.tables.columns import ColumnDefinition, TableDefinition, normalize_heading
@@ -20,10 +20,10 @@ from shared.tables.template import build_xlsx_template
 from shared.texts.languages import Language
 from shared.web.commands import EARLIEST_DATE
 
-_TEMPLATE_WORKSHEET_NAME = Names(kk="Мәліметтер", ru="Сведения", en="Registry")
+_TEMPLATE_WORKSHEET_NAME = TrilingualName(kk="Мәліметтер", ru="Сведения", en="Registry")
 
 
-class StopReasonTableEntry(RegulationModel):
+class BenefitStopTableEntry(RegulationModel):
     iin: str
     since: date
 
@@ -40,7 +40,7 @@ def _load_date_column_config() -> _DateColumnConfig:
 
 
 @cache
-def get_stop_reason_table_format() -> TableDefinition:
+def get_benefit_stop_table_format() -> TableDefinition:
     people_table, config = people.load_people_table_definition(), _load_date_column_config()
     since = config.day.model_copy(update={"also": config.day.also + config.for_good + config.passing})
     iin, *others = people_table.columns
@@ -49,7 +49,7 @@ def get_stop_reason_table_format() -> TableDefinition:
     return replace(people_table, columns=columns, readers={"iin": people.iin, "day": cells.day})
 
 
-def get_headings_of_other_stop_reasons(payer: PayingProvider, ground: str) -> tuple[str, ...]:
+def get_date_headings_of_other_stop_reasons(payer: PayingProvider, ground: str) -> tuple[str, ...]:
     """Return the date column headings that contradict the chosen reason to stop payments.
 
     For example, "date of death" contradicts moving away. The result is empty if the service provider's acts do not
@@ -62,7 +62,7 @@ def get_headings_of_other_stop_reasons(payer: PayingProvider, ground: str) -> tu
     )
 
 
-def validate_stop_reason_table(
+def validate_benefit_stop_table(
     file: Path,
     today: date,
     conflicting_headings: Sequence[str],
@@ -75,33 +75,33 @@ def validate_stop_reason_table(
     """
     return tables.validate_table_file(
         file,
-        get_stop_reason_table_format(),
-        partial(_parse_stop_reason_row, today, [*map(normalize_heading, conflicting_headings)]),
+        get_benefit_stop_table_format(),
+        partial(_parse_benefit_stop_table_row, today, [*map(normalize_heading, conflicting_headings)]),
         into,
         progress,
     )
 
 
-def _parse_stop_reason_row(
+def _parse_benefit_stop_table_row(
     today: date, conflicting_headings: Sequence[str], row: TableRowReader
-) -> StopReasonTableEntry | None:
+) -> BenefitStopTableEntry | None:
     """Parse one row of a table of people who died or moved away.
 
     Raises OfAnotherGround if the date column's heading is about another reason to stop payments.
     """
     heading = normalize_heading(row.headings.get_heading_above_cell(row.get_cell_address("since")) or "")
     if any(wording in heading for wording in conflicting_headings):
-        raise OfAnotherGround
+        raise TableHeadingContradictsStopReason
     if not people.is_person_row(row):
         return None
-    values = row.read_values([column for column in get_stop_reason_table_format().columns if column.reads])
+    values = row.read_values([column for column in get_benefit_stop_table_format().columns if column.reads])
     if (since := values.get("since", today)) > today:
-        row.add_error("since", NotArisenYet())
+        row.add_error("since", BenefitStopDateInFuture())
     elif since < EARLIEST_DATE:
-        row.add_error("since", TooLongAgo())
-    return None if row.errors else StopReasonTableEntry(**values)
+        row.add_error("since", BenefitStopDateTooLongAgo())
+    return None if row.errors else BenefitStopTableEntry(**values)
 
 
 @cache
 def build_empty_table_template(language: Language) -> bytes:
-    return build_xlsx_template(get_stop_reason_table_format(), _TEMPLATE_WORKSHEET_NAME, language, {})
+    return build_xlsx_template(get_benefit_stop_table_format(), _TEMPLATE_WORKSHEET_NAME, language, {})

@@ -13,29 +13,31 @@ from fastapi import UploadFile
 
 from services.commission.circumstance import handlers
 from services.commission.circumstance.registry import (
-    StopReasonTableEntry,
-    get_headings_of_other_stop_reasons,
-    validate_stop_reason_table,
+    BenefitStopTableEntry,
+    get_date_headings_of_other_stop_reasons,
+    validate_benefit_stop_table,
 )
 from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.kernel.commands.idempotency import find_previous_command_result
-from shared.tables.check import WrongTable, iter_batches, read_validated_rows
+from shared.tables.check import TableHasInvalidRows, iter_batches, read_validated_rows
 from shared.tables.check_process import validate_table_in_subprocess
-from shared.web.command_execution import Accepted, get_service_node
+from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import CommandRequest
 from shared.web.table_uploads import save_upload
 
 ROWS_PER_BATCH = 100
 
 
-async def import_stop_reason_table(by: CommandRequest, provider: str, ground: str, upload: UploadFile) -> Accepted:
+async def import_benefit_stop_table(
+    by: CommandRequest, provider: str, ground: str, upload: UploadFile
+) -> CommandAcceptedResponse:
     """Validate an uploaded table of people who died or moved away, and record its rows in batches.
 
     The request's idempotency key ensures that each batch is recorded once. Raises KeyReused, WrongTable, CheckFailed,
     or an error from recording a row.
     """
     node = get_service_node(by.request)
-    payer = await handlers.load_payer_and_check_stop_reason(
+    payer = await handlers.load_payer_and_check_benefit_stop_reason(
         await node.begin_unit_of_work(by.event_actor), by.actor_context, provider, ground
     )
     if by.optional_key is None:
@@ -50,15 +52,19 @@ async def import_stop_reason_table(by: CommandRequest, provider: str, ground: st
         await asyncio.to_thread(save_upload, upload.file, file)
         checked = await validate_table_in_subprocess(
             partial(
-                validate_stop_reason_table, file, payer.today, get_headings_of_other_stop_reasons(payer, ground), rows
+                validate_benefit_stop_table,
+                file,
+                payer.today,
+                get_date_headings_of_other_stop_reasons(payer, ground),
+                rows,
             )
         )
         if checked.problems:
-            raise WrongTable(checked)
-        batches = iter_batches(read_validated_rows(rows, StopReasonTableEntry), ROWS_PER_BATCH)
+            raise TableHasInvalidRows(checked)
+        batches = iter_batches(read_validated_rows(rows, BenefitStopTableEntry), ROWS_PER_BATCH)
         last = next(batches)
         for number, next_batch in enumerate(batches):
             key = replace(by.idempotency_key, key=f"{by.idempotency_key.key}:{number}")
-            await node.execute(partial(record, acting=by.actor_context, entries=last), by.event_actor, key)
+            await node.execute_command(partial(record, acting=by.actor_context, entries=last), by.event_actor, key)
             last = next_batch
     return await by.execute(record, entries=last)

@@ -7,10 +7,10 @@ from services.commission.contract import api
 from services.commission.contract.domain import GrantContract
 from shared.identity.tokens import Caller
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
-from shared.web.available_commands.offer import Offer, forbid_backdating_for_applicant
+from shared.web.available_commands.offer import CandidateCommand, forbid_backdating_for_applicant
 
 
-def offer_contract_commands(contract: GrantContract, caller: Caller) -> Iterator[Offer]:
+def offer_contract_commands(contract: GrantContract, caller: Caller) -> Iterator[CandidateCommand]:
     path_params, digest = {"application": contract.terms.application}, {"digest": contract.digest}
     time_fields = forbid_backdating_for_applicant(caller)
     if contract.in_force or contract.end_state:
@@ -22,7 +22,7 @@ def offer_contract_commands(contract: GrantContract, caller: Caller) -> Iterator
     for party in terms.parties:
         if party not in contract.signatures and caller.has_role(SIGNER_ROLE_BY_CONTRACT_PARTY[party]):
             preset_fields = {"party": party, **digest, **time_fields}
-            yield Offer(
+            yield CandidateCommand(
                 "sign-contract",
                 api.sign_contract,
                 path_params,
@@ -32,6 +32,8 @@ def offer_contract_commands(contract: GrantContract, caller: Caller) -> Iterator
                 documents_to_sign=[document],
             )
     if APPLICANT_PARTY_CODE not in contract.signatures:
-        yield Offer("record-signature", api.record_paper_signature, path_params, digest, step_kind="sign-contract")
-    yield Offer("decline-contract", api.decline_contract, path_params, time_fields)
-    yield Offer("close-case", api.close_unsigned_contract, path_params)
+        yield CandidateCommand(
+            "record-signature", api.record_paper_signature, path_params, digest, step_kind="sign-contract"
+        )
+    yield CandidateCommand("decline-contract", api.decline_contract, path_params, time_fields)
+    yield CandidateCommand("close-case", api.close_unsigned_contract, path_params)

@@ -7,7 +7,7 @@ from typing import Any
 from services.commission.contract.domain import GrantContract
 from shared.case.case import Case
 from shared.case.representation import get_representative_name, list_representatives
-from shared.documents.published import ActDocumentSettings
+from shared.documents.published import LegalActDocumentSettings
 from shared.documents.rendering import PdfDocument
 from shared.documents.requisites import find_party_official_details
 from shared.documents.values import (
@@ -24,7 +24,7 @@ from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT
 
 def build_contract_document(
     case: Case,
-    document_settings: ActDocumentSettings,
+    document_settings: LegalActDocumentSettings,
     parties: Mapping[str, str | None],
     amount: str,
     protocol_number: str,
@@ -86,7 +86,7 @@ def _get_role_title(case: Case, party: str) -> BilingualText:
 
 
 def _build_contract_party_details(
-    case: Case, document_settings: ActDocumentSettings, party: str, signed_by: str | None
+    case: Case, document_settings: LegalActDocumentSettings, party: str, signed_by: str | None
 ) -> dict[str, Any]:
     role = _get_role_title(case, party)
     if party == APPLICANT_PARTY_CODE:

@@ -13,22 +13,24 @@ from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict
 
 from services.commission.contract.refusals import (
-    ContractInForce,
-    ContractOver,
+    ApplicationNotFiledOnPaper,
+    CannotSignForAnotherParty,
+    ContractAlreadyDeclinedOrClosed,
+    ContractAlreadyInForce,
     ContractTextChanged,
-    NotOnPaper,
-    NotParty,
-    SignsForAnother,
-    TermNotOver,
+    NotAContractParty,
+    SigningDeadlineNotPassed,
 )
 from shared.contracts.canonical import canonical
 from shared.contracts.common import Digest
 from shared.contracts.personal import Personal
+from shared.contracts.schema_names import published_as
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 
 
-class Terms(BaseModel):
+@published_as("Terms")
+class GrantContractTerms(BaseModel):
     """The content of a grant contract. `amount` is in tenge.
 
     The sitting's protocol, the edition of the regulation and the contract document (`file`) are identified by digests.
@@ -76,7 +78,7 @@ class GrantContract(Aggregate):
     """
 
     class ContractDrafted(Aggregate.Created):
-        terms: Terms
+        terms: GrantContractTerms
         text: str
         digest: Digest
         channel: Literal["paper", "portal"]
@@ -101,13 +103,13 @@ class GrantContract(Aggregate):
         at: datetime
 
     @staticmethod
-    def create_id(terms: Terms) -> str:
+    def create_id(terms: GrantContractTerms) -> str:
         return contract_stream_id(terms.application)
 
     @event(ContractDrafted)
     def __init__(
         self,
-        terms: Terms,
+        terms: GrantContractTerms,
         text: str,
         digest: Digest,
         channel: Literal["paper", "portal"],
@@ -124,36 +126,38 @@ class GrantContract(Aggregate):
 
     # -- rules
 
-    def sign_as_party(self, party: str, by: UUID, digest: str, at: datetime, *, represents: bool = False) -> None:
+    def sign_contract_as_party(
+        self, party: str, by: UUID, digest: str, at: datetime, *, represents: bool = False
+    ) -> None:
         """Record one party's signature of the text with this digest. Signing again changes nothing.
 
         The signer must hold the party's role. `represents` means that the signer acts for the applicant under a power
         of attorney.
         """
         if party == APPLICANT_PARTY_CODE and by != self.applicant and not represents:
-            raise SignsForAnother
+            raise CannotSignForAnotherParty
         if any(s.by == by and s.scan is None for p, s in self.signatures.items() if p != party):
-            raise SignsForAnother
+            raise CannotSignForAnotherParty
         self._add_party_signature(party, ContractSignature(by=by), digest, at)
 
     def record_paper_signature(self, by: UUID, scan: str, digest: str, at: datetime) -> None:
         """Record the applicant's signature on paper. The chancellery does this and attaches a scan."""
         if self.channel != "paper":
-            raise NotOnPaper
+            raise ApplicationNotFiledOnPaper
         self._add_party_signature(APPLICANT_PARTY_CODE, ContractSignature(by=by, scan=scan), digest, at)
 
-    def decline_as_applicant(
+    def decline_contract_as_applicant(
         self, by: UUID, reason: Personal | None, at: datetime, *, represents: bool = False
     ) -> None:
         """Decline the contract for the applicant. This is possible only before it comes into force."""
         if by != self.applicant and not represents:
-            raise SignsForAnother
+            raise CannotSignForAnotherParty
         self._decline_contract(reason, at)
 
-    def record_decline_at_counter(self, reason: Personal | None, at: datetime) -> None:
+    def record_contract_declined_in_person(self, reason: Personal | None, at: datetime) -> None:
         """Record that an applicant who filed on paper declined the contract at the chancellery's counter."""
         if self.channel != "paper":
-            raise NotOnPaper
+            raise ApplicationNotFiledOnPaper
         self._decline_contract(reason, at)
 
     def close_unsigned_contract(self, reason: Personal, due: datetime | None, at: datetime) -> None:
@@ -162,7 +166,7 @@ class GrantContract(Aggregate):
             return
         self._require_open_for_signing()
         if due is None or at <= due:
-            raise TermNotOver(due=due or "-")
+            raise SigningDeadlineNotPassed(due=due or "-")
         self._record_contract_closed(reason, at)
 
     # -- helpers
@@ -174,7 +178,7 @@ class GrantContract(Aggregate):
 
     def _add_party_signature(self, party: str, signature: ContractSignature, digest: str, at: datetime) -> None:
         if party not in self.terms.parties:
-            raise NotParty
+            raise NotAContractParty
         if digest != self.digest:
             raise ContractTextChanged
         if party in self.signatures:
@@ -186,9 +190,9 @@ class GrantContract(Aggregate):
 
     def _require_open_for_signing(self) -> None:
         if self.end_state:
-            raise ContractOver
+            raise ContractAlreadyDeclinedOrClosed
         if self.in_force:
-            raise ContractInForce
+            raise ContractAlreadyInForce
 
     # -- state
 

@@ -7,8 +7,8 @@ from uuid import UUID
 
 from services.commission.contract.commands import CloseCase, DeclineContract, RecordPaperSignature, SignContract
 from services.commission.contract.documents import build_contract_document
-from services.commission.contract.domain import GrantContract, Terms, contract_stream_id
-from services.commission.contract.refusals import NotParty
+from services.commission.contract.domain import GrantContract, GrantContractTerms, contract_stream_id
+from services.commission.contract.refusals import NotAContractParty
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.representation import get_representative, require_can_act_for_applicant
@@ -32,28 +32,35 @@ async def draft_contract(
 
     Does nothing if the procedure has no contract or the contract already exists.
     """
-    existing = await work.find(GrantContract, contract_stream_id(case.application))
+    existing = await work.find_aggregate(GrantContract, contract_stream_id(case.application))
     if existing is None and case.get_steps_of_kind(SIGN_CONTRACT_STEP):
         parties = case.get_current_step(SIGN_CONTRACT_STEP).parts
         document_settings = await load_document_settings(work, case.edition.act.code)
         document = build_contract_document(
-            case, document_settings, dict.fromkeys(parties), case.amount, protocol_number, at, (), issuer.specimens
+            case,
+            document_settings,
+            dict.fromkeys(parties),
+            case.requested_amount,
+            protocol_number,
+            at,
+            (),
+            issuer.specimens,
         )
         stored = await issuer.store_document(
             work, case.person, document, build_document_location("contract", case.application)
         )
-        terms = Terms(
+        terms = GrantContractTerms(
             application=case.application,
             number=case.registered.number,
             parties=parties,
-            amount=case.amount,
+            amount=case.requested_amount,
             protocol_number=protocol_number,
             protocol_digest=protocol_digest,
             edition=case.digest,
             file=stored.digest,
         )
         channel, applicant = case.registered.channel, case.registered.applicant.account
-        work.save(
+        work.save_aggregate(
             GrantContract(terms, terms.text_to_sign, digest_of(terms.text_to_sign), channel, applicant, at, stored.code)
         )
 
@@ -64,15 +71,15 @@ async def sign_contract(
     at = command.resolve_action_time(work)
     contract, case = await _load_contract_and_case(work, acting, application)
     if command.party not in contract.terms.parties:
-        raise NotParty
+        raise NotAContractParty
     role, provider = SIGNER_ROLE_BY_CONTRACT_PARTY[command.party], case.registered.provider
     if command.party == APPLICANT_PARTY_CODE:  # an official may be the applicant, and the role selects the signing key
         work.actor = replace(work.actor, role=role, provider=None)
     else:
-        acting.caller.require_provider_role(role, provider=provider)
+        acting.caller.require_service_provider_role(role, provider=provider)
         acting.set_actor_role(work, role, provider=provider)
-    represents = command.party == APPLICANT_PARTY_CODE and _acts_as_representative(work, acting, case)
-    contract.sign_as_party(command.party, acting.account, command.digest, at, represents=represents)
+    represents = command.party == APPLICANT_PARTY_CODE and _is_acting_as_representative(work, acting, case)
+    contract.sign_contract_as_party(command.party, acting.account, command.digest, at, represents=represents)
     is_new = bool(contract.pending_events)
     _save_contract(work, contract, case, at)
     if is_new:
@@ -85,7 +92,7 @@ async def record_paper_signature(
 ) -> str:
     at = command.resolve_action_time(work)
     contract, case = await _load_contract_and_case(work, acting, application)
-    _act_as_chancellery(work, acting, case)
+    _attribute_events_to_chancellery(work, acting, case)
     documents.detect_media_type(scan)
     contract.record_paper_signature(acting.account, hashlib.sha256(scan).hexdigest(), command.digest, at)
     if contract.pending_events:
@@ -100,11 +107,11 @@ async def decline_contract(work: UnitOfWork, acting: ActorContext, application: 
     contract, case = await _load_contract_and_case(work, acting, application)
     reason = Personal(person=case.person, text=command.reason) if command.reason else None
     if acting.account != contract.applicant and acting.caller.has_role(Role.CHANCELLERY):
-        _act_as_chancellery(work, acting, case)
-        contract.record_decline_at_counter(reason, at)
+        _attribute_events_to_chancellery(work, acting, case)
+        contract.record_contract_declined_in_person(reason, at)
     else:
-        contract.decline_as_applicant(
-            acting.account, reason, at, represents=_acts_as_representative(work, acting, case)
+        contract.decline_contract_as_applicant(
+            acting.account, reason, at, represents=_is_acting_as_representative(work, acting, case)
         )
     _save_contract(work, contract, case, at)
     return str(application)
@@ -113,7 +120,7 @@ async def decline_contract(work: UnitOfWork, acting: ActorContext, application: 
 async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, command: CloseCase) -> str:
     """Close the case of a contract that is still unsigned after its deadline. Only the head may do this."""
     contract, case = await _load_contract_and_case(work, acting, application)
-    acting.caller.require_provider_role(Role.HEAD, provider=case.registered.provider)
+    acting.caller.require_service_provider_role(Role.HEAD, provider=case.registered.provider)
     acting.set_actor_role(work, Role.HEAD, provider=case.registered.provider)
     open_step = case.progress.get_open_step(case.get_current_step(SIGN_CONTRACT_STEP).code)
     deadline = case.calculate_deadline(open_step) if open_step else None
@@ -127,12 +134,12 @@ async def _load_contract_and_case(
     work: UnitOfWork, acting: ActorContext, application: UUID
 ) -> tuple[GrantContract, Case]:
     case = await load_case(work, application)
-    contract = await work.load(GrantContract, contract_stream_id(application))
+    contract = await work.load_aggregate(GrantContract, contract_stream_id(application))
     acting.require_current_version(contract)
     return contract, case
 
 
-def _acts_as_representative(work: UnitOfWork, acting: ActorContext, case: Case) -> bool:
+def _is_acting_as_representative(work: UnitOfWork, acting: ActorContext, case: Case) -> bool:
     """Return whether the caller acts for the applicant under a power of attorney, and record that in the unit of work.
 
     Raises PowerOfAttorneyOver or NotToBeSigned.
@@ -145,10 +152,10 @@ def _acts_as_representative(work: UnitOfWork, acting: ActorContext, case: Case) 
     return True
 
 
-def _act_as_chancellery(work: UnitOfWork, acting: ActorContext, case: Case) -> None:
+def _attribute_events_to_chancellery(work: UnitOfWork, acting: ActorContext, case: Case) -> None:
     """Attribute the next events to the provider's chancellery, on behalf of the applicant. Raises NotYourProvider."""
     provider, applicant = case.registered.provider, case.registered.applicant.account
-    acting.caller.require_provider_role(Role.CHANCELLERY, provider=provider)
+    acting.caller.require_service_provider_role(Role.CHANCELLERY, provider=provider)
     acting.set_actor_role(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
 
 
@@ -159,4 +166,4 @@ def _save_contract(work: UnitOfWork, contract: GrantContract, case: Case, at: da
     """
     if contract.pending_events:
         case.require_open_step(case.get_current_step(SIGN_CONTRACT_STEP).code, None, at, work.now)
-    work.save(contract)
+    work.save_aggregate(contract)

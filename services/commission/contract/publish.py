@@ -24,10 +24,10 @@ from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 def publish_contract_event(
     event: DomainEvent, contract: GrantContract, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
-    return [(str(contract.terms.application), event) for event in _translate_event(event, contract, work)]
+    return [(str(contract.terms.application), event) for event in _to_integration_events(event, contract, work)]
 
 
-def _translate_event(event: DomainEvent, contract: GrantContract, work: UnitOfWork) -> Iterable[PublicFact]:
+def _to_integration_events(event: DomainEvent, contract: GrantContract, work: UnitOfWork) -> Iterable[PublicFact]:
     match event:
         case GrantContract.ContractDrafted(at=at):
             yield ContractDrawn(happened_at=at, parties=contract.terms.parties, digest=contract.digest)

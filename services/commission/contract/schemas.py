@@ -5,10 +5,10 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from services.commission.contract.domain import GrantContract, Terms
+from services.commission.contract.domain import GrantContract, GrantContractTerms
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
-from shared.web.available_commands.schemas import Said, format_confirmation_values
+from shared.web.available_commands.schemas import CommandConfirmationValue, format_confirmation_values
 
 
 @published_as("services__commission__contract__shown__SignatureShown")
@@ -18,22 +18,23 @@ class SignatureShown(BaseModel):
     scan: str | None = Field(description="SHA-256 of the scan of a signature on paper")
 
 
-class ContractShown(BaseModel):
+@published_as("ContractShown")
+class GrantContractResponse(BaseModel):
     """A grant contract. The parties sign `text`, byte for byte; `terms` holds the same content as structured data."""
 
-    terms: Terms
+    terms: GrantContractTerms
     text: str
     digest: str
     signatures: list[SignatureShown]
-    says: list[Said] = Field(description="Human-readable summary of the contract")
+    says: list[CommandConfirmationValue] = Field(description="Human-readable summary of the contract")
     missing: list[str] = Field(description="Parties that haven't signed", examples=[["applicant"]])
     state: Literal["open", "in-force", "declined", "closed"]
     version: int
 
 
-def build_contract_response(contract: GrantContract, language: Language) -> ContractShown:
+def build_contract_response(contract: GrantContract, language: Language) -> GrantContractResponse:
     signed = [SignatureShown(party=p, **s.model_dump()) for p, s in contract.signatures.items()]
-    return ContractShown(
+    return GrantContractResponse(
         terms=contract.terms,
         text=contract.text,
         digest=contract.digest,

@@ -7,8 +7,13 @@ from fastapi import APIRouter, Depends, Request, Response
 
 from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
 from services.commission.determination import handlers
-from services.commission.determination.commands import GrantInstead, GrantService, RefuseInstead, RefuseService
-from services.commission.determination.corrections import list_determinations
+from services.commission.determination.commands import (
+    GrantApplication,
+    RefuseApplication,
+    ReplaceDecisionWithGrant,
+    ReplaceDecisionWithRefusal,
+)
+from services.commission.determination.corrections import list_official_decisions
 from services.commission.determination.domain import OfficialDecision
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -24,7 +29,7 @@ from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.web.access import allow_roles
-from shared.web.command_execution import Accepted
+from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import (
     CommandRequest,
     begin_unit_of_work_for_reading,
@@ -39,12 +44,16 @@ DecisionReaderCaller = Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Ro
 
 
 @router.post("/grant", name="grant", status_code=201, summary="Grant what was applied for")
-async def grant_application(application: UUID, by: OfficialCommandRequest, command: GrantService) -> Accepted:
+async def grant_application(
+    application: UUID, by: OfficialCommandRequest, command: GrantApplication
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.grant_application, application, command, by.document_issuer)
 
 
 @router.post("/refusal", name="refuse", status_code=201, summary="Refuse on a ground of the procedure")
-async def refuse_application(application: UUID, by: OfficialCommandRequest, command: RefuseService) -> Accepted:
+async def refuse_application(
+    application: UUID, by: OfficialCommandRequest, command: RefuseApplication
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.refuse_application, application, command, by.document_issuer)
 
 
@@ -54,7 +63,9 @@ async def refuse_application(application: UUID, by: OfficialCommandRequest, comm
     status_code=201,
     summary="Correct a decision to a grant, before notification",
 )
-async def replace_decision_with_grant(application: UUID, by: OfficialCommandRequest, command: GrantInstead) -> Accepted:
+async def replace_decision_with_grant(
+    application: UUID, by: OfficialCommandRequest, command: ReplaceDecisionWithGrant
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.grant_application, application, command, by.document_issuer)
 
 
@@ -65,8 +76,8 @@ async def replace_decision_with_grant(application: UUID, by: OfficialCommandRequ
     summary="Correct a decision to a refusal, before notification",
 )
 async def replace_decision_with_refusal(
-    application: UUID, by: OfficialCommandRequest, command: RefuseInstead
-) -> Accepted:
+    application: UUID, by: OfficialCommandRequest, command: ReplaceDecisionWithRefusal
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.refuse_application, application, command, by.document_issuer)
 
 
@@ -79,7 +90,7 @@ async def download_decision(application: UUID, request: Request, caller: Decisio
         await log_data_access(request, caller, [application])
     elif not is_visible_to_applicant(case):
         raise NotFound
-    location = build_document_location("determination", application, version=len(list_determinations(case)))
+    location = build_document_location("determination", application, version=len(list_official_decisions(case)))
     return await issue_and_serve_pdf(request, await build_printable_decision(request, work, case), location)
 
 
@@ -105,8 +116,8 @@ async def build_printable_decision(request: Request, work: UnitOfWork, case: Cas
     latest = case.get_latest_event(ApplicationDetermined)
     if latest is None:
         raise NotFound
-    determination = await work.load(
-        OfficialDecision, OfficialDecision.create_id(case.application, len(list_determinations(case)))
+    determination = await work.load_aggregate(
+        OfficialDecision, OfficialDecision.create_id(case.application, len(list_official_decisions(case)))
     )
     official, at = await load_official_name(work, determination.by), latest.happened_at
     reasons = latest.reasons.text if latest.reasons else None

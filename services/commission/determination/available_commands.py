@@ -20,7 +20,7 @@ from services.commission.entitlement.calculation import (
     find_missed_application_deadline,
     validate_benefit_proposal,
 )
-from services.commission.entitlement.earlier_grants import find_earlier_grants, get_benefit_start
+from services.commission.entitlement.earlier_grants import find_earlier_grants, get_benefit_start_date
 from services.commission.entitlement.handlers import get_budget_stream
 from services.commission.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
 from services.commission.entitlement.updates import load_recipients
@@ -38,13 +38,13 @@ from shared.case.refusal_grounds import get_refusal_ground_titles
 from shared.contracts.commission import ApplicationDetermined, Proposed
 from shared.contracts.intake import ApplicationAdmitted
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.benefits import Gives
-from shared.procedure.figures import MissingFigure
+from shared.procedure.benefits import BenefitRules
+from shared.procedure.figures import ReferenceAmountNotSet
 from shared.procedure.format import Procedure
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.form import get_request_body_schema
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 DRY_RUN_BENEFIT_PLACEHOLDERS = {"what": "-", "count": "1"}
 """Placeholder values for the dry run that tests whether the grant command is available.
@@ -54,7 +54,7 @@ would then hide the command for all other benefits.
 """
 
 
-async def offer_determination_commands(work: UnitOfWork, case: Case, language: Language) -> list[Offer]:
+async def offer_grant_or_refuse_commands(work: UnitOfWork, case: Case, language: Language) -> list[CandidateCommand]:
     """Return the commands with which an official grants or refuses an application, or corrects that decision.
 
     If there is no benefit to choose, the grant command explains what prevents the grant.
@@ -70,12 +70,14 @@ async def offer_determination_commands(work: UnitOfWork, case: Case, language: L
     rights = await find_renewable_non_cash_benefits(work, case)
     grounds = {"ground": get_refusal_ground_titles(case, language)}
     if correctable:
-        grant = Offer("grant-instead", api.replace_decision_with_grant, path_params, summary_values=summary, **form)
+        grant = CandidateCommand(
+            "grant-instead", api.replace_decision_with_grant, path_params, summary_values=summary, **form
+        )
         return [
-            _add_renewal_choice(grant, rights, language),
-            Offer("refuse-instead", api.replace_decision_with_refusal, path_params, choices=grounds),
+            _add_benefit_renewal_choice(grant, rights, language),
+            CandidateCommand("refuse-instead", api.replace_decision_with_refusal, path_params, choices=grounds),
         ]
-    grant = Offer(
+    grant = CandidateCommand(
         "grant-service",
         api.grant_application,
         path_params,
@@ -84,10 +86,10 @@ async def offer_determination_commands(work: UnitOfWork, case: Case, language: L
         explain_any_refusal="example" not in form,
         **form,
     )
-    refuse = Offer(
+    refuse = CandidateCommand(
         "refuse-service", api.refuse_application, path_params, choices=grounds, step_kind=OFFICIAL_DECISION_STEP_KIND
     )
-    offers = [_add_renewal_choice(grant, rights, language), refuse]
+    offers = [_add_benefit_renewal_choice(grant, rights, language), refuse]
     if gives and gives.budget:
         offers.append(_build_set_budget_command(case, day.year))
     return offers
@@ -97,12 +99,14 @@ def _is_official_decision_step_open(case: Case) -> bool:
     return any(open_step.step.kind == OFFICIAL_DECISION_STEP_KIND for open_step in case.progress.open_steps)
 
 
-def _build_set_budget_command(case: Case, year: int) -> Offer:
+def _build_set_budget_command(case: Case, year: int) -> CandidateCommand:
     budget_params = {"provider": case.registered.provider, "year": year}
-    return Offer("set-budget", entitlements.set_budget, budget_params, example={"amount": "1" + "0" * 12})
+    return CandidateCommand("set-budget", entitlements.set_budget, budget_params, example={"amount": "1" + "0" * 12})
 
 
-def _add_renewal_choice(grant: Offer, rights: list[RenewableNonCashBenefit], language: Language) -> Offer:
+def _add_benefit_renewal_choice(
+    grant: CandidateCommand, rights: list[RenewableNonCashBenefit], language: Language
+) -> CandidateCommand:
     """Add the `renews` field to the grant command, but only if the applicant holds a non-cash benefit that can be
     renewed.
     """
@@ -150,7 +154,7 @@ def _build_required_field_schemas(*fields: str) -> dict[str, Any]:
 
 
 async def _build_decision_summary(
-    work: UnitOfWork, case: Case, gives: Gives, day: date, language: Language
+    work: UnitOfWork, case: Case, gives: BenefitRules, day: date, language: Language
 ) -> dict[str, object]:
     """Return what the official needs to know before deciding on an application.
 
@@ -158,7 +162,7 @@ async def _build_decision_summary(
     applicant's benefits, and the remaining budget. Amounts are calculated as of `day`.
     """
     stream = get_budget_stream(case, day.year)
-    budget = await work.find(YearlyBudget, stream) if stream else None
+    budget = await work.find_aggregate(YearlyBudget, stream) if stream else None
     proposed_benefit = (
         validate_benefit_proposal(gives, case.registered.what, None)
         if case.procedure.people
@@ -177,7 +181,7 @@ async def _build_decision_summary(
 
 
 async def _describe_benefit_to_confirm(
-    work: UnitOfWork, case: Case, gives: Gives, proposed_benefit: Proposed, day: date, language: Language
+    work: UnitOfWork, case: Case, gives: BenefitRules, proposed_benefit: Proposed, day: date, language: Language
 ) -> dict[str, object]:
     definition, admitted = gives.get_benefit(proposed_benefit.what), case.get_latest_event(ApplicationAdmitted)
     people = admitted.people if admitted and case.procedure.people else None
@@ -189,8 +193,8 @@ async def _describe_benefit_to_confirm(
         "recipients": people,
         "apply_by": find_missed_application_deadline(case, gives, proposed_benefit),
     }
-    with suppress(MissingFigure):
-        applied = get_benefit_start(case, await find_earlier_grants(work, case, definition))
+    with suppress(ReferenceAmountNotSet):
+        applied = get_benefit_start_date(case, await find_earlier_grants(work, case, definition))
         benefit = calculate_benefit(
             gives,
             proposed_benefit,

@@ -3,10 +3,12 @@
 from pydantic import Field
 
 from services.commission.entitlement.commands import BenefitQuantity, TengeAmount
+from shared.contracts.schema_names import published_as
 from shared.web.commands import BackdatableCommand, NonEmptyInputText, Signature
 
 
-class GrantService(BackdatableCommand):
+@published_as("GrantService")
+class GrantApplication(BackdatableCommand):
     """Grants an application.
 
     `what` and `count`: which benefit and how much of it, unless a commission has already decided that. `in_kind`: the
@@ -24,7 +26,8 @@ class GrantService(BackdatableCommand):
     signature: Signature | None = None
 
 
-class RefuseService(BackdatableCommand):
+@published_as("RefuseService")
+class RefuseApplication(BackdatableCommand):
     """Refuses an application.
 
     `ground` is a refusal ground code of the procedure. `reasons` are shown to the applicant.
@@ -35,7 +38,8 @@ class RefuseService(BackdatableCommand):
     signature: Signature | None = None
 
 
-class GrantInstead(GrantService):
+@published_as("GrantInstead")
+class ReplaceDecisionWithGrant(GrantApplication):
     """Replaces an official's mistaken decision with a decision to grant the application.
 
     `correction` explains what was wrong.
@@ -44,7 +48,8 @@ class GrantInstead(GrantService):
     correction: NonEmptyInputText
 
 
-class RefuseInstead(RefuseService):
+@published_as("RefuseInstead")
+class ReplaceDecisionWithRefusal(RefuseApplication):
     """Replaces an official's mistaken decision with a decision to refuse the application.
 
     `correction` explains what was wrong.

@@ -8,17 +8,27 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
-from services.commission.determination.commands import GrantInstead, GrantService, RefuseInstead, RefuseService
+from services.commission.determination.commands import (
+    GrantApplication,
+    RefuseApplication,
+    ReplaceDecisionWithGrant,
+    ReplaceDecisionWithRefusal,
+)
 from services.commission.determination.corrections import (
-    copy_without_determinations,
-    get_correctable_determination,
-    list_determinations,
+    copy_case_without_official_decisions,
+    get_correctable_official_decision,
+    list_official_decisions,
 )
 from services.commission.determination.domain import OfficialDecision
-from services.commission.determination.refusals import SumChanged, WhichRightIsRenewed
+from services.commission.determination.refusals import BenefitAmountChanged, BenefitToRenewNotSpecified
 from services.commission.entitlement.calculation import validate_benefit_proposal
 from services.commission.entitlement.handlers import grant_benefit, revoke_benefit
-from services.commission.entitlement.refusals import AmountPrinted, FoundUnneeded, NotInKind, UnknownHelp
+from services.commission.entitlement.refusals import (
+    BenefitAmountFixedByLaw,
+    CommissionFoundNoNeedForAssistance,
+    GoodsInsteadOfMoneyNotAllowed,
+    UnknownBenefit,
+)
 from services.commission.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
 from services.commission.people.granting import grant_benefit_to_recipient_list
 from shared.case.case import Case
@@ -31,17 +41,17 @@ from shared.documents.decisions import build_grant_decision_document, build_refu
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.benefits import Gives
+from shared.procedure.benefits import BenefitRules
 from shared.web.commands import ActorContext, BackdatableCommand
 
 OFFICIAL_DECISION_STEP_KIND = "determine"
 NOT_A_RENEWAL_CHOICE = "separate"
 """The value of the `renews` field that grants a new non-cash benefit instead of renewing an earlier one."""
-DecisionCorrectionCommand = GrantInstead | RefuseInstead
+DecisionCorrectionCommand = ReplaceDecisionWithGrant | ReplaceDecisionWithRefusal
 
 
 async def grant_application(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: GrantService, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: GrantApplication, issuer: DocumentIssuer
 ) -> str:
     """Grant an application and store the signed decision.
 
@@ -52,12 +62,12 @@ async def grant_application(
     at, case, official = await _begin_official_decision(work, acting, application, command)
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)
     if gives and command.at is None and command.total not in (None, Decimal(gives.total)):
-        raise SumChanged(total=gives.total)
+        raise BenefitAmountChanged(total=gives.total)
     document = build_grant_decision_document(
         case, command.reasons, gives, command.in_kind, official, at, issuer.specimens
     )
     common_fields = await _store_signed_document(work, case, command, document, issuer)
-    work.save(
+    work.save_aggregate(
         OfficialDecision(
             application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **common_fields
         )
@@ -66,7 +76,7 @@ async def grant_application(
 
 
 async def refuse_application(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: RefuseService, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: RefuseApplication, issuer: DocumentIssuer
 ) -> str:
     """Refuse an application and store the signed refusal. Raises UnknownGround."""
     at, case, official = await _begin_official_decision(work, acting, application, command)
@@ -75,7 +85,9 @@ async def refuse_application(
         case, OFFICIAL_DECISION_STEP_KIND, command.ground, command.reasons, official, at, issuer.specimens
     )
     common_fields = await _store_signed_document(work, case, command, document, issuer)
-    work.save(OfficialDecision(application, "refused", command.ground, by=acting.account, at=at, **common_fields))
+    work.save_aggregate(
+        OfficialDecision(application, "refused", command.ground, by=acting.account, at=at, **common_fields)
+    )
     return case.subject
 
 
@@ -90,24 +102,30 @@ async def _begin_official_decision(
     """
     at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
-    acting.caller.require_provider_role(step.role, provider=case.get_step_office(step))
-    mistaken = get_correctable_determination(case, step) if isinstance(command, DecisionCorrectionCommand) else None
-    (copy_without_determinations(case) if mistaken else case).require_open_step(step.code, acting.caller, at, work.now)
-    await acting.set_actor_for_step(work, case, step, at)
+    acting.caller.require_service_provider_role(step.role, provider=case.get_step_office(step))
+    mistaken = get_correctable_official_decision(case, step) if isinstance(command, DecisionCorrectionCommand) else None
+    (copy_case_without_official_decisions(case) if mistaken else case).require_open_step(
+        step.code, acting.caller, at, work.now
+    )
+    await acting.set_event_actor_for_procedure_step(work, case, step, at)
     if mistaken:
-        case.require_time_not_before(mistaken.happened_at, at, case.get_step_action(step.code))
+        case.require_step_time_not_too_early(mistaken.happened_at, at, case.get_step_action(step.code))
         if mistaken.gives and case.procedure.gives:
             await revoke_benefit(work, case, case.procedure.gives, mistaken.happened_at)
     return at, case, await load_official_name(work, acting.account)
 
 
 async def _store_signed_document(
-    work: UnitOfWork, case: Case, command: GrantService | RefuseService, document: PdfDocument, issuer: DocumentIssuer
+    work: UnitOfWork,
+    case: Case,
+    command: GrantApplication | RefuseApplication,
+    document: PdfDocument,
+    issuer: DocumentIssuer,
 ) -> dict[str, Any]:
     """Store the signed document and return the `OfficialDecision` arguments that a grant and a refusal have in
     common.
     """
-    version_number = len(list_determinations(case)) + 1
+    version_number = len(list_official_decisions(case)) + 1
     location = build_document_location("determination", case.application, version=version_number)
     stored = await issuer.store_and_sign_document(work, case, document, location, command.signature)
     correction = _as_personal_data(case, command.correction) if isinstance(command, DecisionCorrectionCommand) else None
@@ -119,11 +137,11 @@ async def _store_signed_document(
     }
 
 
-async def _grant_benefit(work: UnitOfWork, case: Case, command: GrantService, at: datetime) -> Giving | None:
+async def _grant_benefit(work: UnitOfWork, case: Case, command: GrantApplication, at: datetime) -> Giving | None:
     gives = case.procedure.gives
     benefit = _resolve_benefit(case, gives, command) if gives else None
     if command.in_kind and not (gives and benefit and gives.in_kind and not gives.get_benefit(benefit.what).valid):
-        raise NotInKind
+        raise GoodsInsteadOfMoneyNotAllowed
     if gives is None or benefit is None:
         return None
     if case.procedure.people:
@@ -146,11 +164,11 @@ async def _find_non_cash_benefit_to_renew(
         if right.benefit_code == benefit.what
     }
     if (rights or number) and number not in (*rights, NOT_A_RENEWAL_CHOICE):
-        raise WhichRightIsRenewed(numbers=list(rights))
+        raise BenefitToRenewNotSpecified(numbers=list(rights))
     return rights.get(number or NOT_A_RENEWAL_CHOICE)
 
 
-def _resolve_benefit(case: Case, gives: Gives, command: GrantService) -> Proposed:
+def _resolve_benefit(case: Case, gives: BenefitRules, command: GrantApplication) -> Proposed:
     """Return the benefit to grant.
 
     A list of recipients or a commission's conclusion may already fix it. Otherwise the official's choice applies.
@@ -164,11 +182,11 @@ def _resolve_benefit(case: Case, gives: Gives, command: GrantService) -> Propose
         else get_benefit_proposed_by_commission(case)
     )
     if benefit is None:
-        raise FoundUnneeded
+        raise CommissionFoundNoNeedForAssistance
     if command.what not in (None, benefit.what):
-        raise UnknownHelp
+        raise UnknownBenefit
     if command.count not in (None, Decimal(benefit.count)):
-        raise AmountPrinted(count=benefit.count)
+        raise BenefitAmountFixedByLaw(count=benefit.count)
     return benefit
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from services.commission.determination.corrections import copy_without_determinations
+from services.commission.determination.corrections import copy_case_without_official_decisions
 from services.commission.determination.domain import OfficialDecision
 from services.commission.determination.handlers import OFFICIAL_DECISION_STEP_KIND
 from shared.case.loading import get_loaded_case
@@ -18,7 +18,7 @@ def publish_official_decision_event(
 ) -> Iterable[tuple[str, PublicFact]]:
     match event:
         case OfficialDecision.DecisionMade(application=application, outcome=outcome, at=at):
-            case = copy_without_determinations(get_loaded_case(work, application))
+            case = copy_case_without_official_decisions(get_loaded_case(work, application))
             step = case.build_step_completion_data(
                 case.get_current_step(OFFICIAL_DECISION_STEP_KIND).code, outcome=outcome, at=at
             )

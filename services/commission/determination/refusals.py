@@ -3,15 +3,15 @@
 from shared.refusal import Refused
 
 
-class NothingDetermined(Refused):
+class NoDecisionToCorrect(Refused, code="nothing-determined"):
     """No official has granted or refused the application yet, so there is no decision to correct."""
 
 
-class DeterminationStands(Refused):
+class DecisionNoLongerCorrectable(Refused, code="determination-stands"):
     """The official's decision can no longer be corrected: the applicant was notified, or a later step relies on it."""
 
 
-class WhichRightIsRenewed(Refused):
+class BenefitToRenewNotSpecified(Refused, code="which-right-is-renewed"):
     """The official must say which of the applicant's non-cash benefits this grant renews.
 
     An applicant may hold several, or may be asking for an additional one.
@@ -22,7 +22,7 @@ class WhichRightIsRenewed(Refused):
     param_names = ("numbers",)
 
 
-class SumChanged(Refused):
+class BenefitAmountChanged(Refused, code="sum-changed"):
     """The sum has changed since the official saw it, because the benefit or a yearly reference amount changed."""
 
     param_names = ("total",)

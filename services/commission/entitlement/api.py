@@ -14,18 +14,18 @@ from services.commission.access import (
 from services.commission.entitlement import handlers, payment_handlers
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.commands import (
-    NameAccount,
+    CancelLastRepayment,
+    RecordOverpaymentRepayment,
     RecordPayment,
-    RecordReturn,
-    RecordSentBack,
+    RecordPaymentReturnedByBank,
+    SetBankAccount,
     SetBudget,
-    UndoReturn,
 )
-from services.commission.entitlement.schemas import BudgetShown, build_budget_response
+from services.commission.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
-from shared.web.command_execution import Accepted
+from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import CommandRequest, begin_unit_of_work_for_reading, command_request_for_roles
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/budgets/{provider}/{year}", tags=["budgets"])
@@ -39,15 +39,19 @@ OfficialOrAuditorCaller = Annotated[Caller, Depends(allow_roles(*PROVIDER_OFFICI
 
 
 @router.put("", summary="Set a provider's budget for a year")
-async def set_budget(provider: str, year: BudgetYear, by: OfficeHeadCommandRequest, command: SetBudget) -> Accepted:
+async def set_budget(
+    provider: str, year: BudgetYear, by: OfficeHeadCommandRequest, command: SetBudget
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.set_budget, provider, year, command)
 
 
 @router.get("", name="budget", summary="A provider's budget for a year and the remaining amount")
-async def get_budget(provider: str, year: BudgetYear, request: Request, caller: OfficialOrAuditorCaller) -> BudgetShown:
+async def get_budget(
+    provider: str, year: BudgetYear, request: Request, caller: OfficialOrAuditorCaller
+) -> YearlyBudgetResponse:
     require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
     return build_budget_response(
-        await (await begin_unit_of_work_for_reading(request, caller)).load(
+        await (await begin_unit_of_work_for_reading(request, caller)).load_aggregate(
             YearlyBudget, YearlyBudget.create_id(provider, year)
         )
     )
@@ -56,7 +60,7 @@ async def get_budget(provider: str, year: BudgetYear, request: Request, caller: 
 @entitlement_router.post("/payments", name="pay", status_code=201, summary="Record that all due payments were made")
 async def record_benefit_payment(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordPayment
-) -> Accepted:
+) -> CommandAcceptedResponse:
     return await by.execute(payment_handlers.record_payment, entitlement, command)
 
 
@@ -64,13 +68,15 @@ async def record_benefit_payment(
     "/sent-back", name="send_back", status_code=201, summary="Record that the bank sent a payment back"
 )
 async def record_payment_returned_by_bank(
-    entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordSentBack
-) -> Accepted:
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordPaymentReturnedByBank
+) -> CommandAcceptedResponse:
     return await by.execute(payment_handlers.record_payment_returned_by_bank, entitlement, command)
 
 
 @entitlement_router.post("/returns", name="give_back", status_code=201, summary="Record that overpaid money came back")
-async def record_repayment(entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordReturn) -> Accepted:
+async def record_repayment(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: RecordOverpaymentRepayment
+) -> CommandAcceptedResponse:
     return await by.execute(payment_handlers.record_repayment, entitlement, command)
 
 
@@ -78,11 +84,13 @@ async def record_repayment(entitlement: EntitlementId, by: ExecutorCommandReques
     "/returns/undone", name="undo_return", status_code=201, summary="Undo the last repayment, which was a mistake"
 )
 async def cancel_last_repayment(
-    entitlement: EntitlementId, by: ExecutorCommandRequest, command: UndoReturn
-) -> Accepted:
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: CancelLastRepayment
+) -> CommandAcceptedResponse:
     return await by.execute(payment_handlers.undo_repayment, entitlement, command)
 
 
 @entitlement_router.put("/account", name="name_account", summary="Set the recipient's bank account")
-async def set_bank_account(entitlement: EntitlementId, by: ExecutorCommandRequest, command: NameAccount) -> Accepted:
+async def set_bank_account(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: SetBankAccount
+) -> CommandAcceptedResponse:
     return await by.execute(payment_handlers.set_bank_account, entitlement, command)

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.commission.entitlement.refusals import BudgetSpent, LessThanReserved
+from services.commission.entitlement.refusals import BudgetBelowReservedAmount, InsufficientBudget
 from shared.kernel.commands.aggregate import Aggregate
 
 
@@ -56,14 +56,14 @@ class YearlyBudget(Aggregate):
     def change_budget_amount(self, amount: Decimal, by: UUID, at: datetime) -> None:
         """Change the budget's amount. Raises LessThanReserved if it would not cover the sums already reserved."""
         if amount < self.reserved:
-            raise LessThanReserved(reserved=f"{self.reserved:.2f}")
+            raise BudgetBelowReservedAmount(reserved=f"{self.reserved:.2f}")
         if amount != self.amount:
             self._record_budget_amount_changed(f"{amount:.2f}", by, at)
 
     def reserve_money(self, application: UUID, needed: Decimal) -> None:
         """Reserve money for an application. Raises BudgetSpent if too little remains."""
         if needed > self.remaining_amount:
-            raise BudgetSpent(year=self.year, left=f"{self.remaining_amount:.2f}", needed=f"{needed:.2f}")
+            raise InsufficientBudget(year=self.year, left=f"{self.remaining_amount:.2f}", needed=f"{needed:.2f}")
         self._record_money_reserved(application, f"{needed:.2f}")
 
     def release_reserved_money(self, application: UUID, amount: Decimal) -> None:

@@ -5,7 +5,12 @@ validity.
 from datetime import date
 from decimal import Decimal
 
-from services.commission.entitlement.refusals import AmountMissing, AmountPrinted, MoreThanAllowed, UnknownHelp
+from services.commission.entitlement.refusals import (
+    BenefitAmountAboveMaximum,
+    BenefitAmountFixedByLaw,
+    BenefitAmountMissing,
+    UnknownBenefit,
+)
 from shared.calendar.deadline import ONE_DAY, add_months, compute_deadline
 from shared.calendar.term import Term
 from shared.case.case import Case
@@ -14,32 +19,32 @@ from shared.procedure.benefits import (
     EVENT_DATE_FIELD,
     MONTHLY_CALCULATION_INDEX_CODE,
     PAYMENT_INTERVAL_MONTHS,
-    Gives,
-    What,
+    BenefitDefinition,
+    BenefitRules,
     parse_event_date,
 )
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount, round_to_tiyn
 
 
-def validate_benefit_proposal(gives: Gives, what: str | None, count: Decimal | None) -> Proposed:
+def validate_benefit_proposal(gives: BenefitRules, what: str | None, count: Decimal | None) -> Proposed:
     """Check a proposed benefit and quantity against the procedure, and return the proposal.
 
     Raises UnknownHelp, AmountMissing, MoreThanAllowed or AmountPrinted.
     """
     definition = gives.find_benefit(what)
     if definition is None:
-        raise UnknownHelp
+        raise UnknownBenefit
     if definition.up_to and count is None:
-        raise AmountMissing(most=definition.max_amount)
+        raise BenefitAmountMissing(most=definition.max_amount)
     if count is not None and count > definition.max_amount:
-        raise MoreThanAllowed(most=definition.max_amount, paragraph=definition.paragraph)
+        raise BenefitAmountAboveMaximum(most=definition.max_amount, paragraph=definition.paragraph)
     if not definition.up_to and count not in (None, definition.max_amount):
-        raise AmountPrinted(count=definition.max_amount, paragraph=definition.paragraph)
+        raise BenefitAmountFixedByLaw(count=definition.max_amount, paragraph=definition.paragraph)
     return Proposed(what=definition.code, count=f"{(definition.max_amount if count is None else count).normalize():f}")
 
 
 def calculate_benefit(
-    gives: Gives,
+    gives: BenefitRules,
     proposal: Proposed,
     applied_on: date,
     decided_on: date,
@@ -91,7 +96,7 @@ def _calculate_expiry(first: date, valid: Term) -> date:
     return same if same.day == first.day else same + ONE_DAY
 
 
-def find_missed_application_deadline(case: Case, gives: Gives, proposal: Proposed) -> date | None:
+def find_missed_application_deadline(case: Case, gives: BenefitRules, proposal: Proposed) -> date | None:
     """Return the deadline for applying if the applicant missed it, otherwise None.
 
     The deadline is counted from the life event that qualifies for the benefit. A late application is still registered,
@@ -107,7 +112,7 @@ def find_missed_application_deadline(case: Case, gives: Gives, proposal: Propose
     return case.calendar.to_local_date(last) if case.registered.moments["receipt"] > last else None
 
 
-def _count_payments(definition: What, applied: date, decided: date) -> int:
+def _count_payments(definition: BenefitDefinition, applied: date, decided: date) -> int:
     """Return the number of payments from the month of application: as many as the act says, or until the budget year
     ends.
     """

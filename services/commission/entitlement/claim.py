@@ -43,5 +43,5 @@ class YearlyBenefitClaim(Aggregate):
         self.is_held = False
 
     @event(BenefitClaimedAgain)
-    def claim_for_application(self, application: UUID, number: str) -> None:
+    def claim_benefit_for_application(self, application: UUID, number: str) -> None:
         self.application, self.number, self.is_held = application, number, True

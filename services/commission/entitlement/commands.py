@@ -5,6 +5,7 @@ from typing import Annotated
 
 from pydantic import AfterValidator, BeforeValidator, Field
 
+from shared.contracts.schema_names import published_as
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
 from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, Command, NonEmptyInputText, PlausibleDate
 
@@ -43,7 +44,8 @@ class RecordPayment(Command):
     """Records that all payments due by today were made."""
 
 
-class RecordSentBack(Command):
+@published_as("RecordSentBack")
+class RecordPaymentReturnedByBank(Command):
     """Records that the bank sent back the payment for `month`."""
 
     month: PlausibleDate
@@ -68,19 +70,22 @@ class ResumePayments(Command):
     reason: NonEmptyInputText
 
 
-class NameAccount(Command):
+@published_as("NameAccount")
+class SetBankAccount(Command):
     """Sets the bank account into which the recipient is paid."""
 
     iban: str = Field(max_length=64, examples=["KZ86125KZT5004100100"])
 
 
-class RecordReturn(Command):
+@published_as("RecordReturn")
+class RecordOverpaymentRepayment(Command):
     """Records that the recipient repaid all or part of an overpayment."""
 
     sum: Annotated[TengeAmount, Field(gt=0)]
 
 
-class UndoReturn(Command):
+@published_as("UndoReturn")
+class CancelLastRepayment(Command):
     """Cancels the most recently recorded repayment as a data-entry error."""
 
     reason: NonEmptyInputText

@@ -12,14 +12,14 @@ from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict
 
 from services.commission.entitlement.refusals import (
-    GivenBackAlready,
-    NeverPaid,
-    NothingDue,
-    NothingReturned,
-    NothingToStop,
-    NotStopped,
-    ReturnedTooMuch,
-    StoppedAlready,
+    BenefitAlreadyStopped,
+    BenefitEndsBeforeStopDate,
+    BenefitStopReasonNotRecorded,
+    NoPaymentDue,
+    NoPaymentMadeForMonth,
+    NoRepaymentToCancel,
+    OverpaymentAlreadyRepaid,
+    RepaymentExceedsDebt,
 )
 from shared.calendar.deadline import add_months
 from shared.case.payment_status import list_payment_months
@@ -31,7 +31,7 @@ from shared.kernel.commands.aggregate import Aggregate
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 
-class RecipientListShare(BaseModel):
+class RecipientListPersonEntry(BaseModel):
     """One person's entry in an approved list of benefit recipients.
 
     It holds the part (batch) of the list, the person, and when the whole list was paid.
@@ -55,7 +55,7 @@ class PaymentStop(NamedTuple):
     arose: date
 
 
-def make_entitlement_key(application: UUID, share: RecipientListShare | None) -> UUID:
+def make_entitlement_key(application: UUID, share: RecipientListPersonEntry | None) -> UUID:
     return uuid5(application, str(share.of.person)) if share else application
 
 
@@ -72,7 +72,7 @@ class Entitlement(Aggregate):
         gives: Giving
         at: datetime
         budget: str | None = None
-        share: RecipientListShare | None = None
+        share: RecipientListPersonEntry | None = None
 
     class GrantAnnulled(Aggregate.Event):
         """The granted benefit was annulled: the official's decision was a mistake, found before any notification or
@@ -136,7 +136,7 @@ class Entitlement(Aggregate):
         at: datetime
 
     @staticmethod
-    def create_id(application: UUID, share: RecipientListShare | None = None) -> str:
+    def create_id(application: UUID, share: RecipientListPersonEntry | None = None) -> str:
         return f"entitlement:{make_entitlement_key(application, share)}"
 
     @event(BenefitGranted)
@@ -146,7 +146,7 @@ class Entitlement(Aggregate):
         gives: Giving,
         at: datetime,
         budget: str | None = None,
-        share: RecipientListShare | None = None,
+        share: RecipientListPersonEntry | None = None,
     ) -> None:
         self.application, self.gives, self.budget, self.share = application, gives, budget, share
         self.key, self.months = make_entitlement_key(application, share), list_payment_months(gives)
@@ -160,7 +160,7 @@ class Entitlement(Aggregate):
     # -- reading
 
     @property
-    def stopped_since(self) -> date | None:
+    def benefit_stopped_since(self) -> date | None:
         """The day from which the benefit is stopped, according to the earliest recorded stop.
 
         Later stops are kept in case the earliest turns out to be a mistake.
@@ -171,13 +171,15 @@ class Entitlement(Aggregate):
     def repaid_amount(self) -> Decimal:
         return sum(self.repayments, Decimal(0))
 
-    def get_due_months(self, until: date) -> tuple[date, ...]:
+    def get_months_due_for_payment(self, until: date) -> tuple[date, ...]:
         """Return the unpaid months up to the day `until`.
 
         If payments were stopped, only months before the stop count.
         """
         unpaid = (month for month in self.months if month <= until and month not in self.paid_months)
-        return tuple(month for month in unpaid if self.stopped_since is None or month < self.stopped_since)
+        return tuple(
+            month for month in unpaid if self.benefit_stopped_since is None or month < self.benefit_stopped_since
+        )
 
     @property
     def overpaid_amount(self) -> Decimal:
@@ -193,7 +195,7 @@ class Entitlement(Aggregate):
 
     def _is_benefit_stopped_in_month(self, month: date) -> bool:
         """Return whether payments had already been stopped in this month, so that nothing was due."""
-        return self.stopped_since is not None and month >= self.stopped_since
+        return self.benefit_stopped_since is not None and month >= self.benefit_stopped_since
 
     def calculate_sum_for_months(self, months: Collection[date]) -> Decimal:
         return Decimal(self.gives.sum) * len(months)
@@ -204,29 +206,34 @@ class Entitlement(Aggregate):
         return date.min if self.annulled else self.gives.last or self.months[-1]
 
     @property
-    def covered_months(self) -> set[date]:
+    def months_covered_by_benefit(self) -> set[date]:
         """The months that past and future payments cover. A quarterly payment covers three months."""
         span = range(PAYMENT_INTERVAL_MONTHS[self.gives.every] if self.gives.every else 0)
         return {
-            add_months(month, later) for month in self.paid_months + self.get_due_months(date.max) for later in span
+            add_months(month, later)
+            for month in self.paid_months + self.get_months_due_for_payment(date.max)
+            for later in span
         }
 
     @property
     def cost_to_budget(self) -> Decimal:
         """The entitlement's cost to the budget: everything paid and not repaid, plus all future payments."""
-        return self.calculate_sum_for_months(self.paid_months + self.get_due_months(date.max)) - self.repaid_amount
+        return (
+            self.calculate_sum_for_months(self.paid_months + self.get_months_due_for_payment(date.max))
+            - self.repaid_amount
+        )
 
     @property
     def payment_status(self) -> Standing:
         ground = min(self.stops).ground if self.stops else None
         return Standing(
-            due=self.get_due_months(date.max),
+            due=self.get_months_due_for_payment(date.max),
             owed=f"{self.overpaid_amount:.2f}",
             ground=ground,
-            since=self.stopped_since,
+            since=self.benefit_stopped_since,
         )
 
-    def was_one_time_sum_paid_by_day(self, day: date, zone: tzinfo) -> bool:
+    def was_one_time_benefit_paid_by_date(self, day: date, zone: tzinfo) -> bool:
         """Return whether a one-time sum had been paid by this day."""
         return bool(self.paid_months and self.paid_at and self.paid_at.astimezone(zone).date() <= day)
 
@@ -240,7 +247,7 @@ class Entitlement(Aggregate):
             return arose
         return min(
             arose.replace(day=1),
-            date.max if self.gives.every or self.was_one_time_sum_paid_by_day(arose, zone) else self.gives.first,
+            date.max if self.gives.every or self.was_one_time_benefit_paid_by_date(arose, zone) else self.gives.first,
         )
 
     def find_payment_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
@@ -257,8 +264,8 @@ class Entitlement(Aggregate):
 
     def pay_due_months(self, until: date, by: UUID, at: datetime) -> None:
         """Record payment of all months due up to `until`. Raises NothingDue if there are none."""
-        if not (months := self.get_due_months(until)):
-            raise NothingDue
+        if not (months := self.get_months_due_for_payment(until)):
+            raise NoPaymentDue
         self._record_benefit_paid(months, by, at)
 
     def record_payment_returned_by_bank(self, month: date, reason: Personal, by: UUID, at: datetime) -> None:
@@ -267,9 +274,9 @@ class Entitlement(Aggregate):
         Raises NeverPaid, or ReturnedTooMuch if the recipient has already repaid it.
         """
         if month not in self.paid_months:
-            raise NeverPaid
+            raise NoPaymentMadeForMonth
         if self._is_benefit_stopped_in_month(month) and self.calculate_sum_for_months([month]) > self.overpaid_amount:
-            raise ReturnedTooMuch(owed=f"{self.overpaid_amount:.2f}")
+            raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
         self._record_payment_returned_by_bank(month, reason, by, at)
 
     def stop_benefit(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
@@ -279,9 +286,9 @@ class Entitlement(Aggregate):
         """
         first = self.calculate_benefit_stop_date(since, zone)
         if same := self.find_payment_stop(ground, since):
-            raise StoppedAlready(since=same.since)
+            raise BenefitAlreadyStopped(since=same.since)
         if first > self.last_benefit_date:
-            raise NothingToStop
+            raise BenefitEndsBeforeStopDate
         self._record_benefit_stopped(PaymentStop(first, ground, since), by, at)
 
     def resume_benefit(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
@@ -291,24 +298,24 @@ class Entitlement(Aggregate):
         of this stop.
         """
         if stop is None:
-            raise NotStopped
+            raise BenefitStopReasonNotRecorded
         next_stop_start = min((candidate.since for candidate in self.stops if candidate != stop), default=date.max)
         if self.repaid_amount > self.calculate_sum_for_months(
             [month for month in self.paid_months if month >= next_stop_start]
         ):
-            raise GivenBackAlready
+            raise OverpaymentAlreadyRepaid
         self._record_benefit_resumed(stop, reason, by, at)
 
     def record_repayment(self, amount: Decimal, by: UUID, at: datetime) -> None:
         """Record that the recipient repaid overpaid money. Raises ReturnedTooMuch if it is more than is owed."""
         if amount > self.overpaid_amount:
-            raise ReturnedTooMuch(owed=f"{self.overpaid_amount:.2f}")
+            raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
         self._record_overpayment_repaid(f"{amount:.2f}", by, at)
 
     def undo_repayment(self, reason: Personal, by: UUID, at: datetime) -> None:
         """Cancel the most recent repayment. Raises NothingReturned if there is none."""
         if not self.repayments:
-            raise NothingReturned
+            raise NoRepaymentToCancel
         self._record_repayment_cancelled(reason, by, at)
 
     # -- state

@@ -11,14 +11,14 @@ from services.commission.entitlement.claim import YearlyBenefitClaim
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.entitlement.recipient import BenefitRecipient
-from services.commission.entitlement.refusals import MonthsGivenAnew
+from services.commission.entitlement.refusals import MonthsAlreadyCoveredByLaterGrant
 from services.commission.entitlement.updates import load_recipients
 from shared.calendar.deadline import add_months
 from shared.case.benefit_texts import get_benefit_definition
 from shared.case.case import Case
 from shared.contracts.commission import ApplicationDetermined
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.benefits import What
+from shared.procedure.benefits import BenefitDefinition
 
 
 class EarlierGrant(NamedTuple):
@@ -31,13 +31,13 @@ class EarlierGrant(NamedTuple):
     covered_months: set[date]
 
 
-def list_beneficiary_pseudonyms(case: Case, definition: What) -> list[str]:
+def list_beneficiary_pseudonyms(case: Case, definition: BenefitDefinition) -> list[str]:
     """Return the marks (pseudonymous ids) of the applicant and, for a family benefit, of all household members."""
     relatives = case.registered.household if definition.family else ()
     return [mark for mark in (case.registered.applicant.mark, *(relative.mark for relative in relatives)) if mark]
 
 
-def get_benefit_claim_stream_ids(case: Case, definition: What, year: int) -> dict[str, str]:
+def get_benefit_claim_stream_ids(case: Case, definition: BenefitDefinition, year: int) -> dict[str, str]:
     """Return the stream id of each beneficiary's claim on this benefit for the year, by the person's pseudonymous
     id.
     """
@@ -47,7 +47,9 @@ def get_benefit_claim_stream_ids(case: Case, definition: What, year: int) -> dic
     }
 
 
-async def link_application_to_beneficiaries(work: UnitOfWork, case: Case, definition: What) -> BenefitRecipient | None:
+async def link_application_to_beneficiaries(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition
+) -> BenefitRecipient | None:
     """Record the application on every beneficiary's `BenefitRecipient` aggregate, and return the applicant's.
 
     Writing to all of them makes two concurrent grants conflict, so the second one sees the first.
@@ -58,11 +60,11 @@ async def link_application_to_beneficiaries(work: UnitOfWork, case: Case, defini
     )
     for mark, recipient in recipients_by_mark.items():
         (recipient.add_entitlement if mark == applicant_mark else recipient.include_in_household)(case.application)
-        work.save(recipient)
+        work.save_aggregate(recipient)
     return recipients_by_mark[applicant_mark] if applicant_mark else None
 
 
-async def find_earlier_grants(work: UnitOfWork, case: Case, definition: What) -> list[EarlierGrant]:
+async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitDefinition) -> list[EarlierGrant]:
     """Return earlier grants of this benefit to the person or household, excluding this application."""
     recipients_by_mark = (
         await load_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition))
@@ -72,13 +74,13 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: What) ->
         for recipient in recipients_by_mark
         for key in recipient.applications | (recipient.households if definition.family else set())
     }
-    application_ids |= await _find_applications_with_recent_claim(work, case, definition) if definition.every else set()
+    application_ids |= await _find_recent_benefit_applications(work, case, definition) if definition.every else set()
     entitlements = [await load_entitlement_with_case(work, key) for key in sorted(application_ids - {case.application})]
     return [
         EarlierGrant(
             earlier_case.registered.number,
             earlier_case.calendar.to_local_date(decided.happened_at).year,
-            entitlement.covered_months,
+            entitlement.months_covered_by_benefit,
         )
         for earlier_case, entitlement in entitlements
         if (earlier_case.procedure.code, entitlement.gives.what) == (case.procedure.code, definition.code)
@@ -87,7 +89,7 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: What) ->
     ]
 
 
-async def _find_applications_with_recent_claim(work: UnitOfWork, case: Case, definition: What) -> set[UUID]:
+async def _find_recent_benefit_applications(work: UnitOfWork, case: Case, definition: BenefitDefinition) -> set[UUID]:
     """Return the ids of applications that recently claimed this benefit for one of the beneficiaries.
 
     This lookup is needed because older versions of the software stored only the yearly claim for an applicant's
@@ -101,15 +103,15 @@ async def _find_applications_with_recent_claim(work: UnitOfWork, case: Case, def
         for year in range(application_year - 1, current_year + 1)
         for stream in get_benefit_claim_stream_ids(case, definition, year).values()
     ]
-    await work.prefetch((), streams)
+    await work.prefetch_events((), streams)
     return {
         claim.application
         for stream in streams
-        if (claim := await work.find(YearlyBenefitClaim, stream)) and claim.is_held
+        if (claim := await work.find_aggregate(YearlyBenefitClaim, stream)) and claim.is_held
     }
 
 
-def get_benefit_start(case: Case, earlier_grants: list[EarlierGrant]) -> date:
+def get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> date:
     """Return the day from which the benefit is counted: the application day, or the first month not yet granted.
 
     A person may apply while an earlier grant is still running.
@@ -120,10 +122,10 @@ def get_benefit_start(case: Case, earlier_grants: list[EarlierGrant]) -> date:
 
 async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: Entitlement) -> None:
     """Raise MonthsGivenAnew if a later application was granted months that the resumed entitlement covers."""
-    if not resumed.covered_months:
+    if not resumed.months_covered_by_benefit:
         return
     definition = get_benefit_definition(case.procedure, resumed.gives)
     for other in await find_earlier_grants(work, case, definition):
-        if other.covered_months & resumed.covered_months:
-            raise MonthsGivenAnew(number=other.number)
+        if other.covered_months & resumed.months_covered_by_benefit:
+            raise MonthsAlreadyCoveredByLaterGrant(number=other.number)
     await link_application_to_beneficiaries(work, case, definition)

@@ -15,38 +15,38 @@ from services.commission.entitlement.earlier_grants import (
     EarlierGrant,
     find_earlier_grants,
     get_benefit_claim_stream_ids,
-    get_benefit_start,
+    get_benefit_start_date,
     link_application_to_beneficiaries,
 )
-from services.commission.entitlement.refusals import GivenAlready, NoBudget
+from services.commission.entitlement.refusals import BenefitAlreadyGrantedThisYear, NoBudgetForYear
 from services.commission.entitlement.renewal import RenewableNonCashBenefit
-from services.commission.entitlement.updates import apply_reasons_to_stop_benefit, updating_entitlement
+from services.commission.entitlement.updates import apply_reasons_to_stop_benefit, save_entitlement_and_budget_on_exit
 from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
 from shared.case.figures import load_entered_reference_amounts
 from shared.contracts.commission import Giving, Proposed
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.benefits import Gives
+from shared.procedure.benefits import BenefitRules
 from shared.web.commands import ActorContext
 
 
 async def set_budget(work: UnitOfWork, acting: ActorContext, provider: str, year: int, command: SetBudget) -> str:
-    acting.caller.require_provider_role(Role.HEAD, provider=provider)
+    acting.caller.require_service_provider_role(Role.HEAD, provider=provider)
     acting.set_actor_role(work, Role.HEAD, provider=provider)
     stream = YearlyBudget.create_id(provider, year)
-    if budget := await work.find(YearlyBudget, stream):
+    if budget := await work.find_aggregate(YearlyBudget, stream):
         budget.change_budget_amount(command.amount, acting.account, work.now)
     else:
         budget = YearlyBudget(provider, year, f"{command.amount:.2f}", acting.account, work.now)
-    work.save(budget)
+    work.save_aggregate(budget)
     return stream
 
 
 async def grant_benefit(
     work: UnitOfWork,
     case: Case,
-    gives: Gives,
+    gives: BenefitRules,
     proposal: Proposed,
     at: datetime,
     renewed: RenewableNonCashBenefit | None,
@@ -65,15 +65,15 @@ async def grant_benefit(
     benefit = calculate_benefit(
         gives,
         proposal,
-        get_benefit_start(case, earlier_grants),
+        get_benefit_start_date(case, earlier_grants),
         renewed.last_day + ONE_DAY if renewed else day,
         entered=entered,
     )
     benefit = benefit.model_copy(update={"renews": renewed and renewed.number})
-    _require_not_granted_yet(gives, benefit, earlier_grants, day.year)
+    _require_benefit_not_granted_yet(gives, benefit, earlier_grants, day.year)
     if gives.once_a_year:
-        await _take_yearly_benefit_claims(work, case, gives, benefit, day.year)
-    await reserve_in_budget(work, case, gives, benefit, day.year)
+        await _reserve_once_a_year_benefit(work, case, gives, benefit, day.year)
+    await reserve_money_in_budget(work, case, gives, benefit, day.year)
     entitlement = await _save_granted_entitlement(work, case, gives, benefit, at, day.year)
     if applicant := await link_application_to_beneficiaries(work, case, definition):
         await apply_reasons_to_stop_benefit(work, case, entitlement, applicant.circumstances)
@@ -81,31 +81,31 @@ async def grant_benefit(
 
 
 async def _save_granted_entitlement(
-    work: UnitOfWork, case: Case, gives: Gives, benefit: Giving, at: datetime, year: int
+    work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, at: datetime, year: int
 ) -> Entitlement:
     """Create the application's entitlement, or grant the existing one again and release the budget of stopped months."""
-    if entitlement := await work.find(Entitlement, Entitlement.create_id(case.application)):
+    if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)):
         entitlement.grant_benefit_again(benefit, get_budget_stream(case, year))
         if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:
-            await release_in_budget(work, case, gives, stopped_amount, year)
+            await release_money_reserved_in_budget(work, case, gives, stopped_amount, year)
     else:
         entitlement = Entitlement(case.application, benefit, at, get_budget_stream(case, year))
-    work.save(entitlement)
+    work.save_aggregate(entitlement)
     return entitlement
 
 
-async def revoke_benefit(work: UnitOfWork, case: Case, gives: Gives, at: datetime) -> None:
+async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: datetime) -> None:
     """Undo everything that `grant_benefit` did for the determination made at `at`."""
-    entitlement = await work.load(Entitlement, Entitlement.create_id(case.application))
-    async with updating_entitlement(work, entitlement):
+    entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(case.application))
+    async with save_entitlement_and_budget_on_exit(work, entitlement):
         entitlement.annul_grant()
     if gives.once_a_year:
         for stream in get_benefit_claim_stream_ids(
             case, gives.get_benefit(entitlement.gives.what), case.calendar.to_local_date(at).year
         ).values():
-            claim = await work.load(YearlyBenefitClaim, stream)
+            claim = await work.load_aggregate(YearlyBenefitClaim, stream)
             claim.release_benefit_claim()
-            work.save(claim)
+            work.save_aggregate(claim)
 
 
 def get_budget_stream(case: Case, year: int) -> str | None:
@@ -114,55 +114,67 @@ def get_budget_stream(case: Case, year: int) -> str | None:
     return YearlyBudget.create_id(case.registered.provider, year) if gives and gives.budget else None
 
 
-async def reserve_in_budget(work: UnitOfWork, case: Case, gives: Gives, benefit: Giving, year: int) -> None:
+async def reserve_money_in_budget(
+    work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, year: int
+) -> None:
     """Reserve the benefit's total in the provider's yearly budget, if the act has one.
 
     Raises NoBudget or BudgetSpent.
     """
     if gives.budget is None:
         return
-    budget = await work.find(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year))
+    budget = await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year))
     if budget is None:
-        raise NoBudget(year=year, paragraph=gives.budget.paragraph)
+        raise NoBudgetForYear(year=year, paragraph=gives.budget.paragraph)
     budget.reserve_money(case.application, Decimal(benefit.total))
-    work.save(budget)
+    work.save_aggregate(budget)
 
 
-async def release_in_budget(work: UnitOfWork, case: Case, gives: Gives, amount: Decimal, year: int) -> None:
+async def release_money_reserved_in_budget(
+    work: UnitOfWork, case: Case, gives: BenefitRules, amount: Decimal, year: int
+) -> None:
     """Release money that was reserved in the provider's yearly budget but will not be paid."""
     if gives.budget is None:
         return
-    budget = await work.load(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year))
+    budget = await work.load_aggregate(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year))
     budget.release_reserved_money(case.application, amount)
-    work.save(budget)
+    work.save_aggregate(budget)
 
 
-def _require_not_granted_yet(gives: Gives, benefit: Giving, earlier_grants: list[EarlierGrant], year: int) -> None:
+def _require_benefit_not_granted_yet(
+    gives: BenefitRules, benefit: Giving, earlier_grants: list[EarlierGrant], year: int
+) -> None:
     """Raise GivenAlready if a once-a-year benefit was granted this year under any act, or if all its months are
     covered.
     """
     definition = gives.get_benefit(benefit.what)
     if gives.once_a_year and (same := next((grant for grant in earlier_grants if grant.year == year), None)):
-        raise GivenAlready(number=same.number, what=definition.title, paragraph=gives.once_a_year.paragraph)
+        raise BenefitAlreadyGrantedThisYear(
+            number=same.number, what=definition.title, paragraph=gives.once_a_year.paragraph
+        )
     if definition.every and not benefit.payments:
-        raise GivenAlready(
+        raise BenefitAlreadyGrantedThisYear(
             number=max(earlier_grants, key=lambda grant: max(grant.covered_months, default=date.min)).number,
             what=definition.title,
         )
 
 
-async def _take_yearly_benefit_claims(work: UnitOfWork, case: Case, gives: Gives, benefit: Giving, year: int) -> None:
+async def _reserve_once_a_year_benefit(
+    work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, year: int
+) -> None:
     definition, registered = gives.get_benefit(benefit.what), case.registered
     claim_streams = get_benefit_claim_stream_ids(case, definition, year)
     assert gives.once_a_year
-    await work.prefetch((), claim_streams.values())
+    await work.prefetch_events((), claim_streams.values())
     for mark, stream in claim_streams.items():
-        if (claim := await work.find(YearlyBenefitClaim, stream)) is None:
+        if (claim := await work.find_aggregate(YearlyBenefitClaim, stream)) is None:
             claim = YearlyBenefitClaim(
                 registered.procedure, definition.code, year, mark, case.application, registered.number
             )
         elif claim.is_held:
-            raise GivenAlready(number=claim.number, what=definition.title, paragraph=gives.once_a_year.paragraph)
+            raise BenefitAlreadyGrantedThisYear(
+                number=claim.number, what=definition.title, paragraph=gives.once_a_year.paragraph
+            )
         else:
-            claim.claim_for_application(case.application, registered.number)
-        work.save(claim)
+            claim.claim_benefit_for_application(case.application, registered.number)
+        work.save_aggregate(claim)

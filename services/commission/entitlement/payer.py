@@ -4,9 +4,9 @@ from dataclasses import dataclass, field
 from datetime import date
 from zoneinfo import ZoneInfo
 
-from shared.case.loading import load_editions
+from shared.case.loading import load_regulation_editions
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 from shared.refusal import NotFound
 
 EDITION_DIGESTS_SQL = "select subject from events where type = 'EditionPublished' order by at desc, subject"
@@ -21,10 +21,10 @@ class PayingProvider:
     """
 
     code: str
-    title: Names
+    title: TrilingualName
     zone: ZoneInfo
     today: date
-    stop_grounds: dict[str, Names] = field(default_factory=dict)
+    stop_grounds: dict[str, TrilingualName] = field(default_factory=dict)
     permanent_grounds: set[str] = field(default_factory=set)
     has_budget: bool = False
 
@@ -43,7 +43,10 @@ async def load_payers(work: UnitOfWork) -> dict[str, PayingProvider]:
     Expired editions count too, because benefits granted under them continue.
     """
     digests = [row["subject"] for row in await work.store.pool.fetch(EDITION_DIGESTS_SQL)]
-    editions_by_digest, payers_by_code = await load_editions(work.store, set(digests)), dict[str, PayingProvider]()
+    editions_by_digest, payers_by_code = (
+        await load_regulation_editions(work.store, set(digests)),
+        dict[str, PayingProvider](),
+    )
     for edition in (editions_by_digest[digest].edition for digest in digests):
         gives, provider, zone = edition.procedure.gives, edition.procedure.provider, ZoneInfo(edition.act.zone)
         if gives and any(what.mci or what.tenge for what in gives.what):

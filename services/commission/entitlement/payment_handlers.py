@@ -5,16 +5,16 @@ from contextlib import asynccontextmanager
 from uuid import UUID
 
 from services.commission.entitlement.commands import (
-    NameAccount,
+    CancelLastRepayment,
+    RecordOverpaymentRepayment,
     RecordPayment,
-    RecordReturn,
-    RecordSentBack,
-    UndoReturn,
+    RecordPaymentReturnedByBank,
+    SetBankAccount,
 )
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
-from services.commission.entitlement.refusals import NoBankAccount, NotToldYet
-from services.commission.entitlement.updates import reapply_reasons_to_stop_benefit, updating_entitlement
+from services.commission.entitlement.refusals import ApplicantNotNotifiedYet, InvalidBankAccountNumber
+from services.commission.entitlement.updates import reapply_reasons_to_stop_benefit, save_entitlement_and_budget_on_exit
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.identity.roles import Role
@@ -28,27 +28,27 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: R
     """Record payment of all due months. Raises NothingDue, or NotToldYet if the applicant has not been notified."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         today = case.calendar.to_local_date(work.now)
-        if entitlement.get_due_months(today) and not (case.progress.ended or entitlement.share):
-            raise NotToldYet
+        if entitlement.get_months_due_for_payment(today) and not (case.progress.ended or entitlement.share):
+            raise ApplicantNotNotifiedYet
         entitlement.pay_due_months(today, acting.account, work.now)
     return str(key)
 
 
-async def set_bank_account(work: UnitOfWork, acting: ActorContext, key: UUID, command: NameAccount) -> str:
+async def set_bank_account(work: UnitOfWork, acting: ActorContext, key: UUID, command: SetBankAccount) -> str:
     """Set the recipient's bank account. Raises NoBankAccount if the IBAN is invalid."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         try:
             account = people.account(command.iban)
-        except (people.NoAccount, people.WrongAccount) as error:
-            raise NoBankAccount from error
+        except (people.CellIsNotKazakhIban, people.InvalidIbanCheckDigits) as error:
+            raise InvalidBankAccountNumber from error
         if not account:
-            raise NoBankAccount
+            raise InvalidBankAccountNumber
         entitlement.set_bank_account(get_payee(case, entitlement).as_personal_data(account), acting.account, work.now)
     return str(key)
 
 
 async def record_payment_returned_by_bank(
-    work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordSentBack
+    work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordPaymentReturnedByBank
 ) -> str:
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         reason = get_payee(case, entitlement).as_personal_data(command.reason)
@@ -57,13 +57,15 @@ async def record_payment_returned_by_bank(
     return str(key)
 
 
-async def record_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordReturn) -> str:
+async def record_repayment(
+    work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordOverpaymentRepayment
+) -> str:
     async with open_entitlement_for_update(work, acting, key) as (_, entitlement):
         entitlement.record_repayment(command.sum, acting.account, work.now)
     return str(key)
 
 
-async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: UndoReturn) -> str:
+async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: CancelLastRepayment) -> str:
     """Cancel the most recent repayment. Raises BudgetSpent if the money that it freed has been granted to others."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         entitlement.undo_repayment(
@@ -72,18 +74,18 @@ async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, comm
     return str(key)
 
 
-def act_as_executor(work: UnitOfWork, acting: ActorContext, provider: str) -> None:
+def authorize_caller_as_executor(work: UnitOfWork, acting: ActorContext, provider: str) -> None:
     """Require the caller to be an executor of the provider, and attribute the events to that role.
 
     No act says who pays, so any executor may. Raises NotYourProvider.
     """
-    acting.caller.require_provider_role(Role.EXECUTOR, provider=provider)
+    acting.caller.require_service_provider_role(Role.EXECUTOR, provider=provider)
     acting.set_actor_role(work, Role.EXECUTOR, provider=provider)
 
 
 async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case, Entitlement]:
     """Load an entitlement together with the case that granted it. Raises NotFound."""
-    entitlement = await work.load(Entitlement, Entitlement.create_id(key))
+    entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(key))
     return await load_case(work, entitlement.application), entitlement
 
 
@@ -96,8 +98,8 @@ async def open_entitlement_for_update(
     Raises NotYourProvider, or NotFound if it does not exist or its recipient was erased.
     """
     case, entitlement = await load_entitlement_with_case(work, key)
-    act_as_executor(work, acting, case.registered.provider)
+    authorize_caller_as_executor(work, acting, case.registered.provider)
     if get_payee(case, entitlement).is_personal_data_erased:
         raise NotFound
-    async with updating_entitlement(work, entitlement):
+    async with save_entitlement_and_budget_on_exit(work, entitlement):
         yield case, entitlement

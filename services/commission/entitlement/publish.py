@@ -23,7 +23,7 @@ def publish_entitlement_event(
     For a person on a list of recipients, the event is about that person's part (batch) of the list. It is not published
     on the case, because the case belongs to the organisation that filed the list.
     """
-    if (integration_event := _translate_event(event, entitlement)) is None:
+    if (integration_event := _to_integration_event(event, entitlement)) is None:
         return
     if entitlement.share is None:
         yield str(entitlement.application), integration_event
@@ -46,7 +46,7 @@ def publish_entitlement_event(
     yield part_of(entitlement.application, entitlement.share.part), changed
 
 
-def _translate_event(event: DomainEvent, entitlement: Entitlement) -> PublicFact | None:
+def _to_integration_event(event: DomainEvent, entitlement: Entitlement) -> PublicFact | None:
     status = entitlement.payment_status
     match event:
         case Entitlement.BenefitPaid(months=months, at=at):

@@ -10,7 +10,7 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.commission.entitlement.refusals import NotStopped
+from services.commission.entitlement.refusals import BenefitStopReasonNotRecorded
 from shared.kernel.commands.aggregate import Aggregate
 
 
@@ -59,11 +59,11 @@ class BenefitRecipient(Aggregate):
 
         entitlement: UUID
 
-    class StopReasonRecorded(Aggregate.Event):
+    class BenefitStopReasonRecorded(Aggregate.Event):
         circumstance: ReasonToStopBenefits
         at: datetime
 
-    class StopReasonCancelled(Aggregate.Event):
+    class BenefitStopReasonCancelled(Aggregate.Event):
         """A recorded reason to stop the person's benefits was cancelled, because it was a mistake or no longer
         applies.
         """
@@ -85,7 +85,7 @@ class BenefitRecipient(Aggregate):
         self.lists: list[RecipientListMembership] = []
         self.circumstances: list[ReasonToStopBenefits] = []
 
-    def find_list_membership(self, procedure: str, day: date) -> RecipientListMembership | None:
+    def find_recipient_list_membership(self, procedure: str, day: date) -> RecipientListMembership | None:
         """Return the person's entry in a list of benefit recipients for this procedure and day (such as a holiday), if
         any.
 
@@ -113,7 +113,7 @@ class BenefitRecipient(Aggregate):
             recorded.since != circumstance.since for recorded in self.list_reasons_to_stop_benefits(circumstance.ground)
         )
         if is_new:
-            self._record_stop_reason_added(circumstance, at)
+            self._record_benefit_stop_reason_added(circumstance, at)
         return is_new
 
     def cancel_reason_to_stop_benefits(
@@ -124,16 +124,16 @@ class BenefitRecipient(Aggregate):
         If `mistaken`, only the latest is cancelled; otherwise all are. Raises NotStopped.
         """
         if not (on_ground := self.list_reasons_to_stop_benefits(ground)):
-            raise NotStopped
+            raise BenefitStopReasonNotRecorded
         for recorded in on_ground[-1:] if mistaken else on_ground:
-            self._record_stop_reason_cancelled(recorded, mistaken, by, at)
+            self._record_benefit_stop_reason_cancelled(recorded, mistaken, by, at)
         return on_ground[-1]
 
-    def retract_mistaken_stop_reason(self, ground: str, since: date, by: UUID, at: datetime) -> None:
+    def retract_mistaken_benefit_stop_reason(self, ground: str, since: date, by: UUID, at: datetime) -> None:
         """Cancel, as a mistake, the reason to stop benefits that has this code and day, if it was recorded."""
         for recorded in self.list_reasons_to_stop_benefits(ground):
             if recorded.since == since:
-                self._record_stop_reason_cancelled(recorded, True, by, at)
+                self._record_benefit_stop_reason_cancelled(recorded, True, by, at)
 
     @event(IncludedInHousehold)
     def include_in_household(self, application: UUID) -> None:
@@ -155,12 +155,12 @@ class BenefitRecipient(Aggregate):
         """
         self.trigger_event(self.PaymentMissed, entitlement=entitlement)
 
-    @event(StopReasonRecorded)
-    def _record_stop_reason_added(self, circumstance: ReasonToStopBenefits, at: datetime) -> None:
+    @event(BenefitStopReasonRecorded)
+    def _record_benefit_stop_reason_added(self, circumstance: ReasonToStopBenefits, at: datetime) -> None:
         self.circumstances.append(circumstance)
 
-    @event(StopReasonCancelled)
-    def _record_stop_reason_cancelled(
+    @event(BenefitStopReasonCancelled)
+    def _record_benefit_stop_reason_cancelled(
         self, circumstance: ReasonToStopBenefits, mistaken: bool, by: UUID, at: datetime
     ) -> None:
         self.circumstances.remove(circumstance)

@@ -3,14 +3,14 @@
 from shared.refusal import Refused
 
 
-class UnknownHelp(Refused):
+class UnknownBenefit(Refused, code="unknown-help"):
     """The procedure does not offer this benefit."""
 
     status = 422
     field = "/what"
 
 
-class AmountMissing(Refused):
+class BenefitAmountMissing(Refused, code="amount-missing"):
     """The act sets only a maximum for this benefit, so the official must state the amount."""
 
     status = 422
@@ -18,7 +18,7 @@ class AmountMissing(Refused):
     param_names = ("most",)
 
 
-class MoreThanAllowed(Refused):
+class BenefitAmountAboveMaximum(Refused, code="more-than-allowed"):
     """The amount exceeds the maximum that the act allows."""
 
     status = 422
@@ -26,7 +26,7 @@ class MoreThanAllowed(Refused):
     param_names = ("most",)
 
 
-class AmountPrinted(Refused):
+class BenefitAmountFixedByLaw(Refused, code="amount-printed"):
     """The act fixes the amount of this benefit, so no other amount can be granted."""
 
     status = 422
@@ -34,25 +34,25 @@ class AmountPrinted(Refused):
     param_names = ("count",)
 
 
-class NothingProposed(Refused):
+class NoBenefitProposed(Refused, code="nothing-proposed"):
     """The benefit and its amount must be proposed before the vote."""
 
 
-class ProposedBefore(Refused):
+class BenefitProposalAlreadyVotedOn(Refused, code="proposed-before"):
     """The proposed benefit cannot be changed because members of the commission have already voted on it."""
 
 
-class FoundUnneeded(Refused):
+class CommissionFoundNoNeedForAssistance(Refused, code="found-unneeded"):
     """The commission concluded that the applicant needs no assistance, so the application can only be refused."""
 
 
-class GivenAlready(Refused):
+class BenefitAlreadyGrantedThisYear(Refused, code="given-already"):
     """A beneficiary has already been granted the same benefit this year, in application `number`."""
 
     param_names = ("number", "what")
 
 
-class MonthsGivenAnew(Refused):
+class MonthsAlreadyCoveredByLaterGrant(Refused, code="months-given-anew"):
     """Payments cannot be resumed: the stopped months have since been granted again, by the later application
     `number`.
     """
@@ -60,28 +60,28 @@ class MonthsGivenAnew(Refused):
     param_names = ("number",)
 
 
-class NotInKind(Refused):
+class GoodsInsteadOfMoneyNotAllowed(Refused, code="not-in-kind"):
     """The act does not allow goods instead of money for this benefit."""
 
     status = 422
     field = "/in_kind"
 
 
-class NoBudget(Refused):
+class NoBudgetForYear(Refused, code="no-budget"):
     """The provider has no budget for the year yet."""
 
     param_names = ("year",)
     is_temporary = True
 
 
-class BudgetSpent(Refused):
+class InsufficientBudget(Refused, code="budget-spent"):
     """The remaining budget for the year is too small. `left` is in tenge."""
 
     param_names = ("year", "left", "needed")
     is_temporary = True
 
 
-class LessThanReserved(Refused):
+class BudgetBelowReservedAmount(Refused, code="less-than-reserved"):
     """A budget cannot be set below the amount already granted from it."""
 
     status = 422
@@ -89,37 +89,37 @@ class LessThanReserved(Refused):
     param_names = ("reserved",)
 
 
-class NothingDue(Refused):
+class NoPaymentDue(Refused, code="nothing-due"):
     """No payment is due: everything has been paid, or the benefit was stopped."""
 
 
-class NotToldYet(Refused):
+class ApplicantNotNotifiedYet(Refused, code="not-told-yet"):
     """The applicant has not been notified of the decision, or that event has not reached this service yet."""
 
     default_retry_after = 1
 
 
-class NeverPaid(Refused):
+class NoPaymentMadeForMonth(Refused, code="never-paid"):
     """Nothing was paid for this month, so the bank cannot have sent it back."""
 
     status = 422
     field = "/month"
 
 
-class StoppedAlready(Refused):
+class BenefitAlreadyStopped(Refused, code="stopped-already"):
     """The benefit is already stopped for this reason, from this day or earlier."""
 
     param_names = ("since",)
 
 
-class NothingToStop(Refused):
+class BenefitEndsBeforeStopDate(Refused, code="nothing-to-stop"):
     """The benefit cannot be stopped from this date, because its last payment or last valid day is earlier."""
 
     status = 422
     field = "/since"
 
 
-class ReturnedTooMuch(Refused):
+class RepaymentExceedsDebt(Refused, code="returned-too-much"):
     """The repayment is more than the recipient owes."""
 
     status = 422
@@ -127,37 +127,37 @@ class ReturnedTooMuch(Refused):
     param_names = ("owed",)
 
 
-class NotArisenYet(Refused):
+class BenefitStopDateInFuture(Refused, code="not-arisen-yet"):
     """The day on which the reason to stop payments arose cannot be in the future."""
 
     status = 422
     field = "/since"
 
 
-class NotStopped(Refused):
+class BenefitStopReasonNotRecorded(Refused, code="not-stopped"):
     """This reason to stop payments is not recorded for the benefit or the person, so it cannot be cancelled."""
 
     status = 422
     field = "/ground"
 
 
-class GivenBackAlready(Refused):
+class OverpaymentAlreadyRepaid(Refused, code="given-back-already"):
     """Payments cannot be resumed, because the recipient has already repaid money as a result of the stop."""
 
 
-class NoBankAccount(Refused):
+class InvalidBankAccountNumber(Refused, code="no-bank-account"):
     """The value is not a Kazakhstan IBAN, or its check digits are wrong."""
 
     status = 422
     field = "/iban"
 
 
-class BeforeApplying(Refused):
+class DateTooLongBeforeApplication(Refused, code="before-applying"):
     """The date is more than a year before the application, which suggests a mistyped year."""
 
     status = 422
     field = "/since"
 
 
-class NothingReturned(Refused):
+class NoRepaymentToCancel(Refused, code="nothing-returned"):
     """There is no recorded repayment that could be cancelled."""

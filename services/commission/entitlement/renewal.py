@@ -54,6 +54,6 @@ async def find_renewable_non_cash_benefits(work: UnitOfWork, case: Case) -> list
         )
         for earlier_case, entitlement in active
         if (entitlement.gives.renew or date.max) <= applied <= entitlement.last_benefit_date
-        and not entitlement.stopped_since
+        and not entitlement.benefit_stopped_since
         and earlier_case.registered.number not in renewed
     )

@@ -3,9 +3,11 @@
 from pydantic import BaseModel, Field
 
 from services.commission.entitlement.budget import YearlyBudget
+from shared.contracts.schema_names import published_as
 
 
-class BudgetShown(BaseModel):
+@published_as("BudgetShown")
+class YearlyBudgetResponse(BaseModel):
     """A provider's yearly budget in tenge. `reserved` is the amount granted from it, whether paid yet or not."""
 
     amount: str = Field(examples=["4000000.00"])
@@ -13,7 +15,7 @@ class BudgetShown(BaseModel):
     left: str
 
 
-def build_budget_response(budget: YearlyBudget) -> BudgetShown:
-    return BudgetShown(
+def build_budget_response(budget: YearlyBudget) -> YearlyBudgetResponse:
+    return YearlyBudgetResponse(
         amount=f"{budget.amount:.2f}", reserved=f"{budget.reserved:.2f}", left=f"{budget.remaining_amount:.2f}"
     )

@@ -12,7 +12,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 @asynccontextmanager
-async def updating_entitlement(work: UnitOfWork, entitlement: Entitlement) -> AsyncIterator[None]:
+async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Entitlement) -> AsyncIterator[None]:
     """Save the entitlement on exit, and adjust its budget reservation to its new cost.
 
     The entitlement's case must already be loaded. Raises BudgetSpent.
@@ -20,14 +20,14 @@ async def updating_entitlement(work: UnitOfWork, entitlement: Entitlement) -> As
     cost_before = entitlement.cost_to_budget
     yield
     if entitlement.budget and (difference := entitlement.cost_to_budget - cost_before):
-        budget = await work.load(YearlyBudget, entitlement.budget)
+        budget = await work.load_aggregate(YearlyBudget, entitlement.budget)
         (budget.reserve_money if difference > 0 else budget.release_reserved_money)(
             entitlement.application, abs(difference)
         )
-        work.save(budget)
+        work.save_aggregate(budget)
     if entitlement.share:
         await work.prepare_to_record_events(part_of(entitlement.application, entitlement.share.part))
-    work.save(entitlement)
+    work.save_aggregate(entitlement)
 
 
 async def load_recipients(work: UnitOfWork, provider: str, marks: Sequence[str]) -> dict[str, BenefitRecipient]:
@@ -36,9 +36,9 @@ async def load_recipients(work: UnitOfWork, provider: str, marks: Sequence[str])
     Unknown people get a new, unsaved recipient.
     """
     streams = {mark: BenefitRecipient.create_id(provider, mark) for mark in marks}
-    await work.prefetch((), streams.values())
+    await work.prefetch_events((), streams.values())
     return {
-        mark: await work.find(BenefitRecipient, stream) or BenefitRecipient(provider, mark)
+        mark: await work.find_aggregate(BenefitRecipient, stream) or BenefitRecipient(provider, mark)
         for mark, stream in streams.items()
     }
 
@@ -48,7 +48,7 @@ async def apply_reasons_to_stop_benefit(
 ) -> None:
     for circumstance in circumstances:
         if is_benefit_stopped_by_reason(case, entitlement, circumstance):
-            async with updating_entitlement(work, entitlement):
+            async with save_entitlement_and_budget_on_exit(work, entitlement):
                 entitlement.stop_benefit(*circumstance, work.now, case.calendar.zone)
 
 
@@ -61,7 +61,7 @@ async def reapply_reasons_to_stop_benefit(work: UnitOfWork, case: Case, entitlem
     if (mark := get_payee_pseudonym(case, entitlement)) and not entitlement.gives.every:
         recipient = (await load_recipients(work, case.registered.provider, [mark]))[mark]
         recipient.record_missed_payment(entitlement.key)
-        work.save(recipient)
+        work.save_aggregate(recipient)
         await apply_reasons_to_stop_benefit(work, case, entitlement, recipient.circumstances)
 
 
@@ -83,7 +83,7 @@ def is_benefit_stopped_by_reason(case: Case, entitlement: Entitlement, circumsta
         case.registered.moments["receipt"]
     ):
         return False
-    if not entitlement.gives.every and entitlement.was_one_time_sum_paid_by_day(since, zone):
+    if not entitlement.gives.every and entitlement.was_one_time_benefit_paid_by_date(since, zone):
         return False
     return entitlement.calculate_benefit_stop_date(
         since, zone

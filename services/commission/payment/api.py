@@ -12,12 +12,12 @@ from services.commission.entitlement.payee import get_personal_text_or_empty
 from services.commission.entitlement.payer import load_payer, load_payers
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.payment import handlers, projections
-from services.commission.payment.commands import DrawPayList
+from services.commission.payment.commands import CreateBankPayList
 from services.commission.payment.domain import IssuedPayList
 from services.commission.payment.schemas import (
-    EntitlementShown,
-    PayerShown,
-    PaymentsShown,
+    EntitlementResponse,
+    PayerTotalsResponse,
+    PaymentsOverviewResponse,
     build_entitlement_response,
     build_payer_response,
     build_payments_response,
@@ -25,7 +25,7 @@ from services.commission.payment.schemas import (
 from services.commission.people.pay_list import render_pay_list
 from shared.pagination import Page, decode_cursor, encode_cursor
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
-from shared.web.command_execution import Accepted
+from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
@@ -39,7 +39,7 @@ CursorOffset = Annotated[int, Field(ge=0, lt=2**31)]
 @router.get("/payments", name="mine", summary="My providers that pay benefits, with the amounts due")
 async def list_my_paying_providers(
     request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
-) -> list[PayerShown]:
+) -> list[PayerTotalsResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     my_payers = [
         p
@@ -57,7 +57,7 @@ async def list_my_paying_providers(
 )
 async def get_payments_overview(
     provider: str, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
-) -> PaymentsShown:
+) -> PaymentsOverviewResponse:
     require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
     work = await begin_unit_of_work_for_reading(request, caller)
     return await build_payments_response(work, await load_payer(work, provider), language)
@@ -77,7 +77,7 @@ async def list_entitlements(
     part: projections.EntitlementCategory = "due",
     cursor: str | None = None,
     limit: Annotated[int, Query(ge=1, le=200)] = 50,
-) -> Page[EntitlementShown]:
+) -> Page[EntitlementResponse]:
     require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
     work, skip = (
         await begin_unit_of_work_for_reading(request, caller),
@@ -96,7 +96,7 @@ async def list_entitlements(
 @router.get("/entitlements/{entitlement}", name="one_entitlement", summary="An entitlement and its payment status")
 async def get_entitlement(
     entitlement: EntitlementId, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
-) -> EntitlementShown:
+) -> EntitlementResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
     require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
@@ -107,7 +107,9 @@ async def get_entitlement(
 @router.post(
     "/payments/{provider}/pay-lists", name="draw", status_code=201, summary="Pay everything due with one pay list"
 )
-async def create_pay_list(provider: str, by: ExecutorCommandRequest, command: DrawPayList) -> Accepted:
+async def create_pay_list(
+    provider: str, by: ExecutorCommandRequest, command: CreateBankPayList
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.issue_pay_list, provider, command)
 
 
@@ -123,7 +125,9 @@ async def download_pay_list(
 ) -> Response:
     require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
     work = await begin_unit_of_work_for_reading(request, caller)
-    pay_list = await work.load(IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number))
+    pay_list = await work.load_aggregate(
+        IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number)
+    )
     await log_data_access(request, caller, {line.application for line in pay_list.lines})
     lines = [
         (

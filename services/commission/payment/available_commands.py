@@ -8,16 +8,18 @@ from services.commission.entitlement import api as entitlements
 from services.commission.entitlement.payer import PayingProvider
 from services.commission.payment import api
 from services.commission.payment.commands import MAX_PAY_LIST_LINES
-from services.commission.payment.schemas import PayerShown
+from services.commission.payment.schemas import PayerTotalsResponse
 from shared.texts.languages import Language
 from shared.web import table_uploads
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 
-def offer_payer_commands(payer: PayingProvider, summary: PayerShown, language: Language) -> Iterator[Offer]:
+def offer_payer_commands(
+    payer: PayingProvider, summary: PayerTotalsResponse, language: Language
+) -> Iterator[CandidateCommand]:
     path_params = {"provider": payer.code}
     due = {"recipients": summary.counts["due"], "unbanked": summary.counts["unbanked"], "total": summary.due}
-    yield Offer(
+    yield CandidateCommand(
         "draw-pay-list",
         api.create_pay_list,
         path_params,
@@ -32,14 +34,18 @@ def offer_payer_commands(payer: PayingProvider, summary: PayerShown, language: L
                 f"{COMMISSION_API_PREFIX}/payments/{payer.code}/circumstances/template.xlsx"
             )
         }
-        yield Offer("tell-circumstance", circumstances.report_reason_to_stop_benefits, path_params, choices=grounds)
-        yield Offer(
-            "send-registry", circumstances.import_table_of_stop_reasons, path_params, choices=grounds, schema=table
+        yield CandidateCommand(
+            "tell-circumstance", circumstances.report_reason_to_stop_benefits, path_params, choices=grounds
         )
-        yield Offer("lift-circumstance", circumstances.cancel_reason_to_stop_benefits, path_params, choices=grounds)
+        yield CandidateCommand(
+            "send-registry", circumstances.import_benefit_stop_reason_table, path_params, choices=grounds, schema=table
+        )
+        yield CandidateCommand(
+            "lift-circumstance", circumstances.cancel_reason_to_stop_benefits, path_params, choices=grounds
+        )
     for year in map(str, payer.budget_years):
         large_budget, year_param = {"amount": "1" + "0" * 12}, {"year": year}
-        yield Offer(
+        yield CandidateCommand(
             "set-budget",
             entitlements.set_budget,
             path_params | year_param,

@@ -11,7 +11,7 @@ from services.commission.payment.available_commands import offer_payer_commands
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payment.schemas import build_payer_response
 from shared.web.available_commands import filter_available_commands
-from shared.web.available_commands.schemas import CommandShown
+from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 
@@ -23,7 +23,7 @@ router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["commands"], dependencies
 )
 async def list_payment_commands(
     provider: str, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
     work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
@@ -41,7 +41,7 @@ async def list_payment_commands(
 )
 async def list_entitlement_commands(
     entitlement: EntitlementId, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
     require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)

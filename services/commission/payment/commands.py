@@ -2,13 +2,15 @@
 
 from pydantic import Field
 
+from shared.contracts.schema_names import published_as
 from shared.web.commands import Command
 
 MAX_PAY_LIST_LINES = 1000
 """The maximum number of lines on a pay list, because a pay list is written in one commit."""
 
 
-class DrawPayList(Command):
+@published_as("DrawPayList")
+class CreateBankPayList(Command):
     """Creates a list of payees for the bank, which pays everything that is due by today.
 
     `most` is the maximum number of people on the list. The others go on the next list.

@@ -9,25 +9,27 @@ from services.commission.entitlement.domain import Entitlement
 from shared.case.case import Case
 from shared.case.payment_status import get_benefit_stop_reason_titles, is_granted_in_kind
 from shared.texts.languages import Language
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 
 def offer_entitlement_commands(
     case: Case, entitlement: Entitlement, today: date, language: Language
-) -> Iterator[Offer]:
+) -> Iterator[CandidateCommand]:
     path_params, grounds = {"entitlement": entitlement.key}, get_benefit_stop_reason_titles(case, language)
-    due = {"total": f"{entitlement.calculate_sum_for_months(entitlement.get_due_months(today)):.2f}"}
+    due = {"total": f"{entitlement.calculate_sum_for_months(entitlement.get_months_due_for_payment(today)):.2f}"}
     if is_granted_in_kind(case):
-        yield Offer("hand-over", api.record_benefit_payment, path_params, summary_values=due)
-    elif entitlement.get_due_months(date.max):
-        yield Offer("name-account", api.set_bank_account, path_params)
-        yield Offer("record-payment", api.record_benefit_payment, path_params, summary_values=due)
+        yield CandidateCommand("hand-over", api.record_benefit_payment, path_params, summary_values=due)
+    elif entitlement.get_months_due_for_payment(date.max):
+        yield CandidateCommand("name-account", api.set_bank_account, path_params)
+        yield CandidateCommand("record-payment", api.record_benefit_payment, path_params, summary_values=due)
     if entitlement.paid_months and not is_granted_in_kind(case):
         month_choices = {"month": {month.isoformat(): f"{month:%m.%Y}" for month in sorted(entitlement.paid_months)}}
-        yield Offer("record-sent-back", api.record_payment_returned_by_bank, path_params, choices=month_choices)
+        yield CandidateCommand(
+            "record-sent-back", api.record_payment_returned_by_bank, path_params, choices=month_choices
+        )
     example = {"since": min(entitlement.gives.first, today).isoformat()}
     if grounds and entitlement.months:
-        yield Offer(
+        yield CandidateCommand(
             "stop-payments",
             circumstances.stop_benefit_payments,
             path_params,
@@ -35,12 +37,12 @@ def offer_entitlement_commands(
             example=example,
         )
     elif grounds:
-        yield Offer(
+        yield CandidateCommand(
             "stop-right", circumstances.stop_benefit_payments, path_params, choices={"ground": grounds}, example=example
         )
     if entitlement.stops:
         stop_choices = {"ground": {stop.ground: grounds[stop.ground] for stop in entitlement.stops}}
-        yield Offer(
+        yield CandidateCommand(
             "take-stop-back",
             circumstances.resume_benefit_payments,
             path_params,
@@ -50,13 +52,13 @@ def offer_entitlement_commands(
     yield from _offer_repayment_commands(entitlement)
 
 
-def _offer_repayment_commands(entitlement: Entitlement) -> Iterator[Offer]:
+def _offer_repayment_commands(entitlement: Entitlement) -> Iterator[CandidateCommand]:
     """Yield the commands to record the repayment of an overpaid amount, and to cancel the last repayment."""
     path_params = {"entitlement": entitlement.key}
     if entitlement.overpaid_amount:
-        yield Offer("record-return", api.record_repayment, path_params, example={"sum": "0.01"})
+        yield CandidateCommand("record-return", api.record_repayment, path_params, example={"sum": "0.01"})
     if entitlement.repayments:
-        yield Offer(
+        yield CandidateCommand(
             "take-return-back",
             api.cancel_last_repayment,
             path_params,

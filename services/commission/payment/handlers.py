@@ -11,28 +11,28 @@ from uuid import UUID
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payer import load_payer
-from services.commission.entitlement.payment_handlers import act_as_executor, load_entitlement_with_case
-from services.commission.entitlement.refusals import NothingDue
-from services.commission.entitlement.updates import updating_entitlement
+from services.commission.entitlement.payment_handlers import authorize_caller_as_executor, load_entitlement_with_case
+from services.commission.entitlement.refusals import NoPaymentDue
+from services.commission.entitlement.updates import save_entitlement_and_budget_on_exit
 from services.commission.payment import projections
-from services.commission.payment.commands import DrawPayList
+from services.commission.payment.commands import CreateBankPayList
 from services.commission.payment.domain import IssuedPayList, PayListLine, PayListRegister
 from shared.case.case import Case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 
-async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, command: DrawPayList) -> str:
+async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, command: CreateBankPayList) -> str:
     """Pay the provider's due entitlements and return the number of the new pay list. Raises NothingDue."""
-    act_as_executor(work, acting, provider)
+    authorize_caller_as_executor(work, acting, provider)
     register, today, lines = await load_pay_list_register(work, provider), (await load_payer(work, provider)).today, []
     for case, entitlement in await load_entitlements_with_cases(
         work, await projections.query_entitlement_keys(work.store, provider, today, "due", command.most)
     ):
-        if (months := entitlement.get_due_months(today)) and not (
+        if (months := entitlement.get_months_due_for_payment(today)) and not (
             payee := get_payee(case, entitlement)
         ).is_personal_data_erased:
-            async with updating_entitlement(work, entitlement):
+            async with save_entitlement_and_budget_on_exit(work, entitlement):
                 entitlement.pay_due_months(today, acting.account, work.now)
             payee_fields = {
                 name: payee.as_personal_data(getattr(payee, name)) for name in ("number", "name", "account", "address")
@@ -45,21 +45,21 @@ async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, 
                 )
             )
     if not lines:
-        raise NothingDue
+        raise NoPaymentDue
     register.add_pay_list_to_register(
         len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now
     )
-    work.save(register)
-    work.save(IssuedPayList(provider, len(register.lists), tuple(lines)))
+    work.save_aggregate(register)
+    work.save_aggregate(IssuedPayList(provider, len(register.lists), tuple(lines)))
     return str(len(register.lists))
 
 
 async def load_pay_list_register(work: UnitOfWork, provider: str) -> PayListRegister:
-    return await work.find(PayListRegister, PayListRegister.create_id(provider)) or PayListRegister(provider)
+    return await work.find_aggregate(PayListRegister, PayListRegister.create_id(provider)) or PayListRegister(provider)
 
 
 async def load_entitlements_with_cases(work: UnitOfWork, keys: Sequence[UUID]) -> list[tuple[Case, Entitlement]]:
-    await work.prefetch(map(str, keys), map(Entitlement.create_id, keys))
+    await work.prefetch_events(map(str, keys), map(Entitlement.create_id, keys))
     loaded = []
     for key in keys:
         await asyncio.sleep(0)  # yield to other tasks: loading a thousand entitlements takes seconds

@@ -9,17 +9,19 @@ from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payer import PayingProvider
-from services.commission.entitlement.schemas import BudgetShown, build_budget_response
+from services.commission.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from services.commission.payment import projections
 from services.commission.payment.handlers import load_pay_list_register
 from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
 from shared.case.payment_status import calculate_debt, get_benefit_stop_reason_titles, is_granted_in_kind
+from shared.contracts.schema_names import published_as
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
 
-class PayerShown(BaseModel):
+@published_as("PayerShown")
+class PayerTotalsResponse(BaseModel):
     """A provider's payment totals in tenge.
 
     `due`: payable by today; `owed`: overpaid and not yet repaid; `counts`: entitlements per category.
@@ -32,23 +34,26 @@ class PayerShown(BaseModel):
     counts: dict[projections.EntitlementCategory, int]
 
 
-class PayListShown(BaseModel):
+@published_as("PayListShown")
+class BankPayListResponse(BaseModel):
     number: int
     people: int
     sum: str
     at: AwareDatetime
 
 
-class PaymentsShown(PayerShown):
+@published_as("PaymentsShown")
+class PaymentsOverviewResponse(PayerTotalsResponse):
     """A provider's payment totals, its `budgets` for this year and the next (if set), and its `pay_lists`, newest
     first.
     """
 
-    budgets: dict[int, BudgetShown]
-    pay_lists: list[PayListShown]
+    budgets: dict[int, YearlyBudgetResponse]
+    pay_lists: list[BankPayListResponse]
 
 
-class EntitlementShown(BaseModel):
+@published_as("EntitlementShown")
+class EntitlementResponse(BaseModel):
     """A granted benefit and its payment status. Personal fields are empty after the recipient's data is erased.
 
     `gives`: the benefit and its amount in words; `goods`: whether it is given in kind; `due`: the amount payable by
@@ -75,9 +80,9 @@ class EntitlementShown(BaseModel):
     owed: str
 
 
-async def build_payer_response(work: UnitOfWork, payer: PayingProvider, language: Language) -> PayerShown:
+async def build_payer_response(work: UnitOfWork, payer: PayingProvider, language: Language) -> PayerTotalsResponse:
     totals = await projections.query_payment_totals(work.store, payer.code, payer.today)
-    return PayerShown(
+    return PayerTotalsResponse(
         provider=payer.code,
         title=getattr(payer.title, language),
         due=f"{totals['sum']:.2f}",
@@ -86,23 +91,32 @@ async def build_payer_response(work: UnitOfWork, payer: PayingProvider, language
     )
 
 
-async def build_payments_response(work: UnitOfWork, payer: PayingProvider, language: Language) -> PaymentsShown:
-    budgets = [await work.find(YearlyBudget, YearlyBudget.create_id(payer.code, year)) for year in payer.budget_years]
+async def build_payments_response(
+    work: UnitOfWork, payer: PayingProvider, language: Language
+) -> PaymentsOverviewResponse:
+    budgets = [
+        await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(payer.code, year)) for year in payer.budget_years
+    ]
     pay_lists = reversed((await load_pay_list_register(work, payer.code)).lists)
-    return PaymentsShown(
+    return PaymentsOverviewResponse(
         **dict(await build_payer_response(work, payer, language)),
         budgets={budget.year: build_budget_response(budget) for budget in budgets if budget},
         pay_lists=[
-            PayListShown(number=b.number, people=b.people, sum=b.sum, at=b.at.astimezone(payer.zone)) for b in pay_lists
+            BankPayListResponse(number=b.number, people=b.people, sum=b.sum, at=b.at.astimezone(payer.zone))
+            for b in pay_lists
         ],
     )
 
 
 def build_entitlement_response(
     case: Case, entitlement: Entitlement, today: date, language: Language
-) -> EntitlementShown:
-    payee, status, months = get_payee(case, entitlement), entitlement.payment_status, entitlement.get_due_months(today)
-    return EntitlementShown(
+) -> EntitlementResponse:
+    payee, status, months = (
+        get_payee(case, entitlement),
+        entitlement.payment_status,
+        entitlement.get_months_due_for_payment(today),
+    )
+    return EntitlementResponse(
         id=entitlement.key,
         provider=case.registered.provider,
         application=case.application,

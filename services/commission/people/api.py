@@ -9,12 +9,12 @@ from fastapi import APIRouter, Request, Response
 from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
 from services.commission.entitlement.api import ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.people import handlers
-from services.commission.people.commands import PayList, RecordShareSentBack
+from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
 from services.commission.people.pay_list import load_pay_list_rows, render_pay_list
 from shared.case.loading import load_case
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
-from shared.web.command_execution import Accepted
+from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import (
     CommandRequest,
     begin_unit_of_work_for_reading,
@@ -29,17 +29,19 @@ router = APIRouter(prefix=COMMISSION_API_PREFIX + "/lists/{application}", tags=[
 
 @router.post("/payment", name="pay", status_code=201, summary="Pay the list and finalise its table for the bank")
 async def pay_recipient_list(
-    application: UUID, by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)], command: PayList
-) -> Accepted:
-    return await by.execute(handlers.pay_approved_list, application, command)
+    application: UUID,
+    by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)],
+    command: PayListedRecipients,
+) -> CommandAcceptedResponse:
+    return await by.execute(handlers.pay_approved_recipient_list, application, command)
 
 
 @router.post(
     "/sent-back", name="send_back", status_code=201, summary="Record that the bank sent back a person's payment"
 )
 async def record_payment_returned_by_bank(
-    application: UUID, request: Request, by: ExecutorCommandRequest, command: RecordShareSentBack
-) -> Accepted:
+    application: UUID, request: Request, by: ExecutorCommandRequest, command: RecordRecipientPaymentReturned
+) -> CommandAcceptedResponse:
     return await by.execute(
         handlers.record_list_payment_returned_by_bank, request.app.state.secret, application, command
     )

@@ -59,7 +59,7 @@ class RecipientListPayment(Aggregate):
     therefore causes a version conflict.
     """
 
-    class ListPaymentAwaited(Aggregate.Created):
+    class RecipientListAwaitsPayment(Aggregate.Created):
         application: UUID
 
     class PersonExcludedFromPayment(Aggregate.Event):
@@ -75,7 +75,7 @@ class RecipientListPayment(Aggregate):
     def create_id(application: UUID) -> str:
         return f"paid-list:{application}"
 
-    @event(ListPaymentAwaited)
+    @event(RecipientListAwaitsPayment)
     def __init__(self, application: UUID) -> None:
         self.application = application
         self.withheld: set[UUID] = set()
@@ -92,7 +92,7 @@ class RecipientListPayment(Aggregate):
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "people.granted": GrantedRecipientBatch.RecipientBatchGranted,
-    "people.awaited": RecipientListPayment.ListPaymentAwaited,
+    "people.awaited": RecipientListPayment.RecipientListAwaitsPayment,
     "people.withheld": RecipientListPayment.PersonExcludedFromPayment,
     "people.paid": RecipientListPayment.RecipientListPaid,
 }

@@ -9,11 +9,11 @@ from decimal import Decimal
 from uuid import UUID
 
 from services.commission.entitlement.calculation import calculate_benefit
-from services.commission.entitlement.handlers import release_in_budget, reserve_in_budget
+from services.commission.entitlement.handlers import release_money_reserved_in_budget, reserve_money_in_budget
 from services.commission.entitlement.recipient import BenefitRecipient, RecipientListMembership
 from services.commission.entitlement.updates import load_recipients
 from services.commission.people.domain import GrantedRecipientBatch
-from services.commission.people.refusals import NobodyLeft
+from services.commission.people.refusals import NobodyLeftOnRecipientList
 from services.commission.people.shares import load_listed_person_entitlement, stop_benefit_for_recorded_reasons
 from shared.case.case import Case
 from shared.case.figures import load_entered_reference_amounts
@@ -23,22 +23,24 @@ from shared.contracts.intake import ApplicationAdmitted
 from shared.contracts.people import ListedPerson, PeopleGranted, PeopleListed, PeopleProposed, PersonStruck, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
-from shared.kernel.subscriptions.subscription import DependencyMissing
-from shared.procedure.benefits import Gives
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
+from shared.procedure.benefits import BenefitRules
 
 
-async def grant_benefit_to_recipient_list(work: UnitOfWork, case: Case, gives: Gives, proposal: Proposed) -> Giving:
+async def grant_benefit_to_recipient_list(
+    work: UnitOfWork, case: Case, gives: BenefitRules, proposal: Proposed
+) -> Giving:
     """Calculate the benefit for a whole list of recipients and reserve the total in the budget.
 
     Raises NobodyLeft, NoBudget or BudgetSpent.
     """
     admitted, day = case.get_latest_event(ApplicationAdmitted), get_benefit_occasion_date(case)
     if admitted is None or not admitted.people:
-        raise NobodyLeft
+        raise NobodyLeftOnRecipientList
     benefit = calculate_benefit(
         gives, proposal, day, day, admitted.people, await load_entered_reference_amounts(work, case.edition.act.code)
     )
-    await reserve_in_budget(work, case, gives, benefit, day.year)
+    await reserve_money_in_budget(work, case, gives, benefit, day.year)
     return benefit
 
 
@@ -67,28 +69,34 @@ async def _grant_recipient_batch(work: UnitOfWork, application: UUID, part: int,
         or part > _count_recipient_batches(case, determined.gives)
     ):
         return
-    if await work.find(GrantedRecipientBatch, GrantedRecipientBatch.create_id(application, part)):
+    if await work.find_aggregate(GrantedRecipientBatch, GrantedRecipientBatch.create_id(application, part)):
         return
     await _grant_to_people_in_batch(work, case, application, gives, determined.gives, part, granted_so_far)
 
 
 async def _grant_to_people_in_batch(
-    work: UnitOfWork, case: Case, application: UUID, gives: Gives, benefit: Giving, part: int, granted_so_far: int
+    work: UnitOfWork,
+    case: Case,
+    application: UUID,
+    gives: BenefitRules,
+    benefit: Giving,
+    part: int,
+    granted_so_far: int,
 ) -> None:
     """Grant the benefit to each person in the batch who is not a duplicate, and release the budget of the duplicates."""
     people = await _load_people_in_batch(work, case, part)
     day, registered = get_benefit_occasion_date(case), case.registered
     recipients_by_mark = await load_recipients(work, registered.provider, [listed.mark for listed in people])
     duplicates = (
-        _find_people_already_on_a_list(people, recipients_by_mark, case.procedure.code, day)
+        _find_people_already_on_recipient_list(people, recipients_by_mark, case.procedure.code, day)
         if gives.once_a_year
         else {}
     )
     granted = {listed.person: recipients_by_mark[listed.mark] for listed in people if listed.person not in duplicates}
     if duplicates:
-        await release_in_budget(work, case, gives, Decimal(benefit.sum) * len(duplicates), day.year)
+        await release_money_reserved_in_budget(work, case, gives, Decimal(benefit.sum) * len(duplicates), day.year)
     total_granted = granted_so_far + len(granted)
-    work.save(
+    work.save_aggregate(
         GrantedRecipientBatch(
             application,
             part,
@@ -106,7 +114,7 @@ async def _grant_to_people_in_batch(
         await _add_recipient_to_list(work, recipient, membership)
 
 
-def _find_people_already_on_a_list(
+def _find_people_already_on_recipient_list(
     people: list[ListedPerson], recipients_by_mark: dict[str, BenefitRecipient], procedure: str, day: date
 ) -> dict[UUID, str]:
     """Return the people who are already on a list of recipients for this procedure and day, each with that list's
@@ -115,7 +123,7 @@ def _find_people_already_on_a_list(
     return {
         listed.person: other_list.number
         for listed in people
-        if (other_list := recipients_by_mark[listed.mark].find_list_membership(procedure, day))
+        if (other_list := recipients_by_mark[listed.mark].find_recipient_list_membership(procedure, day))
     }
 
 
@@ -127,7 +135,7 @@ async def _add_recipient_to_list(
     Stop their new payment if a recorded reason, such as death, applies.
     """
     recipient.add_to_recipient_list(membership)
-    work.save(recipient)
+    work.save_aggregate(recipient)
     if recipient.circumstances:
         case, share = await load_listed_person_entitlement(work, membership, recipient.mark)
         await stop_benefit_for_recorded_reasons(work, case, share, recipient.circumstances)
@@ -141,7 +149,7 @@ def _count_recipient_batches(case: Case, benefit: Giving) -> int:
     """
     listed = case.get_latest_event(PeopleProposed)
     if listed is None or listed.people - len(_get_people_removed_from_list(case)) != benefit.people:
-        raise DependencyMissing(case.subject)
+        raise EventDependencyMissing(case.subject)
     return listed.parts
 
 
@@ -154,7 +162,7 @@ async def _load_people_in_batch(work: UnitOfWork, case: Case, part: int) -> list
     subject = part_of(case.application, part)
     rows = [row for row in await work.load_events(subject) if row.type == PeopleListed.name()]
     if not rows:
-        raise DependencyMissing(subject)
+        raise EventDependencyMissing(subject)
     struck = _get_people_removed_from_list(case)
     return [
         listed_person

@@ -6,16 +6,16 @@ from decimal import Decimal
 from uuid import UUID
 
 from services.commission.entitlement.payee import get_payee
-from services.commission.entitlement.payment_handlers import act_as_executor
+from services.commission.entitlement.payment_handlers import authorize_caller_as_executor
 from services.commission.entitlement.updates import (
     load_recipients,
     reapply_reasons_to_stop_benefit,
-    updating_entitlement,
+    save_entitlement_and_budget_on_exit,
 )
-from services.commission.people.commands import PayList, RecordShareSentBack
+from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
 from services.commission.people.domain import GrantedRecipientBatch
-from services.commission.people.refusals import NotPaidByList, StillGiving
-from services.commission.people.shares import load_list_payment, load_listed_person_entitlement
+from services.commission.people.refusals import PersonNotPaidThroughRecipientList, RecipientListStillBeingProcessed
+from services.commission.people.shares import load_listed_person_entitlement, load_recipient_list_payment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined
@@ -27,7 +27,9 @@ from shared.web.commands import ActorContext
 PAYMENT_STEP_KIND = "pay"
 
 
-async def pay_approved_list(work: UnitOfWork, acting: ActorContext, application: UUID, command: PayList) -> str:
+async def pay_approved_recipient_list(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: PayListedRecipients
+) -> str:
     """Record the payment of an approved list of benefit recipients.
 
     Raises StillGiving, or another error if the payment step is not open for the caller.
@@ -35,34 +37,36 @@ async def pay_approved_list(work: UnitOfWork, acting: ActorContext, application:
     at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(PAYMENT_STEP_KIND)
     case.require_open_step(step.code, acting.caller, at, work.now)
-    await acting.set_actor_for_step(work, case, step, at)
-    if (due := await calculate_list_payment(work, case)) is None:
-        raise StillGiving
-    payment = await load_list_payment(work, case)
+    await acting.set_event_actor_for_procedure_step(work, case, step, at)
+    if (due := await calculate_recipient_list_payment(work, case)) is None:
+        raise RecipientListStillBeingProcessed
+    payment = await load_recipient_list_payment(work, case)
     payment.pay_recipient_list(*due, acting.account, at)
-    work.save(payment)
+    work.save_aggregate(payment)
     return str(application)
 
 
-async def calculate_list_payment(work: UnitOfWork, case: Case) -> tuple[int, str] | None:
+async def calculate_recipient_list_payment(work: UnitOfWork, case: Case) -> tuple[int, str] | None:
     """Return how many people on a list of benefit recipients are to be paid, and the total sum.
 
     Return None until every batch of the list has been granted.
     """
     listed, determined = case.get_latest_event(PeopleProposed), case.get_latest_event(ApplicationDetermined)
     last_part = (
-        await work.find(GrantedRecipientBatch, GrantedRecipientBatch.create_id(case.application, listed.parts))
+        await work.find_aggregate(
+            GrantedRecipientBatch, GrantedRecipientBatch.create_id(case.application, listed.parts)
+        )
         if listed
         else None
     )
     if last_part is None or determined is None or determined.gives is None:
         return None
-    people = last_part.so_far - len((await load_list_payment(work, case)).withheld)
+    people = last_part.so_far - len((await load_recipient_list_payment(work, case)).withheld)
     return people, f"{Decimal(determined.gives.sum) * people:.2f}"
 
 
 async def record_list_payment_returned_by_bank(
-    work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, command: RecordShareSentBack
+    work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, command: RecordRecipientPaymentReturned
 ) -> str:
     """Record that the bank sent back one person's payment, and return the key of the entitlement that is due again.
 
@@ -72,15 +76,15 @@ async def record_list_payment_returned_by_bank(
         (await load_case(work, application)).registered.provider,
         compute_person_pseudonym(secret, command.number),
     )
-    act_as_executor(work, acting, provider)
+    authorize_caller_as_executor(work, acting, provider)
     recipient = (await load_recipients(work, provider, [mark]))[mark]
     membership = next((membership for membership in recipient.lists if membership.application == application), None)
     if membership is None:
-        raise NotPaidByList
+        raise PersonNotPaidThroughRecipientList
     case, share = await load_listed_person_entitlement(work, membership, mark)
     if (payee := get_payee(case, share)).is_personal_data_erased or not share.paid_months:
-        raise NotPaidByList
-    async with updating_entitlement(work, share):
+        raise PersonNotPaidThroughRecipientList
+    async with save_entitlement_and_budget_on_exit(work, share):
         share.record_payment_returned_by_bank(
             share.paid_months[0], payee.as_personal_data(command.reason), acting.account, work.now
         )

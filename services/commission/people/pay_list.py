@@ -8,8 +8,8 @@ from openpyxl.cell import Cell, WriteOnlyCell
 from openpyxl.worksheet.worksheet import Worksheet
 
 from services.commission.entitlement.payee import get_personal_text_or_empty
-from services.commission.people.refusals import NotPaidYet
-from services.commission.people.shares import load_list_payment
+from services.commission.people.refusals import RecipientListNotPaidYet
+from services.commission.people.shares import load_recipient_list_payment
 from shared.case.case import Case
 from shared.contracts.people import PeopleGranted, PeopleListed, PeopleProposed, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -23,9 +23,9 @@ PayListRow = tuple[int, str, str, str, str, str]
 
 async def load_pay_list_rows(work: UnitOfWork, case: Case) -> list[PayListRow]:
     """Return a row for each paid person, in list order, with erased data left empty. Raises NotPaidYet."""
-    listed, payment = case.get_latest_event(PeopleProposed), await load_list_payment(work, case)
+    listed, payment = case.get_latest_event(PeopleProposed), await load_recipient_list_payment(work, case)
     if listed is None or payment.paid_at is None:
-        raise NotPaidYet
+        raise RecipientListNotPaidYet
     pay_rows: list[PayListRow] = []
     for part in range(1, listed.parts + 1):
         rows = {row.type: row for row in await work.load_events(part_of(case.application, part))}

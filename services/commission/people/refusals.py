@@ -3,7 +3,7 @@
 from shared.refusal import Refused
 
 
-class StillGiving(Refused):
+class RecipientListStillBeingProcessed(Refused, code="still-giving"):
     """The list of benefit recipients cannot be paid yet, because it is still being processed after its approval.
 
     The system is checking it for people who already have the benefit from another list.
@@ -13,18 +13,18 @@ class StillGiving(Refused):
     is_temporary = True
 
 
-class NobodyLeft(Refused):
+class NobodyLeftOnRecipientList(Refused, code="nobody-left"):
     """Every person was removed from the list of benefit recipients, so nobody can be granted the benefit."""
 
 
-class NotPaidYet(Refused):
+class RecipientListNotPaidYet(Refused, code="not-paid-yet"):
     """The table of payees for the bank exists only after the list of recipients is paid.
 
     Until then, the payment to any person on the list may still be stopped.
     """
 
 
-class NotPaidByList(Refused):
+class PersonNotPaidThroughRecipientList(Refused, code="not-paid-by-list"):
     """The person with this IIN (individual identification number) was not paid through this list of benefit
     recipients.
     """

@@ -6,7 +6,7 @@ is stored only if a person's payment is stopped or returned by the bank.
 
 from collections.abc import Sequence
 
-from services.commission.entitlement.domain import Entitlement, RecipientListShare
+from services.commission.entitlement.domain import Entitlement, RecipientListPersonEntry
 from services.commission.entitlement.handlers import get_budget_stream
 from services.commission.entitlement.recipient import ReasonToStopBenefits, RecipientListMembership
 from services.commission.entitlement.updates import apply_reasons_to_stop_benefit, is_benefit_stopped_by_reason
@@ -30,16 +30,16 @@ async def load_listed_person_entitlement(
         await work.load_events(part_of(membership.application, membership.part)),
     )
     listed = work.parse_event(PeopleListed, next(row for row in rows if row.type == PeopleListed.name()))
-    payment, determined = await load_list_payment(work, case), case.get_latest_event(ApplicationDetermined)
+    payment, determined = await load_recipient_list_payment(work, case), case.get_latest_event(ApplicationDetermined)
     assert determined
     assert determined.gives
-    share = RecipientListShare(
+    share = RecipientListPersonEntry(
         part=membership.part,
         of=next(listed_person for listed_person in listed.people if listed_person.mark == mark),
         paid_at=payment.paid_at,
     )
     gives = determined.gives.model_copy(update={"people": None, "total": determined.gives.sum, "payments": 1})
-    stored = await work.find(Entitlement, Entitlement.create_id(membership.application, share))
+    stored = await work.find_aggregate(Entitlement, Entitlement.create_id(membership.application, share))
     return case, stored or Entitlement(
         membership.application, gives, work.now, get_budget_stream(case, membership.day.year), share
     )
@@ -55,14 +55,14 @@ async def stop_benefit_for_recorded_reasons(
     if entitlement.share and any(
         is_benefit_stopped_by_reason(case, entitlement, circumstance) for circumstance in circumstances
     ):
-        payment = await load_list_payment(work, case)
+        payment = await load_recipient_list_payment(work, case)
         if payment.paid_at is None:
             payment.exclude_person_from_payment(entitlement.share.of.person)
-            work.save(payment)
+            work.save_aggregate(payment)
     await apply_reasons_to_stop_benefit(work, case, entitlement, circumstances)
 
 
-async def load_list_payment(work: UnitOfWork, case: Case) -> RecipientListPayment:
-    return await work.find(
+async def load_recipient_list_payment(work: UnitOfWork, case: Case) -> RecipientListPayment:
+    return await work.find_aggregate(
         RecipientListPayment, RecipientListPayment.create_id(case.application)
     ) or RecipientListPayment(case.application)

@@ -8,13 +8,13 @@ from fastapi import Depends
 from services.commission.access import PROVIDER_OFFICIAL_ROLES, require_provider_official
 from services.commission.body.access import load_deciding_body
 from services.commission.result.domain import ResultDocuments, result_stream_id
-from services.commission.result.refusals import NoResultYet
+from services.commission.result.refusals import ResultDocumentsNotReady
 from services.commission.sitting.domain import Sitting
 from shared.case.case import Case
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.common import CaseFact
 from shared.identity.roles import Role
-from shared.identity.tokens import Caller, NotYourBody
+from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.access import allow_roles
 from shared.web.command_request import CommandRequest, command_request_for_roles
@@ -35,17 +35,17 @@ ResultDocumentReaderCaller = Annotated[
 
 async def load_result_documents(work: UnitOfWork, application: UUID) -> ResultDocuments:
     """Load the application's prepared result documents. Raises NoResultYet."""
-    result = await work.find(ResultDocuments, result_stream_id(application))
+    result = await work.find_aggregate(ResultDocuments, result_stream_id(application))
     if result is None:
-        raise NoResultYet
+        raise ResultDocumentsNotReady
     return result
 
 
-def require_latest_event(case: Case, event_type: type[CaseEventBodyT]) -> CaseEventBodyT:
+def get_latest_case_event_or_raise(case: Case, event_type: type[CaseEventBodyT]) -> CaseEventBodyT:
     """Return the case's latest event of this type. Raises NoResultYet if there is none."""
     latest = case.get_latest_event(event_type)
     if latest is None:
-        raise NoResultYet
+        raise ResultDocumentsNotReady
     return latest
 
 
@@ -53,13 +53,15 @@ async def require_secretary(work: UnitOfWork, account: UUID, case: Case) -> None
     """Raise NotYourBody unless the account is the current secretary of the commission or council that decided the
     case.
     """
-    sitting = await work.load(Sitting, Sitting.create_id(require_latest_event(case, ApplicationDecided).sitting))
+    sitting = await work.load_aggregate(
+        Sitting, Sitting.create_id(get_latest_case_event_or_raise(case, ApplicationDecided).sitting)
+    )
     body = await load_deciding_body(work, sitting.body)
     if not body.is_secretary(account, sitting.to_local_date(work.now)):
-        raise NotYourBody(role=Role.SECRETARY)
+        raise CallerLacksRoleInCommissionOrCouncil(role=Role.SECRETARY)
 
 
-async def require_result_access(work: UnitOfWork, caller: Caller, case: Case) -> None:
+async def require_result_document_access(work: UnitOfWork, caller: Caller, case: Case) -> None:
     """Check that the caller is an official of the provider, the secretary of the deciding body, or the auditor.
 
     Raises UnknownApplication for another applicant, otherwise NotYourProvider or NotYourBody.

@@ -3,23 +3,28 @@
 from pydantic import Field
 
 from services.commission.result.domain import DeliveryChannel
+from shared.contracts.schema_names import published_as
 from shared.web.commands import BackdatableCommand, Sha256HexDigest, Signature
 
 
-class PrepareResult(BackdatableCommand):
+@published_as("PrepareResult")
+class PrepareResultDocuments(BackdatableCommand):
     """Prepares the result documents. `signature` is needed if the procedure has no separate signing step."""
 
     signature: Signature | None = None
 
 
-class SignResult(BackdatableCommand):
+@published_as("SignResult")
+class SignResultDocuments(BackdatableCommand):
     papers: dict[str, Sha256HexDigest] = Field(description="The digest of each paper", max_length=10)
     signature: Signature | None = None
 
 
-class RegisterResult(BackdatableCommand):
+@published_as("RegisterResult")
+class RegisterResultDocuments(BackdatableCommand):
     pass
 
 
-class IssueResult(BackdatableCommand):
+@published_as("IssueResult")
+class IssueResultDocuments(BackdatableCommand):
     channel: DeliveryChannel = Field("paper", description="`paper`: handed over or posted; `cabinet`: shown there only")

@@ -7,10 +7,10 @@ from typing import Any
 
 from services.commission.contract.documents import build_contract_document
 from services.commission.result.domain import ResultDocuments
-from services.commission.result.signed_texts import COVER_LETTER_DOCUMENT_CODE, ResultTerms, build_signed_texts
+from services.commission.result.signed_texts import COVER_LETTER_DOCUMENT_CODE, ResultDocumentData, build_signed_texts
 from shared.case.case import Case
 from shared.documents.issuing import DocumentIssuer, StoredDocument, build_document_location
-from shared.documents.published import ActDocumentSettings, load_document_settings
+from shared.documents.published import LegalActDocumentSettings, load_document_settings
 from shared.documents.rendering import PdfDocument
 from shared.documents.requisites import find_party_official_details
 from shared.documents.values import (
@@ -34,7 +34,7 @@ async def store_result_documents(
     work: UnitOfWork,
     issuer: DocumentIssuer,
     case: Case,
-    terms: ResultTerms,
+    terms: ResultDocumentData,
     reasons: str | None,
     at: datetime,
     version_number: int,
@@ -50,7 +50,7 @@ async def store_result_documents(
 
 def build_result_document(
     case: Case,
-    document_settings: ActDocumentSettings,
+    document_settings: LegalActDocumentSettings,
     result: ResultDocuments,
     kind: str,
     signed_by: str | None,
@@ -74,9 +74,9 @@ def build_result_document(
 
 def _build_document(
     case: Case,
-    document_settings: ActDocumentSettings,
+    document_settings: LegalActDocumentSettings,
     kind: str,
-    terms: ResultTerms,
+    terms: ResultDocumentData,
     reasons: str | None,
     at: datetime,
     specimen: bool,
@@ -109,7 +109,7 @@ def _build_document(
     return PdfDocument(kind, case.edition, at.astimezone(case.calendar.zone).date(), values, specimen)
 
 
-def _describe_signer(case: Case, document_settings: ActDocumentSettings, signed_by: str | None) -> dict[str, Any]:
+def _describe_signer(case: Case, document_settings: LegalActDocumentSettings, signed_by: str | None) -> dict[str, Any]:
     """Return the name and role of the official who signs the result or, if there is no signing step, who prepares
     it.
     """

@@ -13,8 +13,8 @@ from uuid import UUID
 from eventsourcing.domain import event
 from pydantic import Field
 
-from services.commission.result.refusals import PapersChanged
-from services.commission.result.signed_texts import ResultTerms
+from services.commission.result.refusals import ResultDocumentsChanged
+from services.commission.result.signed_texts import ResultDocumentData
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
@@ -28,7 +28,7 @@ class ResultDocuments(Aggregate):
     """
 
     class DocumentsPrepared(Aggregate.Created):
-        terms: ResultTerms
+        terms: ResultDocumentData
         reasons: Personal
         digests: dict[str, str]
         at: datetime
@@ -40,7 +40,7 @@ class ResultDocuments(Aggregate):
         Earlier signatures and register numbers are void.
         """
 
-        terms: ResultTerms
+        terms: ResultDocumentData
         reasons: Personal
         digests: dict[str, str]
         at: datetime
@@ -59,12 +59,17 @@ class ResultDocuments(Aggregate):
         at: datetime
 
     @staticmethod
-    def create_id(terms: ResultTerms) -> str:
+    def create_id(terms: ResultDocumentData) -> str:
         return result_stream_id(terms.application)
 
     @event(DocumentsPrepared)
     def __init__(
-        self, terms: ResultTerms, reasons: Personal, digests: dict[str, str], at: datetime, codes: dict[str, Personal]
+        self,
+        terms: ResultDocumentData,
+        reasons: Personal,
+        digests: dict[str, str],
+        at: datetime,
+        codes: dict[str, Personal],
     ) -> None:
         self.terms, self.reasons, self.digests, self.codes = terms, reasons, digests, codes
         self.prepared_at = [at]
@@ -76,14 +81,19 @@ class ResultDocuments(Aggregate):
     # -- rules
 
     def prepare_documents_again(
-        self, terms: ResultTerms, reasons: Personal, digests: dict[str, str], at: datetime, codes: dict[str, Personal]
+        self,
+        terms: ResultDocumentData,
+        reasons: Personal,
+        digests: dict[str, str],
+        at: datetime,
+        codes: dict[str, Personal],
     ) -> None:
         self._record_documents_prepared_again(terms, reasons, digests, at, codes)
 
     def sign_documents(self, by: UUID, digests: dict[str, str], at: datetime) -> None:
         """Sign the documents with exactly these digests. Raises PapersChanged if the digests differ."""
         if digests != self.digests:
-            raise PapersChanged
+            raise ResultDocumentsChanged
         self._record_documents_signed(by, at)
 
     def register_documents(self, numbers: dict[str, str], at: datetime) -> None:
@@ -96,7 +106,12 @@ class ResultDocuments(Aggregate):
 
     @event(DocumentsPreparedAgain)
     def _record_documents_prepared_again(
-        self, terms: ResultTerms, reasons: Personal, digests: dict[str, str], at: datetime, codes: dict[str, Personal]
+        self,
+        terms: ResultDocumentData,
+        reasons: Personal,
+        digests: dict[str, str],
+        at: datetime,
+        codes: dict[str, Personal],
     ) -> None:
         self.terms, self.reasons, self.digests, self.codes = terms, reasons, digests, codes
         self.prepared_at.append(at)

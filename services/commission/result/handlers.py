@@ -4,11 +4,21 @@ from datetime import datetime
 from uuid import UUID
 
 from services.commission.result import documents
-from services.commission.result.access import load_result_documents, require_latest_event, require_secretary
-from services.commission.result.commands import IssueResult, PrepareResult, RegisterResult, SignResult
+from services.commission.result.access import get_latest_case_event_or_raise, load_result_documents, require_secretary
+from services.commission.result.commands import (
+    IssueResultDocuments,
+    PrepareResultDocuments,
+    RegisterResultDocuments,
+    SignResultDocuments,
+)
 from services.commission.result.domain import ResultDocuments, result_stream_id
 from services.commission.result.numbers import allocate_document_number
-from services.commission.result.signed_texts import ResultTerms, build_signed_texts, hash_texts, select_result_documents
+from services.commission.result.signed_texts import (
+    ResultDocumentData,
+    build_signed_texts,
+    hash_texts,
+    select_result_documents,
+)
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDecided, ProtocolDrawn
@@ -20,11 +30,11 @@ from shared.web.commands import ActorContext, BackdatableCommand
 
 
 async def prepare_result_documents(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: PrepareResult, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: PrepareResultDocuments, issuer: DocumentIssuer
 ) -> str:
     """Prepare an application's result documents from the current protocol (minutes) of the sitting that decided it."""
     at, case = await _begin_result_document_step(work, acting, application, "prepare-result", command)
-    result = await work.find(ResultDocuments, result_stream_id(application))
+    result = await work.find_aggregate(ResultDocuments, result_stream_id(application))
     decided, reasons = _get_decision_data_and_reasons(case)
     version_number = len(result.prepared_at) + 1 if result else 1
     stored = await documents.store_result_documents(work, issuer, case, decided, reasons.text, at, version_number)
@@ -44,7 +54,7 @@ async def prepare_result_documents(
 
 
 async def sign_result_documents(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: SignResult, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: SignResultDocuments, issuer: DocumentIssuer
 ) -> str:
     at, case = await _begin_result_document_step(work, acting, application, "sign-result", command)
     result = await load_result_documents(work, application)
@@ -57,7 +67,7 @@ async def sign_result_documents(
 
 
 async def register_result_documents(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: RegisterResult
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: RegisterResultDocuments
 ) -> str:
     """Give each result document the next number in the provider's register of outgoing documents."""
     at, case = await _begin_result_document_step(work, acting, application, "register-result", command)
@@ -71,7 +81,7 @@ async def register_result_documents(
 
 
 async def issue_result_documents(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: IssueResult
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: IssueResultDocuments
 ) -> str:
     at, _ = await _begin_result_document_step(work, acting, application, "issue", command)
     result = await load_result_documents(work, application)
@@ -93,19 +103,22 @@ async def _begin_result_document_step(
     case.require_open_step(step.code, acting.caller, at, work.now)
     if step.role == Role.SECRETARY:
         await require_secretary(work, acting.account, case)
-    await acting.set_actor_for_step(work, case, step, at)
+    await acting.set_event_actor_for_procedure_step(work, case, step, at)
     return at, case
 
 
-def _get_decision_data_and_reasons(case: Case) -> tuple[ResultTerms, Personal]:
+def _get_decision_data_and_reasons(case: Case) -> tuple[ResultDocumentData, Personal]:
     """Return the decision of the commission or council on the application as `ResultTerms`, together with its
     reasons.
     """
-    decided, drawn = require_latest_event(case, ApplicationDecided), require_latest_event(case, ProtocolDrawn)
+    decided, drawn = (
+        get_latest_case_event_or_raise(case, ApplicationDecided),
+        get_latest_case_event_or_raise(case, ProtocolDrawn),
+    )
     procedure, project = case.procedure, case.registered.project
     document_codes = procedure.given.papers if procedure.given else (procedure.result,)
     assert decided.step
-    terms = ResultTerms.model_validate(
+    terms = ResultDocumentData.model_validate(
         {
             "application": case.application,
             "number": case.registered.number,
@@ -115,7 +128,7 @@ def _get_decision_data_and_reasons(case: Case) -> tuple[ResultTerms, Personal]:
             "protocol_number": drawn.number,
             "protocol_digest": drawn.digest,
             "title": case.corrected_fields.get("project.title") or project.title,
-            "amount": case.amount,
+            "amount": case.requested_amount,
             "edition": case.digest,
             "form": 2,
         }
@@ -124,5 +137,5 @@ def _get_decision_data_and_reasons(case: Case) -> tuple[ResultTerms, Personal]:
 
 
 def _save_result_documents(work: UnitOfWork, result: ResultDocuments) -> str:
-    work.save(result)
+    work.save_aggregate(result)
     return str(result.terms.application)

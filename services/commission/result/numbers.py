@@ -3,7 +3,7 @@
 from datetime import date
 
 from shared.kernel.postgres.pool import DbPool
-from shared.procedure.format import Provider
+from shared.procedure.format import PublicServiceProvider
 
 NEXT_DOCUMENT_NUMBER_SQL = (
     "insert into numbers(provider, paper, year, last) values($1, $2, $3, 1)"
@@ -14,7 +14,7 @@ OUTGOING_DOCUMENT_REGISTER_NAME = "outgoing"
 """The name of the single register that all kinds of documents share."""
 
 
-async def allocate_document_number(pool: DbPool, provider: Provider, day: date) -> str:
+async def allocate_document_number(pool: DbPool, provider: PublicServiceProvider, day: date) -> str:
     """Return the next register number, such as KRG-12/2019. Numbers in the old format (KRG/2019/extract/12) are
     unchanged.
     """

@@ -15,11 +15,11 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 def publish_result_document_event(
     event: DomainEvent, result: ResultDocuments, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
-    if integration_event := _translate_event(event, result, work):
+    if integration_event := _to_integration_event(event, result, work):
         yield str(result.terms.application), integration_event
 
 
-def _translate_event(event: DomainEvent, result: ResultDocuments, work: UnitOfWork) -> PublicFact | None:
+def _to_integration_event(event: DomainEvent, result: ResultDocuments, work: UnitOfWork) -> PublicFact | None:
     match event:
         case ResultDocuments.DocumentsPrepared(at=at) | ResultDocuments.DocumentsPreparedAgain(at=at):
             step = _build_step_data(result, "prepare-result", at, work, [result.terms.protocol_digest])

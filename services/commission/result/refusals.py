@@ -3,9 +3,9 @@
 from shared.refusal import NotFound, Refused
 
 
-class NoResultYet(NotFound):
+class ResultDocumentsNotReady(NotFound, code="no-result-yet"):
     """The application's result documents have not been prepared yet or, for the applicant, not been issued yet."""
 
 
-class PapersChanged(Refused):
+class ResultDocumentsChanged(Refused, code="papers-changed"):
     """The signed digests do not match the current result documents."""

@@ -24,7 +24,8 @@ class PaperShown(BaseModel):
     intact: bool
 
 
-class ResultShown(BaseModel):
+@published_as("ResultShown")
+class ResultDocumentsResponse(BaseModel):
     """The result documents of one application."""
 
     application: UUID
@@ -35,7 +36,7 @@ class ResultShown(BaseModel):
     version: int
 
 
-def build_result_response(result: ResultDocuments) -> ResultShown:
+def build_result_response(result: ResultDocuments) -> ResultDocumentsResponse:
     signed_texts = build_signed_texts(result.terms, result.reasons.text)
     current_digests = hash_texts(signed_texts)
     papers = [
@@ -48,7 +49,7 @@ def build_result_response(result: ResultDocuments) -> ResultShown:
         )
         for paper, digest in result.digests.items()
     ]
-    return ResultShown(
+    return ResultDocumentsResponse(
         application=result.terms.application,
         outcome=result.terms.outcome,
         papers=papers,

@@ -16,7 +16,7 @@ COVER_LETTER_DOCUMENT_CODE = "cover-letter"
 REFUSAL_DOCUMENT_CODE = "refusal"
 
 
-class ResultTerms(BaseModel):
+class ResultDocumentData(BaseModel):
     """The data of a decision that an application's result documents contain.
 
     `papers` are the document codes and `amount` is in tenge. The sitting's protocol, the edition of the regulation and
@@ -51,7 +51,7 @@ def select_result_documents(document_codes: tuple[str, ...], outcome: str) -> tu
     )
 
 
-def build_signed_texts(terms: ResultTerms, reasons: str | None) -> dict[str, str]:
+def build_signed_texts(terms: ResultDocumentData, reasons: str | None) -> dict[str, str]:
     """Return the canonical JSON of each document. The cover letter refers to the others by digest.
 
     From format 2 on, each text refers to its document's file, and the reasons appear only in that file.
@@ -76,7 +76,7 @@ def hash_texts(texts_by_document: Mapping[str, str]) -> dict[str, str]:
     return {code: digest_of(text) for code, text in texts_by_document.items()}
 
 
-def _build_signed_document_content(terms: ResultTerms, code: str, reasons: str | None) -> dict[str, object]:
+def _build_signed_document_content(terms: ResultDocumentData, code: str, reasons: str | None) -> dict[str, object]:
     decision = terms.model_dump(mode="json", exclude={"application", "number", "papers", "form", "files"})
     return {
         **_build_signed_document_header(terms, code),
@@ -85,6 +85,6 @@ def _build_signed_document_content(terms: ResultTerms, code: str, reasons: str |
     }
 
 
-def _build_signed_document_header(terms: ResultTerms, code: str) -> dict[str, object]:
+def _build_signed_document_header(terms: ResultDocumentData, code: str) -> dict[str, object]:
     header: dict[str, object] = {"paper": code, "application": str(terms.application), "number": terms.number}
     return header if terms.form == 1 else {**header, "file": terms.files[code]}

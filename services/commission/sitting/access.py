@@ -8,14 +8,14 @@ from uuid import UUID
 
 from services.commission.body.access import load_deciding_body, require_deciding_body_access
 from services.commission.body.domain import DecidingBody
-from services.commission.entitlement.refusals import NothingProposed
+from services.commission.entitlement.refusals import NoBenefitProposed
 from services.commission.sitting.domain import Sitting
-from shared.case.assignment import is_allowed_by_assignment
+from shared.case.assignment import is_account_allowed_by_case_assignment
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.refusals import AssignedToAnother
+from shared.case.refusals import CaseAssignedToAnotherExecutor
 from shared.identity.roles import Role
-from shared.identity.tokens import Caller, NotYourBody
+from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
@@ -28,11 +28,11 @@ async def load_sitting(
     `only` limits the cases to those that the command decides on. A command that needs all cases passes an empty `only`
     and calls `load_cases` after its own checks have passed.
     """
-    sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
+    sitting = await work.load_aggregate(Sitting, Sitting.create_id(sitting_id))
     if acting:
         acting.require_current_version(sitting)
     cases = [item.application for item in sitting.active_agenda_items if only is None or item.application in only]
-    await work.prefetch(map(str, (sitting_id, *cases)), [DecidingBody.create_id(sitting.body)])
+    await work.prefetch_events(map(str, (sitting_id, *cases)), [DecidingBody.create_id(sitting.body)])
     await work.prepare_to_record_events(str(sitting_id))
     await load_cases(work, cases)
     return sitting
@@ -40,15 +40,15 @@ async def load_sitting(
 
 async def load_cases(work: UnitOfWork, applications: Collection[UUID]) -> list[Case]:
     """Load the cases of these applications in one query."""
-    await work.prefetch(map(str, applications))
+    await work.prefetch_events(map(str, applications))
     return [await load_case(work, application) for application in applications]
 
 
 async def load_sittings(work: UnitOfWork, ids: Iterable[UUID]) -> list[Sitting]:
     """Load these sittings in one query, without their commissions, councils or cases. Raises NotFound."""
     streams = [Sitting.create_id(sitting) for sitting in ids]
-    await work.prefetch((), streams)
-    return [await work.load(Sitting, stream) for stream in streams]
+    await work.prefetch_events((), streams)
+    return [await work.load_aggregate(Sitting, stream) for stream in streams]
 
 
 async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Caller) -> tuple[Sitting, DecidingBody]:
@@ -56,7 +56,7 @@ async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Ca
 
     Raises NotFound or NotYourBody.
     """
-    sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
+    sitting = await work.load_aggregate(Sitting, Sitting.create_id(sitting_id))
     body = await load_deciding_body(work, sitting.body)
     require_deciding_body_access(
         caller, body, sitting.to_local_date(work.now), sitting.to_local_date(sitting.starts_at)
@@ -70,12 +70,12 @@ async def load_sitting_as_convener(
     """Load a sitting and its commission or council, for the official who convenes sittings. Raises NotYourProvider."""
     sitting = await load_sitting(work, sitting_id, acting)
     body = await load_deciding_body(work, sitting.body)
-    acting.caller.require_provider_role(sitting.terms.convener, provider=body.provider)
+    acting.caller.require_service_provider_role(sitting.terms.convener, provider=body.provider)
     acting.set_actor_role(work, sitting.terms.convener, provider=body.provider)
     return sitting, body
 
 
-async def require_own_case_on_agenda(work: UnitOfWork, acting: ActorContext, sitting: Sitting) -> None:
+async def require_caller_handles_case_on_agenda(work: UnitOfWork, acting: ActorContext, sitting: Sitting) -> None:
     """Raise AssignedToAnother unless the caller may act on at least one application on the agenda.
 
     This stops an unrelated executor from postponing or cancelling the sitting.
@@ -85,9 +85,9 @@ async def require_own_case_on_agenda(work: UnitOfWork, acting: ActorContext, sit
         sitting.terms.convener,
     )
     if cases and not any(
-        [await is_allowed_by_assignment(work, acting.account, case, role, work.now) for case in cases]
+        [await is_account_allowed_by_case_assignment(work, acting.account, case, role, work.now) for case in cases]
     ):
-        raise AssignedToAnother
+        raise CaseAssignedToAnotherExecutor
 
 
 async def require_may_schedule_cases(
@@ -98,7 +98,7 @@ async def require_may_schedule_cases(
     The deputy of an absent executor may do so too.
     """
     for case in cases:
-        await acting.set_actor_for_step(work, case, case.get_current_step("convene"), at)
+        await acting.set_event_actor_for_procedure_step(work, case, case.get_current_step("convene"), at)
 
 
 async def require_benefit_proposal(work: UnitOfWork, sitting: Sitting, application: UUID) -> None:
@@ -107,7 +107,7 @@ async def require_benefit_proposal(work: UnitOfWork, sitting: Sitting, applicati
     Without a proposal, a positive vote could not be carried out.
     """
     if sitting.get_agenda_item(application).proposed is None and (await load_case(work, application)).procedure.gives:
-        raise NothingProposed
+        raise NoBenefitProposed
 
 
 async def load_sitting_as_secretary(
@@ -120,7 +120,7 @@ async def load_sitting_as_secretary(
     sitting = await load_sitting(work, sitting_id, acting, only)
     body = await load_deciding_body(work, sitting.body)
     if not body.is_secretary(acting.account, sitting.to_local_date(work.now)):
-        raise NotYourBody(role=Role.SECRETARY)
+        raise CallerLacksRoleInCommissionOrCouncil(role=Role.SECRETARY)
     acting.set_actor_role(work, Role.SECRETARY, provider=body.provider)
     return sitting, body
 

@@ -7,17 +7,17 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.commission.body.domain import Composition
+from services.commission.body.domain import DecidingBodyMembership
 from services.commission.body.rules import SittingRules
 from services.commission.sitting.refusals import (
-    BodyWithoutChair,
-    ItemDecided,
-    NotMember,
-    NotOnAgenda,
-    RollCallHeld,
-    RulesDiffer,
-    SittingNotAhead,
-    SittingOver,
+    AgendaItemAlreadyDecided,
+    ApplicationNotOnAgenda,
+    DecidingBodyHasNoChair,
+    NotADecidingBodyMember,
+    SittingAlreadyStarted,
+    SittingDidNotTakePlace,
+    SittingStartNotInFuture,
+    VotingRulesDiffer,
 )
 from services.commission.sitting.state import AgendaEntry, AgendaItem, AgendaRemovalReason, RollCall, SittingProtocol
 from shared.case.date_plausibility import require_plausible_date
@@ -40,7 +40,7 @@ class SittingAgenda(Aggregate):
         place: str
         terms: SittingRules
         agenda: tuple[AgendaEntry, ...]
-        composition: Composition
+        composition: DecidingBodyMembership
         at: datetime
 
     class AgendaItemAdded(Aggregate.Event):
@@ -55,7 +55,7 @@ class SittingAgenda(Aggregate):
 
     class SittingPostponed(Aggregate.Event):
         starts_at: datetime | None
-        composition: Composition
+        composition: DecidingBodyMembership
         reason: str
         at: datetime
 
@@ -85,7 +85,7 @@ class SittingAgenda(Aggregate):
         place: str,
         terms: SittingRules,
         agenda: tuple[AgendaEntry, ...],
-        composition: Composition,
+        composition: DecidingBodyMembership,
         at: datetime,
     ) -> None:
         self.sitting, self.body, self.starts_at, self.place = sitting, body, starts_at, place
@@ -106,7 +106,7 @@ class SittingAgenda(Aggregate):
             return
         self._require_sitting_not_started()
         if terms != self.terms:
-            raise RulesDiffer
+            raise VotingRulesDiffer
         self._record_agenda_item_added(entry, at)
 
     def remove_agenda_item(
@@ -119,10 +119,12 @@ class SittingAgenda(Aggregate):
         if application in self.items and self.items[application].removal_reason == why:
             return
         if self.get_agenda_item(application).vote_count:
-            raise ItemDecided
+            raise AgendaItemAlreadyDecided
         self._record_agenda_item_removed(application, why, moved_to, at)
 
-    def postpone_sitting(self, starts_at: datetime | None, composition: Composition, reason: str, at: datetime) -> None:
+    def postpone_sitting(
+        self, starts_at: datetime | None, composition: DecidingBodyMembership, reason: str, at: datetime
+    ) -> None:
         """Move the sitting to another date, with the members that the commission or council has on that date.
 
         If no date is given, all items are removed from the agenda.
@@ -165,14 +167,14 @@ class SittingAgenda(Aggregate):
     def get_agenda_item(self, application: UUID) -> AgendaItem:
         """Return the application's agenda item. Raises NotOnAgenda if it is not, or no longer, on the agenda."""
         if application not in self.items or self.items[application].removal_reason:
-            raise NotOnAgenda
+            raise ApplicationNotOnAgenda
         return self.items[application]
 
     def as_personal_data(self, application: UUID, text: str) -> Personal:
         """Wrap text about an application so that it is encrypted with the applicant's key. Raises NotOnAgenda."""
         return Personal(person=self.get_agenda_item(application).person, text=text)
 
-    def get_removal_reason(self, application: UUID) -> AgendaRemovalReason | None:
+    def get_agenda_item_removal_reason(self, application: UUID) -> AgendaRemovalReason | None:
         """Return why the application was removed from this agenda, or None if it was not."""
         return self.items[application].removal_reason if application in self.items else None
 
@@ -189,13 +191,13 @@ class SittingAgenda(Aggregate):
 
     def _require_sitting_not_started(self) -> None:
         if self.end_reason:
-            raise SittingOver
+            raise SittingDidNotTakePlace
         if self.roll:
-            raise RollCallHeld
+            raise SittingAlreadyStarted
 
     def _require_member_invited(self, member: UUID) -> None:
         if not self.is_invited(member):
-            raise NotMember
+            raise NotADecidingBodyMember
 
     # -- state
 
@@ -211,7 +213,7 @@ class SittingAgenda(Aggregate):
 
     @event(SittingPostponed)
     def _record_sitting_postponed(
-        self, starts_at: datetime | None, composition: Composition, reason: str, at: datetime
+        self, starts_at: datetime | None, composition: DecidingBodyMembership, reason: str, at: datetime
     ) -> None:
         if starts_at is None:
             self._end_sitting_and_clear_agenda("postponed")
@@ -242,16 +244,16 @@ class SittingAgenda(Aggregate):
             item.removal_reason = why
 
 
-def validate_sitting_date(starts_at: datetime, composition: Composition, at: datetime) -> None:
+def validate_sitting_date(starts_at: datetime, composition: DecidingBodyMembership, at: datetime) -> None:
     """Check that a sitting is planned for the near future and that the commission or council has a chair on that day.
 
     Raises SittingNotAhead, FarFromNow or BodyWithoutChair.
     """
     if starts_at <= at:
-        raise SittingNotAhead(starts_at=starts_at)
+        raise SittingStartNotInFuture(starts_at=starts_at)
     require_plausible_date(starts_at, at, "/starts_at")
     if composition.chair is None:
-        raise BodyWithoutChair
+        raise DecidingBodyHasNoChair
 
 
 def get_common_sitting_rules(terms: list[SittingRules]) -> SittingRules:
@@ -260,5 +262,5 @@ def get_common_sitting_rules(terms: list[SittingRules]) -> SittingRules:
     Raises RulesDiffer if they differ.
     """
     if any(other != terms[0] for other in terms):
-        raise RulesDiffer
+        raise VotingRulesDiffer
     return terms[0]

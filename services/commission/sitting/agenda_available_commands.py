@@ -15,14 +15,14 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.projections import query_sittings
 from services.commission.sitting.state import AgendaItem
 from shared.calendar.reason import format_day
-from shared.case.assignment import is_allowed_by_assignment
+from shared.case.assignment import is_account_allowed_by_case_assignment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 DRY_RUN_START_TIME = "2098-01-01T10:00:00+05:00"
 MAX_SITTINGS_OFFERED_FOR_MOVE = 20
@@ -30,7 +30,9 @@ MAX_SITTINGS_OFFERED_FOR_MOVE = 20
 ChoiceLabelsByValue = dict[str, str]
 
 
-async def offer_convene_command(work: UnitOfWork, case: Case, caller: Caller, language: Language) -> list[Offer]:
+async def offer_convene_command(
+    work: UnitOfWork, case: Case, caller: Caller, language: Language
+) -> list[CandidateCommand]:
     """Return the command that convenes a sitting for this case, with other waiting cases as agenda choices."""
     step = next(iter(case.get_steps_of_kind(CONVENE_SITTING_STEP_KIND)), None)
     provider, body = case.registered.provider, case.procedure.body
@@ -50,7 +52,7 @@ async def offer_convene_command(work: UnitOfWork, case: Case, caller: Caller, la
     preset_fields, choices = ({"body": next(iter(bodies))}, {}) if len(bodies) == 1 else ({}, {"body": bodies})
     example = {"starts_at": DRY_RUN_START_TIME, "agenda": [case.subject]}
     schema = {"agenda": {"type": "array", "minItems": 1, "default": [case.subject]}}
-    offer = Offer(
+    offer = CandidateCommand(
         "convene",
         api.convene_sitting,
         {},
@@ -70,7 +72,7 @@ async def offer_agenda_commands(
     caller: Caller,
     items: Iterable[AgendaItem],
     language: Language,
-) -> list[Offer]:
+) -> list[CandidateCommand]:
     """Return the commands that change a sitting's date or agenda. Item commands are offered only for `items`."""
     if not caller.has_role(sitting.terms.convener, provider=body.provider):
         return []
@@ -78,7 +80,7 @@ async def offer_agenda_commands(
     if sitting.roll is None:
         moment = {"starts_at": {"type": "string", "format": "date-time"}}
         offers.append(
-            Offer(
+            CandidateCommand(
                 "postpone-sitting",
                 api.postpone_sitting,
                 path_params,
@@ -86,14 +88,16 @@ async def offer_agenda_commands(
                 example={"starts_at": DRY_RUN_START_TIME},
             )
         )
-        offers.append(Offer("cancel-sitting", api.cancel_sitting, path_params))
+        offers.append(CandidateCommand("cancel-sitting", api.cancel_sitting, path_params))
         if waiting := await _list_waiting_cases(work, caller, body.provider, make_agenda_key(body.kind, sitting.terms)):
-            offers.append(Offer("add-item", api.add_agenda_item, path_params, choices={"application": waiting}))
+            offers.append(
+                CandidateCommand("add-item", api.add_agenda_item, path_params, choices={"application": waiting})
+            )
     for item in [item for item in items if item.vote_count is None]:
         item_params, item_id = {**path_params, "application": item.application}, str(item.application)
         if others := await _list_other_sittings(work, sitting, language):
             offers.append(
-                Offer(
+                CandidateCommand(
                     "move-item",
                     api.move_item_to_another_sitting,
                     item_params,
@@ -101,7 +105,7 @@ async def offer_agenda_commands(
                     item=item_id,
                 )
             )
-        offers.append(Offer("take-off-item", api.remove_agenda_item, item_params, item=item_id))
+        offers.append(CandidateCommand("take-off-item", api.remove_agenda_item, item_params, item=item_id))
     return offers
 
 
@@ -112,7 +116,7 @@ async def _list_waiting_cases(work: UnitOfWork, caller: Caller, provider: str, t
     for entry in cases:
         if entry.executor not in allowed_by_executor:
             case = await load_case(work, entry.application)
-            allowed_by_executor[entry.executor] = await is_allowed_by_assignment(
+            allowed_by_executor[entry.executor] = await is_account_allowed_by_case_assignment(
                 work, caller.account, case, Role.EXECUTOR, work.now
             )
     return {

@@ -7,15 +7,15 @@ from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.sitting import api, protocol_api
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.state import AgendaItem
-from services.commission.sitting.voting import Choice
-from shared.web.available_commands.offer import Offer
+from services.commission.sitting.voting import MemberVoteChoice
+from shared.web.available_commands.offer import CandidateCommand
 
 STRING_LIST_SCHEMA = {"type": "array", "items": {"type": "string"}}
 TEXT_SCHEMA = {"type": "string", "maxLength": 8000}
 NamesById = Mapping[UUID, str]
 
 
-def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account: UUID) -> Iterator[Offer]:
+def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account: UUID) -> Iterator[CandidateCommand]:
     """Yield the commands for a member of a commission or council: vote, recuse, sign the protocol and approve it."""
     composition = sitting.roll.composition if sitting.roll else sitting.composition
     for item in items if account in composition.members else ():
@@ -25,7 +25,7 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
         answer, documents = protocol.answers.get(account), list(iter_protocol_documents(sitting))
         if account in protocol.signers and not (answer and answer.signed):
             step = None if answer else "sign-protocol"  # a member recorded as not signing may still sign
-            yield Offer(
+            yield CandidateCommand(
                 "sign-protocol",
                 protocol_api.sign_sitting_protocol,
                 path_params,
@@ -34,7 +34,7 @@ def offer_member_commands(sitting: Sitting, items: Iterable[AgendaItem], account
                 documents_to_sign=documents,
             )
         if account == protocol.approver:
-            yield Offer(
+            yield CandidateCommand(
                 "approve-protocol",
                 protocol_api.approve_sitting_protocol,
                 path_params,
@@ -58,7 +58,7 @@ def offer_secretary_commands(
     names: NamesById,
     titles: NamesById,
     benefit_choices: Mapping[UUID, Mapping[str, str]],
-) -> Iterator[Offer]:
+) -> Iterator[CandidateCommand]:
     """Yield the commands for the secretary of a commission or council.
 
     `names` are the members' names and `titles` the titles of the agenda items. `benefit_choices` are the benefits that
@@ -69,7 +69,7 @@ def offer_secretary_commands(
     members = {str(m): names[m] for m in composition.members}
     if sitting.roll is None:
         present = {"present": members}
-        yield Offer(
+        yield CandidateCommand(
             "call-roll",
             api.record_roll_call,
             path_params,
@@ -83,15 +83,17 @@ def offer_secretary_commands(
             sitting, item, names, benefit_choices.get(item.application, {})
         )
     if sitting.protocol is None:
-        yield Offer("draw-protocol", protocol_api.draft_sitting_protocol, path_params, step_kind="draw-protocol")
+        yield CandidateCommand(
+            "draw-protocol", protocol_api.draft_sitting_protocol, path_params, step_kind="draw-protocol"
+        )
     elif unanswered := {str(m): names[m] for m in sitting.protocol.pending_signers}:
-        yield Offer(
+        yield CandidateCommand(
             "record-not-signed", protocol_api.record_missing_signature, path_params, choices={"member": unanswered}
         )
     yield _offer_roll_call_correction(sitting, members, titles)
 
 
-def _offer_roll_call_correction(sitting: Sitting, members: Mapping[str, str], titles: NamesById) -> Offer:
+def _offer_roll_call_correction(sitting: Sitting, members: Mapping[str, str], titles: NamesById) -> CandidateCommand:
     """Return the command that corrects the attendance record.
 
     It has a field for each decided agenda item, to give new reasons if the correction reverses that decision.
@@ -103,28 +105,28 @@ def _offer_roll_call_correction(sitting: Sitting, members: Mapping[str, str], ti
         if i.vote_count
     }
     reasons = {"reasons": {"type": "object", "properties": decided}} if decided else {}
-    return Offer(
+    return CandidateCommand(
         "correct-roll-call", protocol_api.correct_roll_call, path_params, choices={"present": members}, schema=reasons
     )
 
 
-def _offer_voting_commands(sitting: Sitting, item: AgendaItem, account: UUID) -> Iterator[Offer]:
+def _offer_voting_commands(sitting: Sitting, item: AgendaItem, account: UUID) -> Iterator[CandidateCommand]:
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     if item.vote_count is None and account not in item.votes:
         if sitting.roll:
-            yield Offer("vote", api.vote_on_agenda_item, path_params, step_kind="decide", item=item_id)
-        yield Offer("recuse", api.record_recusal, {**path_params, "member": account}, item=item_id)
+            yield CandidateCommand("vote", api.vote_on_agenda_item, path_params, step_kind="decide", item=item_id)
+        yield CandidateCommand("recuse", api.record_recusal, {**path_params, "member": account}, item=item_id)
 
 
 def _offer_discuss_and_close_vote_commands(
     sitting: Sitting, item: AgendaItem, names: NamesById, benefit_choices: Mapping[str, str]
-) -> Iterator[Offer]:
+) -> Iterator[CandidateCommand]:
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     if item.note is None:
-        yield Offer("discuss", api.record_discussion, path_params, step_kind="sit", item=item_id)
+        yield CandidateCommand("discuss", api.record_discussion, path_params, step_kind="sit", item=item_id)
     elif item.vote_count is None:
         if benefit_choices and not item.votes:
-            yield Offer(
+            yield CandidateCommand(
                 "propose-help",
                 api.record_benefit_proposal,
                 path_params,
@@ -134,7 +136,7 @@ def _offer_discuss_and_close_vote_commands(
             )
         silent = {str(m): names[m] for m in sitting.list_voters(item) if m not in item.votes}
         ask_for_silent = bool(silent) and sitting.terms.rules.abstention
-        yield Offer(
+        yield CandidateCommand(
             "close-vote",
             api.close_vote,
             path_params,
@@ -145,21 +147,26 @@ def _offer_discuss_and_close_vote_commands(
             item=item_id,
             schema={"silent": {**STRING_LIST_SCHEMA, "minItems": len(silent)}} if ask_for_silent else {},
             summary_values={
-                c: voted for c in Choice if (voted := tuple(names[m] for m, v in item.votes.items() if v == c))
+                c: voted
+                for c in MemberVoteChoice
+                if (voted := tuple(names[m] for m, v in item.votes.items() if v == c))
             },
         )
 
 
-def offer_agenda_item_corrections(sitting: Sitting, item: AgendaItem, names: NamesById) -> Iterator[Offer]:
+def offer_agenda_item_corrections(sitting: Sitting, item: AgendaItem, names: NamesById) -> Iterator[CandidateCommand]:
     """Yield the secretary's commands that correct the note, a vote or the reasons of one agenda item."""
     path_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
     if item.note:
-        yield Offer("correct-note", protocol_api.correct_discussion, path_params, item=item_id)
+        yield CandidateCommand("correct-note", protocol_api.correct_discussion, path_params, item=item_id)
     if item.votes:
         voters = {str(m): names[m] for m in sitting.list_voters(item)}
         member, choice = next(iter(item.votes.items()))
-        example = {"member": str(member), "choice": Choice.AGAINST if choice == Choice.FOR else Choice.FOR}
-        yield Offer(
+        example = {
+            "member": str(member),
+            "choice": MemberVoteChoice.AGAINST if choice == MemberVoteChoice.FOR else MemberVoteChoice.FOR,
+        }
+        yield CandidateCommand(
             "correct-vote",
             protocol_api.correct_vote,
             path_params,
@@ -168,4 +175,4 @@ def offer_agenda_item_corrections(sitting: Sitting, item: AgendaItem, names: Nam
             item=item_id,
         )
     if item.vote_count:
-        yield Offer("correct-reasons", protocol_api.correct_decision_reasons, path_params, item=item_id)
+        yield CandidateCommand("correct-reasons", protocol_api.correct_decision_reasons, path_params, item=item_id)

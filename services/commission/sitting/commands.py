@@ -5,12 +5,13 @@ from uuid import UUID
 from pydantic import Field
 
 from services.commission.entitlement.commands import BenefitQuantity
-from services.commission.sitting.voting import Choice
+from services.commission.sitting.voting import MemberVoteChoice
+from shared.contracts.schema_names import published_as
 from shared.web.commands import (
     BackdatableCommand,
     Command,
-    LegalDatetime,
     NonEmptyInputText,
+    PlausibleDatetime,
     Sha256HexDigest,
     Signature,
 )
@@ -18,7 +19,7 @@ from shared.web.commands import (
 
 class ConveneSitting(BackdatableCommand):
     body: UUID
-    starts_at: LegalDatetime = Field(examples=["2019-12-10T10:00:00+06:00"])
+    starts_at: PlausibleDatetime = Field(examples=["2019-12-10T10:00:00+06:00"])
     place: NonEmptyInputText = Field(examples=["Қарағанды, 3-кабинет"])
     agenda: tuple[UUID, ...] = Field(
         min_length=1, max_length=200, description="Applications, in the order of the agenda"
@@ -26,7 +27,7 @@ class ConveneSitting(BackdatableCommand):
 
 
 class PostponeSitting(Command):
-    starts_at: LegalDatetime | None = Field(None, description="The new date; null empties the agenda")
+    starts_at: PlausibleDatetime | None = Field(None, description="The new date; null empties the agenda")
     reason: NonEmptyInputText
 
 
@@ -34,33 +35,39 @@ class CancelSitting(Command):
     reason: NonEmptyInputText
 
 
-class AddItem(BackdatableCommand):
+@published_as("AddItem")
+class AddAgendaItem(BackdatableCommand):
     application: UUID
 
 
-class MoveItem(Command):
+@published_as("MoveItem")
+class MoveAgendaItem(Command):
     sitting: UUID = Field(description="The sitting to which the application goes")
 
 
-class CallRoll(BackdatableCommand):
+@published_as("CallRoll")
+class RecordSittingAttendance(BackdatableCommand):
     """Records which members are present at the sitting."""
 
     present: tuple[UUID, ...] = Field(max_length=1000, description="The members who are present")
 
 
-class Recuse(Command):
+@published_as("Recuse")
+class ExcludeMemberFromVote(Command):
     """Excludes a member from the vote on one agenda item."""
 
     reason: NonEmptyInputText
 
 
-class Discuss(BackdatableCommand):
+@published_as("Discuss")
+class RecordAgendaItemDiscussion(BackdatableCommand):
     """Records the discussion of one agenda item."""
 
     note: NonEmptyInputText
 
 
-class ProposeHelp(Command):
+@published_as("ProposeHelp")
+class ProposeBenefit(Command):
     """Proposes a benefit for the commission to vote on.
 
     `what`: one of the procedure's benefits; `count`: the quantity, if the act lets the commission choose it.
@@ -70,8 +77,9 @@ class ProposeHelp(Command):
     count: BenefitQuantity | None = None
 
 
-class Vote(Command):
-    choice: Choice
+@published_as("Vote")
+class VoteOnAgendaItem(Command):
+    choice: MemberVoteChoice
 
 
 class CloseVote(BackdatableCommand):
@@ -82,7 +90,8 @@ class CloseVote(BackdatableCommand):
     )
 
 
-class DrawProtocol(BackdatableCommand):
+@published_as("DrawProtocol")
+class DraftSittingProtocol(BackdatableCommand):
     """Drafts the protocol (minutes) of the sitting for signing."""
 
     pass
@@ -94,7 +103,8 @@ class SignProtocol(BackdatableCommand):
     signature: Signature | None = None
 
 
-class RecordNotSigned(BackdatableCommand):
+@published_as("RecordNotSigned")
+class RecordMemberDidNotSign(BackdatableCommand):
     """Records that a member refuses or is unable to sign the sitting's protocol (minutes)."""
 
     member: UUID
@@ -114,18 +124,20 @@ class CorrectRollCall(Command):
     )
 
 
-class CorrectNote(Command):
+@published_as("CorrectNote")
+class CorrectDiscussionNote(Command):
     note: NonEmptyInputText
     reason: NonEmptyInputText
 
 
 class CorrectVote(Command):
     member: UUID
-    choice: Choice
+    choice: MemberVoteChoice
     reason: NonEmptyInputText
     reasons: NonEmptyInputText | None = Field(None, description="New reasons, if the correction reverses the outcome")
 
 
-class CorrectReasons(Command):
+@published_as("CorrectReasons")
+class CorrectDecisionReasons(Command):
     reasons: NonEmptyInputText
     reason: NonEmptyInputText

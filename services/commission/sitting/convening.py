@@ -12,14 +12,20 @@ from services.commission.sitting.access import (
     load_cases,
     load_sitting,
     load_sitting_as_convener,
+    require_caller_handles_case_on_agenda,
     require_may_schedule_cases,
-    require_own_case_on_agenda,
 )
 from services.commission.sitting.agenda import get_common_sitting_rules, validate_sitting_date
-from services.commission.sitting.commands import AddItem, CancelSitting, ConveneSitting, MoveItem, PostponeSitting
-from services.commission.sitting.conclusions import get_latest_conclusion_digest
+from services.commission.sitting.commands import (
+    AddAgendaItem,
+    CancelSitting,
+    ConveneSitting,
+    MoveAgendaItem,
+    PostponeSitting,
+)
+from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.refusals import SameSitting
+from services.commission.sitting.refusals import CannotMoveToSameSitting
 from services.commission.sitting.state import AgendaEntry
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -33,7 +39,7 @@ async def convene_sitting(work: UnitOfWork, acting: ActorContext, command: Conve
     See the Karaganda 2019 act, §5.3.
     """
     at, sitting_id, agenda = command.resolve_action_time(work), uuid4(), dict.fromkeys(command.agenda)
-    await work.prefetch(map(str, (sitting_id, *agenda)), [DecidingBody.create_id(command.body)])
+    await work.prefetch_events(map(str, (sitting_id, *agenda)), [DecidingBody.create_id(command.body)])
     body = await load_deciding_body(work, command.body)
     cases = await load_cases(work, agenda)
     for case in cases:
@@ -52,7 +58,7 @@ async def convene_sitting(work: UnitOfWork, acting: ActorContext, command: Conve
 
 async def postpone_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: PostponeSitting) -> str:
     sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
-    await require_own_case_on_agenda(work, acting, sitting)
+    await require_caller_handles_case_on_agenda(work, acting, sitting)
     composition = body.get_membership_on_day(sitting.terms.to_local_date(command.starts_at or sitting.starts_at))
     sitting.postpone_sitting(command.starts_at, composition, command.reason, work.now)
     _save_sitting_and_deciding_body(work, sitting, body)
@@ -61,13 +67,13 @@ async def postpone_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: U
 
 async def cancel_sitting(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: CancelSitting) -> str:
     sitting, _ = await load_sitting_as_convener(work, sitting_id, acting)
-    await require_own_case_on_agenda(work, acting, sitting)
+    await require_caller_handles_case_on_agenda(work, acting, sitting)
     sitting.cancel_sitting(command.reason, work.now)
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)
 
 
-async def add_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: AddItem) -> str:
+async def add_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: AddAgendaItem) -> str:
     at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
     case = await load_case(work, command.application)
@@ -76,7 +82,7 @@ async def add_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UU
         case.require_open_step(case.get_current_step("convene").code, acting.caller, at, work.now)
     await require_may_schedule_cases(work, acting, [case], at)
     sitting.add_agenda_item(_build_agenda_entry(case), get_sitting_rules(case), at)
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)
 
 
@@ -84,12 +90,12 @@ async def remove_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id:
     sitting, _ = await load_sitting_as_convener(work, sitting_id, acting)
     await require_may_schedule_cases(work, acting, [await load_case(work, application)], work.now)
     sitting.remove_agenda_item(application, "taken-off", work.now)
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)
 
 
 async def move_item_to_another_sitting(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: MoveItem
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: MoveAgendaItem
 ) -> str:
     """Move an application to another sitting of the same commission or council.
 
@@ -97,52 +103,54 @@ async def move_item_to_another_sitting(
     """
     sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
     target, case = await load_sitting(work, command.sitting), await load_case(work, application)
-    if sitting.get_removal_reason(application) == "moved" and application in {
+    if sitting.get_agenda_item_removal_reason(application) == "moved" and application in {
         item.application for item in target.active_agenda_items
     }:
         return str(command.sitting)
-    _require_case_can_change_sitting(sitting, target, case)
+    _require_case_movable_to_other_sitting(sitting, target, case)
     target_body = await load_deciding_body(work, target.body)
     target_body.require_matching_kind_and_provider(body.kind, body.provider)
     await require_may_schedule_cases(work, acting, [case], work.now)
     sitting.remove_agenda_item(application, "moved", work.now, moved_to=command.sitting)
     target.add_agenda_item(_build_agenda_entry(case), get_sitting_rules(case), work.now)
-    work.save(sitting)
-    work.save(target)
+    work.save_aggregate(sitting)
+    work.save_aggregate(target)
     return str(command.sitting)
 
 
-def _require_case_can_change_sitting(sitting: Sitting, target: Sitting, case: Case) -> None:
+def _require_case_movable_to_other_sitting(sitting: Sitting, target: Sitting, case: Case) -> None:
     """Check that the case can be moved between these sittings. Raises NotOnAgenda, SameSitting or CaseEnded."""
     sitting.get_agenda_item(case.application)
     if target.sitting == sitting.sitting:
-        raise SameSitting
+        raise CannotMoveToSameSitting
     case.require_case_not_ended()
 
 
 async def mark_invitations_delivered(work: UnitOfWork, account: UUID, sittings: list[UUID]) -> str:
     """Record that the invitations shown in the member's task list were delivered, for sittings that have not begun."""
     for sitting_id in sittings:
-        sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
+        sitting = await work.load_aggregate(Sitting, Sitting.create_id(sitting_id))
         if sitting.is_invited(account) and not (sitting.roll or sitting.end_reason):
             sitting.mark_invitation_delivered(account)
-            work.save(sitting)
+            work.save_aggregate(sitting)
     return ""
 
 
 async def mark_invitation_read(work: UnitOfWork, account: UUID, sitting_id: UUID) -> str:
     """Record that the member has opened and read the invitation to this sitting."""
-    sitting = await work.load(Sitting, Sitting.create_id(sitting_id))
+    sitting = await work.load_aggregate(Sitting, Sitting.create_id(sitting_id))
     sitting.mark_invitation_read(account)
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)
 
 
 def _build_agenda_entry(case: Case) -> AgendaEntry:
-    return AgendaEntry(application=case.application, person=case.person, conclusion=get_latest_conclusion_digest(case))
+    return AgendaEntry(
+        application=case.application, person=case.person, conclusion=get_latest_expert_conclusion_digest(case)
+    )
 
 
 def _save_sitting_and_deciding_body(work: UnitOfWork, sitting: Sitting, body: DecidingBody) -> None:
     body.set_sitting_date(sitting.sitting, sitting.terms.to_local_date(sitting.starts_at))
-    work.save(sitting)
-    work.save(body)
+    work.save_aggregate(sitting)
+    work.save_aggregate(body)

@@ -3,7 +3,12 @@
 from uuid import UUID
 
 from services.commission.sitting.access import load_sitting_as_secretary, require_benefit_proposal
-from services.commission.sitting.commands import CorrectNote, CorrectReasons, CorrectRollCall, CorrectVote
+from services.commission.sitting.commands import (
+    CorrectDecisionReasons,
+    CorrectDiscussionNote,
+    CorrectRollCall,
+    CorrectVote,
+)
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
@@ -14,18 +19,18 @@ async def correct_roll_call(work: UnitOfWork, acting: ActorContext, sitting_id: 
         application: sitting.as_personal_data(application, text) for application, text in command.reasons.items()
     }
     sitting.correct_roll_call(command.present, command.reason, work.now, reasons)
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)
 
 
 async def correct_discussion_note(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CorrectNote
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CorrectDiscussionNote
 ) -> str:
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     sitting.correct_discussion_note(
         application, sitting.as_personal_data(application, command.note), command.reason, work.now
     )
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)
 
 
@@ -36,16 +41,16 @@ async def correct_vote(
     await require_benefit_proposal(work, sitting, application)
     reasons = sitting.as_personal_data(application, command.reasons) if command.reasons else None
     sitting.correct_vote(application, command.member, command.choice, command.reason, work.now, reasons)
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)
 
 
 async def correct_decision_reasons(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CorrectReasons
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: CorrectDecisionReasons
 ) -> str:
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting)
     sitting.correct_decision_reasons(
         application, sitting.as_personal_data(application, command.reasons), command.reason, work.now
     )
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
 
-from services.commission.body.domain import DecidingBody, Seat
+from services.commission.body.domain import DecidingBody, DecidingBodySeat
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_text import PROTOCOL_FILE_KEY
-from services.commission.sitting.state import AgendaItem, SignerAnswer, SittingProtocol
+from services.commission.sitting.state import AgendaItem, ProtocolSignatureOrRefusal, SittingProtocol
 from shared.case.benefit_texts import describe_benefit_proposal, get_benefit_definition, get_benefit_unit
 from shared.case.case import Case
 from shared.contracts.commission import Proposed
@@ -23,7 +23,7 @@ from shared.documents.values import (
     to_bilingual_text,
 )
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.vault import derive_provider_key_id
+from shared.kernel.store.vault import derive_provider_encryption_key_id
 
 
 async def store_protocol_documents(
@@ -40,7 +40,7 @@ async def store_protocol_documents(
     )
     files = {
         PROTOCOL_FILE_KEY: (
-            await issuer.store_document(work, derive_provider_key_id(body.provider), document, location)
+            await issuer.store_document(work, derive_provider_encryption_key_id(body.provider), document, location)
         ).digest
     }
     active_ids = {item.application for item in sitting.active_agenda_items}
@@ -94,7 +94,7 @@ def build_annex_document(
         "application": case.registered.number,
         "applicant": build_applicant_template_values(case),
         "project": case.corrected_fields.get("project.title") or project.title,
-        "sum": None if item.proposed else format_amount_in_words(case.amount),
+        "sum": None if item.proposed else format_amount_in_words(case.requested_amount),
         "proposed": item.proposed and _describe_proposed_benefit(case, item.proposed),
         "note": item.note and item.note.text,
         "votes": [
@@ -124,7 +124,7 @@ def _build_signature_blocks(
     """
     answers = dict(draft.answers)
     if draft.approver and draft.approved_at:
-        answers[draft.approver] = SignerAnswer(True, draft.approved_at)
+        answers[draft.approver] = ProtocolSignatureOrRefusal(True, draft.approved_at)
     seated = [_describe_participant(sitting, body, account) for account in answers]
     return [
         build_signature_line_values(
@@ -140,7 +140,7 @@ def _build_signature_blocks(
     ]
 
 
-def _get_signing_method(answer: SignerAnswer) -> SigningMethod:
+def _get_signing_method(answer: ProtocolSignatureOrRefusal) -> SigningMethod:
     if not answer.signed:
         return "refused"
     return "dissent" if answer.dissent else "account"
@@ -154,8 +154,12 @@ def _describe_decision(item: AgendaItem) -> dict[str, Any]:
 
 def _describe_participant(sitting: Sitting, body: DecidingBody, account: UUID) -> dict[str, str]:
     composition = sitting.roll_call.composition
-    seats = {composition.secretary: Seat.SECRETARY, composition.deputy: Seat.DEPUTY, composition.chair: Seat.CHAIR}
-    return {"name": _get_member_name(body, account), "seat": seats.get(account, Seat.MEMBER)}
+    seats = {
+        composition.secretary: DecidingBodySeat.SECRETARY,
+        composition.deputy: DecidingBodySeat.DEPUTY,
+        composition.chair: DecidingBodySeat.CHAIR,
+    }
+    return {"name": _get_member_name(body, account), "seat": seats.get(account, DecidingBodySeat.MEMBER)}
 
 
 def _get_member_name(body: DecidingBody, account: UUID | None) -> str:

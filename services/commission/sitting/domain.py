@@ -15,10 +15,15 @@ from eventsourcing.domain import event
 
 from services.commission.sitting.agenda import SittingAgenda
 from services.commission.sitting.meeting import SittingMeeting
-from services.commission.sitting.refusals import ItemsUndecided, NotDiscussed, ProtocolFinal, ReasonsNeeded
+from services.commission.sitting.refusals import (
+    AgendaItemNotDiscussed,
+    AgendaItemsStillUndecided,
+    NewDecisionReasonsRequired,
+    ProtocolAlreadyApproved,
+)
 from services.commission.sitting.signing import CorrectionKind, ProtocolSigning
 from services.commission.sitting.state import AgendaItem
-from services.commission.sitting.voting import Choice, Count
+from services.commission.sitting.voting import MemberVoteChoice, VoteCountResult
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
@@ -45,7 +50,7 @@ class Sitting(ProtocolSigning):
     class VoteCorrected(Aggregate.Event):
         application: UUID
         member: UUID
-        choice: Choice
+        choice: MemberVoteChoice
         reason: str
 
     # -- rules: a correction voids all signatures; nothing can be corrected after the approval
@@ -60,7 +65,7 @@ class Sitting(ProtocolSigning):
         if attendees == self.roll_call.present:
             return
         decided = [i for i in self.active_agenda_items if i.vote_count]
-        silent = {i.application: self._infer_abstentions(i, attendees) for i in decided}
+        silent = {i.application: self._treat_missing_votes_as_abstentions(i, attendees) for i in decided}
         counts = {i.application: self._count_votes(i, i.votes | silent[i.application], attendees) for i in decided}
         quorum = self._is_quorum_present(composition, attendees)
         if quorum:
@@ -80,7 +85,7 @@ class Sitting(ProtocolSigning):
         self,
         application: UUID,
         member: UUID,
-        choice: Choice,
+        choice: MemberVoteChoice,
         reason: str,
         at: datetime,
         reasons: Personal | None = None,
@@ -103,7 +108,7 @@ class Sitting(ProtocolSigning):
         self._require_sitting_correctable()
         item = self._get_discussed_item(application)
         if item.vote_count is None:
-            raise ItemsUndecided(undecided=1)
+            raise AgendaItemsStillUndecided(undecided=1)
         if item.reasons != reasons:
             self._reopen_protocol("reasons", reason, at)
             self._record_recounted_decisions({application: item.vote_count}, {application: reasons})
@@ -113,35 +118,37 @@ class Sitting(ProtocolSigning):
     def _require_sitting_correctable(self) -> None:
         self._require_sitting_was_held()
         if self.protocol and self.protocol.is_final:
-            raise ProtocolFinal
+            raise ProtocolAlreadyApproved
 
     def _get_discussed_item(self, application: UUID) -> AgendaItem:
         item = self.get_agenda_item(application)
         if item.note is None:
-            raise NotDiscussed
+            raise AgendaItemNotDiscussed
         return item
 
     def _require_reasons_for_reversed_decisions(
-        self, counts: Mapping[UUID, Count], reasons: ReasonsByApplication
+        self, counts: Mapping[UUID, VoteCountResult], reasons: ReasonsByApplication
     ) -> None:
         reversed_items = [
             a for a, new in counts.items() if (old := self.items[a].vote_count) and old.outcome != new.outcome
         ]
         if any(a not in reasons for a in reversed_items):
-            raise ReasonsNeeded
+            raise NewDecisionReasonsRequired
 
     def _reopen_protocol(self, corrected: CorrectionKind, reason: str, at: datetime) -> None:
         if self.protocol:
             self._record_protocol_reopened(corrected, reason, at)
 
-    def _infer_abstentions(self, item: AgendaItem, attendees: tuple[UUID, ...]) -> dict[UUID, Choice]:
+    def _treat_missing_votes_as_abstentions(
+        self, item: AgendaItem, attendees: tuple[UUID, ...]
+    ) -> dict[UUID, MemberVoteChoice]:
         """Return an abstention for each present member without a recorded vote, if the rules allow abstaining."""
         non_voters = [m for m in attendees if m not in item.votes and m not in item.recused]
-        return dict.fromkeys(non_voters, Choice.ABSTAIN) if self.terms.rules.abstention else {}
+        return dict.fromkeys(non_voters, MemberVoteChoice.ABSTAIN) if self.terms.rules.abstention else {}
 
     def _record_recounted_decisions(
         self,
-        counts: Mapping[UUID, Count],
+        counts: Mapping[UUID, VoteCountResult],
         reasons: ReasonsByApplication,
         silent: Mapping[UUID, Iterable[UUID]] | None = None,
     ) -> None:
@@ -165,7 +172,7 @@ class Sitting(ProtocolSigning):
         self.items[application].note = note
 
     @event(VoteCorrected)
-    def _record_vote_corrected(self, application: UUID, member: UUID, choice: Choice, reason: str) -> None:
+    def _record_vote_corrected(self, application: UUID, member: UUID, choice: MemberVoteChoice, reason: str) -> None:
         self.items[application].votes[member] = choice
 
 

@@ -17,17 +17,17 @@ from services.commission.sitting.access import (
 )
 from services.commission.sitting.commands import (
     ApproveProtocol,
-    CallRoll,
     CloseVote,
-    Discuss,
-    DrawProtocol,
-    ProposeHelp,
-    RecordNotSigned,
-    Recuse,
+    DraftSittingProtocol,
+    ExcludeMemberFromVote,
+    ProposeBenefit,
+    RecordAgendaItemDiscussion,
+    RecordMemberDidNotSign,
+    RecordSittingAttendance,
     SignProtocol,
-    Vote,
+    VoteOnAgendaItem,
 )
-from services.commission.sitting.conclusions import get_latest_conclusion_digest
+from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_text import build_protocol_text
 from shared.case.loading import load_case
@@ -36,20 +36,27 @@ from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.vault import derive_provider_key_id
+from shared.kernel.store.vault import derive_provider_encryption_key_id
 from shared.web.commands import ActorContext
 
 
-async def record_roll_call(work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: CallRoll) -> str:
+async def record_roll_call(
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: RecordSittingAttendance
+) -> str:
     at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting)
     sitting.take_roll_call(command.present, body.get_membership_on_day(sitting.terms.to_local_date(at)), at)
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)
 
 
 async def record_member_recusal(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, member: UUID, command: Recuse
+    work: UnitOfWork,
+    acting: ActorContext,
+    sitting_id: UUID,
+    application: UUID,
+    member: UUID,
+    command: ExcludeMemberFromVote,
 ) -> str:
     """Record that a member steps aside from one agenda item (recusal).
 
@@ -63,23 +70,25 @@ async def record_member_recusal(
         sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     await work.load_person_keys([member])
     sitting.recuse_member(application, member, Personal(person=member, text=command.reason))
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)
 
 
 async def record_agenda_item_discussion(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: Discuss
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: RecordAgendaItemDiscussion
 ) -> str:
     at = command.resolve_action_time(work)
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     note = sitting.as_personal_data(application, command.note)
-    sitting.discuss_agenda_item(application, note, at, get_latest_conclusion_digest(await load_case(work, application)))
+    sitting.discuss_agenda_item(
+        application, note, at, get_latest_expert_conclusion_digest(await load_case(work, application))
+    )
     await _check_cases_and_save(work, sitting, "sit", at, [application])
     return str(sitting_id)
 
 
 async def propose_benefit(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: ProposeHelp
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: ProposeBenefit
 ) -> str:
     """Record the benefit on which the commission will vote.
 
@@ -89,19 +98,19 @@ async def propose_benefit(
     if (gives := (await load_case(work, application)).procedure.gives) is None:
         raise NoSuchStep
     sitting.propose_benefit(application, validate_benefit_proposal(gives, command.what, command.count))
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)
 
 
 async def vote_on_agenda_item(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: Vote
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, application: UUID, command: VoteOnAgendaItem
 ) -> str:
     sitting = await load_sitting_as_participant(
         work, sitting_id, acting, *SITTING_PARTICIPANT_ROLES, only=[application]
     )
     await require_benefit_proposal(work, sitting, application)
     sitting.cast_vote(application, acting.account, command.choice)
-    work.save(sitting)
+    work.save_aggregate(sitting)
     return str(sitting_id)
 
 
@@ -112,14 +121,14 @@ async def close_vote(
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     await require_benefit_proposal(work, sitting, application)
     reasons = sitting.as_personal_data(application, command.reasons)
-    latest_conclusion = get_latest_conclusion_digest(await load_case(work, application))
+    latest_conclusion = get_latest_expert_conclusion_digest(await load_case(work, application))
     sitting.close_vote(application, reasons, at, command.silent, latest_conclusion, command.conclusion)
     await _check_cases_and_save(work, sitting, "decide", at, [application])
     return str(sitting_id)
 
 
 async def draft_protocol(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: DrawProtocol, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: DraftSittingProtocol, issuer: DocumentIssuer
 ) -> str:
     at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting, only=())
@@ -147,7 +156,7 @@ async def sign_protocol(
 
 
 async def record_member_did_not_sign(
-    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: RecordNotSigned, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: RecordMemberDidNotSign, issuer: DocumentIssuer
 ) -> str:
     at = command.resolve_action_time(work)
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, only=())
@@ -184,7 +193,7 @@ async def _record_digital_signature(
     Members sign personally but in an official role, so the proof is kept under the provider's key.
     """
     if sitting.pending_events and issuer.pen.requires_certificate_signature(signature):
-        office = derive_provider_key_id((await load_deciding_body(work, sitting.body)).provider)
+        office = derive_provider_encryption_key_id((await load_deciding_body(work, sitting.body)).provider)
         await issuer.pen.verify_and_store_signature(
             work, signature, office, build_protocol_text(sitting, sitting.drafted_protocol), dissent=dissent
         )
@@ -215,5 +224,5 @@ async def _check_cases_and_save(
     if sitting.pending_events:
         for case in await load_cases(work, applications or [item.application for item in sitting.active_agenda_items]):
             case.require_case_not_ended()
-            case.check_stated_step_time(at, work.now, case.get_current_step(kind).code)
-    work.save(sitting)
+            case.validate_step_completion_time(at, work.now, case.get_current_step(kind).code)
+    work.save_aggregate(sitting)

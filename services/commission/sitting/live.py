@@ -6,21 +6,31 @@ from uuid import UUID
 from fastapi import WebSocket
 
 from services.commission.access import SITTING_VIEWER_ROLES
-from services.commission.projections import query_docket_entries
+from services.commission.projections import query_commission_case_entries
 from services.commission.sitting.access import load_sitting_for_reader
 from services.commission.sitting.domain import Sitting
-from services.commission.sitting.schemas import SittingShown, build_sitting_response
+from services.commission.sitting.schemas import SittingResponse, build_sitting_response
 from shared.identity.tokens import Caller
 from shared.kernel.node import ServiceNode
 from shared.kernel.store import access_log
 from shared.texts.languages import Language
 from shared.web.access import require_any_role
-from shared.web.live_socket import Hello, Quiet, Renewed, stream_changes_over_websocket
+from shared.web.live_socket import (
+    WebSocketHeartbeatMessage,
+    WebSocketLoginMessage,
+    WebSocketTokenRenewalMessage,
+    stream_changes_over_websocket,
+)
 
 MIN_UPDATE_INTERVAL_SECONDS = 0.2
 """The minimum time between live updates. It is short because about a dozen viewers wait for each other's votes."""
 STREAM_VERSION_SQL = "select max(version) from events where stream = $1"
-WEBSOCKET_MESSAGE_TYPES = (Hello, Renewed, SittingShown, Quiet)
+WEBSOCKET_MESSAGE_TYPES = (
+    WebSocketLoginMessage,
+    WebSocketTokenRenewalMessage,
+    SittingResponse,
+    WebSocketHeartbeatMessage,
+)
 
 
 @dataclass(slots=True)
@@ -47,7 +57,7 @@ class SittingWatcher:
         await load_sitting_for_reader(await self.node.begin_unit_of_work(), self.sitting, caller)
         self.caller = caller
 
-    async def poll_sitting_update(self) -> str | None:
+    async def poll_for_update(self) -> str | None:
         version = await self.node.store.pool.fetchval(STREAM_VERSION_SQL, Sitting.create_id(self.sitting))
         if version == self.version:
             return None
@@ -59,7 +69,7 @@ class SittingWatcher:
             )
             self.logged_applications |= new_applications
         response = build_sitting_response(
-            sitting, body, await query_docket_entries(work.store, sitting.items), self.language
+            sitting, body, await query_commission_case_entries(work.store, sitting.items), self.language
         )
         self.version = version  # set last, so that a failed read is retried
         return response.model_dump_json()
@@ -68,7 +78,9 @@ class SittingWatcher:
 async def serve_live_sitting(websocket: WebSocket, sitting: UUID) -> None:
     node: ServiceNode = websocket.app.state.node
 
-    def create_watcher(hello: Hello, caller: Caller) -> SittingWatcher:
+    def create_watcher(hello: WebSocketLoginMessage, caller: Caller) -> SittingWatcher:
         return SittingWatcher(node, sitting, caller, hello.language or caller.language)
 
-    await stream_changes_over_websocket(websocket, node.store, Hello, create_watcher, MIN_UPDATE_INTERVAL_SECONDS)
+    await stream_changes_over_websocket(
+        websocket, node.store, WebSocketLoginMessage, create_watcher, MIN_UPDATE_INTERVAL_SECONDS
+    )

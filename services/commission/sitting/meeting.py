@@ -6,29 +6,29 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.commission.body.domain import Composition
-from services.commission.entitlement.refusals import ProposedBefore
+from services.commission.body.domain import DecidingBodyMembership
+from services.commission.entitlement.refusals import BenefitProposalAlreadyVotedOn
 from services.commission.sitting.agenda import SittingAgenda
 from services.commission.sitting.refusals import (
     AbstentionNotAllowed,
-    BeforeRollCall,
-    BodyWithoutChair,
-    ConclusionChanged,
-    ItemDecided,
-    NobodyMayVote,
+    AgendaItemAlreadyDecided,
+    AgendaItemNotDiscussed,
+    AllMembersExcludedFromVote,
+    AttendanceNotRecordedYet,
+    DecidingBodyHasNoChair,
+    ExpertConclusionChanged,
+    MemberAbsentFromSitting,
+    MemberAlreadyVoted,
+    MemberExcludedFromVote,
     NoQuorum,
-    NoRollCall,
-    NotDiscussed,
-    NotMember,
-    NotPresent,
-    RecusedFromItem,
-    SittingNotBegun,
-    SittingOver,
-    VotedAlready,
+    NotADecidingBodyMember,
+    SittingDidNotTakePlace,
+    SittingNotStartedYet,
+    StatedTimeBeforeRollCall,
     VotesMissing,
 )
 from services.commission.sitting.state import AgendaItem, RollCall
-from services.commission.sitting.voting import Choice, Count, count_votes, has_quorum
+from services.commission.sitting.voting import MemberVoteChoice, VoteCountResult, count_votes, has_quorum
 from shared.contracts.commission import Proposed
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate
@@ -39,7 +39,7 @@ class SittingMeeting(SittingAgenda):
     """The base class of `Sitting` for the meeting itself, up to the decision on each agenda item."""
 
     class RollCallTaken(Aggregate.Event):
-        composition: Composition
+        composition: DecidingBodyMembership
         present: tuple[UUID, ...]
         quorum: bool
         at: datetime
@@ -69,7 +69,7 @@ class SittingMeeting(SittingAgenda):
     class MemberVoted(Aggregate.Event):
         application: UUID
         member: UUID
-        choice: Choice
+        choice: MemberVoteChoice
 
     class AgendaItemDecided(Aggregate.Event):
         """The vote on an agenda item was closed and counted.
@@ -79,7 +79,7 @@ class SittingMeeting(SittingAgenda):
         """
 
         application: UUID
-        count: Count
+        count: VoteCountResult
         reasons: Personal
         silent: tuple[UUID, ...]
         at: datetime
@@ -87,16 +87,16 @@ class SittingMeeting(SittingAgenda):
 
     # -- rules
 
-    def take_roll_call(self, present: Iterable[UUID], composition: Composition, at: datetime) -> None:
+    def take_roll_call(self, present: Iterable[UUID], composition: DecidingBodyMembership, at: datetime) -> None:
         """Record which of that day's members are present. Without a quorum, all items leave the agenda."""
         attendees = self._sort_attendees_in_membership_order(composition, present)
         if self.roll and self.roll.present == attendees:
             return
         self._require_sitting_not_started()
         if at < self.starts_at:
-            raise SittingNotBegun(starts_at=self.terms.to_local_time(self.starts_at))
+            raise SittingNotStartedYet(starts_at=self.terms.to_local_time(self.starts_at))
         if composition.chair is None:
-            raise BodyWithoutChair
+            raise DecidingBodyHasNoChair
         self._record_roll_call_taken(composition, attendees, self._is_quorum_present(composition, attendees), at)
 
     def recuse_member(self, application: UUID, member: UUID, reason: Personal) -> None:
@@ -104,10 +104,10 @@ class SittingMeeting(SittingAgenda):
 
         This must happen before the decision and before the member votes.
         """
-        item = self._get_undecided_item(application)
+        item = self._get_undecided_agenda_item(application)
         self._require_member(member)
         if member in item.votes:
-            raise VotedAlready
+            raise MemberAlreadyVoted
         if member not in item.recused:
             self._record_member_recused(application, member, reason)
 
@@ -117,25 +117,25 @@ class SittingMeeting(SittingAgenda):
         """Record the discussion of an item, with a note and the current expert conclusion. Requires a quorum."""
         item = self._get_agenda_item_with_quorum(application)
         if at < self.roll_call.at:
-            raise BeforeRollCall(at=self.terms.to_local_time(self.roll_call.at))
+            raise StatedTimeBeforeRollCall(at=self.terms.to_local_time(self.roll_call.at))
         if item.note is None:
             self._record_agenda_item_discussed(application, note, at, conclusion)
 
     def propose_benefit(self, application: UUID, gives: Proposed) -> None:
         """Set the benefit on which the commission votes. It can be changed until the first vote is cast."""
-        item = self._get_undecided_item(application)
+        item = self._get_undecided_agenda_item(application)
         if item.proposed == gives:
             return
         if item.votes:
-            raise ProposedBefore
+            raise BenefitProposalAlreadyVotedOn
         self._record_benefit_proposed(application, gives)
 
-    def cast_vote(self, application: UUID, member: UUID, choice: Choice) -> None:
+    def cast_vote(self, application: UUID, member: UUID, choice: MemberVoteChoice) -> None:
         """Record the open vote of a member who is present and not recused. Repeating the same vote changes nothing."""
         item = self._get_agenda_item_with_quorum(application)
         self._require_may_vote(item, member, choice)
         if item.votes.get(member, choice) != choice:
-            raise VotedAlready
+            raise MemberAlreadyVoted
         if member not in item.votes:
             self._record_member_voted(application, member, choice)
 
@@ -156,18 +156,18 @@ class SittingMeeting(SittingAgenda):
         """
         item = self._get_agenda_item_with_quorum(application)
         if item.note is None:
-            raise NotDiscussed
+            raise AgendaItemNotDiscussed
         if (conclusion or latest_conclusion) != item.conclusion:
-            raise ConclusionChanged
+            raise ExpertConclusionChanged
         voters = self.list_voters(item)
         if not voters:
-            raise NobodyMayVote
+            raise AllMembersExcludedFromVote
         non_voters = tuple(m for m in voters if m not in item.votes)
         if missing := [m for m in non_voters if m not in set(silent)]:
             raise VotesMissing(missing=len(missing))
         if non_voters and not self.terms.rules.abstention:
             raise AbstentionNotAllowed
-        votes = {**item.votes, **dict.fromkeys(non_voters, Choice.ABSTAIN)}
+        votes = {**item.votes, **dict.fromkeys(non_voters, MemberVoteChoice.ABSTAIN)}
         count = self._count_votes(item, votes, self.roll_call.present)
         self._record_agenda_item_decided(application, count, reasons, non_voters, at, item.conclusion)
 
@@ -177,7 +177,7 @@ class SittingMeeting(SittingAgenda):
     def roll_call(self) -> RollCall:
         """The result of the roll call. Raises NoRollCall if it has not been held."""
         if self.roll is None:
-            raise NoRollCall
+            raise AttendanceNotRecordedYet
         return self.roll
 
     @property
@@ -193,7 +193,7 @@ class SittingMeeting(SittingAgenda):
     def is_awaiting_vote(self, item: AgendaItem, member: UUID) -> bool:
         """Return whether the vote on the item is open and this member still has to vote."""
         try:
-            self._require_may_vote(self._get_agenda_item_with_quorum(item.application), member, Choice.FOR)
+            self._require_may_vote(self._get_agenda_item_with_quorum(item.application), member, MemberVoteChoice.FOR)
         except Refused:
             return False
         return member not in item.votes
@@ -210,50 +210,52 @@ class SittingMeeting(SittingAgenda):
     def _require_member(self, member: UUID) -> None:
         composition = self.roll.composition if self.roll else self.composition
         if member not in composition.members:
-            raise NotMember
+            raise NotADecidingBodyMember
 
     def _sort_attendees_in_membership_order(
-        self, composition: Composition, present: Iterable[UUID]
+        self, composition: DecidingBodyMembership, present: Iterable[UUID]
     ) -> tuple[UUID, ...]:
         """Return the present members in membership order. Raises NotMember if one of them is not a member."""
         present_set = set(present)
         if not present_set <= set(composition.members):
-            raise NotMember
+            raise NotADecidingBodyMember
         return tuple(m for m in composition.members if m in present_set)
 
-    def _is_quorum_present(self, composition: Composition, present: tuple[UUID, ...]) -> bool:
+    def _is_quorum_present(self, composition: DecidingBodyMembership, present: tuple[UUID, ...]) -> bool:
         return has_quorum(self.terms.rules, len(composition.members), len(present))
 
-    def _get_undecided_item(self, application: UUID) -> AgendaItem:
+    def _get_undecided_agenda_item(self, application: UUID) -> AgendaItem:
         item = self.get_agenda_item(application)
         if item.vote_count:
-            raise ItemDecided
+            raise AgendaItemAlreadyDecided
         return item
 
     def _get_agenda_item_with_quorum(self, application: UUID) -> AgendaItem:
         """Return the undecided agenda item, or raise NoQuorum if too few members take part in deciding it."""
         if self.end_reason:
-            raise SittingOver
-        item, roll = self._get_undecided_item(application), self.roll_call
+            raise SittingDidNotTakePlace
+        item, roll = self._get_undecided_agenda_item(application), self.roll_call
         members, present = len(roll.composition.members), len(roll.present)
         recused = len(set(item.recused) & set(roll.present))
         if not has_quorum(self.terms.rules, members, present, recused):
             raise NoQuorum(members=members, present=present - recused)
         return item
 
-    def _require_may_vote(self, item: AgendaItem, member: UUID, choice: Choice) -> None:
+    def _require_may_vote(self, item: AgendaItem, member: UUID, choice: MemberVoteChoice) -> None:
         if item.note is None:
-            raise NotDiscussed
+            raise AgendaItemNotDiscussed
         if member not in self.roll_call.composition.members:
-            raise NotMember
+            raise NotADecidingBodyMember
         if member not in self.roll_call.present:
-            raise NotPresent
+            raise MemberAbsentFromSitting
         if member in item.recused:
-            raise RecusedFromItem
-        if choice is Choice.ABSTAIN and not self.terms.rules.abstention:
+            raise MemberExcludedFromVote
+        if choice is MemberVoteChoice.ABSTAIN and not self.terms.rules.abstention:
             raise AbstentionNotAllowed
 
-    def _count_votes(self, item: AgendaItem, votes: Mapping[UUID, Choice], present: tuple[UUID, ...]) -> Count:
+    def _count_votes(
+        self, item: AgendaItem, votes: Mapping[UUID, MemberVoteChoice], present: tuple[UUID, ...]
+    ) -> VoteCountResult:
         counted = {m: c for m, c in votes.items() if m in present and m not in item.recused}
         return count_votes(self.terms.rules, counted, _find_presiding_member(self.roll_call.composition, present, item))
 
@@ -261,7 +263,7 @@ class SittingMeeting(SittingAgenda):
 
     @event(RollCallTaken)
     def _record_roll_call_taken(
-        self, composition: Composition, present: tuple[UUID, ...], quorum: bool, at: datetime
+        self, composition: DecidingBodyMembership, present: tuple[UUID, ...], quorum: bool, at: datetime
     ) -> None:
         self.roll = RollCall(composition, present, quorum, at)
         if not quorum:
@@ -284,14 +286,14 @@ class SittingMeeting(SittingAgenda):
         self.items[application].proposed = gives
 
     @event(MemberVoted)
-    def _record_member_voted(self, application: UUID, member: UUID, choice: Choice) -> None:
+    def _record_member_voted(self, application: UUID, member: UUID, choice: MemberVoteChoice) -> None:
         self.items[application].votes[member] = choice
 
     @event(AgendaItemDecided)
     def _record_agenda_item_decided(
         self,
         application: UUID,
-        count: Count,
+        count: VoteCountResult,
         reasons: Personal,
         silent: tuple[UUID, ...],
         at: datetime,
@@ -299,9 +301,11 @@ class SittingMeeting(SittingAgenda):
     ) -> None:
         item = self.items[application]
         item.vote_count, item.reasons, item.decided_at, item.conclusion = count, reasons, at, conclusion
-        item.votes.update(dict.fromkeys(silent, Choice.ABSTAIN))
+        item.votes.update(dict.fromkeys(silent, MemberVoteChoice.ABSTAIN))
 
 
-def _find_presiding_member(composition: Composition, present: tuple[UUID, ...], item: AgendaItem | None) -> UUID | None:
+def _find_presiding_member(
+    composition: DecidingBodyMembership, present: tuple[UUID, ...], item: AgendaItem | None
+) -> UUID | None:
     recused = item.recused if item else {}
     return next((m for m in (composition.chair, composition.deputy) if m in present and m not in recused), None)

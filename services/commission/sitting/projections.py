@@ -9,7 +9,7 @@ from uuid import UUID
 
 from shared.contracts.commission import SittingScheduled
 from shared.kernel.postgres.pool import DbPool
-from shared.kernel.projections.projection import Projection, load_no_projection_context
+from shared.kernel.projections.projection import Projection, load_empty_projection_context
 from shared.kernel.store.event_store import EventRow
 
 CREATE_TABLE_SQL = """create table {table}(
@@ -33,7 +33,7 @@ def project_sitting(subject: str, rows: list[EventRow], _context: None) -> list[
 
 
 SITTINGS_PROJECTION = Projection(
-    "sittings", CREATE_TABLE_SQL, is_sitting_scheduled_event, load_no_projection_context, project_sitting
+    "sittings", CREATE_TABLE_SQL, is_sitting_scheduled_event, load_empty_projection_context, project_sitting
 )
 
 

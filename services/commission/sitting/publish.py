@@ -200,11 +200,12 @@ def _translate_protocol_event(event: DomainEvent, sitting: Sitting, work: UnitOf
     for item in sitting.items.values():
         if item.vote_count:
             yield from (
-                (str(item.application), event) for event in _translate_event_for_application(event, sitting, item, work)
+                (str(item.application), event)
+                for event in _to_application_integration_events(event, sitting, item, work)
             )
 
 
-def _translate_event_for_application(
+def _to_application_integration_events(
     event: DomainEvent, sitting: Sitting, item: AgendaItem, work: UnitOfWork
 ) -> Iterator[PublicFact]:
     case = get_loaded_case(work, item.application)

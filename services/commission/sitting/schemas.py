@@ -6,27 +6,29 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.commission.body.domain import Composition, DecidingBody
-from services.commission.projections import DocketEntry
-from services.commission.sitting.conclusions import list_conclusion_versions
+from services.commission.body.domain import DecidingBody, DecidingBodyMembership
+from services.commission.projections import CommissionCaseEntry
+from services.commission.sitting.conclusions import list_expert_conclusion_versions
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_text import build_protocol_content, build_protocol_text
 from services.commission.sitting.state import AgendaItem
-from services.commission.sitting.voting import Choice, Count
+from services.commission.sitting.voting import MemberVoteChoice, VoteCountResult
 from shared.case.benefit_texts import describe_benefit_proposal
 from shared.case.case import Case
 from shared.contracts.canonical import digest_of
 from shared.contracts.expertise import ExpertiseCorrected
 from shared.contracts.personal import Personal
+from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
-from shared.web.codes import AgendaItemStateCode, SittingState
+from shared.web.codes import AgendaItemStateCode, CommissionSittingState
 
 PersonalText = str | None
 """Personal text, or None if the person was erased."""
 
 
-class Convocation(BaseModel):
+@published_as("Convocation")
+class SittingInvitationResponse(BaseModel):
     """A member's invitation to a sitting, with evidence of whether it was delivered and read."""
 
     sitting: UUID
@@ -34,12 +36,13 @@ class Convocation(BaseModel):
     starts_at: AwareDatetime
     place: str
     agenda: list[UUID]
-    state: SittingState
+    state: CommissionSittingState
     delivered: bool
     read: bool
 
 
-class SittingListed(BaseModel):
+@published_as("SittingListed")
+class SittingListItem(BaseModel):
     """One row of the list of sittings. `state` has the same values as in SittingShown."""
 
     id: UUID
@@ -47,10 +50,11 @@ class SittingListed(BaseModel):
     starts_at: AwareDatetime
     place: str
     agenda: list[UUID]
-    state: SittingState = Field(examples=["scheduled"])
+    state: CommissionSittingState = Field(examples=["scheduled"])
 
 
-class ItemShown(BaseModel):
+@published_as("ItemShown")
+class AgendaItemResponse(BaseModel):
     """An application on a sitting's agenda. `off` says why it was removed, if it was.
 
     Voting is open: every reader of the sitting sees each vote as it is cast.
@@ -68,13 +72,14 @@ class ItemShown(BaseModel):
     note: PersonalText
     proposed: str | None = Field(description="The proposed benefit, if the procedure grants one", examples=["60 АЕК"])
     discussed_at: AwareDatetime | None
-    votes: dict[UUID, Choice]
-    count: Count | None
+    votes: dict[UUID, MemberVoteChoice]
+    count: VoteCountResult | None
     reasons: PersonalText
     decided_at: AwareDatetime | None
 
 
-class SittingShown(BaseModel):
+@published_as("SittingShown")
+class SittingResponse(BaseModel):
     """One sitting. Send `version` in If-Match.
 
     `state` is scheduled, begun, recorded (a protocol is drafted), approved, or signed (if no approval is needed). A
@@ -86,8 +91,8 @@ class SittingShown(BaseModel):
     number: str = Field(examples=["3/2019"])
     starts_at: AwareDatetime
     place: str
-    state: SittingState
-    composition: Composition
+    state: CommissionSittingState
+    composition: DecidingBodyMembership
     delivered: list[UUID]
     read: list[UUID]
     present: list[UUID] | None
@@ -95,11 +100,12 @@ class SittingShown(BaseModel):
     state_name: str = Field(examples=["Өтіп жатыр"])
     title: str | None = Field(description="The body's title", examples=["Конкурстық комиссия"])
     names: dict[UUID, PersonalText] = Field(description="The names for the account ids in this response")
-    items: list[ItemShown]
+    items: list[AgendaItemResponse]
     version: int
 
 
-class AnswerShown(BaseModel):
+@published_as("AnswerShown")
+class ProtocolSignerStatusResponse(BaseModel):
     """Whether one signer has signed a sitting's protocol (minutes) or was recorded as not signing.
 
     If `signed` is false and there is no `reason`, the signer has not responded yet.
@@ -112,7 +118,8 @@ class AnswerShown(BaseModel):
     reason: PersonalText
 
 
-class ProtocolShown(BaseModel):
+@published_as("ProtocolShown")
+class SittingProtocolResponse(BaseModel):
     """A sitting's protocol. The signers sign `text`, byte for byte; `content` holds the same as structured data.
 
     `intact` says whether `text` still matches the digest. It is false once personal data in it was erased.
@@ -124,13 +131,14 @@ class ProtocolShown(BaseModel):
     text: str
     intact: bool
     content: dict[str, Any]
-    signers: list[AnswerShown]
+    signers: list[ProtocolSignerStatusResponse]
     approver: UUID | None
     approved: bool
     version: int
 
 
-class ConclusionShown(BaseModel):
+@published_as("ConclusionShown")
+class ExpertConclusionVersionResponse(BaseModel):
     """A version of the expert conclusion on an application.
 
     `seen`: this version was current when the agenda item was discussed. Before the discussion, it marks the version
@@ -148,11 +156,11 @@ class ConclusionShown(BaseModel):
 
 
 def build_sitting_response(
-    sitting: Sitting, body: DecidingBody, cases: Mapping[UUID, DocketEntry], language: Language
-) -> SittingShown:
+    sitting: Sitting, body: DecidingBody, cases: Mapping[UUID, CommissionCaseEntry], language: Language
+) -> SittingResponse:
     """Build the response for one sitting. `cases` holds the docket entries of the applications on its agenda."""
     roll, title = sitting.roll, next((case.summary["body"] for case in cases.values()), None)
-    return SittingShown(
+    return SittingResponse(
         id=sitting.sitting,
         body=sitting.body,
         number=body.sittings[sitting.sitting].number,
@@ -175,8 +183,8 @@ def build_sitting_response(
     )
 
 
-def build_sitting_list_entry(sitting: Sitting) -> SittingListed:
-    return SittingListed(
+def build_sitting_list_entry(sitting: Sitting) -> SittingListItem:
+    return SittingListItem(
         id=sitting.sitting,
         body=sitting.body,
         starts_at=sitting.terms.to_local_time(sitting.starts_at),
@@ -186,8 +194,8 @@ def build_sitting_list_entry(sitting: Sitting) -> SittingListed:
     )
 
 
-def build_invitation_response(sitting: Sitting, member: UUID) -> Convocation:
-    return Convocation(
+def build_invitation_response(sitting: Sitting, member: UUID) -> SittingInvitationResponse:
+    return SittingInvitationResponse(
         sitting=sitting.sitting,
         body=sitting.body,
         starts_at=sitting.terms.to_local_time(sitting.starts_at),
@@ -199,29 +207,29 @@ def build_invitation_response(sitting: Sitting, member: UUID) -> Convocation:
     )
 
 
-def build_protocol_response(sitting: Sitting, body: DecidingBody) -> ProtocolShown:
+def build_protocol_response(sitting: Sitting, body: DecidingBody) -> SittingProtocolResponse:
     """Build the response for a sitting's protocol. Raises NoProtocol if none is drafted."""
     protocol = sitting.drafted_protocol
     signed_text = build_protocol_text(sitting, protocol)
-    return ProtocolShown(
+    return SittingProtocolResponse(
         sitting=sitting.sitting,
         number=protocol.number,
         digest=protocol.digest,
         text=signed_text,
         intact=digest_of(signed_text) == protocol.digest,
         content=build_protocol_content(sitting, protocol),
-        signers=[_build_signer_answer_response(sitting, body, member) for member in protocol.signers],
+        signers=[_build_protocol_signer_status_response(sitting, body, member) for member in protocol.signers],
         approver=protocol.approver,
         approved=protocol.is_approved,
         version=sitting.version,
     )
 
 
-def build_expert_conclusion_responses(case: Case, item: AgendaItem) -> list[ConclusionShown]:
-    filed = list_conclusion_versions(case)
+def build_expert_conclusion_responses(case: Case, item: AgendaItem) -> list[ExpertConclusionVersionResponse]:
+    filed = list_expert_conclusion_versions(case)
     seen_index = next((index for index, version in enumerate(filed) if version.digest == item.conclusion), None)
     return [
-        ConclusionShown(
+        ExpertConclusionVersionResponse(
             number=index + 1,
             digest=version.digest,
             recommended=version.recommended,
@@ -245,13 +253,13 @@ def get_sitting_state(sitting: Sitting) -> str:
 
 
 def _build_agenda_item_response(
-    sitting: Sitting, item: AgendaItem, case: DocketEntry | None, language: Language
-) -> ItemShown:
+    sitting: Sitting, item: AgendaItem, case: CommissionCaseEntry | None, language: Language
+) -> AgendaItemResponse:
     summary: dict[str, Any] = case.summary if case else {}
     proposed_benefit = item.proposed
     definition = summary["gives"][proposed_benefit.what] if proposed_benefit and summary else None
     state = item.removal_reason or (item.vote_count.outcome if item.vote_count else "voting" if item.note else "ahead")
-    return ItemShown(
+    return AgendaItemResponse(
         application=item.application,
         number=summary.get("number"),
         title=summary.get("about"),
@@ -273,9 +281,11 @@ def _build_agenda_item_response(
     )
 
 
-def _build_signer_answer_response(sitting: Sitting, body: DecidingBody, member: UUID) -> AnswerShown:
+def _build_protocol_signer_status_response(
+    sitting: Sitting, body: DecidingBody, member: UUID
+) -> ProtocolSignerStatusResponse:
     answer = sitting.drafted_protocol.answers.get(member)
-    return AnswerShown(
+    return ProtocolSignerStatusResponse(
         member=member,
         name=_get_personal_text(body.names.get(member)),
         signed=bool(answer and answer.signed),

@@ -14,19 +14,19 @@ from pydantic import Field
 from services.commission.sitting.meeting import SittingMeeting
 from services.commission.sitting.protocol_text import LATEST_PROTOCOL_FORMAT, build_protocol_text
 from services.commission.sitting.refusals import (
-    BodyWithoutChair,
-    ItemsUndecided,
-    NoProtocol,
-    NothingDecided,
-    NotPresiding,
-    NotSigner,
-    ProtocolFinal,
+    AgendaItemsStillUndecided,
+    DecidingBodyHasNoChair,
+    MemberAlreadySignedProtocol,
+    NoAgendaItemDecided,
+    NotAProtocolSigner,
+    NotThePresidingMember,
+    ProtocolAlreadyApproved,
     ProtocolTextChanged,
     SignaturesMissing,
-    SignedAlready,
-    SittingOver,
+    SittingDidNotTakePlace,
+    SittingProtocolNotDrafted,
 )
-from services.commission.sitting.state import RollCall, SignerAnswer, SittingProtocol
+from services.commission.sitting.state import ProtocolSignatureOrRefusal, RollCall, SittingProtocol
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate
@@ -77,9 +77,9 @@ class ProtocolSigning(SittingMeeting):
         """
         self._require_sitting_was_held()
         if undecided := [i for i in self.active_agenda_items if not i.vote_count]:
-            raise ItemsUndecided(undecided=len(undecided))
+            raise AgendaItemsStillUndecided(undecided=len(undecided))
         if not self.active_agenda_items:
-            raise NothingDecided
+            raise NoAgendaItemDecided
         return SittingProtocol(number, "", self._list_signers(), self._get_approver(), LATEST_PROTOCOL_FORMAT)
 
     def draft_protocol(self, number: str, files: Mapping[str, str], at: datetime) -> None:
@@ -97,12 +97,12 @@ class ProtocolSigning(SittingMeeting):
     def sign_protocol(self, member: UUID, digest: str, at: datetime, dissent: Personal | None = None) -> None:
         """Record a member's signature of the text with this digest, optionally with a dissenting opinion."""
         protocol = self._get_protocol_for_signer(member)
-        self._require_current_digest(digest)
+        self._require_current_protocol_digest(digest)
         answer = protocol.answers.get(member)
         if answer and answer.signed:
             return
         if protocol.is_approved:
-            raise ProtocolFinal
+            raise ProtocolAlreadyApproved
         self._record_protocol_signed(member, digest, dissent, at)
 
     def record_member_did_not_sign(self, member: UUID, reason: Personal, at: datetime) -> None:
@@ -110,7 +110,7 @@ class ProtocolSigning(SittingMeeting):
         protocol = self._get_protocol_for_signer(member)
         answer = protocol.answers.get(member)
         if answer and answer.signed:
-            raise SignedAlready
+            raise MemberAlreadySignedProtocol
         if answer is None:
             self._record_protocol_not_signed(member, reason, at)
 
@@ -120,8 +120,8 @@ class ProtocolSigning(SittingMeeting):
         """
         protocol = self.drafted_protocol
         if by != protocol.approver:
-            raise NotPresiding
-        self._require_current_digest(digest)
+            raise NotThePresidingMember
+        self._require_current_protocol_digest(digest)
         if protocol.pending_signers:
             raise SignaturesMissing(missing=len(protocol.pending_signers))
         if not protocol.is_approved:
@@ -133,14 +133,14 @@ class ProtocolSigning(SittingMeeting):
     def drafted_protocol(self) -> SittingProtocol:
         """The sitting's current protocol. Raises NoProtocol if none is drafted."""
         if self.protocol is None:
-            raise NoProtocol
+            raise SittingProtocolNotDrafted
         return self.protocol
 
     # -- helpers
 
     def _require_sitting_was_held(self) -> RollCall:
         if self.end_reason:
-            raise SittingOver
+            raise SittingDidNotTakePlace
         return self.roll_call
 
     def _list_signers(self) -> tuple[UUID, ...]:
@@ -162,16 +162,16 @@ class ProtocolSigning(SittingMeeting):
             return None
         approver = self.get_presiding_member() or self.roll_call.composition.chair
         if approver is None:
-            raise BodyWithoutChair
+            raise DecidingBodyHasNoChair
         return approver
 
     def _get_protocol_for_signer(self, member: UUID) -> SittingProtocol:
         protocol = self.drafted_protocol
         if member not in protocol.signers:
-            raise NotSigner
+            raise NotAProtocolSigner
         return protocol
 
-    def _require_current_digest(self, digest: str) -> None:
+    def _require_current_protocol_digest(self, digest: str) -> None:
         if digest != self.drafted_protocol.digest:
             raise ProtocolTextChanged
 
@@ -197,11 +197,11 @@ class ProtocolSigning(SittingMeeting):
 
     @event(ProtocolSigned)
     def _record_protocol_signed(self, member: UUID, digest: str, dissent: Personal | None, at: datetime) -> None:
-        self.drafted_protocol.answers[member] = SignerAnswer(True, at, dissent)
+        self.drafted_protocol.answers[member] = ProtocolSignatureOrRefusal(True, at, dissent)
 
     @event(MemberDidNotSignProtocol)
     def _record_protocol_not_signed(self, member: UUID, reason: Personal, at: datetime) -> None:
-        self.drafted_protocol.answers[member] = SignerAnswer(False, at, reason=reason)
+        self.drafted_protocol.answers[member] = ProtocolSignatureOrRefusal(False, at, reason=reason)
 
     @event(ProtocolApproved)
     def _record_protocol_approved(self, by: UUID, at: datetime) -> None:

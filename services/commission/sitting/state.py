@@ -8,8 +8,8 @@ from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict
 
-from services.commission.body.domain import Composition
-from services.commission.sitting.voting import Choice, Count
+from services.commission.body.domain import DecidingBodyMembership
+from services.commission.sitting.voting import MemberVoteChoice, VoteCountResult
 from shared.contracts.commission import Proposed
 from shared.contracts.personal import Personal
 
@@ -36,7 +36,7 @@ class RollCall:
     quorum.
     """
 
-    composition: Composition
+    composition: DecidingBodyMembership
     present: tuple[UUID, ...]
     quorum: bool
     at: datetime
@@ -58,14 +58,14 @@ class AgendaItem:
     note: Personal | None = None
     proposed: Proposed | None = None
     discussed_at: datetime | None = None
-    votes: dict[UUID, Choice] = field(default_factory=dict)
-    vote_count: Count | None = None
+    votes: dict[UUID, MemberVoteChoice] = field(default_factory=dict)
+    vote_count: VoteCountResult | None = None
     reasons: Personal | None = None
     decided_at: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class SignerAnswer:
+class ProtocolSignatureOrRefusal:
     """A signer's answer to a protocol: a signature with an optional dissenting opinion, or the reason for not
     signing.
     """
@@ -90,7 +90,7 @@ class SittingProtocol:
     approver: UUID | None
     form: int = 1
     files: Mapping[str, str] = field(default_factory=dict)
-    answers: dict[UUID, SignerAnswer] = field(default_factory=dict)
+    answers: dict[UUID, ProtocolSignatureOrRefusal] = field(default_factory=dict)
     approved_at: datetime | None = None
 
     @property

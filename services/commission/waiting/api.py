@@ -10,14 +10,14 @@ from services.commission.access import COMMISSION_API_PREFIX, SITTING_PARTICIPAN
 from services.commission.body.access import load_deciding_body
 from services.commission.projections import (
     SIGN_CONTRACT_STEP,
-    DocketEntry,
+    CommissionCaseEntry,
     query_cases_on_agenda,
     query_unsigned_contracts,
 )
 from services.commission.sitting.access import load_sittings
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.tasks import SittingTask, iter_pending_tasks
-from services.commission.waiting.schemas import Waiting, build_task_response
+from services.commission.waiting.schemas import PendingCommissionTask, build_task_response
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -44,7 +44,7 @@ async def list_my_tasks(
         Caller, Depends(allow_roles(*SITTING_PARTICIPANT_ROLES, *SIGNER_ROLE_BY_CONTRACT_PARTY.values()))
     ],
     language: RequestLanguage,
-) -> Page[Waiting]:
+) -> Page[PendingCommissionTask]:
     work = await begin_unit_of_work_for_reading(request, caller)
     response.headers["Reglament-Now"] = work.now.isoformat()
     tasks = [
@@ -69,7 +69,7 @@ async def list_my_tasks(
     return Page(items=sorted(tasks, key=lambda w: (w.due is None, w.due)))
 
 
-async def _load_open_sittings(work: UnitOfWork, caller: Caller) -> list[tuple[Sitting, list[DocketEntry]]]:
+async def _load_open_sittings(work: UnitOfWork, caller: Caller) -> list[tuple[Sitting, list[CommissionCaseEntry]]]:
     """Return the unfinished sittings of the caller's service providers, each with the read model rows of the cases on
     its agenda.
     """

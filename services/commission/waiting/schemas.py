@@ -6,9 +6,10 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.access import COMMISSION_API_PREFIX
-from services.commission.projections import DocketEntry
+from services.commission.projections import CommissionCaseEntry
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.tasks import SittingTask
+from shared.contracts.schema_names import published_as
 from shared.texts.commands import get_command_text
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -20,7 +21,8 @@ class Procedure(BaseModel):
     title: str
 
 
-class Waiting(BaseModel):
+@published_as("Waiting")
+class PendingCommissionTask(BaseModel):
     """A pending task of the caller, such as voting or signing.
 
     It has the same fields as an entry of the notification service's `queues/{role}`. One task covers all of its
@@ -51,15 +53,19 @@ class Waiting(BaseModel):
 
 
 def build_task_response(
-    task: SittingTask, entries: list[DocketEntry], now: datetime, language: Language, sitting: Sitting | None = None
-) -> Waiting:
+    task: SittingTask,
+    entries: list[CommissionCaseEntry],
+    now: datetime,
+    language: Language,
+    sitting: Sitting | None = None,
+) -> PendingCommissionTask:
     """Build the response for a pending task. `entries` are the cases that it concerns, most urgent first."""
     first = entries[0].summary
     step = first["steps"].get(task.kind) or next(iter(first["steps"].values()))  # the docket may lag
     due = datetime.fromisoformat(step["due"]) if step["due"] else None
     if sitting and task.at:
         due = sitting.terms.to_local_time(task.at)
-    return Waiting(
+    return PendingCommissionTask(
         application=entries[0].application,
         applications=[e.application for e in entries],
         number=first["number"],

@@ -15,21 +15,21 @@ from shared.case.case import Case
 from shared.case.progress import OpenStep, StepCompletion
 from shared.identity.tokens import Caller
 from shared.texts.languages import Language
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 
-def list_report_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
+def list_report_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     """Yield the caller's available commands for filing reports, at most one for each kind of procedure step.
 
     If the caller may perform several steps of one kind, the command's form lets them choose the step.
     """
     path_params = {"application": case.application}
     if step_titles := _get_open_steps(case, caller, REPORT_STEP_KIND, language):
-        yield Offer(
+        yield CandidateCommand(
             "file-report", api.file_report, path_params, *_build_step_choice(step_titles), step_kind=REPORT_STEP_KIND
         )
     if step_titles := _get_open_steps(case, caller, FORWARD_DOCUMENTS_STEP_KIND, language):
-        yield Offer(
+        yield CandidateCommand(
             "pass-on",
             api.forward_documents,
             path_params,
@@ -37,11 +37,11 @@ def list_report_commands(case: Case, caller: Caller, language: Language) -> Iter
             step_kind=FORWARD_DOCUMENTS_STEP_KIND,
         )
     if _get_open_steps(case, caller, REQUEST_MISSING_DOCUMENT_STEP_KIND, language):
-        yield Offer(
+        yield CandidateCommand(
             "inquire", api.record_missing_document_request, path_params, step_kind=REQUEST_MISSING_DOCUMENT_STEP_KIND
         )
     if _get_open_steps(case, caller, COMPUTE_INCOME_STEP_KIND, language):
-        yield Offer(
+        yield CandidateCommand(
             "compute-income",
             api.compute_household_income,
             path_params,
@@ -49,9 +49,9 @@ def list_report_commands(case: Case, caller: Caller, language: Language) -> Iter
             **_build_incomes_form(case),
         )
     if filed := _filter_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language, case.progress.done):
-        yield Offer("correct-report", api.correct_report, path_params, *_build_step_choice(filed))
+        yield CandidateCommand("correct-report", api.correct_report, path_params, *_build_step_choice(filed))
     if _filter_steps_allowed_for_caller(case, caller, COMPUTE_INCOME_STEP_KIND, language, case.progress.done):
-        yield Offer("correct-income", api.correct_household_income, path_params, **_build_incomes_form(case))
+        yield CandidateCommand("correct-income", api.correct_household_income, path_params, **_build_incomes_form(case))
 
 
 def _build_incomes_form(case: Case) -> dict[str, Any]:

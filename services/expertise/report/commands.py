@@ -6,10 +6,12 @@ from typing import Annotated
 from pydantic import Field
 
 from services.expertise.report.domain import ReportVerdict
+from shared.contracts.schema_names import published_as
 from shared.web.commands import REJECT_THOUSANDS_SEPARATORS, BackdatableCommand, NonEmptyInputText, Signature
 
 
-class FileReport(BackdatableCommand):
+@published_as("FileReport")
+class SubmitOfficialReport(BackdatableCommand):
     """Files an official's report. The applicant and the deciding official or commission can read the `findings`."""
 
     step: str = Field(max_length=64, description="Which of the steps that ask for a report", examples=["inspection"])
@@ -18,13 +20,15 @@ class FileReport(BackdatableCommand):
     signature: Signature | None = None
 
 
-class PassOn(BackdatableCommand):
+@published_as("PassOn")
+class RecordDocumentsForwarded(BackdatableCommand):
     """Records that the documents were passed on to the next office."""
 
     step: str = Field(max_length=64, description="Which of the steps that pass papers on", examples=["send"])
 
 
-class Inquire(BackdatableCommand):
+@published_as("Inquire")
+class RecordMissingDocumentInquiry(BackdatableCommand):
     """Records whether a missing document was requested from another authority.
 
     `asked` names that authority and the requested document.
@@ -38,7 +42,8 @@ Money = Annotated[
 ]
 
 
-class ComputeIncome(BackdatableCommand):
+@published_as("ComputeIncome")
+class ComputeHouseholdIncome(BackdatableCommand):
     """Calculates the household's income per head.
 
     `incomes`: each member's total over the relevant months, the applicant first.
@@ -49,13 +54,15 @@ class ComputeIncome(BackdatableCommand):
     signature: Signature | None = None
 
 
-class CorrectReport(FileReport):
+@published_as("CorrectReport")
+class CorrectOfficialReport(SubmitOfficialReport):
     """Replaces a whole report. The applicant can also read the `reason`."""
 
     reason: NonEmptyInputText
 
 
-class CorrectIncome(ComputeIncome):
+@published_as("CorrectIncome")
+class CorrectHouseholdIncome(ComputeHouseholdIncome):
     """Replaces all incomes of a household. The applicant can also read the `reason`."""
 
     reason: NonEmptyInputText

@@ -7,11 +7,15 @@ procedure step; see docs/decisions/0014-pin-the-expert-conclusion.md.
 
 from uuid import UUID
 
-from services.expertise.report.commands import CorrectIncome, CorrectReport
+from services.expertise.report.commands import CorrectHouseholdIncome, CorrectOfficialReport
 from services.expertise.report.documents import build_report_document
-from services.expertise.report.domain import Report, ReportVerdict
+from services.expertise.report.domain import OfficialReport, ReportVerdict
 from services.expertise.report.handlers import COMPUTE_INCOME_STEP_KIND, REPORT_STEP_KIND, assess_household_income
-from services.expertise.report.refusals import DecidedOnIt, NothingReported, OutcomeSetTheWay
+from services.expertise.report.refusals import (
+    NoReportToCorrect,
+    ReportLockedAfterDecision,
+    ReportOutcomeAlreadyAffectedLaterSteps,
+)
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
@@ -21,12 +25,12 @@ from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.format import Procedure, Step
+from shared.procedure.format import Procedure, ProcedureStep
 from shared.web.commands import ActorContext, BackdatableCommand
 
 
 async def correct_report(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectReport, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectOfficialReport, issuer: DocumentIssuer
 ) -> str:
     case = await load_case(work, application)
     step = next((step for step in case.get_steps_of_kind(REPORT_STEP_KIND) if step.code == command.step), None)
@@ -37,7 +41,7 @@ async def correct_report(
 
 
 async def correct_income(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectIncome, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectHouseholdIncome, issuer: DocumentIssuer
 ) -> str:
     """Recalculate a household's income.
 
@@ -51,24 +55,24 @@ async def correct_income(
 
 
 async def _get_correctable_report(
-    work: UnitOfWork, acting: ActorContext, case: Case, step: Step, command: BackdatableCommand
+    work: UnitOfWork, acting: ActorContext, case: Case, step: ProcedureStep, command: BackdatableCommand
 ) -> ReportHistory:
     """Return the step's report if the caller may still correct it.
 
     Raises NotYourProvider, CaseEnded, NothingReported or DecidedOnIt.
     """
-    acting.caller.require_provider_role(step.role, provider=case.get_step_office(step))
+    acting.caller.require_service_provider_role(step.role, provider=case.get_step_office(step))
     case.require_case_not_ended()
     if (history := collect_reports(case).get(step.code)) is None:
-        raise NothingReported
+        raise NoReportToCorrect
     if any(
         case.progress.get_step_completion(s.code)
         for s in case.get_steps_of_kind("determine") or case.get_steps_of_kind("decide")
     ):
-        raise DecidedOnIt
-    case.check_stated_step_time(at := command.resolve_action_time(work), work.now, step.code)
-    case.require_time_not_before(history.latest.happened_at, at, case.get_step_action(step.code))
-    await acting.set_actor_for_step(work, case, step, at)
+        raise ReportLockedAfterDecision
+    case.validate_step_completion_time(at := command.resolve_action_time(work), work.now, step.code)
+    case.require_step_time_not_too_early(history.latest.happened_at, at, case.get_step_action(step.code))
+    await acting.set_event_actor_for_procedure_step(work, case, step, at)
     return history
 
 
@@ -76,8 +80,8 @@ async def _file_correction(
     work: UnitOfWork,
     acting: ActorContext,
     case: Case,
-    step: Step,
-    command: CorrectReport | CorrectIncome,
+    step: ProcedureStep,
+    command: CorrectOfficialReport | CorrectHouseholdIncome,
     outcome: ReportVerdict,
     income: Income | None,
     issuer: DocumentIssuer,
@@ -89,19 +93,19 @@ async def _file_correction(
     """
     history, at = collect_reports(case)[step.code], command.resolve_action_time(work)
     if outcome != history.outcome and _does_outcome_affect_later_steps(case.procedure, step):
-        raise OutcomeSetTheWay
+        raise ReportOutcomeAlreadyAffectedLaterSteps
     official = await load_official_name(work, acting.account)
     document = build_report_document(case, step, outcome, command.findings, income, official, at, issuer.specimens)
     location = build_document_location("report", case.application, step.code, version=len(history.versions) + 1)
     await issuer.store_and_sign_document(work, case, document, location, command.signature)
     findings, reason = (Personal(person=case.person, text=text) for text in (command.findings, command.reason))
-    filed = await work.load(Report, Report.create_id(case.application, step.code))
+    filed = await work.load_aggregate(OfficialReport, OfficialReport.create_id(case.application, step.code))
     filed.correct_report(outcome, findings, income, reason, acting.account, at)
-    work.save(filed)
+    work.save_aggregate(filed)
     return case.subject
 
 
-def _does_outcome_affect_later_steps(procedure: Procedure, step: Step) -> bool:
+def _does_outcome_affect_later_steps(procedure: Procedure, step: ProcedureStep) -> bool:
     awaited = [after for _, _, other in procedure.steps_with_key_paths for after in (*other.after, *other.only)]
     awaited += [after for end in procedure.ends for after in end.after]
     return any(after.step == step.code and after.outcome for after in awaited)

@@ -16,7 +16,7 @@ from shared.documents.values import (
 )
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.procedure.figures import load_reference_amounts, translate_reference_amount_source
-from shared.procedure.format import Step
+from shared.procedure.format import ProcedureStep
 from shared.texts.amounts import format_money
 
 
@@ -26,7 +26,7 @@ def get_report_kind(income: Income | None) -> str:
 
 def build_report_document(
     case: Case,
-    step: Step,
+    step: ProcedureStep,
     outcome: str,
     findings: str | None,
     income: Income | None,

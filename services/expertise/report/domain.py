@@ -18,7 +18,7 @@ ReportVerdict = Literal["positive", "negative"]
 ReportStepOutcome = Literal["positive", "negative", "done", "complete", "asked"]
 
 
-class Report(Aggregate):
+class OfficialReport(Aggregate):
     """An official's report for one procedure step of an application. `by` is the author of the current version.
 
     If the step only forwards documents to another office, the report has no findings.
@@ -33,7 +33,7 @@ class Report(Aggregate):
         at: datetime
         income: Income | None = None
 
-    class Corrected(Aggregate.Event):
+    class OfficialReportCorrected(Aggregate.Event):
         outcome: ReportVerdict
         findings: Personal
         income: Income | None
@@ -58,7 +58,7 @@ class Report(Aggregate):
     ) -> None:
         self.application, self.step, self.outcome, self.by = application, step, outcome, by
 
-    @event(Corrected)
+    @event(OfficialReportCorrected)
     def correct_report(
         self,
         outcome: ReportVerdict,
@@ -72,6 +72,6 @@ class Report(Aggregate):
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
-    "report.filed": Report.ReportCreated,
-    "report.corrected": Report.Corrected,
+    "report.filed": OfficialReport.ReportCreated,
+    "report.corrected": OfficialReport.OfficialReportCorrected,
 }

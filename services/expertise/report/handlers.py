@@ -3,11 +3,16 @@
 from datetime import datetime
 from uuid import UUID
 
-from services.expertise.report.commands import ComputeIncome, FileReport, Inquire, PassOn
+from services.expertise.report.commands import (
+    ComputeHouseholdIncome,
+    RecordDocumentsForwarded,
+    RecordMissingDocumentInquiry,
+    SubmitOfficialReport,
+)
 from services.expertise.report.documents import build_report_document
-from services.expertise.report.domain import Report, ReportStepOutcome, ReportVerdict
+from services.expertise.report.domain import OfficialReport, ReportStepOutcome, ReportVerdict
 from services.expertise.report.income import assess_income, build_income_details
-from services.expertise.report.refusals import IncomesMissing
+from services.expertise.report.refusals import HouseholdMemberIncomesMissing
 from shared.case.case import Case
 from shared.case.figures import load_entered_reference_amounts
 from shared.case.loading import load_case
@@ -18,7 +23,7 @@ from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.figures import get_reference_amount
-from shared.procedure.format import Step
+from shared.procedure.format import ProcedureStep
 from shared.web.commands import ActorContext, BackdatableCommand
 
 REPORT_STEP_KIND = "report"
@@ -28,7 +33,7 @@ COMPUTE_INCOME_STEP_KIND = "compute-income"
 
 
 async def file_report(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: FileReport, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: SubmitOfficialReport, issuer: DocumentIssuer
 ) -> str:
     at, case, step = await _load_open_step_for_caller(
         work, acting, application, command, REPORT_STEP_KIND, command.step
@@ -36,28 +41,30 @@ async def file_report(
     return await _store_report(work, acting, case, step, at, command.outcome, command, issuer)
 
 
-async def forward_documents(work: UnitOfWork, acting: ActorContext, application: UUID, command: PassOn) -> str:
+async def forward_documents(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: RecordDocumentsForwarded
+) -> str:
     at, _, step = await _load_open_step_for_caller(
         work, acting, application, command, FORWARD_DOCUMENTS_STEP_KIND, command.step
     )
-    work.save(Report(application, step.code, "done", None, acting.account, at))
+    work.save_aggregate(OfficialReport(application, step.code, "done", None, acting.account, at))
     return str(application)
 
 
 async def record_missing_document_request(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: Inquire
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: RecordMissingDocumentInquiry
 ) -> str:
     at, case, step = await _load_open_step_for_caller(
         work, acting, application, command, REQUEST_MISSING_DOCUMENT_STEP_KIND
     )
     outcome: ReportStepOutcome = "asked" if command.asked else "complete"
     asked = _as_personal_data(case, command.asked) if command.asked else None
-    work.save(Report(application, step.code, outcome, asked, acting.account, at))
+    work.save_aggregate(OfficialReport(application, step.code, outcome, asked, acting.account, at))
     return case.subject
 
 
 async def compute_income(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: ComputeIncome, issuer: DocumentIssuer
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: ComputeHouseholdIncome, issuer: DocumentIssuer
 ) -> str:
     """Calculate the household's income per head and file it as a report. Raises IncomesMissing or MissingFigure."""
     at, case, step = await _load_open_step_for_caller(work, acting, application, command, COMPUTE_INCOME_STEP_KIND)
@@ -66,13 +73,13 @@ async def compute_income(
 
 
 async def assess_household_income(
-    work: UnitOfWork, case: Case, command: ComputeIncome, at: datetime
+    work: UnitOfWork, case: Case, command: ComputeHouseholdIncome, at: datetime
 ) -> tuple[ReportVerdict, Income]:
     """Compare the household's income with the threshold in force at `at`. Raises IncomesMissing or MissingFigure."""
     means, members = case.procedure.means, len(list_household_names(case))
     assert means, "lint rejects a procedure that computes an income but defines no threshold"
     if command.incomes.keys() != set(map(str, range(members))):
-        raise IncomesMissing(members=members)
+        raise HouseholdMemberIncomesMissing(members=members)
     base_figure = get_reference_amount(
         means.at_most.of,
         case.calendar.to_local_date(at),
@@ -94,7 +101,7 @@ async def _load_open_step_for_caller(
     command: BackdatableCommand,
     kind: str,
     code: str | None = None,
-) -> tuple[datetime, Case, Step]:
+) -> tuple[datetime, Case, ProcedureStep]:
     """Check that the caller may perform a procedure step now. Return the command's legal time, the case and the step.
 
     The legal time is when the command takes effect for deadlines. `code` selects one of several steps of this kind.
@@ -110,7 +117,7 @@ async def _load_open_step_for_caller(
         raise NoSuchStep
     step = steps[0]
     case.require_open_step(step.code, acting.caller, at, work.now)
-    await acting.set_actor_for_step(work, case, step, at)
+    await acting.set_event_actor_for_procedure_step(work, case, step, at)
     return at, case, step
 
 
@@ -118,10 +125,10 @@ async def _store_report(
     work: UnitOfWork,
     acting: ActorContext,
     case: Case,
-    step: Step,
+    step: ProcedureStep,
     at: datetime,
     outcome: ReportVerdict,
-    command: FileReport | ComputeIncome,
+    command: SubmitOfficialReport | ComputeHouseholdIncome,
     issuer: DocumentIssuer,
     income: Income | None = None,
 ) -> str:
@@ -130,8 +137,10 @@ async def _store_report(
     await issuer.store_and_sign_document(
         work, case, document, build_document_location("report", case.application, step.code), command.signature
     )
-    work.save(
-        Report(case.application, step.code, outcome, _as_personal_data(case, findings), acting.account, at, income)
+    work.save_aggregate(
+        OfficialReport(
+            case.application, step.code, outcome, _as_personal_data(case, findings), acting.account, at, income
+        )
     )
     return case.subject
 

@@ -6,12 +6,12 @@ from typing import Literal
 
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
-from shared.procedure.benefits import Means
+from shared.procedure.benefits import HouseholdIncomeTest
 from shared.procedure.figures import ReferenceAmount, round_to_tiyn
 
 
 def assess_income(
-    means: Means, incomes: Collection[Decimal], base_figure: ReferenceAmount
+    means: HouseholdIncomeTest, incomes: Collection[Decimal], base_figure: ReferenceAmount
 ) -> tuple[Literal["positive", "negative"], Decimal]:
     """Return whether a household's income is low enough to qualify, and its monthly income per person.
 
@@ -22,7 +22,9 @@ def assess_income(
     return "positive" if total * 100 <= limit * person_months else "negative", round_to_tiyn(total / person_months)
 
 
-def build_income_details(means: Means, members: int, per_head: Personal, base_figure: ReferenceAmount) -> Income:
+def build_income_details(
+    means: HouseholdIncomeTest, members: int, per_head: Personal, base_figure: ReferenceAmount
+) -> Income:
     """Return the amounts used in a household's income assessment, to be shown with its outcome."""
     percent = means.at_most.percent
     limit = round_to_tiyn(base_figure.tenge * percent / 100)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from services.expertise.report.domain import Report
+from services.expertise.report.domain import OfficialReport
 from shared.case.loading import get_loaded_case
 from shared.contracts.common import PublicFact
 from shared.contracts.expertise import PapersPassedOn, ReportCorrected, ReportFiled
@@ -10,9 +10,9 @@ from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
-def publish(event: DomainEvent, report: Report, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
+def publish(event: DomainEvent, report: OfficialReport, work: UnitOfWork) -> Iterable[tuple[str, PublicFact]]:
     match event:
-        case Report.ReportCreated(application=application, at=at):
+        case OfficialReport.ReportCreated(application=application, at=at):
             step = get_loaded_case(work, application).build_step_completion_data(
                 event.step, outcome=event.outcome, at=at
             )
@@ -21,7 +21,7 @@ def publish(event: DomainEvent, report: Report, work: UnitOfWork) -> Iterable[tu
             else:
                 fields = {"findings": event.findings, "income": event.income}
                 yield str(application), ReportFiled(happened_at=at, step=step, **fields)
-        case Report.Corrected(outcome=outcome, reason=reason, at=at):
+        case OfficialReport.OfficialReportCorrected(outcome=outcome, reason=reason, at=at):
             fields = {"findings": event.findings, "income": event.income}
             corrected = ReportCorrected(happened_at=at, report=report.step, outcome=outcome, reason=reason, **fields)
             yield str(report.application), corrected

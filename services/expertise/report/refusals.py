@@ -3,7 +3,7 @@
 from shared.refusal import Refused
 
 
-class IncomesMissing(Refused):
+class HouseholdMemberIncomesMissing(Refused, code="incomes-missing"):
     """An income must be given for every household member, even if it is zero."""
 
     status = 422
@@ -11,15 +11,15 @@ class IncomesMissing(Refused):
     param_names = ("members",)
 
 
-class NothingReported(Refused):
+class NoReportToCorrect(Refused, code="nothing-reported"):
     """There is no filed report that could be corrected."""
 
 
-class DecidedOnIt(Refused):
+class ReportLockedAfterDecision(Refused, code="decided-on-it"):
     """The report can no longer be corrected because the application has been decided."""
 
 
-class OutcomeSetTheWay(Refused):
+class ReportOutcomeAlreadyAffectedLaterSteps(Refused, code="outcome-set-the-way"):
     """The report's outcome cannot be corrected, because it has already caused later steps to be opened or skipped.
 
     A correction never reopens a step.

@@ -5,18 +5,21 @@ from uuid import UUID
 
 from pydantic import Field
 
+from shared.contracts.schema_names import published_as
 from shared.procedure.basics import Code
 from shared.web.commands import Command
 
 
-class RecordAbsence(Command):
+@published_as("RecordAbsence")
+class RecordExecutorAbsence(Command):
     provider: Code = Field(examples=["karaganda-region"])
     deputy: UUID = Field(description="Another executor of the same provider")
     since: date = Field(description="First day away", examples=["2019-12-02"])
     until: date = Field(description="First day back", examples=["2019-12-09"])
 
 
-class RecordReturn(Command):
+@published_as("RecordReturn")
+class RecordExecutorReturn(Command):
     """Request to record that an absent executor (the official who handles cases) came back to work early."""
 
     provider: Code = Field(examples=["karaganda-region"])

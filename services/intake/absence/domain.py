@@ -6,7 +6,12 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.intake.absence.refusals import ActsForThemselves, AwayAlready, BackBeforeAway, NotAway
+from services.intake.absence.refusals import (
+    AbsencePeriodsOverlap,
+    ExecutorCannotBeOwnDeputy,
+    ExecutorNotAbsent,
+    ReturnDateNotAfterAbsenceStart,
+)
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
@@ -65,7 +70,7 @@ class ExecutorAbsences(Aggregate):
         if overlapping := next(
             (period for period in self.periods if period.since < until and since < period.until), None
         ):
-            raise AwayAlready(since=overlapping.since, until=overlapping.until)
+            raise AbsencePeriodsOverlap(since=overlapping.since, until=overlapping.until)
         self._apply_absence_added(deputy, since, until)
 
     def end_absence_early(self, day: date) -> None:
@@ -76,7 +81,7 @@ class ExecutorAbsences(Aggregate):
         if any(period.until == day for period in self.periods):
             return
         if not any(period.includes_day(day) for period in self.periods):
-            raise NotAway(day=day)
+            raise ExecutorNotAbsent(day=day)
         self._apply_returned_early(day)
 
     # -- state
@@ -93,9 +98,9 @@ class ExecutorAbsences(Aggregate):
 def validate_absence(executor: UUID, deputy: UUID, since: date, until: date) -> None:
     """Raise ActsForThemselves if the executor is their own deputy, or BackBeforeAway if the period has no days."""
     if executor == deputy:
-        raise ActsForThemselves
+        raise ExecutorCannotBeOwnDeputy
     if until <= since:
-        raise BackBeforeAway(since=since)
+        raise ReturnDateNotAfterAbsenceStart(since=since)
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {

@@ -5,7 +5,7 @@ The head of the office sends these commands and names a deputy, who acts on beha
 
 from uuid import UUID
 
-from services.intake.absence.commands import RecordAbsence, RecordReturn
+from services.intake.absence.commands import RecordExecutorAbsence, RecordExecutorReturn
 from services.intake.absence.domain import ExecutorAbsences, validate_absence
 from services.intake.account.accounts import load_account_by_id
 from shared.identity.roles import Role
@@ -14,7 +14,7 @@ from shared.web.command_execution import build_event_actor
 from shared.web.commands import ActorContext
 
 
-async def record_absence(work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordAbsence) -> str:
+async def record_absence(work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordExecutorAbsence) -> str:
     """Record an executor's absence and deputy.
 
     Raise NotYourProvider, NotAnExecutor, or one of the refusals in `absence.refusals`.
@@ -24,19 +24,21 @@ async def record_absence(work: UnitOfWork, acting: ActorContext, executor: UUID,
     for account in (executor, command.deputy):
         (await load_account_by_id(work, account)).require_executor_role(command.provider)
     await work.prepare_to_record_events(str(executor))
-    absences = await work.find(ExecutorAbsences, ExecutorAbsences.create_id(executor, command.provider))
+    absences = await work.find_aggregate(ExecutorAbsences, ExecutorAbsences.create_id(executor, command.provider))
     if absences is None:
         absences = ExecutorAbsences(executor, command.provider, command.deputy, command.since, command.until)
     else:
         absences.add_absence(command.deputy, command.since, command.until)
-    work.save(absences)
+    work.save_aggregate(absences)
     return str(executor)
 
 
-async def record_executor_return(work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordReturn) -> str:
+async def record_executor_return(
+    work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordExecutorReturn
+) -> str:
     work.actor = build_event_actor(acting.caller, Role.HEAD, provider=command.provider)
     await work.prepare_to_record_events(str(executor))
-    absences = await work.load(ExecutorAbsences, ExecutorAbsences.create_id(executor, command.provider))
+    absences = await work.load_aggregate(ExecutorAbsences, ExecutorAbsences.create_id(executor, command.provider))
     absences.end_absence_early(command.day)
-    work.save(absences)
+    work.save_aggregate(absences)
     return str(executor)

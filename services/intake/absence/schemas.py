@@ -5,8 +5,11 @@ from uuid import UUID
 
 from pydantic import BaseModel
 
+from shared.contracts.schema_names import published_as
 
-class AbsenceShown(BaseModel):
+
+@published_as("AbsenceShown")
+class ExecutorAbsenceResponse(BaseModel):
     deputy: UUID
     since: date
     until: date

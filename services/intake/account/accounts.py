@@ -11,12 +11,12 @@ from services.intake.account.domain import Account
 from services.intake.account.refusals import UnknownAccount
 from shared.contracts.personal import Personal
 from shared.identity.digests import compute_iin_or_bin_digest
-from shared.identity.roles import Grant
+from shared.identity.roles import AccountRoleGrant
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.store.event_store import Conflict
 
-STREAM_BY_ACCOUNT_ID_SQL = (
+EVENT_STREAM_BY_ACCOUNT_ID_SQL = (
     "select stream from events where type in ('account.opened', 'account.opened-anew')"
     " and data::jsonb ->> 'account' = $1"
 )
@@ -43,7 +43,7 @@ def account_stream_id(secret: bytes, number: str) -> str:
 
 async def find_account_by_iin_or_bin(work: UnitOfWork, secret: bytes, number: str) -> Account | None:
     """Return the account with this IIN or BIN, even if it was erased, or None if there is none."""
-    return await work.find(Account, account_stream_id(secret, number))
+    return await work.find_aggregate(Account, account_stream_id(secret, number))
 
 
 async def load_account_by_id(work: UnitOfWork, account: UUID) -> Account:
@@ -70,22 +70,22 @@ async def find_account_holder_name(work: UnitOfWork, account: UUID | None) -> st
 
 async def load_account_by_current_or_former_id(work: UnitOfWork, account: UUID) -> Account:
     """Load the account that has this id or had it before an erasure. Raise UnknownAccount if there is none."""
-    stream = await work.store.pool.fetchval(STREAM_BY_ACCOUNT_ID_SQL, str(account))
-    aggregate = await work.find(Account, stream) if stream else None
+    stream = await work.store.pool.fetchval(EVENT_STREAM_BY_ACCOUNT_ID_SQL, str(account))
+    aggregate = await work.find_aggregate(Account, stream) if stream else None
     if aggregate is None:
         raise UnknownAccount
     return aggregate
 
 
-async def list_role_holders(work: UnitOfWork, *grants: Grant) -> list[Account]:
+async def list_role_holders(work: UnitOfWork, *grants: AccountRoleGrant) -> list[Account]:
     """Return the accounts that hold any of the given role grants.
 
     A grant is one role at one service provider (government office).
     """
     roles_and_providers = [grant.role for grant in grants], [grant.provider for grant in grants]
     streams = [row["stream"] for row in await work.store.pool.fetch(ROLE_HOLDERS_SQL, *roles_and_providers)]
-    await work.prefetch((), streams)
-    candidates = [await work.load(Account, stream) for stream in streams]
+    await work.prefetch_events((), streams)
+    candidates = [await work.load_aggregate(Account, stream) for stream in streams]
     return [account for account in candidates if not {*grants}.isdisjoint(account.grants)]
 
 
@@ -99,8 +99,8 @@ async def fetch_staffing_status(pool: DbPool) -> tuple[bool, bool]:
 async def list_unpublished_officials(work: UnitOfWork) -> list[Account]:
     """Return the current and former officials whose roles were never published in an `OfficialNamed` event."""
     streams = [row["stream"] for row in await work.store.pool.fetch(UNPUBLISHED_OFFICIALS_SQL)]
-    await work.prefetch((), streams)
-    return [await work.load(Account, stream) for stream in streams]
+    await work.prefetch_events((), streams)
+    return [await work.load_aggregate(Account, stream) for stream in streams]
 
 
 async def resolve_person_id(work: UnitOfWork, secret: bytes, number: str) -> UUID:
@@ -115,15 +115,15 @@ async def get_or_open_accounts(work: UnitOfWork, secret: bytes, numbers: Sequenc
     Raise Conflict if one of the people is erased concurrently.
     """
     streams = [account_stream_id(secret, number) for number in numbers]
-    await work.prefetch((), streams)
-    existing = [await work.find(Account, stream) for stream in streams]
+    await work.prefetch_events((), streams)
+    existing = [await work.find_aggregate(Account, stream) for stream in streams]
     persons = [account.account if account and not account.erased else uuid4() for account in existing]
     new_persons = [
         person for person, account in zip(persons, existing, strict=True) if account is None or account.erased
     ]
     await work.vault.create_keys(new_persons)
     await work.load_person_keys(persons)
-    if not all(work.keys.has_key(person) for person in persons):
+    if not all(work.key_ring.has_key(person) for person in persons):
         raise Conflict
     return [_open_or_reopen_account(secret, *entry) for entry in zip(numbers, persons, existing, strict=True)]
 
@@ -146,7 +146,7 @@ async def get_or_open_account(work: UnitOfWork, secret: bytes, number: str, pers
     """
     existing = await find_account_by_iin_or_bin(work, secret, number)
     if existing and not existing.erased:
-        if not work.keys.has_key(existing.account):
+        if not work.key_ring.has_key(existing.account):
             raise Conflict
         return existing
     person = person or uuid4()

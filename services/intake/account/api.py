@@ -18,23 +18,23 @@ from services.intake.access import (
 from services.intake.account import accounts, certificate_login, commands, devices, erasure, handlers, sessions
 from services.intake.account.login import get_authenticator, get_installation_secret
 from services.intake.account.schemas import (
-    AccountShown,
-    ChallengeShown,
-    InstallationShown,
-    Option,
-    PasswordCodeShown,
-    Session,
-    SessionShown,
+    AccountResponse,
+    AccountSelectOption,
+    InstallationStatusResponse,
+    LoginChallengeResponse,
+    LoginSessionListItem,
+    PasswordSetupCodeResponse,
+    SessionTokensResponse,
     build_account_response,
     build_account_select_options,
 )
 from shared.identity.digests import compute_iin_or_bin_digest, derive_one_time_code
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.web.access import allow_anyone, allow_roles
-from shared.web.command_execution import Accepted, execute_command, get_service_node
+from shared.web.command_execution import CommandAcceptedResponse, execute_command, get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.idempotency import allow_without_idempotency_key, require_idempotency_key
 from shared.web.language import RequestLanguage
@@ -67,7 +67,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
     summary="Log in",
     dependencies=[Depends(allow_anyone), Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT],
 )
-async def log_in(request: Request, command: commands.LogIn) -> Session:
+async def log_in(request: Request, command: commands.LogIn) -> SessionTokensResponse:
     device = devices.parse_user_agent(request.headers.get("user-agent", ""))
     return await get_authenticator(request).log_in(
         await get_service_node(request).begin_unit_of_work(), command, device
@@ -87,9 +87,9 @@ async def list_login_methods(request: Request) -> list[LoginMethod]:
     summary="Get the challenge text to sign for a certificate login",
     dependencies=[Depends(allow_anyone), Depends(allow_without_idempotency_key)],
 )
-async def create_login_challenge(request: Request) -> ChallengeShown:
+async def create_login_challenge(request: Request) -> LoginChallengeResponse:
     request.app.state.notary.require_trusted_issuers()
-    return ChallengeShown(text=certificate_login.create_login_challenge_text(get_installation_secret(request)))
+    return LoginChallengeResponse(text=certificate_login.create_login_challenge_text(get_installation_secret(request)))
 
 
 @router.post(
@@ -99,7 +99,7 @@ async def create_login_challenge(request: Request) -> ChallengeShown:
 )
 async def log_in_by_certificate(
     request: Request, language: RequestLanguage, command: commands.LogInByCertificate
-) -> Session:
+) -> SessionTokensResponse:
     device, node, authenticator = (
         devices.parse_user_agent(request.headers.get("user-agent", "")),
         get_service_node(request),
@@ -111,7 +111,7 @@ async def log_in_by_certificate(
     handler = partial(
         handlers.open_account_by_certificate, secret=authenticator.secret, number=number, name=name, language=language
     )
-    outcome = await node.execute(handler, EventActor(None, Role.APPLICANT))
+    outcome = await node.execute_command(handler, EventActor(None, Role.APPLICANT))
     work = await node.begin_unit_of_work()
     return await authenticator.start_session(
         work, await accounts.load_account_by_id(work, UUID(outcome.result)), device
@@ -124,7 +124,7 @@ async def log_in_by_certificate(
     summary="Refresh the access token",
     dependencies=[Depends(allow_anyone), Depends(allow_without_idempotency_key)],
 )
-async def refresh_access_token(request: Request, command: commands.Renew) -> Session:
+async def refresh_access_token(request: Request, command: commands.RefreshAccessToken) -> SessionTokensResponse:
     """Exchange a refresh token (`renewal`) for a new access token and the next refresh token.
 
     Each refresh token works once. If the response was lost, repeat the request within 30 seconds to get the same next
@@ -136,7 +136,9 @@ async def refresh_access_token(request: Request, command: commands.Renew) -> Ses
 
 
 @router.get("/sessions", name="my_sessions", summary="List the caller's sessions, most recently used first")
-async def list_my_sessions(request: Request, caller: AnyCaller, language: RequestLanguage) -> list[SessionShown]:
+async def list_my_sessions(
+    request: Request, caller: AnyCaller, language: RequestLanguage
+) -> list[LoginSessionListItem]:
     work = await get_service_node(request).begin_unit_of_work()
     return await sessions.list_active_sessions(
         work.store.pool, await accounts.load_account_by_id(work, caller.account), caller.session, language
@@ -179,10 +181,12 @@ async def end_session(request: Request, session: UUID, caller: AnyCaller) -> Non
     summary="Open the cabinet with a receipt's code",
     dependencies=[Depends(allow_anyone), LOGIN_CONCURRENCY_LIMIT],
 )
-async def claim_account_with_receipt_code(
-    request: Request, command: commands.ClaimAccount, key: Annotated[IdempotencyKey, Depends(require_idempotency_key)]
-) -> Accepted:
-    handler = partial(handlers.claim_account, secret=get_installation_secret(request), command=command)
+async def activate_account_with_receipt_code(
+    request: Request,
+    command: commands.ActivateApplicantAccount,
+    key: Annotated[IdempotencyKey, Depends(require_idempotency_key)],
+) -> CommandAcceptedResponse:
+    handler = partial(handlers.activate_applicant_account, secret=get_installation_secret(request), command=command)
     return await _run_command_with_attempt_limit(request, key, command.number, handler)
 
 
@@ -193,15 +197,17 @@ async def claim_account_with_receipt_code(
     dependencies=[Depends(allow_anyone), LOGIN_CONCURRENCY_LIMIT],
 )
 async def set_password_with_one_time_code(
-    request: Request, command: commands.ChoosePassword, key: Annotated[IdempotencyKey, Depends(require_idempotency_key)]
-) -> Accepted:
+    request: Request,
+    command: commands.SetPasswordWithOneTimeCode,
+    key: Annotated[IdempotencyKey, Depends(require_idempotency_key)],
+) -> CommandAcceptedResponse:
     handler = partial(handlers.set_password_with_code, secret=get_installation_secret(request), command=command)
     return await _run_command_with_attempt_limit(request, key, command.number, handler)
 
 
 async def _run_command_with_attempt_limit(
     request: Request, key: IdempotencyKey, number: str, command: Callable[[UnitOfWork], Awaitable[str]]
-) -> Accepted:
+) -> CommandAcceptedResponse:
     """Run a command that an anonymous caller authorises with a one-time code, limiting failed guesses."""
     authenticator = get_authenticator(request)
     attempt_key = f"code:{compute_iin_or_bin_digest(authenticator.secret, number)}"
@@ -217,9 +223,9 @@ async def _run_command_with_attempt_limit(
     summary="Check if the installation has an operator yet",
     dependencies=[Depends(allow_anyone)],
 )
-async def get_installation_state(request: Request) -> InstallationShown:
+async def get_installation_state(request: Request) -> InstallationStatusResponse:
     operated, staffed = await accounts.fetch_staffing_status(get_service_node(request).store.pool)
-    return InstallationShown(operated=operated, staffed=staffed)
+    return InstallationStatusResponse(operated=operated, staffed=staffed)
 
 
 @router.post(
@@ -231,10 +237,10 @@ async def get_installation_state(request: Request) -> InstallationShown:
 )
 async def become_first_operator(
     request: Request,
-    command: commands.BecomeOperator,
+    command: commands.BecomeFirstOperator,
     key: Annotated[IdempotencyKey, Depends(require_idempotency_key)],
     language: RequestLanguage,
-) -> Accepted:
+) -> CommandAcceptedResponse:
     handler = partial(
         handlers.create_first_operator, secret=get_installation_secret(request), command=command, language=language
     )
@@ -242,7 +248,7 @@ async def become_first_operator(
 
 
 @router.get("/accounts/me", name="me", summary="Get the caller's own account")
-async def get_my_account(request: Request, caller: AnyCaller) -> AccountShown:
+async def get_my_account(request: Request, caller: AnyCaller) -> AccountResponse:
     return build_account_response(
         await accounts.load_account_by_id(await get_service_node(request).begin_unit_of_work(), caller.account),
         is_own=True,
@@ -250,7 +256,9 @@ async def get_my_account(request: Request, caller: AnyCaller) -> AccountShown:
 
 
 @router.post("/accounts/me/contact", name="give_my_contact", summary="Set the caller's email address and language")
-async def set_my_contact_details(by: AnyCallerCommandRequest, command: commands.GiveContact) -> Accepted:
+async def set_my_contact_details(
+    by: AnyCallerCommandRequest, command: commands.SetContactDetails
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.set_contact_details, by.actor_context.account, command)
 
 
@@ -261,7 +269,7 @@ async def set_my_contact_details(by: AnyCallerCommandRequest, command: commands.
 )
 async def change_my_password(
     request: Request, by: AnyCallerCommandRequest, command: commands.ChangePassword
-) -> Accepted:
+) -> CommandAcceptedResponse:
     attempts, attempt_key = get_authenticator(request).attempts, f"password:{by.actor_context.account}"
     attempts.start_attempt(attempt_key)
     accepted = await by.execute(handlers.change_password, command)
@@ -270,7 +278,9 @@ async def change_my_password(
 
 
 @router.post("/accounts", status_code=201, summary="Open an account, or update an existing one")
-async def open_account(request: Request, by: OperatorCommandRequest, command: commands.OpenAccount) -> Accepted:
+async def open_account(
+    request: Request, by: OperatorCommandRequest, command: commands.OpenAccount
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.open_account, get_installation_secret(request), command)
 
 
@@ -281,11 +291,11 @@ async def open_account(request: Request, by: OperatorCommandRequest, command: co
     summary="Issue a one-time code for setting a password",
 )
 async def issue_password_setup_code(
-    request: Request, by: OperatorCommandRequest, command: commands.GivePasswordCode
-) -> PasswordCodeShown:
+    request: Request, by: OperatorCommandRequest, command: commands.IssuePasswordSetupCode
+) -> PasswordSetupCodeResponse:
     secret = get_installation_secret(request)
     accepted = await by.execute(handlers.issue_password_code, secret, command)
-    return PasswordCodeShown(
+    return PasswordSetupCodeResponse(
         code=derive_one_time_code(secret, UUID(accepted.id)), days=handlers.PASSWORD_CODE_LIFETIME.days
     )
 
@@ -297,18 +307,20 @@ async def issue_password_setup_code(
     summary="Give a newcomer a one-time code, to file from home",
 )
 async def issue_code_to_new_applicant(
-    request: Request, by: ChancelleryCommandRequest, command: commands.GiveFirstCode
-) -> PasswordCodeShown:
+    request: Request, by: ChancelleryCommandRequest, command: commands.IssuePasswordCodeToNewApplicant
+) -> PasswordSetupCodeResponse:
     """Issue a one-time code for setting a password to a new applicant, and open their account if it does not exist."""
     secret = get_installation_secret(request)
-    accepted = await by.execute(handlers.issue_new_applicant_code, secret, command)
-    return PasswordCodeShown(
+    accepted = await by.execute(handlers.issue_password_code_to_new_applicant, secret, command)
+    return PasswordSetupCodeResponse(
         code=derive_one_time_code(secret, UUID(accepted.id)), days=handlers.PASSWORD_CODE_LIFETIME.days
     )
 
 
 @router.post("/accounts/{account}/grants", name="grant", summary="Grant a role")
-async def grant_account_role(account: UUID, by: OperatorCommandRequest, command: Grant) -> Accepted:
+async def grant_account_role(
+    account: UUID, by: OperatorCommandRequest, command: AccountRoleGrant
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.grant_role, account, command)
 
 
@@ -317,30 +329,34 @@ async def grant_account_role(account: UUID, by: OperatorCommandRequest, command:
     name="revoke",
     summary="Revoke a role; issued tokens stay valid until they expire",
 )
-async def revoke_account_role(account: UUID, by: OperatorCommandRequest, command: Grant) -> Accepted:
+async def revoke_account_role(
+    account: UUID, by: OperatorCommandRequest, command: AccountRoleGrant
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.revoke_role, account, command)
 
 
 @router.post("/accounts/{account}/contact", name="give_contact", summary="Set an official's email address and language")
 async def set_account_contact_details(
-    account: UUID, by: OperatorCommandRequest, command: commands.GiveContact
-) -> Accepted:
+    account: UUID, by: OperatorCommandRequest, command: commands.SetContactDetails
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.set_contact_details, account, command)
 
 
 @router.post("/accounts/{account}/password", summary="Set a new password; all sessions end")
-async def set_password(account: UUID, by: OperatorCommandRequest, command: commands.SetPassword) -> Accepted:
+async def set_password(
+    account: UUID, by: OperatorCommandRequest, command: commands.SetPassword
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.set_password, account, command)
 
 
 @router.post("/persons/{account}/erasure", name="erase", summary="Permanently erase a person's data")
-async def erase_account(request: Request, account: UUID, by: OperatorRequestWithoutDryRun) -> Accepted:
+async def erase_account(request: Request, account: UUID, by: OperatorRequestWithoutDryRun) -> CommandAcceptedResponse:
     """Close the account and delete the person's encryption key.
 
     If the erasure is interrupted, repeat the request to finish it.
     """
     node = get_service_node(request)
-    await node.execute(partial(erasure.close_account, account=account), by.event_actor)
+    await node.execute_command(partial(erasure.close_account, account=account), by.event_actor)
     await erasure.delete_personal_data(await node.begin_unit_of_work(by.event_actor), account)
     return await by.execute(erasure.publish_applicant_erased, account)
 
@@ -351,9 +367,9 @@ async def list_role_holders(
     role: Role,
     provider: str,
     caller: Annotated[Caller, Depends(allow_roles(*ROLES_THAT_ASSIGN_PEOPLE))],
-) -> list[Option]:
+) -> list[AccountSelectOption]:
     return build_account_select_options(
         await accounts.list_role_holders(
-            await begin_unit_of_work_for_reading(request, caller), Grant(role=role, provider=provider)
+            await begin_unit_of_work_for_reading(request, caller), AccountRoleGrant(role=role, provider=provider)
         )
     )

@@ -13,7 +13,7 @@ MAX_RATE_LIMITER_KEYS = 100_000
 
 
 @dataclass
-class AttemptLimiter:
+class FailedAttemptRateLimiter:
     """A rate limiter that allows at most `limit` failed attempts per key within `window_seconds`.
 
     An attempt counts as failed from its start until it succeeds, so parallel attempts cannot pass the limit. Beyond

@@ -11,25 +11,25 @@ from uuid import uuid4
 
 from services.intake.account import accounts
 from services.intake.account.commands import LogInByCertificate
-from services.intake.account.refusals import ChallengeOver
+from services.intake.account.refusals import LoginChallengeNoLongerValid
 from shared.address import get_public_base_url
 from shared.contracts.canonical import canonical
 from shared.contracts.common import instant
 from shared.eds.certificates import CertificateHolder
 from shared.eds.command_signer import require_certificate_matches_account
 from shared.eds.notary import SignatureVerifier
-from shared.identity.digests import compute_iin_or_bin_digest, keyed_digest
+from shared.identity.digests import compute_iin_or_bin_digest, compute_keyed_digest
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
-CHALLENGE_LIFETIME = timedelta(minutes=2)
-CONSUME_CHALLENGE_SQL = "insert into challenges(once) values($1) on conflict do nothing returning once"
-DELETE_OLD_CHALLENGES_SQL = "delete from challenges where at < now() - 2 * $1::interval"
+LOGIN_CHALLENGE_LIFETIME = timedelta(minutes=2)
+MARK_LOGIN_CHALLENGE_USED_SQL = "insert into challenges(once) values($1) on conflict do nothing returning once"
+DELETE_OLD_LOGIN_CHALLENGES_SQL = "delete from challenges where at < now() - 2 * $1::interval"
 
 
 def create_login_challenge_text(secret: bytes) -> str:
     """Return a new challenge text. Its `seal` field is a keyed digest that proves this installation issued it."""
     payload = {"address": get_public_base_url() or "", "log-in": str(uuid4()), "at": instant(datetime.now(UTC))}
-    return canonical({**payload, "seal": _compute_challenge_mac(secret, payload)})
+    return canonical({**payload, "seal": _compute_login_challenge_mac(secret, payload)})
 
 
 async def verify_signed_challenge(
@@ -42,14 +42,14 @@ async def verify_signed_challenge(
     """
     nonce = _read_challenge_nonce(secret, command.text)
     signed = await notary.verify_signature(command.text, command.signature, work.now)
-    holder = signed.holder
+    holder = signed.certificate_holder
     number = command.number or await _choose_default_login_iin_or_bin(work, secret, holder)
     require_certificate_matches_account(holder, secret, compute_iin_or_bin_digest(secret, number))
     await notary.collect_signature_evidence(signed, work.now)
-    await work.store.pool.execute(DELETE_OLD_CHALLENGES_SQL, CHALLENGE_LIFETIME)
-    if not await work.store.pool.fetchval(CONSUME_CHALLENGE_SQL, nonce):
-        raise ChallengeOver
-    return number, _display_name(holder, number)
+    await work.store.pool.execute(DELETE_OLD_LOGIN_CHALLENGES_SQL, LOGIN_CHALLENGE_LIFETIME)
+    if not await work.store.pool.fetchval(MARK_LOGIN_CHALLENGE_USED_SQL, nonce):
+        raise LoginChallengeNoLongerValid
+    return number, _format_certificate_holder_name(holder, number)
 
 
 async def _choose_default_login_iin_or_bin(work: UnitOfWork, secret: bytes, holder: CertificateHolder) -> str:
@@ -62,7 +62,7 @@ async def _choose_default_login_iin_or_bin(work: UnitOfWork, secret: bytes, hold
     return organisation or holder.iin or ""
 
 
-def _display_name(holder: CertificateHolder, number: str) -> str:
+def _format_certificate_holder_name(holder: CertificateHolder, number: str) -> str:
     """Return the organisation's name, or the person's name in title case, because certificates use capitals."""
     return holder.organisation or holder.name if number == holder.bin else holder.name.title()
 
@@ -73,13 +73,13 @@ def _read_challenge_nonce(secret: bytes, text: str) -> str:
         payload: dict[str, Any] = json.loads(text)
         mac, nonce, issued_at = payload.pop("seal"), str(payload["log-in"]), datetime.fromisoformat(payload["at"])
     except (ValueError, KeyError, TypeError, AttributeError) as error:
-        raise ChallengeOver from error
-    if not hmac.compare_digest(str(mac).encode(), _compute_challenge_mac(secret, payload).encode()):
-        raise ChallengeOver
-    if datetime.now(UTC) > issued_at + CHALLENGE_LIFETIME:
-        raise ChallengeOver
+        raise LoginChallengeNoLongerValid from error
+    if not hmac.compare_digest(str(mac).encode(), _compute_login_challenge_mac(secret, payload).encode()):
+        raise LoginChallengeNoLongerValid
+    if datetime.now(UTC) > issued_at + LOGIN_CHALLENGE_LIFETIME:
+        raise LoginChallengeNoLongerValid
     return nonce
 
 
-def _compute_challenge_mac(secret: bytes, payload: dict[str, Any]) -> str:
-    return keyed_digest(secret, "challenge", canonical(payload))
+def _compute_login_challenge_mac(secret: bytes, payload: dict[str, Any]) -> str:
+    return compute_keyed_digest(secret, "challenge", canonical(payload))

@@ -5,9 +5,10 @@ from typing import Annotated
 from pydantic import AfterValidator, BeforeValidator, Field
 
 from services.intake.account.refusals import PasswordTooShort
+from shared.contracts.schema_names import published_as
 from shared.identity.contact import strip_invisible_characters
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
-from shared.identity.roles import Grant
+from shared.identity.roles import AccountRoleGrant
 from shared.texts.languages import Language
 from shared.web.commands import STORABLE_TEXT_PATTERN, Command, Signature
 
@@ -73,7 +74,8 @@ class LogInByCertificate(Command):
     number: IinOrBin | None = None
 
 
-class Renew(Command):
+@published_as("Renew")
+class RefreshAccessToken(Command):
     """Request to exchange a refresh token for a new access token and the next refresh token."""
 
     renewal: str = Field(max_length=200, description="The refresh token that came with the last access token")
@@ -87,11 +89,12 @@ class OpenAccount(Command):
     language: Language | None = Field(None, description="If null, unchanged; Kazakh for a new account")
     email: Email | None = Field(None, description="Address for emails about sittings")
     password: Password | None = None
-    grants: tuple[Grant, ...] = Field((), examples=[[{"role": "executor", "provider": "karaganda-region"}]])
+    grants: tuple[AccountRoleGrant, ...] = Field((), examples=[[{"role": "executor", "provider": "karaganda-region"}]])
     must_be_new: bool = Field(False, description="Refuse if this IIN or BIN already has an account")
 
 
-class ClaimAccount(Command):
+@published_as("ClaimAccount")
+class ActivateApplicantAccount(Command):
     """Request to activate an applicant's cabinet (personal account page) and choose a password.
 
     The applicant proves their identity with the one-time code printed on their application's receipt.
@@ -103,13 +106,15 @@ class ClaimAccount(Command):
     password: Password
 
 
-class GivePasswordCode(Command):
+@published_as("GivePasswordCode")
+class IssuePasswordSetupCode(Command):
     """Issue a one-time code to a user who has no password yet or has forgotten it."""
 
     number: IinOrBin
 
 
-class BecomeOperator(Command):
+@published_as("BecomeOperator")
+class BecomeFirstOperator(Command):
     """Request to become the first operator (system administrator), using the one-time code printed at installation
     startup.
     """
@@ -120,14 +125,16 @@ class BecomeOperator(Command):
     password: Password
 
 
-class GiveCodeAtTheCounter(Command):
+@published_as("GiveCodeAtTheCounter")
+class IssuePasswordCodeAtCounter(Command):
     """Issue a one-time code to an applicant or representative who has no password yet or has forgotten it."""
 
     identity_seen: bool = Field(description="The clerk has checked the person's identity")
     representative: bool = Field(False, description="Issue the code to the representative, not the applicant")
 
 
-class GiveFirstCode(Command):
+@published_as("GiveFirstCode")
+class IssuePasswordCodeToNewApplicant(Command):
     """Issue a one-time code to a person who wants to apply online but has no digital signature and no application
     yet.
     """
@@ -137,7 +144,8 @@ class GiveFirstCode(Command):
     identity_seen: bool = Field(description="The clerk has checked the person's identity")
 
 
-class ChoosePassword(Command):
+@published_as("ChoosePassword")
+class SetPasswordWithOneTimeCode(Command):
     """Request to set a password with a one-time code.
 
     The code comes from the operator (system administrator) or a counter clerk.
@@ -148,7 +156,8 @@ class ChoosePassword(Command):
     password: Password
 
 
-class GiveContact(Command):
+@published_as("GiveContact")
+class SetContactDetails(Command):
     """Set a user's email address and language. The language applies to emails and to all other texts for this user."""
 
     email: Email

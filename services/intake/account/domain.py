@@ -12,23 +12,23 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.intake.account.refusals import (
+    AccountAlreadyActivated,
     AccountErased,
     AccountInUse,
-    AlreadyClaimed,
-    NoNewcomer,
-    NotAnExecutor,
-    NotAtTheCounter,
-    StillInOffice,
+    ApplicantAlreadyHasCase,
+    AssigneeLacksExecutorRole,
+    ClerkCannotIssueCodeToOfficial,
+    ErasureBlockedByOfficialRole,
 )
 from shared.contracts.personal import Personal
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.texts.languages import Language
 
-APPLICANT_ROLE_GRANT = Grant(role=Role.APPLICANT)
+APPLICANT_ROLE_GRANT = AccountRoleGrant(role=Role.APPLICANT)
 
 
-class PasswordCode(NamedTuple):
+class OneTimePasswordSetupCode(NamedTuple):
     """A one-time code with which an account's holder sets a password.
 
     The text that the user types is derived from `id` and the installation's secret. `application` is set if the code
@@ -54,7 +54,7 @@ class Account(Aggregate):
         account: UUID
         number: Personal
 
-    class HolderNameSet(Aggregate.Event):
+    class AccountHolderNameSet(Aggregate.Event):
         name: Personal
         language: Language
 
@@ -72,10 +72,10 @@ class Account(Aggregate):
         first: bool = False
 
     class RoleGranted(Aggregate.Event):
-        grant: Grant
+        grant: AccountRoleGrant
 
     class RoleRevoked(Aggregate.Event):
-        grant: Grant
+        grant: AccountRoleGrant
 
     class ApplicationFiled(Aggregate.Event):
         application: UUID
@@ -92,7 +92,7 @@ class Account(Aggregate):
     class BecameRepresentative(Aggregate.Event):
         application: UUID
 
-    class AccountClaimed(Aggregate.Event):
+    class AccountActivatedByHolder(Aggregate.Event):
         """The account's holder activated their cabinet (personal account page).
 
         `application` is the application whose one-time code they used. It is None if they used a certificate or a code
@@ -101,7 +101,7 @@ class Account(Aggregate):
 
         application: UUID | None = None
 
-    class HolderErased(Aggregate.Event):
+    class AccountHolderDataErased(Aggregate.Event):
         pass
 
     @staticmethod
@@ -120,16 +120,16 @@ class Account(Aggregate):
         self.language: Language = "kk"
         self.email: Personal | None = None
         self.contact_language: Language | None = None
-        self.grants: tuple[Grant, ...] = ()
+        self.grants: tuple[AccountRoleGrant, ...] = ()
         self.applications: tuple[UUID, ...] = ()
         self.represented_applications: tuple[UUID, ...] = ()
         self.list_part_by_application: dict[UUID, int] = {}
         self.credential: UUID | None = None
-        self.password_code: PasswordCode | None = None
+        self.password_code: OneTimePasswordSetupCode | None = None
         self.claimed = self.erased = False
 
     @property
-    def access_token_grants(self) -> tuple[Grant, ...]:
+    def access_token_grants(self) -> tuple[AccountRoleGrant, ...]:
         """The role grants to put in this account's access token.
 
         They include the applicant role once the holder has activated their cabinet (personal account page) or is on a
@@ -179,10 +179,10 @@ class Account(Aggregate):
         """
         self._require_not_erased()
         if application and self.official_roles:
-            raise NotAtTheCounter
+            raise ClerkCannotIssueCodeToOfficial
         self._apply_password_code_issued(code, until, application, first=False)
 
-    def issue_new_applicant_code(self, code: UUID, until: datetime) -> None:
+    def issue_password_code_to_new_applicant(self, code: UUID, until: datetime) -> None:
         """Issue a one-time password code to a person who has never applied.
 
         The holder is not notified of this code, so the account must contain no private data. Raise NotAtTheCounter if
@@ -190,14 +190,14 @@ class Account(Aggregate):
         because they may have saved a draft.
         """
         if self.official_roles:
-            raise NotAtTheCounter
+            raise ClerkCannotIssueCodeToOfficial
         if self.related_application_ids:
-            raise NoNewcomer
+            raise ApplicantAlreadyHasCase
         if self.claimed or self.credential:
             raise AccountInUse
         self._apply_password_code_issued(code, until, None, first=True)
 
-    def is_password_code_valid(self, code: PasswordCode, now: datetime) -> bool:
+    def is_password_code_valid(self, code: OneTimePasswordSetupCode, now: datetime) -> bool:
         """Return whether the one-time code is still valid for this account.
 
         A code from a clerk becomes invalid when the holder gets an official role. A newcomer's code also becomes
@@ -208,19 +208,19 @@ class Account(Aggregate):
         )
         return now <= code.until and not invalidated
 
-    def grant_role(self, grant: Grant) -> None:
+    def grant_role(self, grant: AccountRoleGrant) -> None:
         self._require_not_erased()
         if grant not in self.grants:
             self._apply_role_granted(grant)
 
-    def revoke_role(self, grant: Grant) -> None:
+    def revoke_role(self, grant: AccountRoleGrant) -> None:
         if grant in self.grants:
             self._apply_role_revoked(grant)
 
     def require_executor_role(self, provider: str) -> None:
         """Raise NotAnExecutor unless the account holds the executor (case handler) role at this service provider."""
         if not any((grant.role, grant.provider) == (Role.EXECUTOR, provider) for grant in self.grants):
-            raise NotAnExecutor
+            raise AssigneeLacksExecutorRole
 
     def record_filed_application(self, application: UUID) -> None:
         """Record on the account that its holder filed an application.
@@ -248,15 +248,15 @@ class Account(Aggregate):
         if application not in self.represented_applications:
             self._apply_became_representative(application)
 
-    def claim_account(self, application: UUID) -> None:
+    def activate_applicant_account(self, application: UUID) -> None:
         """Record that the applicant activated their cabinet (personal account page) with a one-time code.
 
         Raise AlreadyClaimed if it is already active.
         """
         self._require_not_erased()
         if self.claimed:
-            raise AlreadyClaimed
-        self._apply_account_claimed(application)
+            raise AccountAlreadyActivated
+        self._apply_account_activated(application)
 
     def confirm_identity(self) -> None:
         """Activate the applicant's cabinet (personal account page) without the code from a receipt.
@@ -266,7 +266,7 @@ class Account(Aggregate):
         """
         self._require_not_erased()
         if not (self.claimed or self.official_roles):
-            self._apply_account_claimed(None)
+            self._apply_account_activated(None)
 
     def mark_as_erased(self) -> None:
         """Mark the account as erased.
@@ -274,9 +274,9 @@ class Account(Aggregate):
         Raise StillInOffice if it holds an official role, because decisions name the official who made them.
         """
         if self.official_roles:
-            raise StillInOffice(roles=self.official_roles)
+            raise ErasureBlockedByOfficialRole(roles=self.official_roles)
         if not self.erased:
-            self._apply_holder_erased()
+            self._apply_holder_data_erased()
 
     def _require_not_erased(self) -> None:
         if self.erased:
@@ -288,7 +288,7 @@ class Account(Aggregate):
     def _apply_account_reopened(self, account: UUID, number: Personal) -> None:
         self._reset_state(account, number)
 
-    @event(HolderNameSet)
+    @event(AccountHolderNameSet)
     def _apply_holder_name_set(self, name: Personal, language: Language) -> None:
         self.name, self.language = name, language
 
@@ -302,14 +302,14 @@ class Account(Aggregate):
 
     @event(PasswordCodeIssued)
     def _apply_password_code_issued(self, code: UUID, until: datetime, application: UUID | None, first: bool) -> None:
-        self.password_code = PasswordCode(code, until, application, first)
+        self.password_code = OneTimePasswordSetupCode(code, until, application, first)
 
     @event(RoleGranted)
-    def _apply_role_granted(self, grant: Grant) -> None:
+    def _apply_role_granted(self, grant: AccountRoleGrant) -> None:
         self.grants = (*self.grants, grant)
 
     @event(RoleRevoked)
-    def _apply_role_revoked(self, grant: Grant) -> None:
+    def _apply_role_revoked(self, grant: AccountRoleGrant) -> None:
         self.grants = tuple(g for g in self.grants if g != grant)
 
     @event(ApplicationFiled)
@@ -324,17 +324,17 @@ class Account(Aggregate):
     def _apply_became_representative(self, application: UUID) -> None:
         self.represented_applications = (*self.represented_applications, application)
 
-    @event(AccountClaimed)
-    def _apply_account_claimed(self, application: UUID | None) -> None:  # noqa: ARG002 - stored only in the event
+    @event(AccountActivatedByHolder)
+    def _apply_account_activated(self, application: UUID | None) -> None:  # noqa: ARG002 - stored only in the event
         self.claimed = True
 
-    @event(HolderErased)
-    def _apply_holder_erased(self) -> None:
+    @event(AccountHolderDataErased)
+    def _apply_holder_data_erased(self) -> None:
         self.erased, self.claimed, self.grants = True, False, ()
         self.credential = self.password_code = None
 
 
-class FirstOperator(Aggregate):
+class FirstOperatorAppointment(Aggregate):
     """The aggregate that records who became the installation's first operator (system administrator).
 
     It has only one event stream, so the installation's setup code works only once, even for concurrent requests.
@@ -355,7 +355,7 @@ class FirstOperator(Aggregate):
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "account.opened": Account.AccountOpened,
     "account.opened-anew": Account.AccountReopened,
-    "account.named": Account.HolderNameSet,
+    "account.named": Account.AccountHolderNameSet,
     "account.contact-given": Account.ContactDetailsSet,
     "account.password-set": Account.PasswordSet,
     "account.password-code-given": Account.PasswordCodeIssued,
@@ -364,7 +364,7 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "account.applied": Account.ApplicationFiled,
     "account.listed": Account.AddedToRecipientList,
     "account.represents": Account.BecameRepresentative,
-    "account.claimed": Account.AccountClaimed,
-    "account.erased": Account.HolderErased,
-    "first-operator.made": FirstOperator.FirstOperatorAppointed,
+    "account.claimed": Account.AccountActivatedByHolder,
+    "account.erased": Account.AccountHolderDataErased,
+    "first-operator.made": FirstOperatorAppointment.FirstOperatorAppointed,
 }

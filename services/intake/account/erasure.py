@@ -14,7 +14,11 @@ import yaml
 
 from services.intake.account import accounts, credentials, draft_store, sessions
 from services.intake.account.domain import Account
-from services.intake.account.refusals import CasesOpen, GrantRuns, RetentionRuns
+from services.intake.account.refusals import (
+    ErasureBlockedByActiveBenefit,
+    ErasureBlockedByOpenCases,
+    RetentionPeriodNotEnded,
+)
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.payment_status import (
@@ -52,14 +56,14 @@ async def close_account(work: UnitOfWork, account: UUID) -> str:
         for application in (*aggregate.applications, *aggregate.list_part_by_application)
     ]
     if numbers := [c.registered.number for c in cases if not c.progress.ended]:
-        raise CasesOpen(numbers=numbers)
+        raise ErasureBlockedByOpenCases(numbers=numbers)
     if numbers := [c.registered.number for c in cases if await _has_active_benefit(work, c, aggregate)]:
-        raise GrantRuns(numbers=numbers)
+        raise ErasureBlockedByActiveBenefit(numbers=numbers)
     until = max((_add_retention_period(c.progress.ended.at) for c in cases if c.progress.ended), default=work.now)
     if until > work.now:
-        raise RetentionRuns(until=until.date())
+        raise RetentionPeriodNotEnded(until=until.date())
     aggregate.mark_as_erased()
-    work.save(aggregate)
+    work.save_aggregate(aggregate)
     return str(account)
 
 
@@ -93,7 +97,7 @@ async def delete_personal_data(work: UnitOfWork, account: UUID) -> None:
 async def publish_applicant_erased(work: UnitOfWork, _: ActorContext, account: UUID) -> str:
     """Publish `ApplicantErased` to all services, unless it was already published."""
     if not any(row.type == ApplicantErased.name() for row in await work.load_events(str(account))):
-        work.record(str(account), ApplicantErased(happened_at=work.now))
+        work.record_integration_event(str(account), ApplicantErased(happened_at=work.now))
     return str(account)
 
 

@@ -3,10 +3,10 @@
 A role granted for the wrong organisation would create an account that can never do anything.
 """
 
-from services.intake.account.refusals import BodyMissing, ProviderMissing
-from shared.case.providers import UnknownProvider, load_deciding_body_kinds
-from shared.identity.number import InvalidNumber, parse_bin
-from shared.identity.roles import Grant, Role
+from services.intake.account.refusals import RoleRequiresServiceProvider, RoleRequiresStateBody
+from shared.case.providers import UnknownServiceProvider, load_deciding_body_kinds
+from shared.identity.number import InvalidIdentificationNumber, parse_bin
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.store.event_store import EventStore
 
 ROLES_REQUIRING_PROVIDER = {
@@ -33,7 +33,7 @@ The reporter role acts for only one organisation within that state body.
 """
 
 
-async def validate_role_grant_scope(store: EventStore, grant: Grant, pointer: str = "") -> None:
+async def validate_role_grant_scope(store: EventStore, grant: AccountRoleGrant, pointer: str = "") -> None:
     """Check that a role grant names the service provider or evaluated state body that the role needs.
 
     `pointer` is the grant's JSON pointer in the request. Raise ProviderMissing, UnknownProvider or BodyMissing. Raise
@@ -41,18 +41,18 @@ async def validate_role_grant_scope(store: EventStore, grant: Grant, pointer: st
     """
     field = f"{pointer}/provider"
     if grant.role in ROLES_REQUIRING_PROVIDER and grant.provider is None:
-        raise ProviderMissing(role=grant.role).attach_to_field(field)
+        raise RoleRequiresServiceProvider(role=grant.role).attach_to_field(field)
     if grant.role in EVALUATED_STATE_BODY_ROLES and (
         grant.body is None or (grant.role is Role.REPORTER and grant.provider is None)
     ):
-        raise BodyMissing(role=grant.role).attach_to_field(f"{pointer}/body")
+        raise RoleRequiresStateBody(role=grant.role).attach_to_field(f"{pointer}/body")
     if grant.role is Role.REPORTER:
         try:
             parse_bin(grant.provider or "")
-        except InvalidNumber as invalid_number:
+        except InvalidIdentificationNumber as invalid_number:
             raise invalid_number.attach_to_field(field) from None
     if grant.role in ROLES_REQUIRING_PROVIDER | COMMISSION_OR_COUNCIL_ROLES and grant.provider is not None:
         try:
             await load_deciding_body_kinds(store, grant.provider)
-        except UnknownProvider as unknown_provider:
+        except UnknownServiceProvider as unknown_provider:
             raise unknown_provider.attach_to_field(field) from None

@@ -7,27 +7,27 @@ from uuid import UUID, uuid4
 
 from services.intake.account import accounts, credentials, sessions
 from services.intake.account.commands import (
-    BecomeOperator,
+    ActivateApplicantAccount,
+    BecomeFirstOperator,
     ChangePassword,
-    ChoosePassword,
-    ClaimAccount,
-    GiveCodeAtTheCounter,
-    GiveContact,
-    GiveFirstCode,
-    GivePasswordCode,
+    IssuePasswordCodeAtCounter,
+    IssuePasswordCodeToNewApplicant,
+    IssuePasswordSetupCode,
     OpenAccount,
+    SetContactDetails,
     SetPassword,
+    SetPasswordWithOneTimeCode,
 )
-from services.intake.account.domain import Account, FirstOperator
+from services.intake.account.domain import Account, FirstOperatorAppointment
 from services.intake.account.grants import validate_role_grant_scope
 from services.intake.account.refusals import (
-    AccountThere,
-    CodeNotAccepted,
-    IdentityNotSeen,
+    AccountAlreadyExists,
+    FirstOperatorAlreadyExists,
+    IdentityNotCheckedByClerk,
     InstallationCodeNotAccepted,
-    NoAccountYet,
+    InvalidAccountActivationCode,
+    NoAccountForIinOrBin,
     OldPasswordWrong,
-    OperatorThere,
     PasswordCodeNotAccepted,
     UnknownAccount,
 )
@@ -40,7 +40,7 @@ from shared.contracts.personal import Personal
 from shared.identity.digests import derive_first_operator_setup_code, derive_one_time_code, is_same_one_time_code
 from shared.identity.guessable import reject_guessable_password
 from shared.identity.passwords import hash_password, verify_password
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.web.commands import ActorContext
@@ -58,18 +58,18 @@ async def open_account(work: UnitOfWork, _: ActorContext, secret: bytes, command
         await validate_role_grant_scope(work.store, grant, f"/grants/{index}")
     existing = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     if command.must_be_new and existing and not existing.erased:
-        raise AccountThere
+        raise AccountAlreadyExists
     account = await accounts.get_or_open_account(work, secret, command.number)
     language = command.language or account.language
     account.set_name(Personal(person=account.account, text=command.name), language)
     for grant in command.grants:
         account.grant_role(grant)
     if command.email:
-        await _set_contact_details(work, account, GiveContact(email=command.email, language=language))
+        await _set_contact_details(work, account, SetContactDetails(email=command.email, language=language))
     if command.password:
         await _set_password(work, account, command.password)
-    await publish_official_name(work, account)
-    work.save(account)
+    await publish_name_of_official(work, account)
+    work.save_aggregate(account)
     return str(account.account)
 
 
@@ -84,47 +84,47 @@ async def open_account_by_certificate(
     if account.name is None:
         account.set_name(Personal(person=account.account, text=name), language)
     account.confirm_identity()
-    work.save(account)
+    work.save_aggregate(account)
     return str(account.account)
 
 
-async def grant_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: Grant) -> str:
+async def grant_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: AccountRoleGrant) -> str:
     """Grant a role. Raise ProviderMissing, UnknownProvider or BodyMissing if the grant's scope is invalid."""
     await validate_role_grant_scope(work.store, grant)
     aggregate = await accounts.load_account_by_id(work, account)
     aggregate.grant_role(grant)
-    await publish_official_name(work, aggregate)
-    work.save(aggregate)
+    await publish_name_of_official(work, aggregate)
+    work.save_aggregate(aggregate)
     return str(account)
 
 
-async def revoke_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: Grant) -> str:
+async def revoke_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: AccountRoleGrant) -> str:
     aggregate = await accounts.load_account_by_id(work, account)
     aggregate.revoke_role(grant)
-    await publish_official_name(work, aggregate)
-    work.save(aggregate)
+    await publish_name_of_official(work, aggregate)
+    work.save_aggregate(aggregate)
     return str(account)
 
 
-async def set_contact_details(work: UnitOfWork, _: ActorContext, account: UUID, command: GiveContact) -> str:
+async def set_contact_details(work: UnitOfWork, _: ActorContext, account: UUID, command: SetContactDetails) -> str:
     aggregate = await accounts.load_account_by_id(work, account)
     await _set_contact_details(work, aggregate, command)
-    work.save(aggregate)
+    work.save_aggregate(aggregate)
     return str(account)
 
 
 async def set_password(work: UnitOfWork, _: ActorContext, account: UUID, command: SetPassword) -> str:
     aggregate = await accounts.load_account_by_id(work, account)
     await _set_password(work, aggregate, command.password)
-    work.save(aggregate)
+    work.save_aggregate(aggregate)
     return str(account)
 
 
-async def issue_password_code(work: UnitOfWork, _: ActorContext, secret: bytes, command: GivePasswordCode) -> str:
+async def issue_password_code(work: UnitOfWork, _: ActorContext, secret: bytes, command: IssuePasswordSetupCode) -> str:
     """Issue a one-time code and return the id from which it is derived. Raise NoAccountYet if there is no account."""
     account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     if account is None or account.erased:
-        raise NoAccountYet
+        raise NoAccountForIinOrBin
     return issue_password_code_for_account(work, account)
 
 
@@ -132,12 +132,12 @@ def issue_password_code_for_account(work: UnitOfWork, account: Account) -> str:
     """Issue a one-time password code for the account and return the id from which the code is derived."""
     code = uuid4()
     account.issue_password_code(code, work.now + PASSWORD_CODE_LIFETIME)
-    work.save(account)
+    work.save_aggregate(account)
     return str(code)
 
 
 async def issue_password_code_at_counter(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: GiveCodeAtTheCounter
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: IssuePasswordCodeAtCounter
 ) -> str:
     """Issue a one-time code that is printed on the receipt. The applicant is notified who issued it and to whom.
 
@@ -146,10 +146,10 @@ async def issue_password_code_at_counter(
     """
     case = await load_case(work, application)
     applicant, provider = case.registered.applicant.account, case.registered.provider
-    acting.caller.require_provider_role(Role.CHANCELLERY, provider=provider)
+    acting.caller.require_service_provider_role(Role.CHANCELLERY, provider=provider)
     acting.set_actor_role(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
     if not command.identity_seen:
-        raise IdentityNotSeen
+        raise IdentityNotCheckedByClerk
     representative = get_representative(case) if command.representative else None
     if command.representative and not (representative and representative.until and representative.account):
         raise UnknownAccount
@@ -157,31 +157,33 @@ async def issue_password_code_at_counter(
         work, representative.account if representative and representative.account else applicant
     )
     account.issue_password_code(uuid4(), work.now + PASSWORD_CODE_LIFETIME, application)
-    work.save(account)
+    work.save_aggregate(account)
     names = [
         await accounts.find_account_holder_name(work, account_id) or UNKNOWN_NAME_PLACEHOLDER
         for account_id in (acting.account, account.account)
     ]
     clerk, holder = (Personal(person=case.person, text=name) for name in names)
-    work.record(case.subject, PasswordCodeGiven(happened_at=work.now, clerk=clerk, holder=holder))
+    work.record_integration_event(case.subject, PasswordCodeGiven(happened_at=work.now, clerk=clerk, holder=holder))
     return case.subject
 
 
-async def issue_new_applicant_code(work: UnitOfWork, _: ActorContext, secret: bytes, command: GiveFirstCode) -> str:
+async def issue_password_code_to_new_applicant(
+    work: UnitOfWork, _: ActorContext, secret: bytes, command: IssuePasswordCodeToNewApplicant
+) -> str:
     """Issue a one-time code to a new applicant and return the id from which it is derived.
 
     Raise IdentityNotSeen, NotAtTheCounter, NoNewcomer or AccountInUse.
     """
     if not command.identity_seen:
-        raise IdentityNotSeen
+        raise IdentityNotCheckedByClerk
     account, code = await accounts.get_or_open_account(work, secret, command.number), uuid4()
-    account.issue_new_applicant_code(code, work.now + PASSWORD_CODE_LIFETIME)
+    account.issue_password_code_to_new_applicant(code, work.now + PASSWORD_CODE_LIFETIME)
     account.set_name(Personal(person=account.account, text=command.name), account.language)
-    work.save(account)
+    work.save_aggregate(account)
     return str(code)
 
 
-async def set_password_with_code(work: UnitOfWork, secret: bytes, command: ChoosePassword) -> str:
+async def set_password_with_code(work: UnitOfWork, secret: bytes, command: SetPasswordWithOneTimeCode) -> str:
     """Set a password with a one-time code, and end all of the user's sessions.
 
     Raise PasswordCodeNotAccepted for a bad code. A user who has filed an application has proved their identity, so
@@ -196,22 +198,24 @@ async def set_password_with_code(work: UnitOfWork, secret: bytes, command: Choos
     reject_guessable_password(command.password)
     await _set_password(work, account, command.password)
     if (cases := (*account.applications, *account.represented_applications)) and not account.claimed:
-        account.claim_account(cases[-1])
+        account.activate_applicant_account(cases[-1])
     if password_code.first:
         account.confirm_identity()
-    work.save(account)
+    work.save_aggregate(account)
     return str(account.account)
 
 
-async def create_first_operator(work: UnitOfWork, secret: bytes, command: BecomeOperator, language: Language) -> str:
+async def create_first_operator(
+    work: UnitOfWork, secret: bytes, command: BecomeFirstOperator, language: Language
+) -> str:
     """Create the first operator with the installation code, which is valid until an operator exists.
 
     A user who already has a password must enter it. Raise OperatorThere, InstallationCodeNotAccepted or
     OldPasswordWrong.
     """
     has_operator, _ = await accounts.fetch_staffing_status(work.store.pool)
-    if has_operator or await work.find(FirstOperator, FirstOperator.create_id()):
-        raise OperatorThere
+    if has_operator or await work.find_aggregate(FirstOperatorAppointment, FirstOperatorAppointment.create_id()):
+        raise FirstOperatorAlreadyExists
     if not is_same_one_time_code(command.code, derive_first_operator_setup_code(secret)):
         raise InstallationCodeNotAccepted
     account = await accounts.get_or_open_account(work, secret, command.number)
@@ -221,10 +225,10 @@ async def create_first_operator(work: UnitOfWork, secret: bytes, command: Become
     elif not await _is_password_correct(work, account, command.password):
         raise OldPasswordWrong().attach_to_field("/password")
     account.set_name(Personal(person=account.account, text=command.name), language)
-    account.grant_role(Grant(role=Role.OPERATOR))
-    await publish_official_name(work, account)
-    work.save(FirstOperator(account.account))
-    work.save(account)
+    account.grant_role(AccountRoleGrant(role=Role.OPERATOR))
+    await publish_name_of_official(work, account)
+    work.save_aggregate(FirstOperatorAppointment(account.account))
+    work.save_aggregate(account)
     return str(account.account)
 
 
@@ -246,11 +250,11 @@ async def change_password(work: UnitOfWork, acting: ActorContext, command: Chang
     await sessions.keep_session_after_password_change(
         work.store.pool, aggregate.account, acting.caller.session, aggregate.credential
     )
-    work.save(aggregate)
+    work.save_aggregate(aggregate)
     return str(aggregate.account)
 
 
-async def claim_account(work: UnitOfWork, secret: bytes, command: ClaimAccount) -> str:
+async def activate_applicant_account(work: UnitOfWork, secret: bytes, command: ActivateApplicantAccount) -> str:
     """Activate an applicant's cabinet (personal account page), or reset the password, with a receipt's one-time code.
 
     A user who already has a password must enter it, and an official must set one first. So the code first printed on
@@ -267,27 +271,29 @@ async def claim_account(work: UnitOfWork, secret: bytes, command: ClaimAccount) 
         or application is None
         or application not in (*account.applications, *account.represented_applications)
     ):
-        raise CodeNotAccepted
+        raise InvalidAccountActivationCode
     password_code = account.password_code
     if password_code and is_same_one_time_code(command.code, derive_one_time_code(secret, password_code.id)):
-        return await set_password_with_code(work, secret, ChoosePassword(**command.model_dump(exclude={"application"})))
+        return await set_password_with_code(
+            work, secret, SetPasswordWithOneTimeCode(**command.model_dump(exclude={"application"}))
+        )
     if (
         not is_same_one_time_code(command.code, derive_one_time_code(secret, application))
         or application not in account.applications
     ):
-        raise CodeNotAccepted
+        raise InvalidAccountActivationCode
     if is_filed_by_representative(await load_case(work, application)):
-        raise CodeNotAccepted
-    account.claim_account(application)
+        raise InvalidAccountActivationCode
+    account.activate_applicant_account(application)
     if account.credential is None and not account.official_roles:
         await _set_password(work, account, command.password)
     elif not await _is_password_correct(work, account, command.password):
-        raise CodeNotAccepted
-    work.save(account)
+        raise InvalidAccountActivationCode
+    work.save_aggregate(account)
     return str(account.account)
 
 
-async def publish_official_name(work: UnitOfWork, account: Account, *, held_office: bool = False) -> None:
+async def publish_name_of_official(work: UnitOfWork, account: Account, *, held_office: bool = False) -> None:
     """Publish `OfficialNamed` if the official is new or their name or roles have changed.
 
     Other services need the name for documents, even after the official has left. They need the roles to notify
@@ -299,10 +305,12 @@ async def publish_official_name(work: UnitOfWork, account: Account, *, held_offi
         return
     offices = tuple(Office(role=g.role, provider=g.provider) for g in account.grants if g.provider)
     if last is None or (last.called, last.offices) != (account.name, offices):
-        work.record(str(account.account), OfficialNamed(happened_at=work.now, called=account.name, offices=offices))
+        work.record_integration_event(
+            str(account.account), OfficialNamed(happened_at=work.now, called=account.name, offices=offices)
+        )
 
 
-async def _set_contact_details(work: UnitOfWork, account: Account, command: GiveContact) -> None:
+async def _set_contact_details(work: UnitOfWork, account: Account, command: SetContactDetails) -> None:
     await work.prepare_to_record_events(str(account.account))
     account.set_contact(Personal(person=account.account, text=command.email), command.language)
 

@@ -11,12 +11,12 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from fastapi import Request
 
 from services.intake.account import accounts, credentials, sessions
-from services.intake.account.attempt_limiter import AttemptLimiter
-from services.intake.account.commands import LogIn, Renew
+from services.intake.account.attempt_limiter import FailedAttemptRateLimiter
+from services.intake.account.commands import LogIn, RefreshAccessToken
 from services.intake.account.devices import LoginDevice
 from services.intake.account.domain import Account
 from services.intake.account.refusals import LoginFailed
-from services.intake.account.schemas import Session
+from services.intake.account.schemas import SessionTokensResponse
 from shared.identity.digests import compute_iin_or_bin_digest
 from shared.identity.passwords import verify_password
 from shared.identity.tokens import ACCESS_TOKEN_LIFETIME, issue_token
@@ -33,9 +33,9 @@ class Authenticator:
     key: Ed25519PrivateKey
     secret: bytes
     token_lifetime: timedelta = ACCESS_TOKEN_LIFETIME
-    attempts: AttemptLimiter = field(default_factory=AttemptLimiter)
+    attempts: FailedAttemptRateLimiter = field(default_factory=FailedAttemptRateLimiter)
 
-    async def log_in(self, work: UnitOfWork, command: LogIn, device: LoginDevice) -> Session:
+    async def log_in(self, work: UnitOfWork, command: LogIn, device: LoginDevice) -> SessionTokensResponse:
         """Verify the password and start a session, or raise LoginFailed.
 
         An unknown IIN or BIN gives the same error, after the same time, as a wrong password.
@@ -49,11 +49,11 @@ class Authenticator:
         self.attempts.record_success(attempt_key)
         return await self.start_session(work, account, device)
 
-    async def start_session(self, work: UnitOfWork, account: Account, device: LoginDevice) -> Session:
+    async def start_session(self, work: UnitOfWork, account: Account, device: LoginDevice) -> SessionTokensResponse:
         """Start a session for a user who is already authenticated as the account's holder."""
         return self._issue_tokens(account, await sessions.create_session(work.store.pool, account, device), 0)
 
-    async def refresh_access_token(self, work: UnitOfWork, command: Renew) -> Session:
+    async def refresh_access_token(self, work: UnitOfWork, command: RefreshAccessToken) -> SessionTokensResponse:
         """Return an access token with the account's current roles, and the next refresh token.
 
         Raise SessionOver if the session has ended.
@@ -65,7 +65,7 @@ class Authenticator:
         await sessions.renew_session(work.store.pool, account, session, renewal_count)
         return self._issue_tokens(account, session, renewal_count + 1)
 
-    def _issue_tokens(self, account: Account, session: UUID, renewal_count: int) -> Session:
+    def _issue_tokens(self, account: Account, session: UUID, renewal_count: int) -> SessionTokensResponse:
         expires_at = datetime.now(UTC) + self.token_lifetime
         token = issue_token(
             self.key,
@@ -77,7 +77,7 @@ class Authenticator:
             holder=account.holder,
         )
         renewal = sessions.sign_refresh_token(self.key, session, renewal_count)
-        return Session(token=token, expires_at=expires_at, account=account.account, renewal=renewal)
+        return SessionTokensResponse(token=token, expires_at=expires_at, account=account.account, renewal=renewal)
 
 
 def get_authenticator(request: Request) -> Authenticator:

@@ -7,11 +7,11 @@ class LoginFailed(Unauthenticated):
     """The IIN or BIN and the password do not match. The response does not reveal which is wrong."""
 
 
-class ChallengeOver(Unauthenticated):
+class LoginChallengeNoLongerValid(Unauthenticated, code="challenge-over"):
     """The login challenge was already used, is older than two minutes, or was not issued by this installation."""
 
 
-class SessionOver(Unauthenticated):
+class LoginSessionNoLongerValid(Unauthenticated, code="session-over"):
     """The refresh token is no longer valid: the session was ended or has expired, or the token was already used."""
 
 
@@ -29,7 +29,7 @@ class PasswordTooShort(Refused, ValueError):
     param_names = ("characters",)
 
 
-class ProviderMissing(Refused):
+class RoleRequiresServiceProvider(Refused, code="provider-missing"):
     """This role must be granted for a specific service provider (government office), but the request names no
     provider.
     """
@@ -39,7 +39,7 @@ class ProviderMissing(Refused):
     param_names = ("role",)
 
 
-class BodyMissing(Refused):
+class RoleRequiresStateBody(Refused, code="body-missing"):
     """This role must be granted for a specific evaluated state body, but the request names no state body.
 
     For the reporter role, the request must also name an organisation.
@@ -50,11 +50,11 @@ class BodyMissing(Refused):
     param_names = ("role",)
 
 
-class AccountThere(Refused):
+class AccountAlreadyExists(Refused, code="account-there"):
     """The request asked for a new account, but this IIN or BIN already has one."""
 
 
-class CodeNotAccepted(Refused):
+class InvalidAccountActivationCode(Refused, code="code-not-accepted"):
     """The application number, IIN or BIN, and one-time code do not match.
 
     The response does not reveal which is wrong.
@@ -69,7 +69,7 @@ class PasswordCodeNotAccepted(Refused):
     status = 422
 
 
-class OperatorThere(Refused):
+class FirstOperatorAlreadyExists(Refused, code="operator-there"):
     """The setup code for creating the first operator (system administrator) is no longer valid, because one was already
     created.
     """
@@ -82,28 +82,28 @@ class InstallationCodeNotAccepted(Refused):
     field = "/code"
 
 
-class NoAccountYet(Refused):
+class NoAccountForIinOrBin(Refused, code="no-account-yet"):
     """No account exists for this IIN or BIN."""
 
     status = 422
     field = "/number"
 
 
-class IdentityNotSeen(Refused):
+class IdentityNotCheckedByClerk(Refused, code="identity-not-seen"):
     """A one-time code is issued only after the clerk has checked the person's identity."""
 
     status = 422
     field = "/identity_seen"
 
 
-class NotAtTheCounter(Refused):
+class ClerkCannotIssueCodeToOfficial(Refused, code="not-at-the-counter"):
     """A counter clerk cannot issue a one-time password code to an official.
 
     Only the operator (system administrator) can.
     """
 
 
-class NoNewcomer(Refused):
+class ApplicantAlreadyHasCase(Refused, code="no-newcomer"):
     """A code for new applicants cannot be issued, because this person already has a case.
 
     The clerk must issue the password code from that case, so that the person is notified of it.
@@ -128,20 +128,20 @@ class AccountErased(Refused):
     """The holder's personal data was erased, so the account can no longer be used."""
 
 
-class AlreadyClaimed(Refused):
+class AccountAlreadyActivated(Refused, code="already-claimed"):
     """The applicant's cabinet (personal account page) is already activated.
 
     The operator can reset a forgotten password.
     """
 
 
-class CasesOpen(Refused):
+class ErasureBlockedByOpenCases(Refused, code="cases-open"):
     """The person's data cannot be erased, because some of their applications are still being processed."""
 
     param_names = ("numbers",)
 
 
-class GrantRuns(Refused):
+class ErasureBlockedByActiveBenefit(Refused, code="grant-runs"):
     """The person's data cannot be erased, because a benefit is still active in the listed cases.
 
     A payment or repayment is outstanding, or a granted right is still valid.
@@ -150,19 +150,19 @@ class GrantRuns(Refused):
     param_names = ("numbers",)
 
 
-class RetentionRuns(Refused):
+class RetentionPeriodNotEnded(Refused, code="retention-runs"):
     """The person cannot be erased until the retention period after their last case has ended."""
 
     param_names = ("until",)
 
 
-class StillInOffice(Refused):
+class ErasureBlockedByOfficialRole(Refused, code="still-in-office"):
     """The person cannot be erased because they still hold an official role under this account."""
 
     param_names = ("roles",)
 
 
-class NotAnExecutor(Refused):
+class AssigneeLacksExecutorRole(Refused, code="not-an-executor"):
     """The person to be assigned does not hold the executor (case handler) role at this service provider (government
     office).
     """

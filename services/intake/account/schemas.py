@@ -6,11 +6,13 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.account.domain import Account
-from shared.identity.roles import Grant
+from shared.contracts.schema_names import published_as
+from shared.identity.roles import AccountRoleGrant
 from shared.texts.languages import Language
 
 
-class AccountShown(BaseModel):
+@published_as("AccountShown")
+class AccountResponse(BaseModel):
     """A user's account.
 
     `name` is null if the account was erased or never named. `email` is the address for notifications. `claimed` is true
@@ -23,13 +25,14 @@ class AccountShown(BaseModel):
     name: str | None
     language: Language
     email: str | None
-    grants: tuple[Grant, ...]
+    grants: tuple[AccountRoleGrant, ...]
     has_password: bool = Field(description="If false, the user can log in only by certificate")
     claimed: bool
     erased: bool
 
 
-class Session(BaseModel):
+@published_as("Session")
+class SessionTokensResponse(BaseModel):
     """A login response: an access token for the Authorization header, and a refresh token.
 
     `expires_at` follows the real system clock, not the clock used for legal deadlines.
@@ -44,13 +47,15 @@ class Session(BaseModel):
     )
 
 
-class ChallengeShown(BaseModel):
+@published_as("ChallengeShown")
+class LoginChallengeResponse(BaseModel):
     """The challenge text that a user signs to log in by certificate."""
 
     text: str = Field(description="Valid once, for 2 minutes", examples=['{"at":"2026-03-02T09:00:00Z","log-in":"…"}'])
 
 
-class SessionShown(BaseModel):
+@published_as("SessionShown")
+class LoginSessionListItem(BaseModel):
     """One of the user's login sessions.
 
     Its times follow the real system clock, not the clock used for legal deadlines.
@@ -63,7 +68,8 @@ class SessionShown(BaseModel):
     current: bool = Field(description="Whether this request belongs to the session")
 
 
-class InstallationShown(BaseModel):
+@published_as("InstallationShown")
+class InstallationStatusResponse(BaseModel):
     """The setup status of this installation: whether it has an operator (system administrator) and any officials
     yet.
     """
@@ -72,22 +78,24 @@ class InstallationShown(BaseModel):
     staffed: bool = Field(description="An official role has been granted")
 
 
-class PasswordCodeShown(BaseModel):
+@published_as("PasswordCodeShown")
+class PasswordSetupCodeResponse(BaseModel):
     """A one-time code for setting a password. Give it only to the account's holder."""
 
     code: str = Field(examples=["7K3QD-M0XRT-9AB"])
     days: int = Field(description="Days of validity; a newer code cancels it", examples=[7])
 
 
-class Option(BaseModel):
+@published_as("Option")
+class AccountSelectOption(BaseModel):
     """An account as an option in a selection list, in JSON Schema form (`const` and `title`)."""
 
     const: str = Field(description="The account", examples=["0f8fad5b-d9cb-469f-a165-70867728950e"])
     title: str = Field(examples=["Ерлан Сағатов"])
 
 
-def build_account_response(account: Account, *, is_own: bool = False) -> AccountShown:
-    return AccountShown(
+def build_account_response(account: Account, *, is_own: bool = False) -> AccountResponse:
+    return AccountResponse(
         account=account.account,
         number=account.number.text if is_own else None,
         name=account.name.text if account.name else None,
@@ -100,7 +108,9 @@ def build_account_response(account: Account, *, is_own: bool = False) -> Account
     )
 
 
-def build_account_select_options(accounts: Iterable[Account]) -> list[Option]:
+def build_account_select_options(accounts: Iterable[Account]) -> list[AccountSelectOption]:
     """Return the accounts that have a name as selection options, sorted by name."""
     named = [(a.name.text, a) for a in accounts if a.name and a.name.text]
-    return [Option(const=str(a.account), title=name) for name, a in sorted(named, key=lambda pair: pair[0])]
+    return [
+        AccountSelectOption(const=str(a.account), title=name) for name, a in sorted(named, key=lambda pair: pair[0])
+    ]

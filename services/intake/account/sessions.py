@@ -15,8 +15,8 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.intake.account.devices import LoginDevice
 from services.intake.account.domain import Account
-from services.intake.account.refusals import SessionOver
-from services.intake.account.schemas import SessionShown
+from services.intake.account.refusals import LoginSessionNoLongerValid
+from services.intake.account.schemas import LoginSessionListItem
 from shared.kernel.postgres.pool import DbPool
 from shared.texts.languages import Language
 
@@ -75,14 +75,14 @@ def parse_refresh_token(key: Ed25519PrivateKey, text: str) -> tuple[UUID, int]:
         session, renewal_count = UUID(match[1]), int(match[2])
         if hmac.compare_digest(text, sign_refresh_token(key, session, renewal_count)):
             return session, renewal_count
-    raise SessionOver
+    raise LoginSessionNoLongerValid
 
 
 async def fetch_account_id(pool: DbPool, session: UUID | None) -> UUID:
     """Return the id of the session's account. Raise SessionOver if the session does not exist."""
     if account := await pool.fetchval(SELECT_SESSION_ACCOUNT_SQL, session):
         return UUID(str(account))
-    raise SessionOver
+    raise LoginSessionNoLongerValid
 
 
 async def renew_session(pool: DbPool, account: Account, session: UUID, renewal_count: int) -> None:
@@ -92,15 +92,15 @@ async def renew_session(pool: DbPool, account: Account, session: UUID, renewal_c
     """
     if not await pool.fetchval(RENEW_SESSION_SQL, *_active_session_params(account), session, renewal_count):
         await pool.execute(DELETE_SESSION_SQL, session, account.account)
-        raise SessionOver
+        raise LoginSessionNoLongerValid
 
 
 async def list_active_sessions(
     pool: DbPool, account: Account, current: UUID | None, language: Language
-) -> list[SessionShown]:
+) -> list[LoginSessionListItem]:
     """Return the account's active sessions, most recently used first."""
     return [
-        SessionShown(
+        LoginSessionListItem(
             id=row["id"],
             since=row["since"],
             used=row["used"],

@@ -4,16 +4,21 @@ from fastapi import APIRouter, Depends, Request, Response, UploadFile
 
 from services.intake.access import INTAKE_API_PREFIX, OperatorCaller, OperatorCommandRequest
 from services.intake.act import handlers
-from services.intake.act.commands import AnnounceCall, SetFigure, TakeOver
-from services.intake.act.domain import Act
+from services.intake.act.commands import AnnounceCallForApplications, CopyLegalActForRegion, SetStatutoryReferenceAmount
+from services.intake.act.domain import LegalActAggregate
 from services.intake.act.parsing import parse_act_archive
 from services.intake.act.projections import list_act_responses
-from services.intake.act.schemas import ActAccepted, ActChecked, ActShown, build_act_validation_response
+from services.intake.act.schemas import (
+    LegalActPublishedResponse,
+    LegalActResponse,
+    LegalActValidationResponse,
+    build_act_validation_response,
+)
 from shared.identity.roles import Role
 from shared.refusal import NotFound
 from shared.web import openapi
 from shared.web.access import allow_roles
-from shared.web.command_execution import Accepted, get_service_node
+from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
@@ -37,7 +42,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["acts"])
         Depends(allow_without_idempotency_key),
     ],
 )
-async def validate_act_archive(file: UploadFile, language: RequestLanguage) -> ActChecked:
+async def validate_act_archive(file: UploadFile, language: RequestLanguage) -> LegalActValidationResponse:
     """Validate a ZIP archive of the files that define a legal act.
 
     Errors are reported with file and line. Nothing is stored.
@@ -52,7 +57,9 @@ async def validate_act_archive(file: UploadFile, language: RequestLanguage) -> A
     summary="Publish an act atomically",
     dependencies=[ACT_PARSING_CONCURRENCY_LIMIT],
 )
-async def publish_act_archive(file: UploadFile, by: OperatorCommandRequest, language: RequestLanguage) -> ActAccepted:
+async def publish_act_archive(
+    file: UploadFile, by: OperatorCommandRequest, language: RequestLanguage
+) -> LegalActPublishedResponse:
     """Publish a legal act from a ZIP archive of its files.
 
     Publishing the same archive again changes nothing. Cases in progress keep the edition of the regulation that they
@@ -60,12 +67,14 @@ async def publish_act_archive(file: UploadFile, by: OperatorCommandRequest, lang
     """
     archive = await file.read()
     act = await parse_act_archive(archive)
-    accepted = await by.execute(handlers.publish_act, act, archive)
-    return ActAccepted(**accepted.model_dump(), **build_act_validation_response(act, language).model_dump())
+    accepted = await by.execute(handlers.publish_legal_act, act, archive)
+    return LegalActPublishedResponse(
+        **accepted.model_dump(), **build_act_validation_response(act, language).model_dump()
+    )
 
 
 @router.get("/acts", name="list_acts", summary="List all acts with their open questions")
-async def list_legal_acts(request: Request, _: OperatorCaller, language: RequestLanguage) -> list[ActShown]:
+async def list_legal_acts(request: Request, _: OperatorCaller, language: RequestLanguage) -> list[LegalActResponse]:
     return await list_act_responses(await get_service_node(request).begin_unit_of_work(), language)
 
 
@@ -79,7 +88,9 @@ async def list_legal_acts(request: Request, _: OperatorCaller, language: Request
 async def download_act_archive(act: str, request: Request, caller: OperatorCaller) -> Response:
     """Return the ZIP archive from which the act was last published."""
     archive = (
-        await (await begin_unit_of_work_for_reading(request, caller)).load(Act, Act.create_id(act))
+        await (await begin_unit_of_work_for_reading(request, caller)).load_aggregate(
+            LegalActAggregate, LegalActAggregate.create_id(act)
+        )
     ).archive_bytes
     if archive is None:
         raise NotFound
@@ -93,8 +104,8 @@ async def download_act_archive(act: str, request: Request, caller: OperatorCalle
     summary="Publish a region's own act as an adapted copy of this procedure",
 )
 async def publish_regional_copy_of_act(
-    act: str, procedure: str, by: OperatorCommandRequest, command: TakeOver
-) -> Accepted:
+    act: str, procedure: str, by: OperatorCommandRequest, command: CopyLegalActForRegion
+) -> CommandAcceptedResponse:
     """Copy a legal act for another region, replace the details given in the request, and publish the copy.
 
     The copy can then be downloaded as a ZIP archive. Comments in its files mark every place that should be compared
@@ -107,8 +118,8 @@ async def publish_regional_copy_of_act(
     "/procedures/{act}/{procedure}/calls", name="announce_call", summary="Announce a call for applications, or move one"
 )
 async def announce_call_for_applications(
-    act: str, procedure: str, by: OperatorCommandRequest, command: AnnounceCall
-) -> Accepted:
+    act: str, procedure: str, by: OperatorCommandRequest, command: AnnounceCallForApplications
+) -> CommandAcceptedResponse:
     """Announce a call for applications, by publishing a new edition of the procedure that contains it.
 
     Cases filed earlier keep their edition.
@@ -119,7 +130,9 @@ async def announce_call_for_applications(
 @router.post(
     "/acts/{act}/figures", name="set_figure", summary="Set a statutory figure that the act uses, from a given day"
 )
-async def set_reference_amount(act: str, by: OperatorCommandRequest, command: SetFigure) -> Accepted:
+async def set_reference_amount(
+    act: str, by: OperatorCommandRequest, command: SetStatutoryReferenceAmount
+) -> CommandAcceptedResponse:
     """Set a statutory reference amount, such as the monthly calculation index (MCI).
 
     It also applies to cases in progress, but sums already calculated do not change. To correct a value, send another

@@ -12,12 +12,12 @@ from pathlib import Path, PurePath, PurePosixPath
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, ZipInfo
 
 from services.intake.act.refusals import (
+    ArchiveContainsSeveralLegalActs,
+    ArchiveIsPasswordProtected,
     ArchiveTooLarge,
     BrokenArchive,
-    LockedArchive,
-    NoActInArchive,
-    NoArchive,
-    SeveralActs,
+    FileIsNotZipArchive,
+    LegalActFileMissingFromArchive,
 )
 
 ACT_FILE_NAME = "act.yaml"
@@ -36,7 +36,7 @@ def pack_act_archive(folder: Path) -> bytes:
     buffer = BytesIO()
     with ZipFile(buffer, "w", ZIP_DEFLATED, strict_timestamps=False) as archive:
         for name in sorted(path.relative_to(folder) for path in folder.rglob("*") if path.is_file()):
-            if _is_act_file(name) and not _is_junk_file(name):
+            if _is_act_definition_file(name) and not _is_junk_file(name):
                 archive.write(folder / name, name)
     return buffer.getvalue()
 
@@ -50,19 +50,21 @@ def unpack_act_archive(archive: Path, target: Path) -> None:
             )
             files = {name: entry for name, entry in named_entries if not _is_junk_file(name)}
             root = _find_act_folder(files)
-            wanted = {name: p for name, p in files.items() if _is_act_file(name) and name.is_relative_to(root)}
+            wanted = {
+                name: p for name, p in files.items() if _is_act_definition_file(name) and name.is_relative_to(root)
+            }
             _validate_zip_entries(wanted.values())
             for name, entry in wanted.items():
                 path = target / name.relative_to(root)
                 path.parent.mkdir(parents=True, exist_ok=True)
                 path.write_bytes(_read_zip_entry(zip_file, entry))
     except BadZipFile as error:
-        raise (BrokenArchive if archive.read_bytes().startswith(b"PK") else NoArchive) from error
+        raise (BrokenArchive if archive.read_bytes().startswith(b"PK") else FileIsNotZipArchive) from error
     except (NotImplementedError, EOFError, OSError, ValueError, LZMAError, zlib.error) as error:
         raise BrokenArchive from error
 
 
-def _is_act_file(name: PurePath) -> bool:
+def _is_act_definition_file(name: PurePath) -> bool:
     """Return whether the file name has one of an act's file types.
 
     A name such as `grant.yaml.txt`, which Notepad produces, also counts, so that it is rejected later and not silently
@@ -94,10 +96,14 @@ def _find_act_folder(names: Collection[PurePosixPath]) -> PurePosixPath:
         (name.parent for name in names if name.name == ACT_FILE_NAME), key=lambda folder: (len(folder.parts), folder)
     )
     if not acts:
-        raise NoActInArchive(file=ACT_FILE_NAME, found=[str(name) for name in sorted(names)[:MAX_FILE_NAMES_IN_ERROR]])
+        raise LegalActFileMissingFromArchive(
+            file=ACT_FILE_NAME, found=[str(name) for name in sorted(names)[:MAX_FILE_NAMES_IN_ERROR]]
+        )
     top_level_acts = [folder for folder in acts if len(folder.parts) == len(acts[0].parts)]
     if len(top_level_acts) > 1:
-        raise SeveralActs(found=[str(folder) for folder in top_level_acts[:MAX_FILE_NAMES_IN_ERROR]])
+        raise ArchiveContainsSeveralLegalActs(
+            found=[str(folder) for folder in top_level_acts[:MAX_FILE_NAMES_IN_ERROR]]
+        )
     return acts[0]
 
 
@@ -109,7 +115,7 @@ def _validate_zip_entries(entries: Collection[ZipInfo]) -> None:
     ):
         raise ArchiveTooLarge(files=MAX_FILES_IN_ARCHIVE, megabytes=MAX_UNPACKED_MEGABYTES)
     if any(entry.flag_bits & ZIP_ENCRYPTED_FLAG for entry in entries):
-        raise LockedArchive
+        raise ArchiveIsPasswordProtected
 
 
 def _read_zip_entry(zip_file: ZipFile, entry: ZipInfo) -> bytes:

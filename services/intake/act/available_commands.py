@@ -7,23 +7,23 @@ from zoneinfo import ZoneInfo
 
 from services.intake.act import api
 from services.intake.act.figures import find_missing_reference_amount_date, list_reference_amount_codes
-from shared.procedure.act import Act, Edition
+from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount_title
 from shared.texts.languages import Language
 from shared.web.available_commands.form import get_request_body_schema
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 OPTIONAL_FIELD_DEFAULTS: dict[str, Any] = {"also": [], "units": None, "offices": {}}
 
 
 def list_available_commands(
-    edition: Edition,
-    sibling_editions: Iterable[Edition],
+    edition: RegulationEdition,
+    sibling_editions: Iterable[RegulationEdition],
     entered: OperatorEnteredReferenceAmounts,
     now: datetime,
     language: Language,
-) -> Iterator[Offer]:
+) -> Iterator[CandidateCommand]:
     """Yield the operator's available commands for a procedure.
 
     `edition` is the procedure's latest edition. `sibling_editions` are the other procedures of its act.
@@ -35,7 +35,7 @@ def list_available_commands(
         upcoming_calls = {
             c.code: f"{c.opens:%d.%m.%Y} – {c.closes:%d.%m.%Y}" for c in calls.announced if c.closes > local_now
         }
-        yield Offer(
+        yield CandidateCommand(
             "announce-call",
             api.announce_call_for_applications,
             path_params,
@@ -45,7 +45,7 @@ def list_available_commands(
         )
     for code in list_reference_amount_codes([edition]):
         since = find_missing_reference_amount_date(edition.act, code, local_now.date(), entered) or local_now.date()
-        yield Offer(
+        yield CandidateCommand(
             "set-figure",
             api.set_reference_amount,
             {"act": act},
@@ -54,14 +54,16 @@ def list_available_commands(
             schema={"since": {"type": "string", "format": "date", "default": since.isoformat()}},
             summary_values={"figure": get_reference_amount_title(code)},
         )
-    yield _build_regional_copy_command(edition, sibling_editions, language)
+    yield _build_copy_act_for_region_command(edition, sibling_editions, language)
 
 
-def _build_regional_copy_command(edition: Edition, sibling_editions: Iterable[Edition], language: Language) -> Offer:
+def _build_copy_act_for_region_command(
+    edition: RegulationEdition, sibling_editions: Iterable[RegulationEdition], language: Language
+) -> CandidateCommand:
     act, _, procedure = edition.code.partition("/")
     others = {other.procedure.code: getattr(get_display_names(other).short, language) for other in sibling_editions}
     schemas = _optional_field_schemas(edition.act, bool(others), language)
-    return Offer(
+    return CandidateCommand(
         "take-over-act",
         api.publish_regional_copy_of_act,
         {"act": act, "procedure": procedure},
@@ -72,7 +74,7 @@ def _build_regional_copy_command(edition: Edition, sibling_editions: Iterable[Ed
     )
 
 
-def _optional_field_schemas(act: Act, has_others: bool, language: Language) -> dict[str, Any]:
+def _optional_field_schemas(act: LegalAct, has_others: bool, language: Language) -> dict[str, Any]:
     """Return the JSON Schemas of the optional fields that the form for copying this legal act to another region needs.
 
     These are the fields of the `TakeOver` request that apply only to some acts.

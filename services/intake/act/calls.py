@@ -6,31 +6,33 @@ Each change creates a new edition. Cases filed earlier keep their edition.
 from collections.abc import Collection, Sequence
 from typing import Any
 
-from services.intake.act.refusals import CallsOverlap, TakesApplicationsAlways
-from shared.procedure.act import Edition
-from shared.procedure.calls import Call, Calls, local_time_to_instant
+from services.intake.act.refusals import CallsForApplicationsOverlap, ProcedureHasNoApplicationPeriods
+from shared.procedure.act import RegulationEdition
+from shared.procedure.calls import ApplicationPeriod, ApplicationPeriodSchedule, local_time_to_instant
 
 
-def copy_edition_with_application_call(edition: Edition, call: Call, instead: str | None = None) -> Edition:
+def add_call_for_applications_to_edition(
+    edition: RegulationEdition, call: ApplicationPeriod, instead: str | None = None
+) -> RegulationEdition:
     """Return a copy of the regulation's edition with this call for applications added.
 
     `instead` is the code of a call that the new one replaces. Raise TakesApplicationsAlways if the procedure does not
     use calls, or CallsOverlap.
     """
     if (calls := edition.procedure.calls) is None:
-        raise TakesApplicationsAlways
+        raise ProcedureHasNoApplicationPeriods
     others = [other for other in calls.announced if other.code != instead]
-    if other := next((other for other in others if _do_application_calls_overlap(call, other)), None):
-        raise CallsOverlap(
+    if other := next((other for other in others if _do_application_periods_overlap(call, other)), None):
+        raise CallsForApplicationsOverlap(
             opens=local_time_to_instant(other.opens, edition.act.zone),
             closes=local_time_to_instant(other.closes, edition.act.zone),
         )
     return _replace_calls_for_applications(edition, calls, [*others, call])
 
 
-def merge_announced_application_calls(
-    edition: Edition, earlier: Sequence[Edition], announced: Collection[str]
-) -> Edition:
+def merge_announced_calls_for_applications(
+    edition: RegulationEdition, earlier: Sequence[RegulationEdition], announced: Collection[str]
+) -> RegulationEdition:
     """Return the edition loaded from files, with the calls for applications that were `announced` or rescheduled
     through the API.
 
@@ -50,20 +52,22 @@ def merge_announced_application_calls(
     retained = [
         call
         for call in latest_announced
-        if not any(_do_application_calls_overlap(call, file_call) for file_call in from_files)
+        if not any(_do_application_periods_overlap(call, file_call) for file_call in from_files)
     ]
     return _replace_calls_for_applications(edition, calls, [*from_files, *retained]) if latest_announced else edition
 
 
-def list_calls_for_applications(edition: Edition) -> tuple[Call, ...]:
+def list_calls_for_applications(edition: RegulationEdition) -> tuple[ApplicationPeriod, ...]:
     return edition.procedure.calls.announced if edition.procedure.calls else ()
 
 
-def _do_application_calls_overlap(call: Call, other: Call) -> bool:
+def _do_application_periods_overlap(call: ApplicationPeriod, other: ApplicationPeriod) -> bool:
     return call.code == other.code or (call.opens < other.closes and other.opens < call.closes)
 
 
-def _replace_calls_for_applications(edition: Edition, calls: Calls, announced: list[Call]) -> Edition:
+def _replace_calls_for_applications(
+    edition: RegulationEdition, calls: ApplicationPeriodSchedule, announced: list[ApplicationPeriod]
+) -> RegulationEdition:
     ordered = tuple(sorted(announced, key=lambda call: call.opens))
     update: dict[str, Any] = {"calls": calls.model_copy(update={"announced": ordered})}
     return edition.model_copy(update={"procedure": edition.procedure.model_copy(update=update)})

@@ -8,18 +8,23 @@ from typing import Annotated
 
 from pydantic import AfterValidator, Field, ValidationInfo, field_validator
 
-from services.intake.act.refusals import InForceBeforeAdopted, RegisteredBeforeAdopted, UnknownZone
-from services.intake.act.units import parse_settlements
+from services.intake.act.refusals import (
+    ActEffectiveDateBeforeAdoption,
+    ActRegistrationDateBeforeAdoption,
+    UnknownTimeZone,
+)
+from services.intake.act.units import parse_towns_and_villages
 from shared.calendar.calendar import UnknownTimeZone as NoZone
 from shared.calendar.calendar import get_time_zone
-from shared.procedure.basics import Code, Names
+from shared.contracts.schema_names import published_as
+from shared.procedure.basics import Code, TrilingualName
 from shared.web.commands import (
     REJECT_THOUSANDS_SEPARATORS,
     STORABLE_TEXT_PATTERN,
     Command,
-    LegalDatetime,
     NonEmptyInputText,
     PlausibleDate,
+    PlausibleDatetime,
 )
 
 
@@ -28,18 +33,19 @@ def _validate_time_zone(zone: str) -> str:
     try:
         get_time_zone(zone)
     except NoZone:
-        raise UnknownZone from None
+        raise UnknownTimeZone from None
     return zone
 
 
-class TakeOver(Command):
+@published_as("TakeOver")
+class CopyLegalActForRegion(Command):
     """Request to create a region's own legal act as a copy of an existing act.
 
     The fields of this request replace the original's values. Everything else is copied.
     """
 
     code: Code = Field(description="Code of the new act", examples=["abai-2027"])
-    name: Names = Field(description="Name of the service provider")
+    name: TrilingualName = Field(description="Name of the service provider")
     prefix: str = Field(pattern="^[A-Z]{2,6}$", description="Prefix of application numbers", examples=["ABA"])
     number: str = Field(
         min_length=1, max_length=40, pattern=STORABLE_TEXT_PATTERN, description="Act number", examples=["12/3"]
@@ -56,26 +62,26 @@ class TakeOver(Command):
         description="The region's settlements, one per line, if the act has any; omit to keep the names",
         examples=["Ақсуат / Аксуат / Aksuat"],
     )
-    offices: dict[Code, Names] = Field({}, description="New names for the act's region-wide offices")
+    offices: dict[Code, TrilingualName] = Field({}, description="New names for the act's region-wide offices")
 
     @field_validator("registered")
     @classmethod
     def validate_registration_date(cls, day: date, info: ValidationInfo) -> date:
         if day < info.data.get("adopted", day):
-            raise RegisteredBeforeAdopted
+            raise ActRegistrationDateBeforeAdoption
         return day
 
     @field_validator("since")
     @classmethod
     def validate_effective_date(cls, day: date, info: ValidationInfo) -> date:
         if day < info.data.get("adopted", day):
-            raise InForceBeforeAdopted
+            raise ActEffectiveDateBeforeAdoption
         return day
 
     @field_validator("units")
     @classmethod
     def validate_settlement_list(cls, text: str | None) -> str | None:
-        return text if text and parse_settlements(text) else None
+        return text if text and parse_towns_and_villages(text) else None
 
     @property
     def provider_code(self) -> str:
@@ -83,15 +89,17 @@ class TakeOver(Command):
         return self.code.rstrip("0123456789").rstrip("-") or self.code
 
 
-class AnnounceCall(Command):
+@published_as("AnnounceCall")
+class AnnounceCallForApplications(Command):
     """Announce the period in which applications are accepted."""
 
-    opens: LegalDatetime = Field(examples=["2031-03-03T09:00:00+05:00"])
-    closes: LegalDatetime = Field(examples=["2031-03-14T17:59:00+05:00"])
+    opens: PlausibleDatetime = Field(examples=["2031-03-03T09:00:00+05:00"])
+    closes: PlausibleDatetime = Field(examples=["2031-03-14T17:59:00+05:00"])
     instead: Code | None = Field(None, description="Code of an earlier call to correct or move")
 
 
-class SetFigure(Command):
+@published_as("SetFigure")
+class SetStatutoryReferenceAmount(Command):
     """Request to set a statutory reference amount, such as the MCI, from a given day.
 
     It also names the legal source of the amount.

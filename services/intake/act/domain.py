@@ -10,12 +10,12 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.intake.act.remark import Remark
+from services.intake.act.remark import LegalActFileProblem
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
-class Act(Aggregate):
+class LegalActAggregate(Aggregate):
     """A legal act that was changed through the API.
 
     `archive` is the last uploaded ZIP archive in base64. It is encrypted because it may name signatories. `undecided`
@@ -23,12 +23,12 @@ class Act(Aggregate):
     were announced or rescheduled through the API. Those calls are not in the act's files.
     """
 
-    class ActHistoryStarted(Aggregate.Created):
+    class LegalActHistoryStarted(Aggregate.Created):
         code: str
 
     class ActArchivePublished(Aggregate.Event):
         archive: Personal
-        undecided: tuple[Remark, ...]
+        undecided: tuple[LegalActFileProblem, ...]
 
     class CallForApplicationsAnnounced(Aggregate.Event):
         procedure: str
@@ -38,11 +38,11 @@ class Act(Aggregate):
     def create_id(code: str) -> str:
         return f"act:{code}"
 
-    @event(ActHistoryStarted)
+    @event(LegalActHistoryStarted)
     def __init__(self, code: str) -> None:
         self.code = code
         self.archive: Personal | None = None
-        self.undecided: tuple[Remark, ...] = ()
+        self.undecided: tuple[LegalActFileProblem, ...] = ()
         self.calls: dict[str, set[str]] = {}
 
     @property
@@ -50,13 +50,13 @@ class Act(Aggregate):
         """The uploaded ZIP archive, or None if the act was not published from one."""
         return b64decode(self.archive.text) if self.archive and self.archive.text else None
 
-    def store_published_archive(self, office: UUID, archive: bytes, undecided: Iterable[Remark]) -> None:
+    def store_published_archive(self, office: UUID, archive: bytes, undecided: Iterable[LegalActFileProblem]) -> None:
         """Store the archive, encrypted with the key of `office`. Do nothing if the archive is unchanged."""
         if self.archive_bytes != archive:
             self._apply_archive_published(Personal(person=office, text=b64encode(archive).decode()), tuple(undecided))
 
     @event(ActArchivePublished)
-    def _apply_archive_published(self, archive: Personal, undecided: tuple[Remark, ...]) -> None:
+    def _apply_archive_published(self, archive: Personal, undecided: tuple[LegalActFileProblem, ...]) -> None:
         self.archive, self.undecided = archive, undecided
 
     @event(CallForApplicationsAnnounced)
@@ -68,7 +68,7 @@ class Act(Aggregate):
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
-    "act.begun": Act.ActHistoryStarted,
-    "act.published": Act.ActArchivePublished,
-    "act.call-announced": Act.CallForApplicationsAnnounced,
+    "act.begun": LegalActAggregate.LegalActHistoryStarted,
+    "act.published": LegalActAggregate.ActArchivePublished,
+    "act.call-announced": LegalActAggregate.CallForApplicationsAnnounced,
 }

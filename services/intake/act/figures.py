@@ -5,12 +5,12 @@ value.
 from collections.abc import Iterable, Iterator
 from datetime import date, timedelta
 
-from shared.procedure.act import Act, Edition
+from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
 from shared.procedure.figures import (
-    MissingFigure,
     OperatorEnteredReferenceAmounts,
     ReferenceAmount,
+    ReferenceAmountNotSet,
     get_reference_amount,
 )
 from shared.procedure.format import Procedure
@@ -22,7 +22,7 @@ The budget law that sets them is published by then.
 """
 
 
-def list_reference_amount_codes(editions: Iterable[Edition]) -> list[str]:
+def list_reference_amount_codes(editions: Iterable[RegulationEdition]) -> list[str]:
     return sorted({code for edition in editions for code in _iter_reference_amount_codes(edition.procedure)})
 
 
@@ -36,12 +36,12 @@ def _iter_reference_amount_codes(procedure: Procedure) -> Iterator[str]:
 def find_reference_amount(code: str, day: date, entered: OperatorEnteredReferenceAmounts) -> ReferenceAmount | None:
     try:
         return get_reference_amount(code, day, entered)
-    except MissingFigure:
+    except ReferenceAmountNotSet:
         return None
 
 
 def find_missing_reference_amount_date(
-    act: Act, code: str, today: date, entered: OperatorEnteredReferenceAmounts
+    act: LegalAct, code: str, today: date, entered: OperatorEnteredReferenceAmounts
 ) -> date | None:
     """Return 1 January of the year that lacks a value for this reference amount (such as the MCI), or None.
 

@@ -10,55 +10,55 @@ from zoneinfo import ZoneInfo
 
 from services.intake.act.archive import ACT_FILE_NAME, pack_act_archive, unpack_act_archive
 from services.intake.act.calls import (
-    copy_edition_with_application_call,
+    add_call_for_applications_to_edition,
     list_calls_for_applications,
-    merge_announced_application_calls,
+    merge_announced_calls_for_applications,
 )
-from services.intake.act.commands import AnnounceCall, SetFigure, TakeOver
-from services.intake.act.domain import Act
+from services.intake.act.commands import AnnounceCallForApplications, CopyLegalActForRegion, SetStatutoryReferenceAmount
+from services.intake.act.domain import LegalActAggregate
 from services.intake.act.figures import list_reference_amount_codes
-from services.intake.act.parsing import ParsedAct, parse_act_archive
+from services.intake.act.parsing import ParsedLegalAct, parse_act_archive
 from services.intake.act.refusals import (
-    ActOfTheProduct,
-    ActThere,
-    CallOver,
-    ClosesBeforeItOpens,
-    LettersTaken,
-    OfficeTaken,
-    PrefixTaken,
-    ProviderThere,
-    UnknownCall,
+    ApplicationNumberPrefixTaken,
+    ApplicationPeriodEndsBeforeStart,
+    CallForApplicationsAlreadyClosed,
+    CodeReservedByBuiltInLegalAct,
+    LegalActAlreadyExists,
+    OfficeCodeAlreadyInUse,
+    ProviderExistsWithOtherNumberPrefix,
+    RequestedNumberPrefixAlreadyInUse,
+    UnknownCallForApplications,
 )
-from services.intake.act.regional_copy import write_regional_copy
-from services.intake.act.remark import Remark
+from services.intake.act.regional_copy import write_regional_copy_of_act
+from services.intake.act.remark import LegalActFileProblem
 from services.intake.edition.editions import (
     load_edition_in_force,
-    load_editions,
-    publish_edition,
+    load_regulation_editions,
     publish_edition_as_latest,
+    publish_regulation_edition,
 )
-from services.intake.edition.refusals import NotInForce
+from services.intake.edition.refusals import LegalActNotInForce
 from services.intake.numbers import list_providers_that_issued_numbers
-from shared.case.figures import make_reference_amounts_subject
-from shared.case.loading import load_edition_contents
+from shared.case.figures import make_reference_amounts_event_subject
+from shared.case.loading import load_regulation_edition_contents
 from shared.contracts.intake import ActPapersPublished, FigureSet
 from shared.contracts.personal import Personal
 from shared.documents.published import (
-    ActDocumentSettings,
-    build_act_event_subject,
+    LegalActDocumentSettings,
+    build_legal_act_event_key,
     load_document_settings,
     parse_party_details,
 )
-from shared.documents.templates import find_act_folder
+from shared.documents.templates import find_legal_act_folder
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.vault import derive_provider_key_id
-from shared.procedure.act import Edition
-from shared.procedure.calls import Call
+from shared.kernel.store.vault import derive_provider_encryption_key_id
+from shared.procedure.act import RegulationEdition
+from shared.procedure.calls import ApplicationPeriod
 from shared.procedure.editions import (
-    BUILT_IN_ACTS_DIR,
+    BUILT_IN_LEGAL_ACTS_DIR,
     PublishedEdition,
-    find_act_folders,
-    read_act_code,
+    find_legal_act_folders,
+    read_legal_act_code,
     to_published_edition,
 )
 from shared.refusal import NotFound
@@ -68,29 +68,31 @@ from shared.web.commands import ActorContext
 
 
 async def adapt_act_for_region(
-    work: UnitOfWork, acting: ActorContext, act: str, procedure: str, command: TakeOver
+    work: UnitOfWork, acting: ActorContext, act: str, procedure: str, command: CopyLegalActForRegion
 ) -> str:
     """Publish a copy of a legal act, adapted for another region, and return the new act's code.
 
     Raise NotFound if the original is unknown. Raise ActThere, LettersTaken or ProviderThere if the new act's code,
     number prefix or service provider is already in use.
     """
-    editions = await load_edition_contents(work.store)
+    editions = await load_regulation_edition_contents(work.store)
     if command.code in {edition.act.code for edition in editions}:
-        raise ActThere
+        raise LegalActAlreadyExists
     same_code_providers = [
         edition.procedure.provider for edition in editions if edition.procedure.provider.code == command.provider_code
     ]
     if same_code_providers and same_code_providers[-1].number_prefix != command.prefix:
-        raise ProviderThere(provider=same_code_providers[-1].title, prefix=same_code_providers[-1].number_prefix)
+        raise ProviderExistsWithOtherNumberPrefix(
+            provider=same_code_providers[-1].title, prefix=same_code_providers[-1].number_prefix
+        )
     with TemporaryDirectory(prefix="reglament-act-") as folder:
         source, target = await _locate_act_folder(work, act, Path(folder)), Path(folder) / "own"
-        await asyncio.to_thread(write_regional_copy, source, procedure, command, target)
+        await asyncio.to_thread(write_regional_copy_of_act, source, procedure, command, target)
         archive = pack_act_archive(target)
     try:
-        return await publish_act(work, acting, await parse_act_archive(archive), archive)
-    except PrefixTaken as refused:
-        raise LettersTaken(provider=refused.params["provider"]) from None
+        return await publish_legal_act(work, acting, await parse_act_archive(archive), archive)
+    except ApplicationNumberPrefixTaken as refused:
+        raise RequestedNumberPrefixAlreadyInUse(provider=refused.params["provider"]) from None
 
 
 async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Path:
@@ -98,30 +100,36 @@ async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Pat
 
     Raise NotFound if it has neither.
     """
-    if folder := find_act_folder(code):
+    if folder := find_legal_act_folder(code):
         return folder
-    if (archive := (await work.load(Act, Act.create_id(code))).archive_bytes) is None:
+    if (
+        archive := (await work.load_aggregate(LegalActAggregate, LegalActAggregate.create_id(code))).archive_bytes
+    ) is None:
         raise NotFound
     (temp_dir / "act.zip").write_bytes(archive)
     unpack_act_archive(temp_dir / "act.zip", temp_dir / "act")
     return temp_dir / "act"
 
 
-async def publish_act(work: UnitOfWork, _: ActorContext, act: ParsedAct, archive: bytes) -> str:
+async def publish_legal_act(work: UnitOfWork, _: ActorContext, act: ParsedLegalAct, archive: bytes) -> str:
     """Publish all editions and document templates of a legal act atomically.
 
     Raise ActOfTheProduct if a built-in act has the same code. Raise PrefixTaken or OfficeTaken if another service
     provider uses its number prefix or office code.
     """
-    aggregate = await work.find(Act, Act.create_id(act.code)) or Act(act.code)
+    aggregate = await work.find_aggregate(
+        LegalActAggregate, LegalActAggregate.create_id(act.code)
+    ) or LegalActAggregate(act.code)
     await _require_unique_act_identifiers(work, act)
-    offices = [derive_provider_key_id(located.published.edition.procedure.provider.code) for located in act.editions]
+    offices = [
+        derive_provider_encryption_key_id(located.published.edition.procedure.provider.code) for located in act.editions
+    ]
     await work.vault.create_keys(offices)
     await work.load_person_keys(offices)
     for edition in (located.published.edition for located in act.editions):
-        previous = await load_editions(work.store, edition.code)
+        previous = await load_regulation_editions(work.store, edition.code)
         published = to_published_edition(
-            merge_announced_application_calls(
+            merge_announced_calls_for_applications(
                 edition, [p.edition for p in previous], aggregate.calls.get(edition.code, ())
             )
         )
@@ -131,7 +139,7 @@ async def publish_act(work: UnitOfWork, _: ActorContext, act: ParsedAct, archive
     aggregate.store_published_archive(
         offices[0], archive, [*await _warn_about_missing_procedures(work, act), *act.undecided]
     )
-    work.save(aggregate)
+    work.save_aggregate(aggregate)
     return act.code
 
 
@@ -144,25 +152,25 @@ async def publish_edition_from_folder(work: UnitOfWork, published: PublishedEdit
     edition = published.edition
     if await work.load_events(published.digest):
         return published.digest
-    aggregate = await work.find(Act, Act.create_id(edition.act.code))
+    aggregate = await work.find_aggregate(LegalActAggregate, LegalActAggregate.create_id(edition.act.code))
     if aggregate and edition.code in aggregate.calls:
-        previous = [p.edition for p in await load_editions(work.store, edition.code)]
+        previous = [p.edition for p in await load_regulation_editions(work.store, edition.code)]
         published = to_published_edition(
-            merge_announced_application_calls(edition, previous, aggregate.calls[edition.code])
+            merge_announced_calls_for_applications(edition, previous, aggregate.calls[edition.code])
         )
-    return await publish_edition(work, published)
+    return await publish_regulation_edition(work, published)
 
 
-async def _warn_about_missing_procedures(work: UnitOfWork, act: ParsedAct) -> list[Remark]:
+async def _warn_about_missing_procedures(work: UnitOfWork, act: ParsedLegalAct) -> list[LegalActFileProblem]:
     """Return a warning for each published procedure whose file is missing from the uploaded archive.
 
     An operator who deletes a procedure's file might wrongly assume that this ends the procedure.
     """
-    previous = {e.procedure.code for e in await load_edition_contents(work.store) if e.act.code == act.code}
+    previous = {e.procedure.code for e in await load_regulation_edition_contents(work.store) if e.act.code == act.code}
     missing = sorted(previous - {located.published.edition.procedure.code for located in act.editions})
     what = "the procedure {code} isn't in this archive, so its published edition stays in use"
     return [
-        Remark(
+        LegalActFileProblem(
             file=ACT_FILE_NAME,
             line=None,
             says={
@@ -173,17 +181,17 @@ async def _warn_about_missing_procedures(work: UnitOfWork, act: ParsedAct) -> li
     ]
 
 
-async def _require_unique_act_identifiers(work: UnitOfWork, act: ParsedAct) -> None:
+async def _require_unique_act_identifiers(work: UnitOfWork, act: ParsedLegalAct) -> None:
     """Refuse a legal act that reuses a built-in act's code, or another service provider's number prefix or office
     codes.
 
     Two providers with one prefix would issue the same application number. A provider that never issued a number can be
     replaced.
     """
-    if act.code in map(read_act_code, find_act_folders(BUILT_IN_ACTS_DIR)):
-        raise ActOfTheProduct(file=ACT_FILE_NAME, line=act.line, act=act.code)
+    if act.code in map(read_legal_act_code, find_legal_act_folders(BUILT_IN_LEGAL_ACTS_DIR)):
+        raise CodeReservedByBuiltInLegalAct(file=ACT_FILE_NAME, line=act.line, act=act.code)
     editions, numbered = (
-        await load_edition_contents(work.store),
+        await load_regulation_edition_contents(work.store),
         await list_providers_that_issued_numbers(work.store.pool),
     )
     last = {edition.code: edition for edition in editions}
@@ -193,11 +201,13 @@ async def _require_unique_act_identifiers(work: UnitOfWork, act: ParsedAct) -> N
     for located in act.editions:
         own = located.published.edition.procedure.provider
         if (other := provider_by_prefix.get(own.number_prefix, own)).code != own.code:
-            raise PrefixTaken(file=located.file, line=located.line, prefix=own.number_prefix, provider=other.title)
+            raise ApplicationNumberPrefixTaken(
+                file=located.file, line=located.line, prefix=own.number_prefix, provider=other.title
+            )
     _require_unique_offices(act, editions)
 
 
-def _require_unique_offices(act: ParsedAct, known_editions: Sequence[Edition]) -> None:
+def _require_unique_offices(act: ParsedLegalAct, known_editions: Sequence[RegulationEdition]) -> None:
     """Raise OfficeTaken if the act adds an office code that an unrelated act uses.
 
     Roles are granted by office code alone. Acts of one provider share their offices, and an act keeps the offices it
@@ -211,34 +221,35 @@ def _require_unique_offices(act: ParsedAct, known_editions: Sequence[Edition]) -
     )
     for other in known_editions:
         if shared := sorted(new_scopes & _collect_role_scope_codes([other])):
-            raise OfficeTaken(
+            raise OfficeCodeAlreadyInUse(
                 file=ACT_FILE_NAME, line=act.offices_line, office=shared[0], provider=other.procedure.provider.title
             )
 
 
-def _collect_role_scope_codes(editions: Iterable[Edition]) -> set[str]:
+def _collect_role_scope_codes(editions: Iterable[RegulationEdition]) -> set[str]:
     """Return the codes of all service providers and offices at which these editions of a regulation allow roles to be
     granted.
     """
     return {place for e in editions for place in (e.procedure.provider.code, *e.act.list_office_role_scopes())}
 
 
-async def _publish_document_templates(work: UnitOfWork, act: ParsedAct) -> None:
+async def _publish_document_templates(work: UnitOfWork, act: ParsedLegalAct) -> None:
     """Publish the legal act's document templates and official details (address, bank) if they differ from the published
     ones.
     """
-    if await load_document_settings(work, act.code) != ActDocumentSettings(
+    if await load_document_settings(work, act.code) != LegalActDocumentSettings(
         act.templates, parse_party_details(act.requisites)
     ):
         requisites = {
-            code: Personal(person=derive_provider_key_id(code), text=text) for code, text in act.requisites.items()
+            code: Personal(person=derive_provider_encryption_key_id(code), text=text)
+            for code, text in act.requisites.items()
         }
         event = ActPapersPublished(happened_at=work.now, templates=act.templates, requisites=requisites)
-        work.record(build_act_event_subject(act.code), event)
+        work.record_integration_event(build_legal_act_event_key(act.code), event)
 
 
 async def announce_call_for_applications(
-    work: UnitOfWork, _: ActorContext, procedure: str, command: AnnounceCall
+    work: UnitOfWork, _: ActorContext, procedure: str, command: AnnounceCallForApplications
 ) -> str:
     """Add a call for applications to the edition of the procedure that is in force on the call's opening day.
 
@@ -247,59 +258,65 @@ async def announce_call_for_applications(
     """
     act = procedure.partition("/")[0]
     aggregate, known_editions = (
-        await work.find(Act, Act.create_id(act)) or Act(act),
-        await load_editions(work.store, procedure),
+        await work.find_aggregate(LegalActAggregate, LegalActAggregate.create_id(act)) or LegalActAggregate(act),
+        await load_regulation_editions(work.store, procedure),
     )
     if not known_editions:
         raise NotFound
     if command.closes <= command.opens:
-        raise ClosesBeforeItOpens
+        raise ApplicationPeriodEndsBeforeStart
     zone = ZoneInfo(known_editions[-1].edition.act.zone)
     if command.closes <= work.now:
-        raise CallOver(now=work.now.astimezone(zone))
+        raise CallForApplicationsAlreadyClosed(now=work.now.astimezone(zone))
     try:
         edition_at_opening = await load_edition_in_force(work.store, procedure, command.opens)
-    except NotInForce as refused:
+    except LegalActNotInForce as refused:
         raise refused.attach_to_field("/opens") from None
     if command.instead and command.instead not in {
         call.code for p in known_editions for call in list_calls_for_applications(p.edition)
     }:
-        raise UnknownCall
+        raise UnknownCallForApplications
     opens, closes = (at.astimezone(zone).replace(tzinfo=None) for at in (command.opens, command.closes))
-    call = Call(code=command.instead or str(opens.date()), opens=opens, closes=closes)
-    await _publish_editions_with_call(work, edition_at_opening, known_editions[-1], call, command.instead)
+    call = ApplicationPeriod(code=command.instead or str(opens.date()), opens=opens, closes=closes)
+    await _publish_editions_with_application_period(work, edition_at_opening, known_editions[-1], call, command.instead)
     aggregate.record_call_for_applications(procedure, call.code)
-    work.save(aggregate)
+    work.save_aggregate(aggregate)
     return procedure
 
 
-async def _publish_editions_with_call(
-    work: UnitOfWork, edition_at_opening: PublishedEdition, latest: PublishedEdition, call: Call, instead: str | None
+async def _publish_editions_with_application_period(
+    work: UnitOfWork,
+    edition_at_opening: PublishedEdition,
+    latest: PublishedEdition,
+    call: ApplicationPeriod,
+    instead: str | None,
 ) -> None:
     """Publish the call in the edition in force on its opening day, then publish the latest edition again if it is newer."""
     await publish_edition_as_latest(
-        work, to_published_edition(copy_edition_with_application_call(edition_at_opening.edition, call, instead))
+        work, to_published_edition(add_call_for_applications_to_edition(edition_at_opening.edition, call, instead))
     )
     if edition_at_opening.digest != latest.digest:
         last = latest.edition
         await publish_edition_as_latest(
             work,
             to_published_edition(
-                copy_edition_with_application_call(last, call, instead) if last.procedure.calls else last
+                add_call_for_applications_to_edition(last, call, instead) if last.procedure.calls else last
             ),
         )
 
 
-async def set_reference_amount(work: UnitOfWork, _: ActorContext, act: str, command: SetFigure) -> str:
+async def set_reference_amount(
+    work: UnitOfWork, _: ActorContext, act: str, command: SetStatutoryReferenceAmount
+) -> str:
     """Publish a new value of a reference amount, such as the MCI.
 
     Raise NotFound if the legal act does not exist or does not use this amount.
     """
     if command.figure not in list_reference_amount_codes(
-        e for e in await load_edition_contents(work.store) if e.act.code == act
+        e for e in await load_regulation_edition_contents(work.store) if e.act.code == act
     ):
         raise NotFound
-    await work.prepare_to_record_events(make_reference_amounts_subject(act))
+    await work.prepare_to_record_events(make_reference_amounts_event_subject(act))
     fields = command.model_dump() | {"tenge": f"{command.tenge:.2f}"}
-    work.record(make_reference_amounts_subject(act), FigureSet(happened_at=work.now, **fields))
+    work.record_integration_event(make_reference_amounts_event_subject(act), FigureSet(happened_at=work.now, **fields))
     return act

@@ -12,14 +12,14 @@ from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
 from services.intake.act.archive import ACT_FILE_NAME, unpack_act_archive
-from services.intake.act.refusals import ActTakesTooMuch, WrongAct
-from services.intake.act.remark import Remark
+from services.intake.act.refusals import ActParsingExceededResourceLimits, InvalidLegalActFiles
+from services.intake.act.remark import LegalActFileProblem
 from services.intake.lint.finding import ProcedureLintInput
 from services.intake.lint.notes import collect_lint_warnings
 from services.intake.lint.report import load_procedures_for_lint
 from shared.documents.published import PARTY_DETAILS_TYPE_ADAPTER
 from shared.documents.requisites import ACT_PARTY_DETAILS_FILE, read_party_details_from_act_folder
-from shared.documents.templates import ACT_TEMPLATES_DIR
+from shared.documents.templates import LEGAL_ACT_TEMPLATES_DIR
 from shared.kernel.runtime.limited_subprocess import (
     ResourceLimitExceeded,
     ResourceLimits,
@@ -33,7 +33,7 @@ from shared.procedure.editions import (
     RegulationFileFault,
     check_codes_and_prefixes_are_unique,
     list_procedure_files,
-    load_act_display_names,
+    load_legal_act_display_names,
     parse_edition,
     to_published_edition,
 )
@@ -56,7 +56,7 @@ class EditionWithSourceLocation(NamedTuple):
 
 
 @dataclass
-class ParsedAct:
+class ParsedLegalAct:
     """The result of parsing a legal act's ZIP archive.
 
     `line` and `offices_line` are the lines of act.yaml that define the code and the offices. `templates` is keyed by
@@ -69,27 +69,27 @@ class ParsedAct:
     editions: list[EditionWithSourceLocation] = field(default_factory=list)
     templates: dict[str, str] = field(default_factory=dict)
     requisites: dict[str, str] = field(default_factory=dict)
-    undecided: list[Remark] = field(default_factory=list)
+    undecided: list[LegalActFileProblem] = field(default_factory=list)
 
     @property
     def code(self) -> str:
         return self.editions[0].published.edition.act.code
 
 
-async def parse_act_archive(archive: bytes) -> ParsedAct:
+async def parse_act_archive(archive: bytes) -> ParsedLegalAct:
     """Unpack and parse an act's archive.
 
     Raise WrongAct with all errors in its files, ActTakesTooMuch if a limit is exceeded, or a refusal about the archive
     itself.
     """
-    parsed, errors = ParsedAct(), list[Remark]()
+    parsed, errors = ParsedLegalAct(), list[LegalActFileProblem]()
 
     async def handle_subprocess_message(message: list[Any]) -> None:
         match message:
             case ["wrong", remark]:
-                errors.append(Remark(**remark))
+                errors.append(LegalActFileProblem(**remark))
             case ["undecided", remark]:
-                parsed.undecided.append(Remark(**remark))
+                parsed.undecided.append(LegalActFileProblem(**remark))
             case ["edition", text, file, line]:
                 parsed.editions.append(EditionWithSourceLocation(parse_edition(text), file, line))
             case ["act", line, offices_line, templates, requisites]:
@@ -105,9 +105,9 @@ async def parse_act_archive(archive: bytes) -> ParsedAct:
                 partial(_parse_in_subprocess, act), handle_subprocess_message, ACT_PARSING_RESOURCE_LIMITS
             )
         except ResourceLimitExceeded:
-            raise ActTakesTooMuch from None
+            raise ActParsingExceededResourceLimits from None
     if errors:
-        refused = WrongAct(problems=len(errors))
+        refused = InvalidLegalActFiles(problems=len(errors))
         refused.other_refusals = [remark.as_refusal for remark in errors]
         raise refused
     return parsed
@@ -125,7 +125,7 @@ def _parse_in_subprocess(act: Path, send: SendMessage) -> None:
         return
     for note in collect_lint_warnings(act, procedure_texts):
         send("undecided", _file_error_to_dict(act, note))
-    act_wording = load_act_display_names(act)
+    act_wording = load_legal_act_display_names(act)
     for path, text in zip(list_procedure_files(act), procedure_texts, strict=True):
         procedure_wording = wording.select_used_display_names(act_wording, text.procedure)
         edition = (
@@ -141,7 +141,7 @@ def _parse_in_subprocess(act: Path, send: SendMessage) -> None:
         )
     templates = {
         str(path.relative_to(act)): path.read_text(encoding="utf-8")
-        for path in (act / ACT_TEMPLATES_DIR).rglob("*.typ")
+        for path in (act / LEGAL_ACT_TEMPLATES_DIR).rglob("*.typ")
     }
     requisites_by_provider = read_party_details_from_act_folder(act).providers.items()
     requisites = {
@@ -188,8 +188,8 @@ def _find_misplaced_files(act: Path, procedures: set[str]) -> Iterator[Regulatio
     for path in sorted(path for path in act.rglob("*") if path.is_file()):
         relative_path = path.relative_to(act)
         is_template = path.suffix == ".typ" and relative_path.parent in (
-            ACT_TEMPLATES_DIR,
-            *(ACT_TEMPLATES_DIR / code for code in procedures),
+            LEGAL_ACT_TEMPLATES_DIR,
+            *(LEGAL_ACT_TEMPLATES_DIR / code for code in procedures),
         )
         is_known_file = (relative_path.parent == Path() and path.suffix == ".yaml") or str(relative_path) in (
             ACT_FILE_NAME,

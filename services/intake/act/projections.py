@@ -4,10 +4,10 @@ from itertools import groupby
 
 from pydantic import TypeAdapter
 
-from services.intake.act.domain import Act
+from services.intake.act.domain import LegalActAggregate
 from services.intake.act.figures import list_reference_amount_codes
-from services.intake.act.remark import Remark
-from services.intake.act.schemas import ActShown, build_act_response, build_reference_amount_response
+from services.intake.act.remark import LegalActFileProblem
+from services.intake.act.schemas import LegalActResponse, build_act_response, build_reference_amount_response
 from services.intake.edition.editions import list_current_editions
 from services.intake.edition.schemas import build_procedure_summary
 from shared.case.figures import load_entered_reference_amounts
@@ -18,10 +18,10 @@ LATEST_LINT_REMARKS_SQL = """
 select distinct on (stream) stream, data::jsonb ->> 'undecided' as undecided from events
   where type = 'act.published' order by stream, version desc
 """
-LINT_REMARKS_TYPE_ADAPTER = TypeAdapter(list[Remark])
+LINT_REMARKS_TYPE_ADAPTER = TypeAdapter(list[LegalActFileProblem])
 
 
-async def list_act_responses(work: UnitOfWork, language: Language) -> list[ActShown]:
+async def list_act_responses(work: UnitOfWork, language: Language) -> list[LegalActResponse]:
     undecided = {
         row["stream"]: LINT_REMARKS_TYPE_ADAPTER.validate_json(row["undecided"])
         for row in await work.store.pool.fetch(LATEST_LINT_REMARKS_SQL)
@@ -40,5 +40,7 @@ async def list_act_responses(work: UnitOfWork, language: Language) -> list[ActSh
             build_reference_amount_response(act, figure, today, entered)
             for figure in list_reference_amount_codes(editions)
         ]
-        responses.append(build_act_response(act, lines, figures, undecided.get(Act.create_id(code)), language))
+        responses.append(
+            build_act_response(act, lines, figures, undecided.get(LegalActAggregate.create_id(code)), language)
+        )
     return responses

@@ -3,14 +3,14 @@
 from shared.refusal import Refused
 
 
-class NoArchive(Refused):
+class FileIsNotZipArchive(Refused, code="no-archive"):
     """The file is not a ZIP archive."""
 
     status = 422
     field = "/file"
 
 
-class LockedArchive(Refused):
+class ArchiveIsPasswordProtected(Refused, code="locked-archive"):
     """The archive is protected by a password."""
 
     status = 422
@@ -32,7 +32,7 @@ class ArchiveTooLarge(Refused):
     param_names = ("files", "megabytes")
 
 
-class NoActInArchive(Refused):
+class LegalActFileMissingFromArchive(Refused, code="no-act-in-archive"):
     """The archive lacks the file that identifies the legal act.
 
     `file` is its name, and `found` lists files that the archive does contain.
@@ -43,7 +43,7 @@ class NoActInArchive(Refused):
     param_names = ("file", "found")
 
 
-class SeveralActs(Refused):
+class ArchiveContainsSeveralLegalActs(Refused, code="several-acts"):
     """The archive contains more than one act. `found` lists their folders."""
 
     status = 422
@@ -51,35 +51,35 @@ class SeveralActs(Refused):
     param_names = ("found",)
 
 
-class ActTakesTooMuch(Refused):
+class ActParsingExceededResourceLimits(Refused, code="act-takes-too-much"):
     """Parsing the act exceeded the memory or time limit, probably because something in it never terminates."""
 
     status = 422
     field = "/file"
 
 
-class WrongAct(Refused):
+class InvalidLegalActFiles(Refused, code="wrong-act"):
     """The act's files are invalid or inconsistent. The response lists each error with its file and line."""
 
     status = 422
     param_names = ("problems",)
 
 
-class InFile(Refused):
+class ProblemInLegalActFile(Refused, code="in-file"):
     """An error or warning about a whole file of a legal act's definition, without a line number."""
 
     status = 422
     param_names = ("file", "what")
 
 
-class AtLine(Refused):
+class ProblemAtLegalActFileLine(Refused, code="at-line"):
     """An error or warning about one line in a file of a legal act's definition."""
 
     status = 422
     param_names = ("file", "line", "what")
 
 
-class ActOfTheProduct(Refused):
+class CodeReservedByBuiltInLegalAct(Refused, code="act-of-the-product"):
     """The uploaded legal act has the same code as an act that is built into the product."""
 
     status = 422
@@ -87,7 +87,7 @@ class ActOfTheProduct(Refused):
     param_names = ("file", "line", "act")
 
 
-class PrefixTaken(Refused):
+class ApplicationNumberPrefixTaken(Refused, code="prefix-taken"):
     """Another provider uses this prefix for application numbers, so two applications could get the same number."""
 
     status = 422
@@ -95,7 +95,7 @@ class PrefixTaken(Refused):
     param_names = ("file", "line", "prefix", "provider")
 
 
-class OfficeTaken(Refused):
+class OfficeCodeAlreadyInUse(Refused, code="office-taken"):
     """A legal act of another service provider already uses this office code.
 
     If the code were shared, that office's officials would see and decide the cases of both providers.
@@ -106,7 +106,7 @@ class OfficeTaken(Refused):
     param_names = ("file", "line", "office", "provider")
 
 
-class LettersTaken(Refused):
+class RequestedNumberPrefixAlreadyInUse(Refused, code="letters-taken"):
     """Another service provider already uses this prefix for application numbers.
 
     This error replaces PrefixTaken when the legal act is created from a web form and not from an archive.
@@ -117,20 +117,20 @@ class LettersTaken(Refused):
     param_names = ("provider",)
 
 
-class UnknownZone(Refused, ValueError):
+class UnknownTimeZone(Refused, ValueError, code="unknown-zone"):
     """There is no time zone with this name. This is also a ValueError, so that validation reports it on the field."""
 
     status = 422
 
 
-class ActThere(Refused):
+class LegalActAlreadyExists(Refused, code="act-there"):
     """A legal act with this code already exists."""
 
     status = 422
     field = "/code"
 
 
-class ProviderThere(Refused):
+class ProviderExistsWithOtherNumberPrefix(Refused, code="provider-there"):
     """The new legal act would belong to an existing service provider that has a different application number prefix.
 
     Acts whose codes differ only by year share one provider, whose officials would see the cases of both.
@@ -141,19 +141,19 @@ class ProviderThere(Refused):
     param_names = ("provider", "prefix")
 
 
-class RegisteredBeforeAdopted(Refused, ValueError):
+class ActRegistrationDateBeforeAdoption(Refused, ValueError, code="registered-before-adopted"):
     """The act's registration date is before its adoption date."""
 
     status = 422
 
 
-class InForceBeforeAdopted(Refused, ValueError):
+class ActEffectiveDateBeforeAdoption(Refused, ValueError, code="in-force-before-adopted"):
     """The act's first day in force is before its adoption date."""
 
     status = 422
 
 
-class WrongUnit(Refused, ValueError):
+class InvalidSettlementListLine(Refused, ValueError, code="wrong-unit"):
     """A line in the list of towns and villages is invalid: it has no settlement, has several, or repeats an earlier
     one.
     """
@@ -162,18 +162,18 @@ class WrongUnit(Refused, ValueError):
     param_names = ("line",)
 
 
-class TakesApplicationsAlways(Refused):
+class ProcedureHasNoApplicationPeriods(Refused, code="takes-applications-always"):
     """A call for applications cannot be announced, because this procedure accepts applications on any day."""
 
 
-class ClosesBeforeItOpens(Refused):
+class ApplicationPeriodEndsBeforeStart(Refused, code="closes-before-it-opens"):
     """The closing time of the call for applications is not after its opening time."""
 
     status = 422
     field = "/closes"
 
 
-class CallOver(Refused):
+class CallForApplicationsAlreadyClosed(Refused, code="call-over"):
     """The closing time of the call for applications is in the past."""
 
     status = 422
@@ -181,14 +181,14 @@ class CallOver(Refused):
     param_names = ("now",)
 
 
-class UnknownCall(Refused):
+class UnknownCallForApplications(Refused, code="unknown-call"):
     """The call for applications that should be rescheduled was never announced."""
 
     status = 422
     field = "/instead"
 
 
-class CallsOverlap(Refused):
+class CallsForApplicationsOverlap(Refused, code="calls-overlap"):
     """The dates of this call for applications overlap those of another call."""
 
     status = 422

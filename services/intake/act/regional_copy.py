@@ -17,13 +17,13 @@ from typing import Any
 import yaml
 
 from services.intake.act.archive import ACT_FILE_NAME
-from services.intake.act.commands import TakeOver
-from services.intake.act.units import parse_settlements
+from services.intake.act.commands import CopyLegalActForRegion
+from services.intake.act.units import parse_towns_and_villages
 from services.intake.lint.notes import COPIED_LINE_YAML_COMMENT
 from shared.calendar.calendar import get_calendar
-from shared.documents.templates import ACT_TEMPLATES_DIR
+from shared.documents.templates import LEGAL_ACT_TEMPLATES_DIR
 from shared.procedure import wording
-from shared.procedure.editions import list_procedure_files, load_act_display_names, read_regulation_file
+from shared.procedure.editions import list_procedure_files, load_legal_act_display_names, read_regulation_file
 from shared.procedure.figures import load_reference_amounts
 from shared.procedure.format import Procedure
 from shared.refusal import NotFound
@@ -75,7 +75,7 @@ def _fits_on_one_yaml_line(value: Any) -> bool:
     return len(json.dumps(value, ensure_ascii=False, default=str)) < MAX_INLINE_YAML_LENGTH
 
 
-def write_regional_copy(source: Path, procedure: str, command: TakeOver, target: Path) -> None:
+def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalActForRegion, target: Path) -> None:
     """Write the region's act files into a folder. `source` is the folder of the act that has this procedure.
 
     Raise NotFound or InvalidRegulation.
@@ -106,16 +106,16 @@ def write_regional_copy(source: Path, procedure: str, command: TakeOver, target:
             _adapt_procedure_for_region(data, act["calendar"], command),
             PROCEDURE_KEYS_EXEMPT_FROM_REVIEW,
         )
-    words = wording.select_used_display_names(load_act_display_names(source), *copied)
+    words = wording.select_used_display_names(load_legal_act_display_names(source), *copied)
     if wording_data := words.model_dump(mode="json", exclude_unset=True, exclude={"providers"}):
         _write_yaml_with_review_marks(target / wording.DISPLAY_NAMES_FILE, wording_data, ())
-    for folder in (ACT_TEMPLATES_DIR, *(ACT_TEMPLATES_DIR / code for code in codes)):
+    for folder in (LEGAL_ACT_TEMPLATES_DIR, *(LEGAL_ACT_TEMPLATES_DIR / code for code in codes)):
         for template in (source / folder).glob("*.typ"):
             (target / folder).mkdir(parents=True, exist_ok=True)
             shutil.copy(template, target / folder)
 
 
-def _prefix_code_with_new_provider(code: str, copied: Procedure, command: TakeOver) -> str:
+def _prefix_code_with_new_provider(code: str, copied: Procedure, command: CopyLegalActForRegion) -> str:
     """Return an office or settlement code, prefixed with the code of the new service provider.
 
     Roles are granted by these codes. Without the prefix, two districts would share one akimat (local government), which
@@ -134,7 +134,7 @@ def _load_yaml(path: Path) -> Any:
 
 
 def _adapt_act_for_region(
-    act: dict[str, Any], copied: Sequence[Procedure], command: TakeOver, offices: Mapping[str, str]
+    act: dict[str, Any], copied: Sequence[Procedure], command: CopyLegalActForRegion, offices: Mapping[str, str]
 ) -> dict[str, Any]:
     """Return the act's data with the region's details. `offices` maps the codes of region-wide offices to new codes."""
     title = translate_message("Act no. {number}, {day}", number=command.number, day=command.adopted)
@@ -143,7 +143,7 @@ def _adapt_act_for_region(
     }
     units = {
         f"{command.provider_code}-{code}": names.model_dump()
-        for code, names in parse_settlements(command.units or "").items()
+        for code, names in parse_towns_and_villages(command.units or "").items()
     }
     source_units = {
         _prefix_code_with_new_provider(code, copied[0], command): names for code, names in act.get("units", {}).items()
@@ -186,7 +186,9 @@ def _replace_office_codes(offices: Mapping[str, str], data: Any, key: str = "") 
     return offices.get(data, data) if key in ("office", "actor") else data
 
 
-def _adapt_procedure_for_region(procedure: dict[str, Any], calendar_name: str, command: TakeOver) -> dict[str, Any]:
+def _adapt_procedure_for_region(
+    procedure: dict[str, Any], calendar_name: str, command: CopyLegalActForRegion
+) -> dict[str, Any]:
     """Return a procedure's YAML data, adapted for the service provider of another region.
 
     Announced calls for applications are removed, and the region gets its own reference amounts. The operator announces
@@ -202,12 +204,14 @@ def _adapt_procedure_for_region(procedure: dict[str, Any], calendar_name: str, c
     if limit := procedure.get("means", {}).get("at_most"):
         limit["of"] = load_reference_amounts()[limit["of"]].elsewhere or limit["of"]
     first_working_day = next(
-        day for day in _iter_days(command.since) if get_calendar(command.zone, calendar_name).is_working_day(day)
+        day
+        for day in _iter_dates_starting_from(command.since)
+        if get_calendar(command.zone, calendar_name).is_working_day(day)
     )
     return procedure | {"demonstration": {"starts_on": first_working_day}}
 
 
-def _iter_days(since: date) -> Iterator[date]:
+def _iter_dates_starting_from(since: date) -> Iterator[date]:
     while True:
         yield since
         since += timedelta(days=1)

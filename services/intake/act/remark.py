@@ -2,13 +2,13 @@
 
 from pydantic import BaseModel, ConfigDict
 
-from services.intake.act.refusals import AtLine, InFile
+from services.intake.act.refusals import ProblemAtLegalActFileLine, ProblemInLegalActFile
 from shared.refusal import Refused
 from shared.texts.languages import Language
 from shared.texts.sentences import TranslatedMessage
 
 
-class Remark(BaseModel):
+class LegalActFileProblem(BaseModel):
     """An error or warning found in one of the files that define a legal act.
 
     `line` is None if it concerns the whole file. `says` is the message in each language.
@@ -28,5 +28,7 @@ class Remark(BaseModel):
         """
         message, pointer = TranslatedMessage(**self.says), f"/file/{self.file.replace('~', '~0').replace('/', '~1')}"
         if self.line is None:
-            return InFile(file=self.file, what=message).attach_to_field(pointer)
-        return AtLine(file=self.file, line=self.line, what=message).attach_to_field(f"{pointer}/{self.line}")
+            return ProblemInLegalActFile(file=self.file, what=message).attach_to_field(pointer)
+        return ProblemAtLegalActFileLine(file=self.file, line=self.line, what=message).attach_to_field(
+            f"{pointer}/{self.line}"
+        )

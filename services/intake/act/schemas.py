@@ -6,68 +6,75 @@ from datetime import date
 from pydantic import BaseModel, Field
 
 from services.intake.act.figures import find_missing_reference_amount_date, find_reference_amount
-from services.intake.act.parsing import ParsedAct
-from services.intake.act.remark import Remark
-from services.intake.edition.schemas import ProcedureLine
-from shared.procedure.act import Act
-from shared.procedure.basics import Names
+from services.intake.act.parsing import ParsedLegalAct
+from services.intake.act.remark import LegalActFileProblem
+from services.intake.edition.schemas import ProcedureListItem
+from shared.contracts.schema_names import published_as
+from shared.procedure.act import LegalAct
+from shared.procedure.basics import TrilingualName
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount_title
 from shared.texts.languages import Language
-from shared.web.command_execution import Accepted
+from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.field_errors import list_field_errors_of_refusal
-from shared.web.problem import FieldProblem
+from shared.web.problem import RequestFieldError
 
 
-class ActChecked(BaseModel):
+@published_as("ActChecked")
+class LegalActValidationResponse(BaseModel):
     """The result of validating an act that has no errors."""
 
     act: str = Field(examples=["example-2031"])
     procedures: list[str] = Field(examples=[["support"]])
-    undecided: list[FieldProblem] = Field(description="Findings of `reglament lint`; they do not block publishing")
+    undecided: list[RequestFieldError] = Field(description="Findings of `reglament lint`; they do not block publishing")
 
 
-class ActAccepted(Accepted, ActChecked):
+@published_as("ActAccepted")
+class LegalActPublishedResponse(CommandAcceptedResponse, LegalActValidationResponse):
     """The response to publishing a legal act successfully."""
 
 
-class FigureShown(BaseModel):
+@published_as("FigureShown")
+class ReferenceAmountResponse(BaseModel):
     """A statutory reference amount that a legal act uses, such as the monthly calculation index, with today's value."""
 
     code: str = Field(examples=["mci"])
-    title: Names
+    title: TrilingualName
     tenge: str | None = Field(examples=["4325.00"])
-    source: Names | None
+    source: TrilingualName | None
     ahead: dict[date, str] = Field(description="Amounts entered for future dates, in tenge")
     lacking_from: date | None = Field(description="No amount is known from this day on; it must be entered")
 
 
-class ActShown(BaseModel):
+@published_as("ActShown")
+class LegalActResponse(BaseModel):
     """A legal act with its procedures. Each procedure is shown in the edition that applies today."""
 
     code: str = Field(examples=["example-2031"])
-    title: Names
+    title: TrilingualName
     number: str = Field(examples=["12/3"])
     adopted: date
-    procedures: list[ProcedureLine]
-    figures: list[FigureShown]
+    procedures: list[ProcedureListItem]
+    figures: list[ReferenceAmountResponse]
     archive: bool = Field(description="Whether it was published from an archive that can be downloaded")
-    undecided: list[FieldProblem] = Field(description="Findings of `reglament lint` on that archive")
+    undecided: list[RequestFieldError] = Field(description="Findings of `reglament lint` on that archive")
 
 
-def build_act_validation_response(act: ParsedAct, language: Language) -> ActChecked:
+def build_act_validation_response(act: ParsedLegalAct, language: Language) -> LegalActValidationResponse:
     procedures = [located.published.edition.procedure.code for located in act.editions]
-    return ActChecked(act=act.code, procedures=procedures, undecided=_remarks_to_field_errors(act.undecided, language))
+    return LegalActValidationResponse(
+        act=act.code, procedures=procedures, undecided=_file_problems_to_field_errors(act.undecided, language)
+    )
 
 
 def build_act_response(
-    act: Act,
-    procedures: list[ProcedureLine],
-    figures: list[FigureShown],
-    undecided: Sequence[Remark] | None,
+    act: LegalAct,
+    procedures: list[ProcedureListItem],
+    figures: list[ReferenceAmountResponse],
+    undecided: Sequence[LegalActFileProblem] | None,
     language: Language,
-) -> ActShown:
+) -> LegalActResponse:
     """Build the response for an act. `undecided` is None if the act was not published from an archive."""
-    return ActShown(
+    return LegalActResponse(
         code=act.code,
         title=act.title,
         number=act.number,
@@ -75,15 +82,15 @@ def build_act_response(
         procedures=procedures,
         figures=figures,
         archive=undecided is not None,
-        undecided=_remarks_to_field_errors(undecided or (), language),
+        undecided=_file_problems_to_field_errors(undecided or (), language),
     )
 
 
 def build_reference_amount_response(
-    act: Act, code: str, today: date, entered: OperatorEnteredReferenceAmounts
-) -> FigureShown:
+    act: LegalAct, code: str, today: date, entered: OperatorEnteredReferenceAmounts
+) -> ReferenceAmountResponse:
     current = find_reference_amount(code, today, entered)
-    return FigureShown(
+    return ReferenceAmountResponse(
         code=code,
         title=get_reference_amount_title(code),
         tenge=f"{current.tenge:.2f}" if current else None,
@@ -93,5 +100,7 @@ def build_reference_amount_response(
     )
 
 
-def _remarks_to_field_errors(undecided: Iterable[Remark], language: Language) -> list[FieldProblem]:
+def _file_problems_to_field_errors(
+    undecided: Iterable[LegalActFileProblem], language: Language
+) -> list[RequestFieldError]:
     return [problem for remark in undecided for problem in list_field_errors_of_refusal(remark.as_refusal, language)]

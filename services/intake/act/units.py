@@ -5,8 +5,8 @@ Each line has three names, as in «Ақсуат / Аксуат / Aksuat», or on
 
 import re
 
-from services.intake.act.refusals import WrongUnit
-from shared.procedure.basics import Names
+from services.intake.act.refusals import InvalidSettlementListLine
+from shared.procedure.basics import TrilingualName
 from shared.texts.languages import LANGUAGES
 
 CYRILLIC_TO_LATIN_TRANSLITERATION = str.maketrans(
@@ -19,12 +19,12 @@ NAME_SEPARATOR_PATTERN = re.compile(r"(?<!\b\w)/|/(?!\w\b)")
 LIST_SEPARATOR_PATTERN = re.compile("[,;]")
 
 
-def parse_settlements(text: str) -> dict[str, Names]:
+def parse_towns_and_villages(text: str) -> dict[str, TrilingualName]:
     """Return the settlements' names by code. Raise WrongUnit for an invalid line.
 
     The code is derived from the first name, so that officials keep their roles under next year's act.
     """
-    settlements = dict[str, Names]()
+    settlements = dict[str, TrilingualName]()
     for line_number, line in enumerate(text.splitlines(), 1):
         if not line.strip():
             continue
@@ -37,6 +37,8 @@ def parse_settlements(text: str) -> dict[str, Names]:
             or len(names) > len(LANGUAGES)
             or LIST_SEPARATOR_PATTERN.search(line)
         ):
-            raise WrongUnit(line=line_number)
-        settlements[code] = Names(**dict.fromkeys(LANGUAGES, names[0]) | dict(zip(LANGUAGES, names, strict=False)))
+            raise InvalidSettlementListLine(line=line_number)
+        settlements[code] = TrilingualName(
+            **dict.fromkeys(LANGUAGES, names[0]) | dict(zip(LANGUAGES, names, strict=False))
+        )
     return settlements

@@ -19,12 +19,12 @@ from shared.case.representation import get_representative
 from shared.case.total_deadline import BRING_DOCUMENTS_STEP_KIND
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names, get_form_field_title, get_participant_title
-from shared.procedure.wording import Word
+from shared.procedure.wording import DisplayNameWithHint
 from shared.texts.commands import get_choice_titles, load_command_texts
 from shared.texts.languages import Language
-from shared.web.available_commands.offer import Offer, forbid_backdating_for_applicant
+from shared.web.available_commands.offer import CandidateCommand, forbid_backdating_for_applicant
 from shared.web.available_commands.time_limits import list_time_limit_commands
 
 POWER_OF_ATTORNEY_DOCUMENT_CODE = "power-of-attorney"
@@ -36,22 +36,24 @@ EXAMPLE_REPRESENTATIVE = {
 HOUSEHOLD_SCHEMA = {"type": "array", "format": "people", "items": {"type": "object"}}
 
 
-def list_available_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
+def list_available_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     path_params = {"application": case.application}
     package = corrections.get_current_application_documents(case)
     titles = {code: getattr(word.title, language) for code, word in get_display_names(case.edition).documents.items()}
     grounds = get_refusal_ground_titles(case, language)
-    yield Offer("admit", api.admit_application, path_params, step_kind="check")
-    yield Offer("refuse", api.refuse_application, path_params, choices={"ground": grounds}, step_kind="check")
+    yield CandidateCommand("admit", api.admit_application, path_params, step_kind="check")
+    yield CandidateCommand(
+        "refuse", api.refuse_application, path_params, choices={"ground": grounds}, step_kind="check"
+    )
     if case.procedure.corrections:
         submitted = {d.code: titles[d.code] for d in package}
-        yield Offer(
+        yield CandidateCommand(
             "ask-for-corrections", api.request_document_corrections, path_params, choices={"documents": submitted}
         )
     yield from _document_submission_commands(case, caller, language)
     executors = f"{INTAKE_API_PREFIX}/people?role=executor&provider={case.registered.provider}"
     example = {"executor": str(caller.account)}
-    yield Offer(
+    yield CandidateCommand(
         "name-executor",
         api.assign_application_executor,
         path_params,
@@ -65,19 +67,23 @@ def list_available_commands(case: Case, caller: Caller, language: Language) -> I
         if paper_only
         else {}
     )
-    yield Offer("send-materials", api.send_documents_to_institute, path_params, schema=scans, step_kind="send")
-    yield Offer("withdraw", api.request_application_withdrawal, path_params, forbid_backdating_for_applicant(caller))
+    yield CandidateCommand(
+        "send-materials", api.send_documents_to_institute, path_params, schema=scans, step_kind="send"
+    )
+    yield CandidateCommand(
+        "withdraw", api.request_application_withdrawal, path_params, forbid_backdating_for_applicant(caller)
+    )
     yield from _iter_registration_commands(case, language)
     yield from list_recipient_list_commands(case, language)
     yield from list_time_limit_commands(case, language)
 
 
-def _iter_registration_commands(case: Case, language: Language) -> Iterator[Offer]:
+def _iter_registration_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
     """Yield the commands that correct the registration, issue a one-time code and name a representative."""
     path_params = {"application": case.application}
     representative_preset = {} if case.registered.representative else {"representative_name": None}
     project = {"project": {**build_application_form_schema(case.edition, language), "required": []}}
-    yield Offer(
+    yield CandidateCommand(
         "correct-registration",
         api.correct_application_registration,
         path_params,
@@ -87,13 +93,13 @@ def _iter_registration_commands(case: Case, language: Language) -> Iterator[Offe
     )
     representative = get_representative(case)
     code_preset = {} if representative and representative.until else {"representative": False}
-    yield Offer("give-code", api.issue_password_code_on_receipt, path_params, code_preset)
+    yield CandidateCommand("give-code", api.issue_password_code_on_receipt, path_params, code_preset)
     if POWER_OF_ATTORNEY_DOCUMENT_CODE in [document.code for document in case.procedure.documents]:
         power_of_attorney_schema = {
             "documents": build_documents_schema(case.edition, language, [POWER_OF_ATTORNEY_DOCUMENT_CODE], [], case)
         }
         preset = {"power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE}
-        yield Offer(
+        yield CandidateCommand(
             "name-representative",
             api.set_applicant_representative,
             path_params,
@@ -103,7 +109,7 @@ def _iter_registration_commands(case: Case, language: Language) -> Iterator[Offe
         )
 
 
-def _document_submission_commands(case: Case, caller: Caller, language: Language) -> Iterator[Offer]:
+def _document_submission_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     """Yield the commands for submitting corrected documents, or documents that a later step requires."""
     path_params, preset = {"application": case.application}, forbid_backdating_for_applicant(caller)
 
@@ -117,7 +123,7 @@ def _document_submission_commands(case: Case, caller: Caller, language: Language
         }
 
     if pending := corrections.find_unanswered_correction_request(case):
-        yield Offer(
+        yield CandidateCommand(
             "correct-package",
             api.submit_corrected_documents,
             path_params,
@@ -126,7 +132,7 @@ def _document_submission_commands(case: Case, caller: Caller, language: Language
         )
     if any(opened.step.kind == BRING_DOCUMENTS_STEP_KIND for opened in case.progress.open_steps):
         required_codes = case.get_current_step(BRING_DOCUMENTS_STEP_KIND).documents
-        yield Offer(
+        yield CandidateCommand(
             "bring-documents",
             api.submit_requested_documents,
             path_params,
@@ -134,12 +140,14 @@ def _document_submission_commands(case: Case, caller: Caller, language: Language
             step_kind=BRING_DOCUMENTS_STEP_KIND,
             **build_document_form_options(required_codes),
         )
-        yield Offer(
+        yield CandidateCommand(
             "record-missed", api.record_documents_not_submitted, path_params, step_kind=BRING_DOCUMENTS_STEP_KIND
         )
 
 
-def build_register_command(edition: Edition, caller: Caller, now: str, language: Language) -> Offer:
+def build_register_application_command(
+    edition: RegulationEdition, caller: Caller, now: str, language: Language
+) -> CandidateCommand:
     procedure = edition.procedure
     codes, compared = [d.code for d in procedure.documents], bool(procedure.originals)
     required = [d.code for d in procedure.documents if d.required]
@@ -148,7 +156,7 @@ def build_register_command(edition: Edition, caller: Caller, now: str, language:
     benefits = procedure.gives.what if procedure.people and procedure.gives else ()
     benefit_titles = {benefit.code: getattr(benefit.title, language) for benefit in benefits}
     optional_choices = {"unit": unit, "counter": counter, "what": benefit_titles}
-    return Offer(
+    return CandidateCommand(
         "register",
         api.register_paper_application,
         {},
@@ -178,7 +186,7 @@ def build_register_command(edition: Edition, caller: Caller, now: str, language:
 
 
 def _list_settlement_and_counter_choices(
-    edition: Edition, caller: Caller, language: Language
+    edition: RegulationEdition, caller: Caller, language: Language
 ) -> tuple[dict[str, str], dict[str, str]]:
     """Return the choices for the registration form: the towns and villages that the clerk can select, and the service
     counters.
@@ -202,7 +210,7 @@ def _list_settlement_and_counter_choices(
     return units, titles if len(titles) > 1 else {}
 
 
-def get_settlement_names(edition: Edition, language: Language) -> dict[str, str]:
+def get_settlement_names(edition: RegulationEdition, language: Language) -> dict[str, str]:
     """Return the settlements' names by code, or nothing if the applicant's settlement is irrelevant to the
     procedure.
     """
@@ -210,13 +218,15 @@ def get_settlement_names(edition: Edition, language: Language) -> dict[str, str]
     return {code: getattr(title, language) for code, title in units.items()}
 
 
-def build_application_form_schema(edition: Edition, language: Language) -> dict[str, Any]:
+def build_application_form_schema(edition: RegulationEdition, language: Language) -> dict[str, Any]:
     """Return the JSON Schema of the procedure's form, with the act's titles and hints."""
     form, words = edition.procedure.form.project, get_display_names(edition).fields
     properties = {
         name: {
             **field_schema,
-            **_get_field_title_and_hint(words.get(name) or Word(title=get_form_field_title(edition, name)), language),
+            **_get_field_title_and_hint(
+                words.get(name) or DisplayNameWithHint(title=get_form_field_title(edition, name)), language
+            ),
         }
         for name, field_schema in form["properties"].items()
     }
@@ -225,7 +235,11 @@ def build_application_form_schema(edition: Edition, language: Language) -> dict[
 
 
 def build_documents_schema(
-    edition: Edition, language: Language, codes: Iterable[str], required: Iterable[str], case: Case | None = None
+    edition: RegulationEdition,
+    language: Language,
+    codes: Iterable[str],
+    required: Iterable[str],
+    case: Case | None = None,
 ) -> dict[str, Any]:
     """Return the JSON Schema of the form for submitting these documents.
 
@@ -240,6 +254,6 @@ def build_documents_schema(
     return {"type": "array", "format": "documents", "items": {"oneOf": options}, "upload": upload}
 
 
-def _get_field_title_and_hint(word: Word, language: Language) -> dict[str, str]:
+def _get_field_title_and_hint(word: DisplayNameWithHint, language: Language) -> dict[str, str]:
     hint = {"description": getattr(word.hint, language)} if word.hint else {}
     return {"title": getattr(word.title, language), **hint}

@@ -8,7 +8,7 @@ from services.intake.access import INTAKE_API_PREFIX, AnyCaller
 from services.intake.application.available_commands import list_available_commands
 from shared.case.loading import load_case
 from shared.web.available_commands import filter_available_commands
-from shared.web.available_commands.schemas import CommandShown
+from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
@@ -23,6 +23,6 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["commands"], dependencies=[De
 )
 async def list_application_commands(
     request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     case = await load_case(await get_service_node(request).begin_unit_of_work(), application)
     return await filter_available_commands(request, list_available_commands(case, caller, language), case)

@@ -8,11 +8,12 @@ from uuid import UUID
 from pydantic import BeforeValidator, ConfigDict, Field, JsonValue, model_validator
 
 from services.intake.account.commands import Email, IinOrBin, NameText
-from services.intake.application.refusals import ScanOrSheets
+from services.intake.application.refusals import EitherScanOrPageCountRequired
 from shared.contracts.common import Digest
+from shared.contracts.schema_names import published_as
 from shared.identity.contact import normalize_phone, strip_invisible_characters
 from shared.texts.languages import Language
-from shared.web.commands import STORABLE_TEXT_PATTERN, Command, LegalDatetime, NonEmptyInputText, Signature
+from shared.web.commands import STORABLE_TEXT_PATTERN, Command, NonEmptyInputText, PlausibleDatetime, Signature
 
 Phone = Annotated[
     str, BeforeValidator(normalize_phone), Field(pattern=r"^\+[1-9][0-9]{7,14}$", examples=["+77015550123"])
@@ -35,11 +36,12 @@ ReasonsText = Annotated[
     ),
 ]
 EffectiveTime = Annotated[
-    LegalDatetime | None, Field(description="Legal time of an action first done on paper; defaults to now")
+    PlausibleDatetime | None, Field(description="Legal time of an action first done on paper; defaults to now")
 ]
 
 
-class ApplicantGiven(Command):
+@published_as("ApplicantGiven")
+class ApplicantInput(Command):
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
     number: IinOrBin
     name: NameText
@@ -48,7 +50,8 @@ class ApplicantGiven(Command):
     language: Language
 
 
-class RepresentativeGiven(Command):
+@published_as("RepresentativeGiven")
+class RepresentativeInput(Command):
     """The applicant's representative. `power_of_attorney` is the code of that document in the package."""
 
     name: NameText
@@ -62,7 +65,8 @@ class RepresentativeGiven(Command):
     signs: bool = Field(False, description="Whether they may sign or decline the contract")
 
 
-class RelativeGiven(Command):
+@published_as("RelativeGiven")
+class HouseholdMemberInput(Command):
     """A member of the applicant's household."""
 
     number: IinOrBin
@@ -75,7 +79,8 @@ SCAN_OR_PAGE_COUNT_SCHEMA: list[JsonValue] = [
 ]
 
 
-class DocumentGiven(Command):
+@published_as("DocumentGiven")
+class SubmittedDocumentInput(Command):
     """A submitted document: either the digest of an uploaded scan or a number of paper sheets.
 
     `compared` means that the clerk compared it with the original and returned the original.
@@ -91,7 +96,7 @@ class DocumentGiven(Command):
     @model_validator(mode="after")
     def require_scan_or_page_count(self) -> Self:
         if (self.digest is None) == (self.sheets is None):
-            raise ScanOrSheets
+            raise EitherScanOrPageCountRequired
         return self
 
 
@@ -103,22 +108,22 @@ class RegisterApplication(Command):
     """
 
     procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
-    receipt: LegalDatetime = Field(examples=["2019-11-25T10:05:00+06:00"])
+    receipt: PlausibleDatetime = Field(examples=["2019-11-25T10:05:00+06:00"])
     at: EffectiveTime = None
-    applicant: ApplicantGiven
-    representative: RepresentativeGiven | None = None
+    applicant: ApplicantInput
+    representative: RepresentativeInput | None = None
     project: dict[str, FormField] = Field(
         description="Answers to the procedure's form",
         examples=[{"title": "Наубайхана", "kind_of_activity": "Нан пісіру", "amount": "3000000.00"}],
     )
     consent: bool = Field(description="Consent to the processing of personal data")
-    documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
+    documents: tuple[SubmittedDocumentInput, ...] = Field(min_length=1, max_length=100)
     unit: ProcedureDefinedCode | None = None
     counter: ProcedureDefinedCode | None = None
     what: ProcedureDefinedCode | None = Field(
         None, description="For a list of people: code of the benefit they will receive"
     )
-    household: tuple[RelativeGiven, ...] = Field(
+    household: tuple[HouseholdMemberInput, ...] = Field(
         (), max_length=30, description="Household members, if the procedure needs them"
     )
 
@@ -146,19 +151,22 @@ class CorrectRegistration(Command):
             yield "representative.name", self.representative_name
 
 
-class NameRepresentative(Command):
+@published_as("NameRepresentative")
+class SetApplicantRepresentative(Command):
     """Name the representative in a new power of attorney and attach that document. Omit both if it was revoked."""
 
-    representative: RepresentativeGiven | None = None
-    documents: tuple[DocumentGiven, ...] = Field((), max_length=1)
+    representative: RepresentativeInput | None = None
+    documents: tuple[SubmittedDocumentInput, ...] = Field((), max_length=1)
 
 
-class NameExecutor(Command):
+@published_as("NameExecutor")
+class AssignApplicationExecutor(Command):
     executor: UUID
     at: EffectiveTime = None
 
 
-class AskForCorrections(Command):
+@published_as("AskForCorrections")
+class RequestDocumentCorrections(Command):
     """Ask the applicant to correct documents. `reasons` is sent to the applicant. Time limits are paused meanwhile."""
 
     documents: tuple[ProcedureDefinedCode, ...] = Field(min_length=1, max_length=100, examples=[["business-plan"]])
@@ -166,37 +174,42 @@ class AskForCorrections(Command):
     at: EffectiveTime = None
 
 
-class CorrectPackage(Command):
+@published_as("CorrectPackage")
+class SubmitCorrectedDocuments(Command):
     """Submit a new version of each document for which corrections were requested.
 
     `at` is when the documents were handed in at the counter. For online submissions it is always the current time.
     """
 
-    documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
+    documents: tuple[SubmittedDocumentInput, ...] = Field(min_length=1, max_length=100)
     at: EffectiveTime = None
 
 
-class BringDocuments(Command):
+@published_as("BringDocuments")
+class SubmitRequestedDocuments(Command):
     """Submit the documents that the procedure's current step requires from the applicant.
 
     `at` is when the documents were handed in at the counter. For online submissions it is always the current time.
     """
 
-    documents: tuple[DocumentGiven, ...] = Field(min_length=1, max_length=100)
+    documents: tuple[SubmittedDocumentInput, ...] = Field(min_length=1, max_length=100)
     at: EffectiveTime = None
 
 
-class RecordMissed(Command):
+@published_as("RecordMissed")
+class RecordMissedDocumentDeadline(Command):
     """Record that the applicant submitted no documents before the deadline."""
 
 
-class Admit(Command):
+@published_as("Admit")
+class AdmitApplication(Command):
     """Request to admit an application for further processing after its documents were checked."""
 
     at: EffectiveTime = None
 
 
-class Refuse(Command):
+@published_as("Refuse")
+class RefuseApplicationAtIntake(Command):
     """Refuse the application.
 
     `ground` is the code of one of the procedure's legal grounds for refusal. `reasons` is sent to the applicant.
@@ -208,7 +221,8 @@ class Refuse(Command):
     signature: Signature | None = None
 
 
-class SendMaterials(Command):
+@published_as("SendMaterials")
+class SendDocumentsForExpertReview(Command):
     """Send the application's documents to the national institute for expert review.
 
     `scans` maps each paper-only document to the digest of its uploaded scan.
@@ -218,7 +232,8 @@ class SendMaterials(Command):
     at: EffectiveTime = None
 
 
-class AskToWithdraw(Command):
+@published_as("AskToWithdraw")
+class RequestApplicationWithdrawal(Command):
     """Ask to withdraw the application.
 
     `at` is when the applicant asked at the counter. For online requests it is always the current time.

@@ -6,7 +6,11 @@ from collections.abc import Collection
 from uuid import UUID
 
 from services.intake.application import submission
-from services.intake.application.commands import AskForCorrections, CorrectPackage, DocumentGiven
+from services.intake.application.commands import (
+    RequestDocumentCorrections,
+    SubmitCorrectedDocuments,
+    SubmittedDocumentInput,
+)
 from services.intake.application.domain import Application
 from services.intake.application.handlers import (
     authorize_applicant_request,
@@ -15,21 +19,25 @@ from services.intake.application.handlers import (
     require_running_case,
     save_application,
 )
-from services.intake.application.refusals import AnswerTooLate, AskedTooOften, NothingAsked
+from services.intake.application.refusals import (
+    CorrectionDeadlinePassed,
+    CorrectionRequestLimitReached,
+    NoOpenCorrectionRequest,
+)
 from services.intake.application.registration import StoredFiledDocument
 from shared.calendar.deadline import compute_deadline
 from shared.case import corrections
 from shared.case.case import Case
-from shared.case.refusals import NotProvidedFor
+from shared.case.refusals import OperationNotAllowedByProcedure
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
-from shared.procedure.time_limit_changes import Corrections
-from shared.refusal import raise_combined_refusals
+from shared.procedure.time_limit_changes import DocumentCorrectionRule
+from shared.refusal import raise_combined_request_errors
 from shared.web.commands import ActorContext
 
 
 async def request_document_corrections(
-    work: UnitOfWork, acting: ActorContext, application_id: UUID, command: AskForCorrections
+    work: UnitOfWork, acting: ActorContext, application_id: UUID, command: RequestDocumentCorrections
 ) -> str:
     """Ask the applicant to correct documents.
 
@@ -38,12 +46,12 @@ async def request_document_corrections(
     """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     at, rules = command.at or work.now, _require_correction_rules(case)
-    caller.require_provider_role(rules.role, provider=case.registered.provider)
+    caller.require_service_provider_role(rules.role, provider=case.registered.provider)
     case.require_open_step(rules.during, None, at, work.now)
     if len(corrections.list_correction_requests(case)) >= rules.times:
-        raise AskedTooOften(times=rules.times, paragraph=rules.paragraph)
-    raise_combined_refusals(submission.check_unknown_documents(command.documents, case.edition))
-    application = await work.load(Application, Application.create_id(case.application))
+        raise CorrectionRequestLimitReached(times=rules.times, paragraph=rules.paragraph)
+    raise_combined_request_errors(submission.check_unknown_documents(command.documents, case.edition))
+    application = await work.load_aggregate(Application, Application.create_id(case.application))
     await authorize_official(work, caller, case, rules.role, at)
     until = compute_deadline(at, rules.term, case.calendar).at
     application.request_document_corrections(command.documents, command.reasons, at, until)
@@ -51,7 +59,7 @@ async def request_document_corrections(
 
 
 async def accept_corrected_documents(
-    work: UnitOfWork, acting: ActorContext, application_id: UUID, command: CorrectPackage
+    work: UnitOfWork, acting: ActorContext, application_id: UUID, command: SubmitCorrectedDocuments
 ) -> str:
     """Accept the applicant's corrected documents.
 
@@ -62,19 +70,19 @@ async def accept_corrected_documents(
     require_running_case(case, at, work.now)
     pending, rules = corrections.find_unanswered_correction_request(case), _require_correction_rules(case)
     if pending is None:
-        raise NothingAsked
+        raise NoOpenCorrectionRequest
     request, request_event = pending
-    case.require_time_not_before(request.at, at, case.get_step_action(rules.during))
+    case.require_step_time_not_too_early(request.at, at, case.get_step_action(rules.during))
     if at > request_event.until:
-        raise AnswerTooLate(until=case.format_local_time(request_event.until), paragraph=rules.paragraph)
+        raise CorrectionDeadlinePassed(until=case.format_local_time(request_event.until), paragraph=rules.paragraph)
     filed = await validate_submitted_documents(work, case, request_event.documents, command.documents)
-    application = await work.load(Application, Application.create_id(case.application))
+    application = await work.load_aggregate(Application, Application.create_id(case.application))
     application.record_corrected_documents(request.id, filed, channel, at)
     return save_application(work, application)
 
 
 async def validate_submitted_documents(
-    work: UnitOfWork, case: Case, required_codes: Collection[str], submitted: Collection[DocumentGiven]
+    work: UnitOfWork, case: Case, required_codes: Collection[str], submitted: Collection[SubmittedDocumentInput]
 ) -> tuple[StoredFiledDocument, ...]:
     """Check the submitted documents against the required codes and return them with their scans' metadata.
 
@@ -84,7 +92,7 @@ async def validate_submitted_documents(
         work.store.pool, case.person, [d.digest for d in submitted if d.digest]
     )
     codes = [d.code for d in submitted]
-    raise_combined_refusals(
+    raise_combined_request_errors(
         (
             *submission.check_unknown_documents(codes, case.edition),
             *submission.check_missing_documents(required_codes, codes, case.edition),
@@ -93,7 +101,7 @@ async def validate_submitted_documents(
     return submission.build_filed_documents(submitted, stored_scans, case.edition)
 
 
-def _require_correction_rules(case: Case) -> Corrections:
+def _require_correction_rules(case: Case) -> DocumentCorrectionRule:
     if case.procedure.corrections is None:
-        raise NotProvidedFor(what="corrections")
+        raise OperationNotAllowedByProcedure(what="corrections")
     return case.procedure.corrections

@@ -3,24 +3,24 @@
 from collections.abc import Iterator
 
 from services.intake.application.commands import RegisterApplication
-from services.intake.application.refusals import UnitMissing
+from services.intake.application.refusals import ApplicantTownOrVillageMissing
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.format import PROVIDER_OFFICE_CODE
 from shared.refusal import Refused
 
 
-def check_applicant_settlement(unit: str | None, edition: Edition) -> Iterator[Refused]:
+def check_applicant_settlement(unit: str | None, edition: RegulationEdition) -> Iterator[Refused]:
     """Yield a UnitMissing error if the application must name a known town or village but does not.
 
     This is required when each settlement has its own office.
     """
     if has_settlement_offices(edition) and unit not in edition.act.units:
-        yield UnitMissing(units=list(edition.act.units.values()))
+        yield ApplicantTownOrVillageMissing(units=list(edition.act.units.values()))
 
 
-def has_settlement_offices(edition: Edition) -> bool:
+def has_settlement_offices(edition: RegulationEdition) -> bool:
     """Return whether any step of the procedure is done by an office that exists separately in each settlement."""
     office_codes = {
         o
@@ -30,7 +30,7 @@ def has_settlement_offices(edition: Edition) -> bool:
     return any(office.per_unit and code in office_codes for code, office in edition.act.offices.items())
 
 
-def list_registering_office_codes(edition: Edition) -> tuple[str, ...]:
+def list_registering_office_codes(edition: RegulationEdition) -> tuple[str, ...]:
     """Return the codes of the offices that can register an application.
 
     If the registration step lists no offices, return the code that stands for the service provider itself.
@@ -39,7 +39,7 @@ def list_registering_office_codes(edition: Edition) -> tuple[str, ...]:
     return step.office if isinstance(step.office, tuple) else (PROVIDER_OFFICE_CODE,)
 
 
-def list_role_scopes_for_office(edition: Edition, office: str, unit: str | None = None) -> list[str]:
+def list_role_scopes_for_office(edition: RegulationEdition, office: str, unit: str | None = None) -> list[str]:
     """Return the scope codes with which roles are granted at this office or service provider.
 
     An office that exists in every town or village has one code per settlement. All of them are returned, unless `unit`
@@ -55,7 +55,9 @@ def list_role_scopes_for_office(edition: Edition, office: str, unit: str | None 
     )
 
 
-def find_clerk_registering_office(caller: Caller, edition: Edition, role: Role, command: RegisterApplication) -> str:
+def find_clerk_registering_office(
+    caller: Caller, edition: RegulationEdition, role: Role, command: RegisterApplication
+) -> str:
     """Return the provider or office at which the caller may register the application, or an empty string."""
     counters = [code for code in list_registering_office_codes(edition) if command.counter in (None, code)]
     scopes = (scope for code in counters for scope in list_role_scopes_for_office(edition, code, command.unit))

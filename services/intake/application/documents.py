@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any
 
 from services.intake.application.domain import SignedApplication
-from services.intake.application.receipt import ReceiptCode
+from services.intake.application.receipt import OneTimeCodeOnReceipt
 from services.intake.application.registration import APPLICATION_FORM_DOCUMENT_CODE, StoredFormAnswers
 from services.intake.application.submission import PAPER_CHANNEL
 from shared.case.case import Case
@@ -26,7 +26,7 @@ from shared.identity.roles import Role
 from shared.procedure.display_names import get_display_names, get_form_field_title, get_participant_title
 
 
-def build_receipt(case: Case, clerk: str | None, code: ReceiptCode | None, specimen: bool) -> PdfDocument:
+def build_receipt(case: Case, clerk: str | None, code: OneTimeCodeOnReceipt | None, specimen: bool) -> PdfDocument:
     """Build the receipt document. An online application's receipt names no clerk.
 
     `code` is the one-time code that activates the applicant's cabinet (personal account page), or None if there is no

@@ -11,13 +11,13 @@ from services.intake.application import documents
 from services.intake.application.domain import Application
 from services.intake.application.queries_api import (
     CallerAllowedToReadCases,
-    find_last_actor,
+    find_account_that_caused_last_event,
     find_one_time_code_for_receipt,
     is_counter_clerk,
-    load_case_for_reader,
+    load_case_with_access_check,
     read_case,
 )
-from services.intake.application.receipt import ReceiptCode
+from services.intake.application.receipt import OneTimeCodeOnReceipt
 from services.intake.application.submission import PORTAL_CHANNEL
 from shared.case.case import Case
 from shared.case.read_access import require_read_access
@@ -25,16 +25,16 @@ from shared.contracts.intake import ApplicationRefused, ApplicationRegistered
 from shared.documents.decisions import build_refusal_document
 from shared.documents.issuing import build_document_location
 from shared.documents.rendering import PdfDocument
-from shared.documents.seal import derive_pdf_seal_public_key
+from shared.documents.seal import derive_pdf_signing_public_key
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.web.access import allow_anyone
 from shared.web.command_execution import get_service_node
 from shared.web.documents import (
     PDF_ROUTE_OPTIONS,
-    PaperChecked,
-    PaperKey,
-    PaperListed,
+    DocumentVerificationKeyResponse,
+    DocumentVerificationResponse,
+    PrintableDocumentListItem,
     build_document_link,
     is_demo_installation,
     issue_and_serve_pdf,
@@ -54,8 +54,8 @@ verification_router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/papers", tags=["pap
     summary="Get the public key that verifies issued documents",
     dependencies=[Depends(allow_anyone)],
 )
-async def get_document_verification_key(request: Request) -> PaperKey:
-    return PaperKey(key=derive_pdf_seal_public_key(get_installation_secret(request)))
+async def get_document_verification_key(request: Request) -> DocumentVerificationKeyResponse:
+    return DocumentVerificationKeyResponse(key=derive_pdf_signing_public_key(get_installation_secret(request)))
 
 
 @verification_router.post(
@@ -64,7 +64,7 @@ async def get_document_verification_key(request: Request) -> PaperKey:
     summary="Check that a document was issued here and is unchanged",
     dependencies=[Depends(allow_anyone), Depends(allow_without_idempotency_key)],
 )
-async def verify_issued_document(request: Request, file: UploadFile) -> PaperChecked:
+async def verify_issued_document(request: Request, file: UploadFile) -> DocumentVerificationResponse:
     """Verify an uploaded PDF. No login is needed and nothing is stored."""
     return verify_document(await file.read(), get_installation_secret(request))
 
@@ -72,7 +72,7 @@ async def verify_issued_document(request: Request, file: UploadFile) -> PaperChe
 @router.get("/{application}/papers", name="printable", summary="List the documents I can print")
 async def list_printable_documents(
     request: Request, application: UUID, caller: CallerAllowedToReadCases, language: RequestLanguage
-) -> list[PaperListed]:
+) -> list[PrintableDocumentListItem]:
     case, base_url = await read_case(request, application), f"{INTAKE_API_PREFIX}/applications/{application}"
     await require_read_access(
         get_service_node(request).store, case, caller, await get_service_node(request).clock.now()
@@ -90,7 +90,7 @@ async def list_printable_documents(
     **PDF_ROUTE_OPTIONS,
 )
 async def download_application(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
-    case = await load_case_for_reader(request, application, caller)
+    case = await load_case_with_access_check(request, application, caller)
     return await issue_and_serve_pdf(
         request, await _load_application_form(request, case), build_document_location("application", application)
     )
@@ -103,7 +103,7 @@ async def download_receipt(request: Request, application: UUID, caller: CallerAl
     Only a counter clerk gets a receipt with the one-time code that activates the applicant's cabinet (personal account
     page).
     """
-    case = await load_case_for_reader(request, application, caller)
+    case = await load_case_with_access_check(request, application, caller)
     document = await _load_receipt(
         request, case, await find_one_time_code_for_receipt(request, case) if is_counter_clerk(caller, case) else None
     )
@@ -117,7 +117,7 @@ async def download_receipt(request: Request, application: UUID, caller: CallerAl
     **PDF_ROUTE_OPTIONS,
 )
 async def download_refusal_document(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
-    case = await load_case_for_reader(request, application, caller)
+    case = await load_case_with_access_check(request, application, caller)
     return await issue_and_serve_pdf(
         request, await _load_refusal_document(request, case), build_document_location("refusal", application)
     )
@@ -126,16 +126,16 @@ async def download_refusal_document(request: Request, application: UUID, caller:
 async def _load_application_form(request: Request, case: Case) -> PdfDocument:
     """Return the signed application form. Raise NotFound if the application was filed at the counter."""
     work = await get_service_node(request).begin_unit_of_work()
-    signed_application = (await work.load(Application, Application.create_id(case.application))).signed
+    signed_application = (await work.load_aggregate(Application, Application.create_id(case.application))).signed
     if signed_application is None:
         raise NotFound
     return documents.build_signed_application_form(case, signed_application, is_demo_installation(request))
 
 
-async def _load_receipt(request: Request, case: Case, code: ReceiptCode | None) -> PdfDocument:
+async def _load_receipt(request: Request, case: Case, code: OneTimeCodeOnReceipt | None) -> PdfDocument:
     work = await get_service_node(request).begin_unit_of_work()
     clerk = await accounts.find_account_holder_name(
-        work, await find_last_actor(request, case.application, ApplicationRegistered)
+        work, await find_account_that_caused_last_event(request, case.application, ApplicationRegistered)
     )
     return documents.build_receipt(case, clerk, code, is_demo_installation(request))
 
@@ -146,7 +146,7 @@ async def _load_refusal_document(request: Request, case: Case) -> PdfDocument:
         raise NotFound
     work = await get_service_node(request).begin_unit_of_work()
     official = await accounts.find_account_holder_name(
-        work, await find_last_actor(request, case.application, ApplicationRefused)
+        work, await find_account_that_caused_last_event(request, case.application, ApplicationRefused)
     )
     reasons = refused.reasons.text
     return build_refusal_document(
@@ -175,7 +175,7 @@ async def _load_refusal_for_verification_code(
     return await _load_refusal_document(request, await load_case_anonymously(request, work, application))
 
 
-DOCUMENT_FINDERS: dict[str, DocumentFinder] = {
+VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {
     "application": _load_form_for_verification_code,
     "receipt": _load_receipt_for_verification_code,
     "refusal": _load_refusal_for_verification_code,

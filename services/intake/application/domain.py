@@ -13,8 +13,12 @@ from uuid import UUID
 from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict
 
-from services.intake.application.refusals import NothingToCorrect
-from services.intake.application.registration import Registration, StoredFiledDocument, StoredRepresentative
+from services.intake.application.refusals import RegistrationFieldNotFound
+from services.intake.application.registration import (
+    StoredApplicationRegistration,
+    StoredFiledDocument,
+    StoredRepresentative,
+)
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
@@ -37,7 +41,7 @@ class Application(Aggregate):
 
     class ApplicationCreated(Aggregate.Created):
         application: UUID
-        registration: Registration
+        registration: StoredApplicationRegistration
         consent: bool
         signed: SignedApplication | None = None
 
@@ -73,7 +77,7 @@ class Application(Aggregate):
         documents: tuple[StoredFiledDocument, ...]
         at: datetime
 
-    class RepresentativeNamed(Aggregate.Event):
+    class ApplicantRepresentativeSet(Aggregate.Event):
         """A representative was named. `representative` is None if the power of attorney was revoked."""
 
         representative: StoredRepresentative | None
@@ -84,12 +88,12 @@ class Application(Aggregate):
         executor: UUID
         at: datetime
 
-    class AdmittedAfterCheck(Aggregate.Event):
+    class AdmittedAfterDocumentCheck(Aggregate.Event):
         step: str
         at: datetime
         people: int | None = None
 
-    class RefusedAfterCheck(Aggregate.Event):
+    class RefusedAfterDocumentCheck(Aggregate.Event):
         step: str
         ground: str
         reasons: Personal
@@ -116,7 +120,11 @@ class Application(Aggregate):
 
     @event(ApplicationCreated)
     def __init__(
-        self, application: UUID, registration: Registration, consent: bool, signed: SignedApplication | None = None
+        self,
+        application: UUID,
+        registration: StoredApplicationRegistration,
+        consent: bool,
+        signed: SignedApplication | None = None,
     ) -> None:
         self.application, self.person = application, registration.applicant.person
         self.digests = tuple(d.digest for d in registration.documents if d.digest)
@@ -132,7 +140,7 @@ class Application(Aggregate):
         The old value stays in the events. Raise NothingToCorrect for an unknown field.
         """
         if field not in self.fields:
-            raise NothingToCorrect
+            raise RegistrationFieldNotFound
         old_value = self.fields[field]
         if old_value != new_value:
             self._apply_field_corrected(
@@ -161,7 +169,7 @@ class Application(Aggregate):
     def set_representative(
         self, representative: StoredRepresentative | None, documents: tuple[StoredFiledDocument, ...], at: datetime
     ) -> None:
-        self._apply_representative_named(representative, documents, at)
+        self._apply_representative_set(representative, documents, at)
 
     def assign_executor(self, executor: UUID, at: datetime, *, step_is_open: bool = False) -> None:
         """Assign or reassign the executor (the official who handles the case).
@@ -215,8 +223,8 @@ class Application(Aggregate):
         self, step: str, outcome: str, documents: tuple[StoredFiledDocument, ...], at: datetime
     ) -> None: ...
 
-    @event(RepresentativeNamed)
-    def _apply_representative_named(
+    @event(ApplicantRepresentativeSet)
+    def _apply_representative_set(
         self, representative: StoredRepresentative | None, documents: tuple[StoredFiledDocument, ...], at: datetime
     ) -> None: ...
 
@@ -224,10 +232,10 @@ class Application(Aggregate):
     def _apply_executor_appointed(self, executor: UUID, at: datetime) -> None:
         self.executor = executor
 
-    @event(AdmittedAfterCheck)
+    @event(AdmittedAfterDocumentCheck)
     def _apply_application_admitted(self, step: str, at: datetime, people: int | None) -> None: ...
 
-    @event(RefusedAfterCheck)
+    @event(RefusedAfterDocumentCheck)
     def _apply_application_refused(
         self, step: str, ground: str, reasons: Personal, at: datetime, code: Personal
     ) -> None: ...
@@ -245,10 +253,10 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "application.corrections-asked": Application.CorrectionsRequested,
     "application.package-corrected": Application.CorrectedDocumentsSubmitted,
     "application.brought": Application.FollowUpDocumentsRecorded,
-    "application.representative-named": Application.RepresentativeNamed,
+    "application.representative-named": Application.ApplicantRepresentativeSet,
     "application.executor-named": Application.ExecutorAppointed,
-    "application.admitted": Application.AdmittedAfterCheck,
-    "application.refused": Application.RefusedAfterCheck,
+    "application.admitted": Application.AdmittedAfterDocumentCheck,
+    "application.refused": Application.RefusedAfterDocumentCheck,
     "application.sent": Application.DocumentsSentToInstitute,
     "application.asked-to-withdraw": Application.ApplicantAskedToWithdraw,
 }

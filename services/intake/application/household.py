@@ -5,9 +5,13 @@ applications.
 from collections.abc import Iterator, Sequence
 from uuid import UUID
 
-from services.intake.application.commands import RegisterApplication, RelativeGiven
-from services.intake.application.refusals import HouseholdNotAsked, NamedTwice, NotOfTheHousehold
-from services.intake.application.registration import Registration, StoredHouseholdMember
+from services.intake.application.commands import HouseholdMemberInput, RegisterApplication
+from services.intake.application.refusals import (
+    DuplicateHouseholdMember,
+    HouseholdDataNotAccepted,
+    HouseholdMemberIsOrganisation,
+)
+from services.intake.application.registration import StoredApplicationRegistration, StoredHouseholdMember
 from shared.contracts.personal import Personal
 from shared.identity.digests import compute_person_pseudonym
 from shared.identity.number import find_iin_or_bin_warning
@@ -21,7 +25,7 @@ def needs_household_data(procedure: Procedure) -> bool:
 
 
 def check_household(
-    relatives: Sequence[RelativeGiven], applicant_number: str, procedure: Procedure
+    relatives: Sequence[HouseholdMemberInput], applicant_number: str, procedure: Procedure
 ) -> Iterator[Refused]:
     """Yield an error for each problem with the listed household members.
 
@@ -29,19 +33,19 @@ def check_household(
     appears twice.
     """
     if relatives and not needs_household_data(procedure):
-        yield HouseholdNotAsked()
+        yield HouseholdDataNotAccepted()
     seen = {applicant_number}
     for index, relative in enumerate(relatives):
         if relative.number in seen:
-            yield NamedTwice().attach_to_field(f"/household/{index}/number")
+            yield DuplicateHouseholdMember().attach_to_field(f"/household/{index}/number")
         elif find_iin_or_bin_warning(relative.number, "legal-entity") is None:
-            yield NotOfTheHousehold().attach_to_field(f"/household/{index}/number")
+            yield HouseholdMemberIsOrganisation().attach_to_field(f"/household/{index}/number")
         seen.add(relative.number)
 
 
 def add_household_to_registration(
-    draft: Registration, secret: bytes, command: RegisterApplication, procedure: Procedure
-) -> Registration:
+    draft: StoredApplicationRegistration, secret: bytes, command: RegisterApplication, procedure: Procedure
+) -> StoredApplicationRegistration:
     """Return the registration with the household members added, and with a pseudonym for each member and the applicant.
 
     Members have no account, so their data is encrypted with the applicant's key.

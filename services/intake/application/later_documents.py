@@ -4,7 +4,7 @@ certificate.
 
 from uuid import UUID
 
-from services.intake.application.commands import BringDocuments, RecordMissed
+from services.intake.application.commands import RecordMissedDocumentDeadline, SubmitRequestedDocuments
 from services.intake.application.correction_requests import validate_submitted_documents
 from services.intake.application.domain import Application
 from services.intake.application.handlers import (
@@ -13,7 +13,7 @@ from services.intake.application.handlers import (
     load_current_case,
     save_application,
 )
-from services.intake.application.refusals import StillTheirTurn
+from services.intake.application.refusals import ApplicantDeadlineNotYetPassed
 from shared.case.total_deadline import BRING_DOCUMENTS_STEP_KIND
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -22,7 +22,7 @@ from shared.web.commands import ActorContext
 
 
 async def submit_documents(
-    work: UnitOfWork, acting: ActorContext, application_id: UUID, command: BringDocuments
+    work: UnitOfWork, acting: ActorContext, application_id: UUID, command: SubmitRequestedDocuments
 ) -> str:
     """Accept the documents that the current step requires from the applicant, online or at the counter.
 
@@ -33,13 +33,13 @@ async def submit_documents(
     step = case.get_current_step(BRING_DOCUMENTS_STEP_KIND)
     case.require_open_step(step.code, None, at, work.now)
     filed = await validate_submitted_documents(work, case, step.documents, command.documents)
-    application = await work.load(Application, Application.create_id(case.application))
+    application = await work.load_aggregate(Application, Application.create_id(case.application))
     application.record_follow_up_documents(step.code, filed, at)
     return save_application(work, application)
 
 
 async def record_documents_not_submitted(
-    work: UnitOfWork, acting: ActorContext, application_id: UUID, _: RecordMissed
+    work: UnitOfWork, acting: ActorContext, application_id: UUID, _: RecordMissedDocumentDeadline
 ) -> str:
     """Record that the applicant did not submit the required documents in time. An official of the service provider does
     this.
@@ -51,8 +51,8 @@ async def record_documents_not_submitted(
     step = case.get_current_step(BRING_DOCUMENTS_STEP_KIND)
     deadline = case.calculate_deadline(case.require_open_step(step.code, None, work.now, work.now))
     if deadline and work.now <= deadline.at:
-        raise StillTheirTurn(until=case.format_local_time(deadline.at))
-    application = await work.load(Application, Application.create_id(case.application))
+        raise ApplicantDeadlineNotYetPassed(until=case.format_local_time(deadline.at))
+    application = await work.load_aggregate(Application, Application.create_id(case.application))
     await authorize_official(work, caller, case, role, work.now)
     application.record_follow_up_documents(step.code, (), work.now)
     return save_application(work, application)

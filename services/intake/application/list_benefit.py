@@ -6,24 +6,24 @@ from collections.abc import Iterator
 from datetime import date, datetime, time
 
 from services.intake.application.commands import RegisterApplication
-from services.intake.application.refusals import WhatMissing
+from services.intake.application.refusals import RequestedBenefitNotSpecified
 from shared.calendar.calendar import Calendar
-from shared.procedure.benefits import What
+from shared.procedure.benefits import BenefitDefinition
 from shared.procedure.format import Procedure
 from shared.refusal import Refused
 
 
 def check_benefit_choice(command: RegisterApplication, procedure: Procedure) -> Iterator[Refused]:
     if procedure.people and find_benefit(command.what, procedure) is None:
-        yield WhatMissing()
+        yield RequestedBenefitNotSpecified()
 
 
-def find_benefit(code: str | None, procedure: Procedure) -> What | None:
+def find_benefit(code: str | None, procedure: Procedure) -> BenefitDefinition | None:
     """Return the benefit with this code, or None if the procedure does not accept lists of benefit recipients."""
     return procedure.gives.find_benefit(code) if procedure.people and procedure.gives else None
 
 
-def get_commemorative_day_start(benefit: What, receipt: datetime, calendar: Calendar) -> datetime:
+def get_commemorative_day_start(benefit: BenefitDefinition, receipt: datetime, calendar: Calendar) -> datetime:
     """Return the local midnight that starts the holiday or memorial day on which the benefit is given.
 
     The date in the year when the application was received is used, even if it has passed, because a list of recipients

@@ -11,14 +11,18 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.intake.application.commands import DocumentGiven
-from services.intake.application.refusals import SamePackage
-from shared.identity.digests import keyed_digest
+from services.intake.application.commands import SubmittedDocumentInput
+from services.intake.application.refusals import SameDocumentsAlreadyFiled
+from shared.identity.digests import compute_keyed_digest
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 def compute_document_package_digest(
-    secret: bytes, number: str, procedure: str, documents: Iterable[DocumentGiven], benefit_code: str | None = None
+    secret: bytes,
+    number: str,
+    procedure: str,
+    documents: Iterable[SubmittedDocumentInput],
+    benefit_code: str | None = None,
 ) -> str:
     """Return a keyed digest of the applicant's IIN or BIN, the procedure and the set of documents.
 
@@ -26,18 +30,18 @@ def compute_document_package_digest(
     recipients, because an organisation files one list per category.
     """
     contents = {d.digest or f"{d.code}:{d.sheets}" for d in documents}
-    return keyed_digest(secret, "package", number, procedure, *sorted(contents), *filter(None, [benefit_code]))
+    return compute_keyed_digest(secret, "package", number, procedure, *sorted(contents), *filter(None, [benefit_code]))
 
 
 class DocumentPackage(Aggregate):
     """A set of documents filed for a procedure, and the application that used it most recently."""
 
-    class PackageFirstUsed(Aggregate.Created):
+    class DocumentPackageFirstUsed(Aggregate.Created):
         package: str
         application: UUID
         number: str
 
-    class PackageReused(Aggregate.Event):
+    class DocumentPackageReused(Aggregate.Event):
         application: UUID
         number: str
 
@@ -45,22 +49,22 @@ class DocumentPackage(Aggregate):
     def create_id(package: str) -> str:
         return f"package:{package}"
 
-    @event(PackageFirstUsed)
+    @event(DocumentPackageFirstUsed)
     def __init__(self, package: str, application: UUID, number: str) -> None:
         self.application, self.number = application, number
 
     def require_previous_case_ended(self, *, ended: bool) -> None:
         """Raise SamePackage if the case that last used this set of documents is still open."""
         if not ended:
-            raise SamePackage(number=self.number)
+            raise SameDocumentsAlreadyFiled(number=self.number)
 
-    @event(PackageReused)
+    @event(DocumentPackageReused)
     def assign_to_application(self, application: UUID, number: str) -> None:
         """Assign this set of documents to another application. Call `require_previous_case_ended` first."""
         self.application, self.number = application, number
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
-    "package.taken": DocumentPackage.PackageFirstUsed,
-    "package.taken-again": DocumentPackage.PackageReused,
+    "package.taken": DocumentPackage.DocumentPackageFirstUsed,
+    "package.taken-again": DocumentPackage.DocumentPackageReused,
 }

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from services.intake.application.domain import Application
-from services.intake.application.registration import Registration, StoredFiledDocument
+from services.intake.application.registration import StoredApplicationRegistration, StoredFiledDocument
 from shared.case.case import Case, encode_deadline_reasons
 from shared.case.total_deadline import calculate_total_deadline
 from shared.contracts.common import PublicFact
@@ -28,7 +28,9 @@ from shared.kernel.commands.aggregate import DomainEvent
 from shared.procedure.format import PROVIDER_OFFICE_CODE
 
 
-def translate_application_event(event: DomainEvent, application: Application, case: Case) -> Iterable[PublicFact]:
+def application_event_to_integration_events(
+    event: DomainEvent, application: Application, case: Case
+) -> Iterable[PublicFact]:
     match event:
         case Application.ApplicationCreated():
             yield build_application_registered_event(event.registration, case)
@@ -45,18 +47,20 @@ def translate_application_event(event: DomainEvent, application: Application, ca
                 reasons=event.reasons,
             )
         case Application.CorrectedDocumentsSubmitted():
-            yield build_package_corrected_event(event, case)
+            yield build_documents_corrected_event(event, case)
         case Application.FollowUpDocumentsRecorded():
             step = case.build_step_completion_data(event.step, outcome=event.outcome, at=event.at)
-            yield PapersBrought(happened_at=event.at, step=step, documents=to_public_documents(event.documents))
-        case Application.RepresentativeNamed():
+            yield PapersBrought(
+                happened_at=event.at, step=step, documents=to_integration_event_documents(event.documents)
+            )
+        case Application.ApplicantRepresentativeSet():
             yield build_representative_named_event(event)
         case Application.ExecutorAppointed():
             yield build_executor_assigned_event(event, case)
-        case Application.AdmittedAfterCheck():
+        case Application.AdmittedAfterDocumentCheck():
             step = case.build_step_completion_data(event.step, outcome="admitted", at=event.at)
             yield ApplicationAdmitted(happened_at=event.at, step=step, people=event.people)
-        case Application.RefusedAfterCheck():
+        case Application.RefusedAfterDocumentCheck():
             yield build_application_refused_event(event, case)
         case Application.DocumentsSentToInstitute():
             digests = event.digests if event.digests is not None else application.digests
@@ -66,21 +70,21 @@ def translate_application_event(event: DomainEvent, application: Application, ca
             yield WithdrawalRequested(happened_at=event.at, asked_through=event.through)
 
 
-def to_public_documents(filed: Iterable[StoredFiledDocument]) -> tuple[Document, ...]:
+def to_integration_event_documents(filed: Iterable[StoredFiledDocument]) -> tuple[Document, ...]:
     return tuple(Document.model_validate(d, from_attributes=True) for d in filed)
 
 
-def build_package_corrected_event(event: Application.CorrectedDocumentsSubmitted, case: Case) -> PackageCorrected:
+def build_documents_corrected_event(event: Application.CorrectedDocumentsSubmitted, case: Case) -> PackageCorrected:
     return PackageCorrected(
         happened_at=event.at,
         rests_on=case.handover_dependency_ids,
         stopped_by=event.request,
-        documents=to_public_documents(event.documents),
+        documents=to_integration_event_documents(event.documents),
         handed_in_through=event.through,
     )
 
 
-def build_application_refused_event(event: Application.RefusedAfterCheck, case: Case) -> ApplicationRefused:
+def build_application_refused_event(event: Application.RefusedAfterDocumentCheck, case: Case) -> ApplicationRefused:
     step, codes = (
         case.build_step_completion_data(event.step, outcome="refused", at=event.at),
         known_codes({"refusal": event.code}),
@@ -88,7 +92,7 @@ def build_application_refused_event(event: Application.RefusedAfterCheck, case: 
     return ApplicationRefused(happened_at=event.at, step=step, ground=event.ground, reasons=event.reasons, codes=codes)
 
 
-def build_representative_named_event(event: Application.RepresentativeNamed) -> RepresentativeNamed:
+def build_representative_named_event(event: Application.ApplicantRepresentativeSet) -> RepresentativeNamed:
     representative = event.representative
     return RepresentativeNamed(
         happened_at=event.at,
@@ -97,7 +101,7 @@ def build_representative_named_event(event: Application.RepresentativeNamed) -> 
     )
 
 
-def build_application_registered_event(registration: Registration, case: Case) -> AnyRegistered:
+def build_application_registered_event(registration: StoredApplicationRegistration, case: Case) -> AnyRegistered:
     """Build the registration's integration event, with the completed step and the deadline of the whole service."""
     total = calculate_total_deadline(case, registration.moments["receipt"])
     step = case.get_current_step("register")
@@ -114,7 +118,7 @@ def build_application_registered_event(registration: Registration, case: Case) -
     )
 
 
-def registration_to_integration_event(registration: Registration) -> AnyRegistered:
+def registration_to_integration_event(registration: StoredApplicationRegistration) -> AnyRegistered:
     """Convert a registration to its integration event.
 
     The event's first schema version is used whenever the data fits it, because more consumers understand that version.

@@ -10,8 +10,8 @@ from pydantic_core import from_json
 from services.intake.access import INTAKE_API_PREFIX, OfficialCaller
 from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
-from services.intake.application.receipt import Receipt, ReceiptCode, build_receipt_response
-from services.intake.application.schemas import ApplicationShown, build_application_response
+from services.intake.application.receipt import ApplicationReceiptResponse, OneTimeCodeOnReceipt, build_receipt_response
+from services.intake.application.schemas import ApplicationResponse, build_application_response
 from shared.case.case import Case
 from shared.case.corrections import EVENTS_WITH_DOCUMENTS
 from shared.case.loading import load_case
@@ -21,17 +21,17 @@ from shared.contracts.common import CaseFact
 from shared.contracts.intake import ApplicationRegistered, MaterialsSent
 from shared.identity.digests import derive_one_time_code
 from shared.identity.roles import Role
-from shared.identity.tokens import Caller, NotYourProvider
+from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.kernel.store import documents
-from shared.kernel.subscriptions.subscription import DependencyMissing
-from shared.refusal import NotFound, NotOpenYet
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
+from shared.refusal import NotFound, ProcedureStepNotOpenYet
 from shared.web.access import allow_roles
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import log_data_access
 from shared.web.etag import format_etag
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
-from shared.web.operations.events import FactShown, list_subject_events
+from shared.web.operations.events import FactShown, list_events_by_subject_id
 from shared.web.read_your_writes import ReadYourWrites
 
 CallerAllowedToReadCases = Annotated[Caller, Depends(allow_roles(*APPLICATION_READER_ROLES))]
@@ -48,8 +48,8 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applicatio
 )
 async def get_application(
     request: Request, response: Response, application: UUID, caller: CallerAllowedToReadCases, language: RequestLanguage
-) -> ApplicationShown:
-    case = await load_case_for_reader(request, application, caller)
+) -> ApplicationResponse:
+    case = await load_case_with_access_check(request, application, caller)
     body = build_application_response(case, language)
     response.headers["ETag"] = format_etag(body.version)
     return body
@@ -60,9 +60,9 @@ async def get_application(
 )
 async def get_receipt(
     request: Request, application: UUID, caller: OfficialCaller, language: RequestLanguage
-) -> Receipt:
+) -> ApplicationReceiptResponse:
     case = await _load_case_for_clerk(request, application, caller)
-    clerk = await find_last_actor(request, application, ApplicationRegistered)
+    clerk = await find_account_that_caused_last_event(request, application, ApplicationRegistered)
     return build_receipt_response(case, clerk, await find_one_time_code_for_receipt(request, case), language)
 
 
@@ -74,7 +74,7 @@ async def get_receipt(
     responses=describe_file_response(*documents.MEDIA_TYPE_BY_MAGIC_BYTES.values()),
 )
 async def download_scan(request: Request, application: UUID, digest: str, caller: CallerAllowedToReadCases) -> Response:
-    case = await load_case_for_reader(request, application, caller)
+    case = await load_case_with_access_check(request, application, caller)
     if digest not in collect_case_scan_digests(case):
         raise NotFound
     return await build_scan_response(request, case.person, digest)
@@ -86,9 +86,9 @@ async def list_application_events(
 ) -> list[FactShown]:
     case = await read_case(request, application)
     if not any(caller.has_role(role) for role in (Role.AUDITOR, Role.OPERATOR)):
-        caller.require_provider_role(Role.HEAD, provider=case.registered.provider)
+        caller.require_service_provider_role(Role.HEAD, provider=case.registered.provider)
     await log_data_access(request, caller, [application])
-    return await list_subject_events(get_service_node(request), str(application), language)
+    return await list_events_by_subject_id(get_service_node(request), str(application), language)
 
 
 async def build_scan_response(request: Request, person: UUID, digest: str) -> Response:
@@ -127,23 +127,25 @@ async def _load_case_for_clerk(request: Request, application: UUID, caller: Call
     """
     case = await read_case(request, application)
     if not is_counter_clerk(caller, case):
-        raise NotYourProvider(role=case.get_current_step("register").role)
+        raise CallerLacksRoleInGovernmentOffice(role=case.get_current_step("register").role)
     await log_data_access(request, caller, [application])
     return case
 
 
-async def find_last_actor(request: Request, application: UUID, event: type[CaseFact]) -> UUID | None:
+async def find_account_that_caused_last_event(
+    request: Request, application: UUID, event: type[CaseFact]
+) -> UUID | None:
     """Return the account that caused the latest event of this type, or None if the system did."""
     rows = [
         r
-        for r in await get_service_node(request).store.read_integration_events_about([str(application)])
+        for r in await get_service_node(request).store.read_integration_events_for_subjects([str(application)])
         if r.type == event.name()
     ]
     account = from_json(max(rows, key=lambda r: r.version).meta).get("account")
     return UUID(account) if account else None
 
 
-async def find_one_time_code_for_receipt(request: Request, case: Case) -> ReceiptCode | None:
+async def find_one_time_code_for_receipt(request: Request, case: Case) -> OneTimeCodeOnReceipt | None:
     """Return the one-time code to print on the receipt, or None.
 
     This is the latest valid code issued at the counter, or else the application's original code if it is unused.
@@ -159,17 +161,17 @@ async def find_one_time_code_for_receipt(request: Request, case: Case) -> Receip
         code = account.password_code if account and account.account == holder else None
         if account and code and code.application == case.application and account.is_password_code_valid(code, work.now):
             name = account.name.text if account.name else None
-            valid_codes.append((code.until, ReceiptCode(derive_one_time_code(secret, code.id), name)))
+            valid_codes.append((code.until, OneTimeCodeOnReceipt(derive_one_time_code(secret, code.id), name)))
     if valid_codes:
         return max(valid_codes, key=itemgetter(0))[1]
     account = await accounts.load_account_by_current_or_former_id(work, applicant)
     usable = account.account == applicant and not (
         account.claimed or account.erased or is_filed_by_representative(case)
     )
-    return ReceiptCode(derive_one_time_code(secret, case.application)) if usable else None
+    return OneTimeCodeOnReceipt(derive_one_time_code(secret, case.application)) if usable else None
 
 
-async def load_case_for_reader(request: Request, application: UUID, caller: Caller) -> Case:
+async def load_case_with_access_check(request: Request, application: UUID, caller: Caller) -> Case:
     """Load the case if the caller may see it.
 
     Log the access unless the caller is the applicant or their representative.
@@ -185,5 +187,5 @@ async def load_case_for_reader(request: Request, application: UUID, caller: Call
 async def read_case(request: Request, application: UUID) -> Case:
     try:
         return await load_case(await get_service_node(request).begin_unit_of_work(), application)
-    except DependencyMissing as waiting:
-        raise NotOpenYet from waiting
+    except EventDependencyMissing as waiting:
+        raise ProcedureStepNotOpenYet from waiting

@@ -5,17 +5,18 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.intake.application.schemas import Deadline, render_deadline_reasons
+from services.intake.application.schemas import DeadlineWithExplanation, render_deadline_explanation
 from shared.case.case import Case
 from shared.contracts.common import StepDone
 from shared.contracts.intake import Document
+from shared.contracts.schema_names import published_as
 from shared.identity.number import find_iin_or_bin_warning
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
 
-class ReceiptCode(NamedTuple):
+class OneTimeCodeOnReceipt(NamedTuple):
     """A one-time password code printed on a receipt.
 
     `holder` names the person whose account the code is for. It is None for the code that the applicant got at
@@ -26,7 +27,8 @@ class ReceiptCode(NamedTuple):
     holder: str | None = None
 
 
-class Receipt(BaseModel):
+@published_as("Receipt")
+class ApplicationReceiptResponse(BaseModel):
     """The applicant's receipt for an application.
 
     It shows the documents received, the clerk, the times, the deadlines and the code that activates the applicant's
@@ -43,16 +45,18 @@ class Receipt(BaseModel):
     registered_at: AwareDatetime
     registered_by: UUID | None = Field(description="The account of the clerk")
     documents: tuple[Document, ...]
-    register_by: Deadline | None
-    total: Deadline | None
+    register_by: DeadlineWithExplanation | None
+    total: DeadlineWithExplanation | None
     code: str | None = Field(description="One-time cabinet code; null once it is open", examples=["7K3QD-M0XRT-9AB"])
     code_for: str | None = Field(None, description="Name of the cabinet's owner; null for the applicant")
     warning: str | None = Field(description="For the clerk: an anomaly in the applicant's IIN or BIN")
 
 
-def build_receipt_response(case: Case, clerk: UUID | None, code: ReceiptCode | None, language: Language) -> Receipt:
+def build_receipt_response(
+    case: Case, clerk: UUID | None, code: OneTimeCodeOnReceipt | None, language: Language
+) -> ApplicationReceiptResponse:
     registered = case.registered
-    return Receipt(
+    return ApplicationReceiptResponse(
         id=case.application,
         number=registered.number,
         procedure=registered.procedure,
@@ -77,13 +81,13 @@ def _get_iin_or_bin_warning(case: Case, language: Language) -> str | None:
     return get_display_name_for_code("number-warnings", warning_code, language) if warning_code else None
 
 
-def _build_step_deadline(case: Case, step: StepDone, language: Language) -> Deadline:
-    because = render_deadline_reasons(case, step.because, language)
-    return Deadline(action=step.action, paragraph=step.paragraph, due=step.due, because=because)
+def _build_step_deadline(case: Case, step: StepDone, language: Language) -> DeadlineWithExplanation:
+    because = render_deadline_explanation(case, step.because, language)
+    return DeadlineWithExplanation(action=step.action, paragraph=step.paragraph, due=step.due, because=because)
 
 
-def _build_total_deadline(case: Case, language: Language) -> Deadline:
+def _build_total_deadline(case: Case, language: Language) -> DeadlineWithExplanation:
     time_limit, registered = case.procedure.total, case.registered
-    because = render_deadline_reasons(case, registered.total_because, language)
+    because = render_deadline_explanation(case, registered.total_because, language)
     paragraph = time_limit.paragraph if time_limit else None
-    return Deadline(action="total", paragraph=paragraph, due=registered.total_due, because=because)
+    return DeadlineWithExplanation(action="total", paragraph=paragraph, due=registered.total_due, because=because)

@@ -13,21 +13,21 @@ class ApplicantNotEligible(Refused):
     param_names = ("kind", "allowed")
 
 
-class ChannelNotOffered(Refused):
+class SubmissionChannelNotAllowed(Refused, code="channel-not-offered"):
     """The procedure does not accept applications submitted in this way (on paper or online)."""
 
     status = 422
     param_names = ("channel", "offered")
 
 
-class ConsentNeeded(Refused):
+class PersonalDataConsentRequired(Refused, code="consent-needed"):
     """An application is accepted only with consent to the processing of personal data."""
 
     status = 422
     field = "/consent"
 
 
-class FormNotMet(Refused):
+class InvalidApplicationFormAnswers(Refused, code="form-not-met"):
     """The applicant's answers do not fit the application form's schema.
 
     `wrong` lists each field and the rule it violates.
@@ -64,7 +64,7 @@ class DocumentsNotUploaded(Refused):
     param_names = ("codes",)
 
 
-class ScanOrSheets(Refused, ValueError):
+class EitherScanOrPageCountRequired(Refused, ValueError, code="scan-or-sheets"):
     """A document must be given either as a scan or as a number of paper sheets, but not both.
 
     This is also a ValueError, so that validation reports it on the field.
@@ -73,7 +73,7 @@ class ScanOrSheets(Refused, ValueError):
     status = 422
 
 
-class OriginalsNotCompared(Refused):
+class DocumentsNotComparedWithOriginals(Refused, code="originals-not-compared"):
     """The clerk must compare each document with its original, but these documents are not marked as compared."""
 
     status = 422
@@ -81,7 +81,7 @@ class OriginalsNotCompared(Refused):
     param_names = ("codes",)
 
 
-class UnitMissing(Refused):
+class ApplicantTownOrVillageMissing(Refused, code="unit-missing"):
     """The application must name the applicant's town or village, because each settlement has its own office."""
 
     status = 422
@@ -89,21 +89,21 @@ class UnitMissing(Refused):
     param_names = ("units",)
 
 
-class WhatMissing(Refused):
+class RequestedBenefitNotSpecified(Refused, code="what-missing"):
     """The application contains a list of benefit recipients but does not say which benefit they should receive."""
 
     status = 422
     field = "/what"
 
 
-class HouseholdNotAsked(Refused):
+class HouseholdDataNotAccepted(Refused, code="household-not-asked"):
     """The procedure does not consider the applicant's household, so household data is not accepted."""
 
     status = 422
     field = "/household"
 
 
-class NotOfTheHousehold(Refused):
+class HouseholdMemberIsOrganisation(Refused, code="not-of-the-household"):
     """A household member has a BIN (organisation number) instead of an IIN. Counting it would wrongly lower the income
     per person.
     """
@@ -112,7 +112,7 @@ class NotOfTheHousehold(Refused):
     field = "/household"
 
 
-class NamedTwice(Refused):
+class DuplicateHouseholdMember(Refused, code="named-twice"):
     """The same person is named more than once in a household."""
 
     status = 422
@@ -126,20 +126,20 @@ class PowerOfAttorneyMissing(Refused):
     field = "/documents"
 
 
-class SamePackage(Refused):
+class SameDocumentsAlreadyFiled(Refused, code="same-package"):
     """The same package of documents was filed in an application that is still open."""
 
     param_names = ("number",)
 
 
-class RepresentsThemselves(Refused):
+class ApplicantCannotBeOwnRepresentative(Refused, code="represents-themselves"):
     """The applicant cannot be their own representative."""
 
     status = 422
     field = "/representative/number"
 
 
-class PowerOfAttorneyEnded(Refused):
+class PowerOfAttorneyNoLongerValid(Refused, code="power-of-attorney-ended"):
     """The power of attorney has expired."""
 
     status = 422
@@ -147,14 +147,14 @@ class PowerOfAttorneyEnded(Refused):
     param_names = ("until",)
 
 
-class NobodyNamed(Refused):
+class NoRepresentativeToRemove(Refused, code="nobody-named"):
     """The request removes the representative, but the applicant has none."""
 
     status = 422
     field = "/representative"
 
 
-class NothingToCorrect(Refused):
+class RegistrationFieldNotFound(Refused, code="nothing-to-correct"):
     """The field to be corrected does not exist in the application's registration."""
 
     status = 422
@@ -168,7 +168,7 @@ class DocumentsWithoutScan(Refused):
     param_names = ("codes",)
 
 
-class NoCallOpen(Refused):
+class NoOpenCallForApplications(Refused, code="no-call-open"):
     """The procedure accepts applications only during a call for applications, and no call was open when this one was
     received.
     """
@@ -178,30 +178,30 @@ class NoCallOpen(Refused):
     param_names = ("opens", "closes")
 
 
-class AskedTooOften(Refused):
+class CorrectionRequestLimitReached(Refused, code="asked-too-often"):
     """Corrections were already requested as many times as the procedure allows."""
 
     param_names = ("times",)
 
 
-class NothingAsked(Refused):
+class NoOpenCorrectionRequest(Refused, code="nothing-asked"):
     """Corrected documents cannot be submitted, because no request for corrections is open."""
 
 
-class StillTheirTurn(Refused):
+class ApplicantDeadlineNotYetPassed(Refused, code="still-their-turn"):
     """The applicant's deadline for submitting the documents has not passed yet."""
 
     is_temporary = True
     param_names = ("until",)
 
 
-class AnswerTooLate(Refused):
+class CorrectionDeadlinePassed(Refused, code="answer-too-late"):
     """The applicant's deadline for the corrections has passed."""
 
     param_names = ("until",)
 
 
-class NoSuchDay(Refused):
+class InvalidLifeEventDate(Refused, code="no-such-day"):
     """The date of the life event that the application is based on is invalid, or later than the day the application was
     received.
     """

@@ -17,7 +17,11 @@ from services.intake.application.domain import Application, SignedApplication
 from services.intake.application.household import add_household_to_registration
 from services.intake.application.package import DocumentPackage, compute_document_package_digest
 from services.intake.application.publish import registration_to_integration_event
-from services.intake.application.registration import APPLICATION_FORM_DOCUMENT_CODE, Registration, StoredFiledDocument
+from services.intake.application.registration import (
+    APPLICATION_FORM_DOCUMENT_CODE,
+    StoredApplicationRegistration,
+    StoredFiledDocument,
+)
 from services.intake.application.representatives import (
     link_representative_account,
     resolve_representative_account,
@@ -29,7 +33,7 @@ from shared.case.case import Case
 from shared.case.date_plausibility import require_plausible_date
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
-from shared.case.refusals import InTheFuture
+from shared.case.refusals import StatedTimeInFuture
 from shared.contracts.intake import AnyRegistered
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
@@ -52,7 +56,7 @@ async def complete_registration(
     secret: bytes,
     command: RegisterApplication,
     case: Case,
-    draft: Registration,
+    draft: StoredApplicationRegistration,
     signed: SignedApplication | None = None,
 ) -> str:
     """Give a prepared registration its number, save it and return the application's id.
@@ -81,7 +85,7 @@ async def complete_registration(
             work, secret, case.application, command.representative, registration.representative
         )
     for aggregate in (account, package_aggregate, Application(case.application, registration, command.consent, signed)):
-        work.save(aggregate)
+        work.save_aggregate(aggregate)
     return case.subject
 
 
@@ -102,7 +106,7 @@ async def prepare_registration(
     caller: Caller | None,
     application: UUID | None = None,
     signed_edition: PublishedEdition | None = None,
-) -> tuple[Case, Registration]:
+) -> tuple[Case, StoredApplicationRegistration]:
     """Validate an application against its procedure, and return the case and a registration without a number.
 
     `caller` is None when the system registers an online application. `application` is the id, if it is already chosen.
@@ -119,7 +123,7 @@ async def prepare_registration(
     submission.validate_submission(command, published.edition, channel)
     number = command.applicant.number
     package_stream = DocumentPackage.create_id(_compute_document_package_key(secret, command))
-    await work.prefetch((), [accounts.account_stream_id(secret, number), package_stream])
+    await work.prefetch_events((), [accounts.account_stream_id(secret, number), package_stream])
     person = await accounts.resolve_person_id(work, secret, number)
     scans = [d.digest for d in command.documents if d.digest]
     stored_scans = await documents.find_stored_documents(work.store.pool, person, scans)
@@ -139,9 +143,9 @@ async def prepare_registration(
 def _validate_receipt_time(case: Case, receipt: datetime, now: datetime) -> None:
     """Refuse a time of receipt that is in the future or implausible."""
     if receipt > now:
-        raise InTheFuture(stated=case.format_local_time(receipt), now=case.format_local_time(now)).attach_to_field(
-            "/receipt"
-        )
+        raise StatedTimeInFuture(
+            stated=case.format_local_time(receipt), now=case.format_local_time(now)
+        ).attach_to_field("/receipt")
     require_plausible_date(receipt, now, "/receipt")
 
 
@@ -156,7 +160,7 @@ async def _load_reusable_document_package(work: UnitOfWork, package_key: str) ->
 
     Raise SamePackage if the case that last used the set is still open.
     """
-    aggregate = await work.find(DocumentPackage, DocumentPackage.create_id(package_key))
+    aggregate = await work.find_aggregate(DocumentPackage, DocumentPackage.create_id(package_key))
     if aggregate:
         earlier = await load_case(work, aggregate.application)
         aggregate.require_previous_case_ended(ended=earlier.progress.ended is not None)

@@ -12,6 +12,7 @@ from pydantic import BaseModel, ConfigDict
 
 from shared.contracts.common import Instant
 from shared.contracts.personal import Personal
+from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 
 COMMON_APPLICATION_FORM_FIELDS = ("title", "kind_of_activity", "amount")
@@ -24,13 +25,14 @@ For an online application it is rendered from the answers, not uploaded.
 """
 
 
-class Filed(BaseModel):
+@published_as("Filed")
+class StoredRegistrationBaseModel(BaseModel):
     """The base class of the immutable models that a registration is stored in."""
 
     model_config = ConfigDict(frozen=True, extra="ignore", from_attributes=True)
 
 
-class StoredApplicant(Filed):
+class StoredApplicant(StoredRegistrationBaseModel):
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
     account: UUID
     person: UUID
@@ -42,13 +44,13 @@ class StoredApplicant(Filed):
     mark: str | None = None
 
 
-class StoredHouseholdMember(Filed):
+class StoredHouseholdMember(StoredRegistrationBaseModel):
     number: Personal
     name: Personal
     mark: str
 
 
-class StoredRepresentative(Filed):
+class StoredRepresentative(StoredRegistrationBaseModel):
     name: Personal
     number: Personal
     power_of_attorney: str
@@ -57,7 +59,7 @@ class StoredRepresentative(Filed):
     signs: bool = False
 
 
-class StoredFormAnswers(Filed):
+class StoredFormAnswers(StoredRegistrationBaseModel):
     """The stored answers to the procedure's form.
 
     `amount` is in tenge with two decimals. `other` holds all other fields.
@@ -74,7 +76,7 @@ class StoredFormAnswers(Filed):
         return {name: text for name, text in named.items() if text is not None} | self.other
 
 
-class StoredFiledDocument(Filed):
+class StoredFiledDocument(StoredRegistrationBaseModel):
     """A filed document: either a scan, identified by its digest, or a number of paper sheets."""
 
     code: str
@@ -85,7 +87,7 @@ class StoredFiledDocument(Filed):
     compared: bool = False
 
 
-class CorrectableRegistrationFields(Filed):
+class CorrectableRegistrationFields(StoredRegistrationBaseModel):
     """The parts of a registration that a clerk can correct."""
 
     applicant: StoredApplicant
@@ -109,7 +111,7 @@ class CorrectableRegistrationFields(Filed):
         return {field: text or "" for field, text in fields.items()}
 
 
-class Registration(CorrectableRegistrationFields):
+class StoredApplicationRegistration(CorrectableRegistrationFields):
     """The data of a registered application, as stored in its domain event.
 
     `step`, `ends` and the total deadline are always empty here. Only the integration event fills them in.

@@ -8,14 +8,14 @@ from uuid import UUID
 
 from services.intake.account import accounts
 from services.intake.application import submission
-from services.intake.application.commands import NameRepresentative, RepresentativeGiven
+from services.intake.application.commands import RepresentativeInput, SetApplicantRepresentative
 from services.intake.application.domain import Application
 from services.intake.application.handlers import load_current_case, require_running_case, save_application
 from services.intake.application.refusals import (
-    NobodyNamed,
-    PowerOfAttorneyEnded,
+    ApplicantCannotBeOwnRepresentative,
+    NoRepresentativeToRemove,
     PowerOfAttorneyMissing,
-    RepresentsThemselves,
+    PowerOfAttorneyNoLongerValid,
 )
 from services.intake.application.registration import StoredRepresentative
 from shared.case.representation import get_representative
@@ -23,12 +23,12 @@ from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
-from shared.refusal import raise_combined_refusals
+from shared.refusal import raise_combined_request_errors
 from shared.web.commands import ActorContext
 
 
 async def set_representative(
-    work: UnitOfWork, acting: ActorContext, application_id: UUID, secret: bytes, command: NameRepresentative
+    work: UnitOfWork, acting: ActorContext, application_id: UUID, secret: bytes, command: SetApplicantRepresentative
 ) -> str:
     """Record the applicant's new representative. A clerk does this at the counter.
 
@@ -36,24 +36,24 @@ async def set_representative(
     """
     case = await load_current_case(work, acting, application_id)
     provider, applicant = case.registered.provider, case.registered.applicant.account
-    acting.caller.require_provider_role(Role.CHANCELLERY, provider=provider)
+    acting.caller.require_service_provider_role(Role.CHANCELLERY, provider=provider)
     acting.set_actor_role(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
     require_running_case(case, work.now, work.now)
     representative, codes = command.representative, [document.code for document in command.documents]
     if representative is None and get_representative(case) is None:
-        raise NobodyNamed
+        raise NoRepresentativeToRemove
     if representative and representative.power_of_attorney not in codes:
         raise PowerOfAttorneyMissing
     validate_representative(
         representative, case.registered.applicant.number.text, case.calendar.to_local_date(work.now)
     )
-    raise_combined_refusals(submission.check_unknown_documents(codes, case.edition))
+    raise_combined_request_errors(submission.check_unknown_documents(codes, case.edition))
     stored_scans = await documents.find_stored_documents(
         work.store.pool, case.person, [d.digest for d in command.documents if d.digest]
     )
     account = await resolve_representative_account(work, secret, representative) if representative else None
     filed = submission.build_representative(representative, case.person, account) if representative else None
-    application = await work.load(Application, Application.create_id(case.application))
+    application = await work.load_aggregate(Application, Application.create_id(case.application))
     application.set_representative(
         filed, submission.build_filed_documents(command.documents, stored_scans, case.edition), work.now
     )
@@ -63,19 +63,19 @@ async def set_representative(
 
 
 def validate_representative(
-    representative: RepresentativeGiven | None, applicant_number: str | None, day: date
+    representative: RepresentativeInput | None, applicant_number: str | None, day: date
 ) -> None:
     """Raise RepresentsThemselves if the representative is the applicant, or PowerOfAttorneyEnded if the power of
     attorney has expired.
     """
     if representative and representative.number == applicant_number:
-        raise RepresentsThemselves
+        raise ApplicantCannotBeOwnRepresentative
     if representative and representative.until and representative.until < day:
-        raise PowerOfAttorneyEnded(until=representative.until)
+        raise PowerOfAttorneyNoLongerValid(until=representative.until)
 
 
 async def resolve_representative_account(
-    work: UnitOfWork, secret: bytes, representative: RepresentativeGiven
+    work: UnitOfWork, secret: bytes, representative: RepresentativeInput
 ) -> UUID | None:
     """Return the representative's existing or future account id.
 
@@ -88,7 +88,7 @@ async def resolve_representative_account(
 
 
 async def link_representative_account(
-    work: UnitOfWork, secret: bytes, application: UUID, representative: RepresentativeGiven, filed: StoredRepresentative
+    work: UnitOfWork, secret: bytes, application: UUID, representative: RepresentativeInput, filed: StoredRepresentative
 ) -> None:
     """Open the representative's account and link it to the application, if the power of attorney has an end date."""
     if representative.until:
@@ -96,4 +96,4 @@ async def link_representative_account(
         if not account.official_roles:
             account.set_name(Personal(person=account.account, text=representative.name), account.language)
         account.record_representative_role(application)
-        work.save(account)
+        work.save_aggregate(account)

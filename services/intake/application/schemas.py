@@ -9,23 +9,24 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.application.registration import CorrectableRegistrationFields
 from shared.case.case import Case, decode_deadline_reasons
-from shared.case.outcome_deadlines import ByOutcome, build_outcome_deadlines
+from shared.case.outcome_deadlines import StepOutcomeDeadline, build_outcome_deadlines
 from shared.case.progress import OpenStep
 from shared.case.representation import get_representative, get_representative_name
-from shared.case.timeline import Stop, build_action_timeline, list_package_documents, localize_names
+from shared.case.timeline import Stop, build_action_timeline, list_filed_application_documents, localize_names
 from shared.case.total_deadline import get_current_total_deadline
 from shared.contracts.common import Because
 from shared.contracts.intake import Document, RegistrationCorrected
 from shared.contracts.schema_names import published_as
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
-from shared.web.codes import CaseRunningOrEndCode, RoleCode
+from shared.web.codes import CaseRunningOrFinalStatusCode, RoleCode
 
 PersonalText = str | None
 """A text field with personal data. It is None if the person's data was erased."""
 
 
-class Deadline(BaseModel):
+@published_as("Deadline")
+class DeadlineWithExplanation(BaseModel):
     """A deadline and the explanation of how it was calculated, in the caller's language."""
 
     action: str
@@ -34,7 +35,8 @@ class Deadline(BaseModel):
     because: list[str] = Field(examples=[["20 minutes", "due 25 November 2019, 10:25"]])
 
 
-class ApplicantShown(BaseModel):
+@published_as("ApplicantShown")
+class ApplicantResponse(BaseModel):
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
     account: UUID
     number: PersonalText
@@ -44,7 +46,8 @@ class ApplicantShown(BaseModel):
     language: PersonalText
 
 
-class RepresentativeShown(BaseModel):
+@published_as("RepresentativeShown")
+class RepresentativeResponse(BaseModel):
     name: PersonalText
     number: PersonalText
     power_of_attorney: str
@@ -52,7 +55,8 @@ class RepresentativeShown(BaseModel):
     signs: bool = Field(description="Whether they may sign the contract")
 
 
-class CorrectionShown(BaseModel):
+@published_as("CorrectionShown")
+class RegistrationCorrectionResponse(BaseModel):
     field: str
     was: PersonalText
     now: PersonalText
@@ -61,20 +65,22 @@ class CorrectionShown(BaseModel):
 
 
 @published_as("services__intake__application__reads__StepShown")
-class StepShown(Deadline):
+class StepShown(DeadlineWithExplanation):
     """A step of the procedure that can be done now, with its deadline and the role that may do it."""
 
     step: str
     role: RoleCode
     since: AwareDatetime | None
-    by_outcome: list[ByOutcome]
+    by_outcome: list[StepOutcomeDeadline]
 
 
-class DocumentShown(Document):
+@published_as("DocumentShown")
+class ApplicationDocumentResponse(Document):
     title: str = Field(examples=["Business plan"])
 
 
-class ApplicationShown(BaseModel):
+@published_as("ApplicationShown")
+class ApplicationResponse(BaseModel):
     """An application. `state` is "running" or the outcome of the case. `version` is the value to send in If-Match."""
 
     id: UUID
@@ -84,18 +90,18 @@ class ApplicationShown(BaseModel):
     edition: str
     provider: str
     channel: str
-    applicant: ApplicantShown
-    representative: RepresentativeShown | None
+    applicant: ApplicantResponse
+    representative: RepresentativeResponse | None
     project: dict[str, str]
-    documents: list[DocumentShown]
+    documents: list[ApplicationDocumentResponse]
     received_at: AwareDatetime
     registered_at: AwareDatetime
     total_due: AwareDatetime | None
-    state: CaseRunningOrEndCode = Field(examples=["running"])
+    state: CaseRunningOrFinalStatusCode = Field(examples=["running"])
     custodian: str
     way: list[Stop]
     open: list[StepShown]
-    corrections: list[CorrectionShown]
+    corrections: list[RegistrationCorrectionResponse]
     version: int
 
 
@@ -117,10 +123,10 @@ def get_corrected_registration_fields(case: Case) -> dict[str, str]:
     }
 
 
-def build_application_response(case: Case, language: Language) -> ApplicationShown:
+def build_application_response(case: Case, language: Language) -> ApplicationResponse:
     registered, progress = case.registered, case.progress
     fields = get_corrected_registration_fields(case)
-    return ApplicationShown(
+    return ApplicationResponse(
         id=case.application,
         number=registered.number,
         procedure=registered.procedure,
@@ -132,8 +138,8 @@ def build_application_response(case: Case, language: Language) -> ApplicationSho
         representative=_build_representative(case),
         project={name.removeprefix("project."): v for name, v in fields.items() if name.startswith("project.")},
         documents=[
-            DocumentShown.model_validate(localize_names(document, language))
-            for document in list_package_documents(case)
+            ApplicationDocumentResponse.model_validate(localize_names(document, language))
+            for document in list_filed_application_documents(case)
         ],
         received_at=registered.moments["receipt"],
         registered_at=registered.happened_at,
@@ -147,22 +153,22 @@ def build_application_response(case: Case, language: Language) -> ApplicationSho
     )
 
 
-def render_deadline_reasons(case: Case, because: Iterable[Because], language: Language) -> list[str]:
+def render_deadline_explanation(case: Case, because: Iterable[Because], language: Language) -> list[str]:
     """Return the explanation of a deadline as sentences, with times in the act's time zone."""
     return [reason.render(language, case.calendar.zone) for reason in decode_deadline_reasons(because)]
 
 
-def _build_applicant_response(case: Case, fields: dict[str, str]) -> ApplicantShown:
+def _build_applicant_response(case: Case, fields: dict[str, str]) -> ApplicantResponse:
     filed = case.registered.applicant
     values = {name: fields[f"applicant.{name}"] or None for name in ("name", "phone", "email", "language")}
-    return ApplicantShown(kind=filed.kind, account=filed.account, number=filed.number.text, **values)
+    return ApplicantResponse(kind=filed.kind, account=filed.account, number=filed.number.text, **values)
 
 
-def _build_representative(case: Case) -> RepresentativeShown | None:
+def _build_representative(case: Case) -> RepresentativeResponse | None:
     filed = get_representative(case)
     if filed is None:
         return None
-    return RepresentativeShown(
+    return RepresentativeResponse(
         name=get_representative_name(case, filed),
         number=filed.number.text,
         power_of_attorney=filed.power_of_attorney,
@@ -171,8 +177,8 @@ def _build_representative(case: Case) -> RepresentativeShown | None:
     )
 
 
-def _build_correction_response(event: RegistrationCorrected) -> CorrectionShown:
-    return CorrectionShown(
+def _build_correction_response(event: RegistrationCorrected) -> RegistrationCorrectionResponse:
+    return RegistrationCorrectionResponse(
         field=event.field, was=event.was.text, now=event.now.text, reason=event.reason, at=event.happened_at
     )
 

@@ -7,62 +7,58 @@ from uuid import UUID
 
 from services.intake.application import counter, household, list_benefit
 from services.intake.application.commands import (
-    ApplicantGiven,
-    DocumentGiven,
+    ApplicantInput,
     RegisterApplication,
-    RepresentativeGiven,
+    RepresentativeInput,
+    SubmittedDocumentInput,
 )
-from services.intake.application.project import (
-    build_stored_form_answers,
-    check_form_answers,
-    check_qualifying_event_date,
-)
+from services.intake.application.project import build_stored_form_answers, check_form_answers, check_life_event_date
 from services.intake.application.refusals import (
     ApplicantNotEligible,
-    ChannelNotOffered,
-    ConsentNeeded,
+    DocumentsNotComparedWithOriginals,
     DocumentsNotUploaded,
     DocumentsWithoutScan,
     MissingDocuments,
-    NoCallOpen,
-    OriginalsNotCompared,
+    NoOpenCallForApplications,
+    PersonalDataConsentRequired,
     PowerOfAttorneyMissing,
+    SubmissionChannelNotAllowed,
     UnknownDocuments,
 )
 from services.intake.application.registration import (
-    Registration,
     StoredApplicant,
+    StoredApplicationRegistration,
     StoredFiledDocument,
     StoredRepresentative,
 )
 from shared.contracts.intake import Document
 from shared.contracts.personal import Personal
 from shared.kernel.store.documents import StoredDocument
-from shared.procedure.act import Edition
-from shared.procedure.basics import Names
-from shared.procedure.calls import Call, local_time_to_instant
+from shared.procedure.act import RegulationEdition
+from shared.procedure.basics import TrilingualName
+from shared.procedure.calls import ApplicationPeriod, local_time_to_instant
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import PublishedEdition
-from shared.refusal import Refused, raise_combined_refusals
+from shared.refusal import Refused, raise_combined_request_errors
 
 SubmissionChannel = Literal["paper", "portal"]
 PAPER_CHANNEL: SubmissionChannel = "paper"
 PORTAL_CHANNEL: SubmissionChannel = "portal"
 
 
-def validate_submission(command: RegisterApplication, edition: Edition, channel: SubmissionChannel) -> None:
+def validate_submission(command: RegisterApplication, edition: RegulationEdition, channel: SubmissionChannel) -> None:
     """Raise one refusal that lists every way in which the application violates the procedure's rules."""
-    raise_combined_refusals(_iter_submission_errors(command, edition, channel))
+    raise_combined_request_errors(_iter_submission_errors(command, edition, channel))
 
 
 def _iter_submission_errors(
-    command: RegisterApplication, edition: Edition, channel: SubmissionChannel
+    command: RegisterApplication, edition: RegulationEdition, channel: SubmissionChannel
 ) -> Iterator[Refused]:
     procedure, submitted_codes = edition.procedure, {d.code for d in command.documents}
     if not command.consent:
-        yield ConsentNeeded()
+        yield PersonalDataConsentRequired()
     if channel not in procedure.channels:
-        yield ChannelNotOffered(channel=channel, offered=procedure.channels)
+        yield SubmissionChannelNotAllowed(channel=channel, offered=procedure.channels)
     if command.applicant.kind not in procedure.applicants:
         yield ApplicantNotEligible(kind=command.applicant.kind, allowed=procedure.applicants)
     yield from check_unknown_documents(submitted_codes, edition)
@@ -71,18 +67,18 @@ def _iter_submission_errors(
         yield PowerOfAttorneyMissing()
     needs_originals = procedure.originals and channel == PAPER_CHANNEL
     if needs_originals and (not_compared := [d.code for d in command.documents if not d.compared]):
-        yield OriginalsNotCompared(
+        yield DocumentsNotComparedWithOriginals(
             codes=document_titles((c for c in not_compared if c in get_display_names(edition).documents), edition)
         )
     yield from counter.check_applicant_settlement(command.unit, edition)
     yield from household.check_household(command.household, command.applicant.number, procedure)
     yield from list_benefit.check_benefit_choice(command, procedure)
-    yield from [*check_form_answers(procedure, command.project)] or check_qualifying_event_date(
+    yield from [*check_form_answers(procedure, command.project)] or check_life_event_date(
         edition, command.project, command.receipt
     )
 
 
-def check_unknown_documents(codes: Iterable[str], edition: Edition) -> Iterator[UnknownDocuments]:
+def check_unknown_documents(codes: Iterable[str], edition: RegulationEdition) -> Iterator[UnknownDocuments]:
     """Yield UnknownDocuments if the application includes a document code that the procedure does not define."""
     known_codes = [d.code for d in edition.procedure.documents]
     if set(codes) - set(known_codes):
@@ -90,7 +86,7 @@ def check_unknown_documents(codes: Iterable[str], edition: Edition) -> Iterator[
 
 
 def check_scans_uploaded(
-    digest_by_code: Mapping[str, str], stored_scans: Mapping[str, StoredDocument], edition: Edition
+    digest_by_code: Mapping[str, str], stored_scans: Mapping[str, StoredDocument], edition: RegulationEdition
 ) -> Iterator[DocumentsNotUploaded]:
     """Yield DocumentsNotUploaded if a document refers to a scan that was never uploaded."""
     if absent := [code for code, digest in digest_by_code.items() if digest not in stored_scans]:
@@ -98,14 +94,14 @@ def check_scans_uploaded(
 
 
 def check_missing_documents(
-    required_codes: Iterable[str], submitted_codes: Iterable[str], edition: Edition
+    required_codes: Iterable[str], submitted_codes: Iterable[str], edition: RegulationEdition
 ) -> Iterator[MissingDocuments]:
     """Yield MissingDocuments if the application lacks any of the required documents."""
     if absent := [code for code in required_codes if code not in submitted_codes]:
         yield MissingDocuments(codes=document_titles(absent, edition))
 
 
-def document_titles(codes: Iterable[str], edition: Edition) -> list[Names]:
+def document_titles(codes: Iterable[str], edition: RegulationEdition) -> list[TrilingualName]:
     """Return the titles of these documents, in all languages."""
     titles = get_display_names(edition).documents
     return [titles[code].title for code in codes]
@@ -119,7 +115,7 @@ def build_registration(
     stored_scans: dict[str, StoredDocument],
     represented_by: UUID | None,
     channel: SubmissionChannel,
-) -> Registration:
+) -> StoredApplicationRegistration:
     """Build the registration without its number. `represented_by` is the representative's account.
 
     Raise DocumentsNotUploaded or NoCallOpen.
@@ -129,7 +125,7 @@ def build_registration(
         moments["call-close"] = local_time_to_instant(call.closes, edition.act.zone)
     if benefit := list_benefit.find_benefit(command.what, procedure):
         moments["day"] = list_benefit.get_commemorative_day_start(benefit, command.receipt, edition.provider_calendar)
-    return Registration(
+    return StoredApplicationRegistration(
         happened_at=at,
         moments=moments,
         number="",
@@ -147,17 +143,20 @@ def build_registration(
 
 
 def build_filed_documents(
-    submitted: Iterable[DocumentGiven], stored_scans: dict[str, StoredDocument], edition: Edition
+    submitted: Iterable[SubmittedDocumentInput], stored_scans: dict[str, StoredDocument], edition: RegulationEdition
 ) -> tuple[StoredFiledDocument, ...]:
     """Return the documents with the stored metadata of their scans. Raise DocumentsNotUploaded if a scan is missing."""
-    raise_combined_refusals(
+    raise_combined_request_errors(
         check_scans_uploaded({d.code: d.digest for d in submitted if d.digest}, stored_scans, edition)
     )
     return tuple(_build_document(d, stored_scans) for d in submitted)
 
 
 def collect_document_scan_digests(
-    package: Iterable[Document], scans: Mapping[str, str], stored_scans: Mapping[str, StoredDocument], edition: Edition
+    package: Iterable[Document],
+    scans: Mapping[str, str],
+    stored_scans: Mapping[str, StoredDocument],
+    edition: RegulationEdition,
 ) -> tuple[str, ...]:
     """Return the digest of the scan of each of the application's documents, in order.
 
@@ -166,13 +165,13 @@ def collect_document_scan_digests(
     digests = {d.code: d.digest or scans.get(d.code) for d in package}
     if scans.keys() - digests.keys():
         raise UnknownDocuments(known=document_titles(digests, edition))
-    raise_combined_refusals(check_scans_uploaded(scans, stored_scans, edition))
+    raise_combined_request_errors(check_scans_uploaded(scans, stored_scans, edition))
     if missing := [code for code, digest in digests.items() if digest is None]:
         raise DocumentsWithoutScan(codes=document_titles(missing, edition))
     return tuple(digest for digest in digests.values() if digest)
 
 
-def find_open_call_for_applications(published: PublishedEdition, receipt: datetime) -> Call | None:
+def find_open_call_for_applications(published: PublishedEdition, receipt: datetime) -> ApplicationPeriod | None:
     """Return the call for applications that was open when the application was received.
 
     Return None if the procedure accepts applications at any time. Raise NoCallOpen, with the dates of the next call, if
@@ -187,10 +186,10 @@ def find_open_call_for_applications(published: PublishedEdition, receipt: dateti
     opens, closes = (
         (local_time_to_instant(at, zone) for at in (next_call.opens, next_call.closes)) if next_call else ("-", "-")
     )
-    raise NoCallOpen(opens=opens, closes=closes, paragraph=calls.paragraph)
+    raise NoOpenCallForApplications(opens=opens, closes=closes, paragraph=calls.paragraph)
 
 
-def _build_document(submitted: DocumentGiven, stored_scans: dict[str, StoredDocument]) -> StoredFiledDocument:
+def _build_document(submitted: SubmittedDocumentInput, stored_scans: dict[str, StoredDocument]) -> StoredFiledDocument:
     if submitted.digest is None:
         return StoredFiledDocument(code=submitted.code, sheets=submitted.sheets, compared=submitted.compared)
     scan = stored_scans[submitted.digest]
@@ -198,7 +197,7 @@ def _build_document(submitted: DocumentGiven, stored_scans: dict[str, StoredDocu
     return StoredFiledDocument(code=submitted.code, compared=submitted.compared, **scan_fields)
 
 
-def _build_applicant(submitted: ApplicantGiven, person: UUID) -> StoredApplicant:
+def _build_applicant(submitted: ApplicantInput, person: UUID) -> StoredApplicant:
     return StoredApplicant(
         kind=submitted.kind,
         account=person,
@@ -211,7 +210,7 @@ def _build_applicant(submitted: ApplicantGiven, person: UUID) -> StoredApplicant
     )
 
 
-def build_representative(submitted: RepresentativeGiven, person: UUID, account: UUID | None) -> StoredRepresentative:
+def build_representative(submitted: RepresentativeInput, person: UUID, account: UUID | None) -> StoredRepresentative:
     """Build the stored representative.
 
     Their data is encrypted with their own key if they can act online, and otherwise with the key of the applicant

@@ -28,7 +28,7 @@ async def store_scan_by_iin_or_bin(
         raise UnknownAccount
     account = await accounts.get_or_open_account(work, secret, number)
     digest = await store_scan(work, account.account, content)
-    work.save(account)
+    work.save_aggregate(account)
     return digest
 
 
@@ -46,6 +46,6 @@ async def store_scan(work: UnitOfWork, person: UUID, content: bytes) -> str:
     refers to it.
     """
     await work.load_person_keys([person])
-    digest = (await documents.store_document(work.store.pool, work.keys, person, content)).digest
+    digest = (await documents.store_document(work.store.pool, work.key_ring, person, content)).digest
     await draft_store.exempt_scan_from_cleanup(work.store.pool, person, digest)
     return digest

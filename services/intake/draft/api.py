@@ -9,14 +9,19 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account.login import get_installation_secret
 from services.intake.application.queries_api import build_scan_response
 from services.intake.draft import commands, filing, handlers
-from services.intake.draft.schemas import DraftLine, DraftShown, build_draft_response, build_draft_summary
-from shared.eds.refusals import RevocationUnknown
+from services.intake.draft.schemas import (
+    DraftApplicationListItem,
+    DraftApplicationResponse,
+    build_draft_response,
+    build_draft_summary,
+)
+from shared.eds.refusals import CertificateRevocationStatusUnknown
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.store import documents
 from shared.refusal import NotFound
 from shared.web.access import allow_roles
-from shared.web.command_execution import Accepted, get_service_node
+from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import CommandRequest, command_request_for_roles, command_request_without_dry_run
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
 from shared.web.language import RequestLanguage
@@ -30,12 +35,16 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/drafts", tags=["drafts"])
 
 
 @router.post("", name="begin", status_code=201, summary="Start a draft application, or resume the existing one")
-async def start_draft_application(by: ApplicantCommandRequest, command: commands.BeginApplication) -> Accepted:
+async def start_draft_application(
+    by: ApplicantCommandRequest, command: commands.StartDraftApplication
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.start_draft, command)
 
 
 @router.get("", name="mine", summary="List the caller's drafts, most recently changed first")
-async def list_my_drafts(request: Request, caller: ApplicantCaller, language: RequestLanguage) -> list[DraftLine]:
+async def list_my_drafts(
+    request: Request, caller: ApplicantCaller, language: RequestLanguage
+) -> list[DraftApplicationListItem]:
     return [
         build_draft_summary(current_draft, language)
         for current_draft in await handlers.list_own_drafts(
@@ -45,7 +54,9 @@ async def list_my_drafts(request: Request, caller: ApplicantCaller, language: Re
 
 
 @router.get("/{draft}", name="show", summary="Get a draft with its answers and missing parts")
-async def get_draft(request: Request, draft: UUID, caller: ApplicantCaller, language: RequestLanguage) -> DraftShown:
+async def get_draft(
+    request: Request, draft: UUID, caller: ApplicantCaller, language: RequestLanguage
+) -> DraftApplicationResponse:
     work = await get_service_node(request).begin_unit_of_work()
     current_draft = await handlers.load_own_draft(work, caller.account, draft)
     scans = await documents.find_stored_documents(
@@ -62,18 +73,22 @@ async def get_draft(request: Request, draft: UUID, caller: ApplicantCaller, lang
 
 @router.post("/{draft}/own-data", name="give_own_data", summary="Set the applicant's details")
 async def set_draft_applicant_details(
-    draft: UUID, by: ApplicantCommandRequest, command: commands.GiveOwnData
-) -> Accepted:
+    draft: UUID, by: ApplicantCommandRequest, command: commands.SetDraftApplicantDetails
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.set_applicant_details, draft, command)
 
 
 @router.post("/{draft}/project", name="give_project", summary="Set the answers to the procedure's form")
-async def set_draft_form_answers(draft: UUID, by: ApplicantCommandRequest, command: commands.GiveProject) -> Accepted:
+async def set_draft_form_answers(
+    draft: UUID, by: ApplicantCommandRequest, command: commands.SetDraftFormAnswers
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.set_form_answers, draft, command)
 
 
 @router.post("/{draft}/package", name="give_documents", summary="Attach or remove documents")
-async def update_draft_documents(draft: UUID, by: ApplicantCommandRequest, command: commands.GiveDocuments) -> Accepted:
+async def update_draft_documents(
+    draft: UUID, by: ApplicantCommandRequest, command: commands.UpdateDraftDocuments
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.update_documents, draft, command)
 
 
@@ -81,15 +96,17 @@ async def update_draft_documents(draft: UUID, by: ApplicantCommandRequest, comma
     "/{draft}/representative", name="give_representative", summary="Set or remove the applicant's representative"
 )
 async def set_draft_representative(
-    draft: UUID, by: ApplicantCommandRequest, command: commands.GiveRepresentative
-) -> Accepted:
+    draft: UUID, by: ApplicantCommandRequest, command: commands.SetDraftRepresentative
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.set_representative, draft, command)
 
 
 @router.post(
     "/{draft}/documents", name="upload", status_code=201, summary="Upload a scan: PDF, JPEG or PNG, 20 MB at most"
 )
-async def upload_draft_scan(draft: UUID, by: ApplicantRequestWithoutDryRun, file: UploadFile) -> Accepted:
+async def upload_draft_scan(
+    draft: UUID, by: ApplicantRequestWithoutDryRun, file: UploadFile
+) -> CommandAcceptedResponse:
     content = await file.read()
     documents.detect_media_type(content)
     return await by.execute(handlers.store_draft_scan, draft, content)
@@ -126,8 +143,8 @@ async def download_draft_application(request: Request, draft: UUID, caller: Appl
 
 @router.post("/{draft}/filing", name="file", summary="Sign the application and file it")
 async def sign_and_file_application(
-    request: Request, draft: UUID, by: ApplicantCommandRequest, command: commands.FileApplication
-) -> Accepted:
+    request: Request, draft: UUID, by: ApplicantCommandRequest, command: commands.SignAndSubmitApplication
+) -> CommandAcceptedResponse:
     """Sign and file the application. It normally gets its application number immediately.
 
     If the certification authority does not respond, the application counts as submitted and is registered later. The
@@ -135,11 +152,13 @@ async def sign_and_file_application(
     """
     at = await get_service_node(request).clock.now()
     try:
-        return await by.execute(filing.file_application, draft, command, at, by.document_issuer)
-    except RevocationUnknown:
+        return await by.execute(filing.sign_and_submit_application, draft, command, at, by.document_issuer)
+    except CertificateRevocationStatusUnknown:
         return await by.execute(filing.store_pending_submission, draft, command, at, by.document_issuer)
 
 
 @router.post("/{draft}/end", name="discard", summary="Discard a draft")
-async def discard_draft(draft: UUID, by: ApplicantCommandRequest, command: commands.DiscardDraft) -> Accepted:
+async def discard_draft(
+    draft: UUID, by: ApplicantCommandRequest, command: commands.DiscardDraft
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.discard_draft, draft, command)

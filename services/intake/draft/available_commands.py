@@ -17,33 +17,33 @@ from services.intake.application.submission import PORTAL_CHANNEL
 from services.intake.draft import api
 from services.intake.draft.content import documents_to_upload
 from services.intake.draft.handlers import LoadedDraftApplication
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.web.available_commands.form import get_request_body_schema
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 
-def list_start_application_commands(edition: Edition) -> Iterator[Offer]:
+def list_start_application_commands(edition: RegulationEdition) -> Iterator[CandidateCommand]:
     """Yield the two commands that start an online application.
 
     With the first, the applicant starts a draft. With the second, a clerk issues a one-time code to an applicant who
     has no digital signature. The dry run that tests the second command uses no real account.
     """
     if PORTAL_CHANNEL in edition.procedure.channels:
-        yield Offer("begin-application", api.start_draft_application, {}, {"procedure": edition.code})
-        yield Offer("give-first-code", issue_code_to_new_applicant, {}, example={"identity_seen": False})
+        yield CandidateCommand("begin-application", api.start_draft_application, {}, {"procedure": edition.code})
+        yield CandidateCommand("give-first-code", issue_code_to_new_applicant, {}, example={"identity_seen": False})
 
 
-def list_available_commands(draft: LoadedDraftApplication, language: Language) -> Iterator[Offer]:
+def list_available_commands(draft: LoadedDraftApplication, language: Language) -> Iterator[CandidateCommand]:
     """Yield a command for each section of the draft, prefilled with its answers, then the commands to file or discard
     it.
     """
     path_params, content, edition = {"draft": draft.id}, draft.content, draft.edition
     yield _build_applicant_details_command(draft, language)
     project = _prefill_schema_defaults(build_application_form_schema(edition, language), content.project)
-    yield Offer(
+    yield CandidateCommand(
         "give-project",
         api.set_draft_form_answers,
         path_params,
@@ -58,7 +58,7 @@ def list_available_commands(draft: LoadedDraftApplication, language: Language) -
             {"digest": content.compute_content_digest()},
             [("application", f"{INTAKE_API_PREFIX}/drafts/{draft.id}/paper")],
         )
-        yield Offer(
+        yield CandidateCommand(
             "file-application",
             api.sign_and_file_application,
             path_params,
@@ -67,10 +67,10 @@ def list_available_commands(draft: LoadedDraftApplication, language: Language) -
             documents_to_sign=previews,
             explain_any_refusal=True,
         )
-    yield Offer("discard-draft", api.discard_draft, path_params)
+    yield CandidateCommand("discard-draft", api.discard_draft, path_params)
 
 
-def _build_representative_command(draft: LoadedDraftApplication) -> Offer:
+def _build_representative_command(draft: LoadedDraftApplication) -> CandidateCommand:
     path_params, content = {"draft": draft.id}, draft.content
     preset = {
         "digest": content.compute_content_digest("representative"),
@@ -78,7 +78,7 @@ def _build_representative_command(draft: LoadedDraftApplication) -> Offer:
     }
     field_schemas = get_request_body_schema(api.set_draft_representative)["properties"]["representative"]
     representative_schema = {**_prefill_schema_defaults(field_schemas, content.representative), "required": []}
-    return Offer(
+    return CandidateCommand(
         "give-draft-representative",
         api.set_draft_representative,
         path_params,
@@ -87,7 +87,7 @@ def _build_representative_command(draft: LoadedDraftApplication) -> Offer:
     )
 
 
-def _build_applicant_details_command(draft: LoadedDraftApplication, language: Language) -> Offer:
+def _build_applicant_details_command(draft: LoadedDraftApplication, language: Language) -> CandidateCommand:
     edition, entered = draft.edition, draft.content.applicant
     account = draft.account
     defaults = {
@@ -105,7 +105,7 @@ def _build_applicant_details_command(draft: LoadedDraftApplication, language: La
         schema["unit"] = _prefill_schema_defaults({"type": "string"}, (entered or {}).get("unit"))
     if household:
         schema["household"] = _prefill_schema_defaults(HOUSEHOLD_SCHEMA, (entered or {}).get("household"))
-    return Offer(
+    return CandidateCommand(
         "give-own-data",
         api.set_draft_applicant_details,
         {"draft": draft.id},
@@ -120,7 +120,7 @@ def _build_applicant_details_command(draft: LoadedDraftApplication, language: La
     )
 
 
-def _build_attach_documents_command(draft: LoadedDraftApplication, language: Language) -> Offer:
+def _build_attach_documents_command(draft: LoadedDraftApplication, language: Language) -> CandidateCommand:
     """Build the command that attaches documents. Documents already attached need not be sent again."""
     edition, attached = draft.edition, draft.content.documents
     codes = [document.code for document in documents_to_upload(edition.procedure)]
@@ -136,7 +136,7 @@ def _build_attach_documents_command(draft: LoadedDraftApplication, language: Lan
     removable = {code: getattr(titles[code].title, language) for code in attached}
     preset: dict[str, Any] = {} if removable else {"removed": []}
     path_params, choices = {"draft": draft.id}, {"removed": removable}
-    return Offer(
+    return CandidateCommand(
         "give-documents",
         api.update_draft_documents,
         path_params,

@@ -9,7 +9,7 @@ from services.intake.draft.api import ApplicantCaller
 from services.intake.draft.available_commands import list_available_commands
 from services.intake.draft.handlers import load_own_draft
 from shared.web.available_commands import filter_available_commands
-from shared.web.available_commands.schemas import CommandShown
+from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
 
@@ -19,7 +19,7 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/drafts", tags=["commands"])
 @router.get("/{draft}/commands", name="of_draft", summary="List the commands available for this draft")
 async def list_draft_commands(
     request: Request, draft: UUID, caller: ApplicantCaller, language: RequestLanguage
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     work = await get_service_node(request).begin_unit_of_work()
     current_draft = await load_own_draft(work, caller.account, draft)
     return await filter_available_commands(

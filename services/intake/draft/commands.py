@@ -11,32 +11,36 @@ from pydantic import Field
 from services.intake.account.commands import Email, NameText
 from services.intake.application.commands import (
     FormField,
+    HouseholdMemberInput,
     Phone,
     ProcedureDefinedCode,
-    RelativeGiven,
-    RepresentativeGiven,
+    RepresentativeInput,
     ScanDigest,
 )
+from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 from shared.web.commands import Command, Sha256HexDigest, Signature
 
 ExpectedDraftDigest = Sha256HexDigest | None
 
 
-class BeginApplication(Command):
+@published_as("BeginApplication")
+class StartDraftApplication(Command):
     """Start a draft application. An applicant has one draft per procedure, so an existing draft is resumed."""
 
     procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
 
 
-class ScanGiven(Command):
+@published_as("ScanGiven")
+class AttachedScanInput(Command):
     """A scan attached to a draft, identified by the digest that its upload returned."""
 
     code: ProcedureDefinedCode = Field(examples=["business-plan"])
     digest: ScanDigest
 
 
-class GiveOwnData(Command):
+@published_as("GiveOwnData")
+class SetDraftApplicantDetails(Command):
     """Set the applicant's details in a draft. The IIN or BIN comes from the account."""
 
     digest: ExpectedDraftDigest = None
@@ -46,10 +50,11 @@ class GiveOwnData(Command):
     email: Email
     language: Language
     unit: ProcedureDefinedCode | None = None
-    household: tuple[RelativeGiven, ...] = Field((), max_length=30)
+    household: tuple[HouseholdMemberInput, ...] = Field((), max_length=30)
 
 
-class GiveProject(Command):
+@published_as("GiveProject")
+class SetDraftFormAnswers(Command):
     """Request to save the applicant's answers to the application form in a draft."""
 
     digest: ExpectedDraftDigest = None
@@ -58,24 +63,27 @@ class GiveProject(Command):
     )
 
 
-class GiveDocuments(Command):
+@published_as("GiveDocuments")
+class UpdateDraftDocuments(Command):
     """Attach or remove documents.
 
     A document replaces an earlier one with the same code. `removed` lists codes to remove.
     """
 
-    documents: tuple[ScanGiven, ...] = Field((), max_length=100)
+    documents: tuple[AttachedScanInput, ...] = Field((), max_length=100)
     removed: Annotated[tuple[ProcedureDefinedCode, ...], Field(max_length=100)] = ()
 
 
-class GiveRepresentative(Command):
+@published_as("GiveRepresentative")
+class SetDraftRepresentative(Command):
     """Set the draft's representative. Omit `representative` to remove them."""
 
     digest: ExpectedDraftDigest = None
-    representative: RepresentativeGiven | None = None
+    representative: RepresentativeInput | None = None
 
 
-class FileApplication(Command):
+@published_as("FileApplication")
+class SignAndSubmitApplication(Command):
     """Sign and file a draft. `digest` is the digest of the whole draft as the client last read it."""
 
     digest: Sha256HexDigest

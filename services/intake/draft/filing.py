@@ -15,7 +15,7 @@ from services.intake.account import draft_store
 from services.intake.application import documents
 from services.intake.application.domain import Application, SignedApplication
 from services.intake.application.registering import complete_registration, prepare_registration
-from services.intake.draft.commands import FileApplication
+from services.intake.draft.commands import SignAndSubmitApplication
 from services.intake.draft.content import PendingSubmission
 from services.intake.draft.handlers import LoadedDraftApplication, load_editable_draft, load_own_draft, save_draft
 from services.intake.draft.scan_cleanup import delete_orphaned_scans
@@ -23,7 +23,7 @@ from shared.contracts.canonical import canonical
 from shared.documents.codes import derive_document_lookup_code
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
-from shared.eds.command_signer import CommandSigner
+from shared.eds.command_signer import CommandSignatureRecorder
 from shared.eds.evidence import MAX_OCSP_WAIT
 from shared.eds.notary import SignatureVerifier
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
@@ -39,15 +39,20 @@ MIN_TRANSIENT_HTTP_STATUS = 500
 """A refusal with this HTTP status or a higher one is a transient error, not a verdict on the application."""
 
 
-async def file_application(
-    work: UnitOfWork, acting: ActorContext, draft: UUID, command: FileApplication, at: datetime, press: DocumentIssuer
+async def sign_and_submit_application(
+    work: UnitOfWork,
+    acting: ActorContext,
+    draft: UUID,
+    command: SignAndSubmitApplication,
+    at: datetime,
+    press: DocumentIssuer,
 ) -> str:
     """Verify the signature and register the draft. `at` is when the request arrived, however long processing takes.
 
     Raise DraftHandedIn, DraftChanged, DraftIncomplete, any refusal of a registration at the counter, or a signature
     refusal.
     """
-    existing = await work.find(Application, Application.create_id(draft))
+    existing = await work.find_aggregate(Application, Application.create_id(draft))
     if existing and existing.person == acting.account:
         return str(draft)
     current_draft = await load_editable_draft(work, acting, draft, expected_digest=command.digest)
@@ -55,7 +60,12 @@ async def file_application(
 
 
 async def store_pending_submission(
-    work: UnitOfWork, acting: ActorContext, draft: UUID, command: FileApplication, at: datetime, press: DocumentIssuer
+    work: UnitOfWork,
+    acting: ActorContext,
+    draft: UUID,
+    command: SignAndSubmitApplication,
+    at: datetime,
+    press: DocumentIssuer,
 ) -> str:
     """Store a signed draft as submitted at `at`, because the certification authority did not respond.
 
@@ -74,7 +84,7 @@ async def store_pending_submission(
 
 async def run_submission_retry_loop(node: ServiceNode, secret: bytes, notary: SignatureVerifier) -> None:
     """Run the background loop that retries pending submissions and deletes expired drafts and their scans."""
-    press = DocumentIssuer(CommandSigner(notary, secret), isinstance(node.clock, DemonstrationClock))
+    press = DocumentIssuer(CommandSignatureRecorder(notary, secret), isinstance(node.clock, DemonstrationClock))
     while True:
         await retry_pending_submissions(node, press)
         await draft_store.delete_expired_drafts(node.store.pool)
@@ -86,10 +96,12 @@ async def retry_pending_submissions(node: ServiceNode, press: DocumentIssuer) ->
     """Try again to register each submitted draft. Return refused drafts to their applicants, with the reason."""
     for draft, account in await draft_store.list_submitted_drafts(node.store.pool):
         try:
-            await node.execute(partial(_retry_submission, draft=draft, account=account, press=press), SYSTEM_ACTOR)
+            await node.execute_command(
+                partial(_retry_submission, draft=draft, account=account, press=press), SYSTEM_ACTOR
+            )
         except Refused as refused:
             with suppress(NotFound):  # another worker filed it, or its owner was erased
-                await node.execute(
+                await node.execute_command(
                     partial(_return_draft_to_applicant, draft=draft, account=account, refused=refused), SYSTEM_ACTOR
                 )
 

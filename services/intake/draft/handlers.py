@@ -9,25 +9,25 @@ from services.intake.account.domain import Account
 from services.intake.application import counter, household, submission
 from services.intake.application.commands import RegisterApplication
 from services.intake.application.project import check_form_answers
-from services.intake.application.refusals import ApplicantNotEligible, ChannelNotOffered
+from services.intake.application.refusals import ApplicantNotEligible, SubmissionChannelNotAllowed
 from services.intake.application.representatives import validate_representative
 from services.intake.application.uploads import store_scan
 from services.intake.draft.commands import (
-    BeginApplication,
     DiscardDraft,
-    GiveDocuments,
-    GiveOwnData,
-    GiveProject,
-    GiveRepresentative,
+    SetDraftApplicantDetails,
+    SetDraftFormAnswers,
+    SetDraftRepresentative,
+    StartDraftApplication,
+    UpdateDraftDocuments,
 )
 from services.intake.draft.content import DraftContent
-from services.intake.draft.refusals import DraftChanged, DraftHandedIn
-from services.intake.edition.editions import load_edition_in_force, load_editions, select_current_edition
+from services.intake.draft.refusals import DraftAlreadySubmitted, DraftChangedOnAnotherDevice
+from services.intake.edition.editions import load_edition_in_force, load_regulation_editions, select_current_edition
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import PublishedEdition
-from shared.refusal import NotFound, Refused, raise_combined_refusals
+from shared.refusal import NotFound, Refused, raise_combined_request_errors
 from shared.web.commands import ActorContext
 
 
@@ -45,7 +45,7 @@ class LoadedDraftApplication(NamedTuple):
     saved: datetime
 
     @property
-    def edition(self) -> Edition:
+    def edition(self) -> RegulationEdition:
         return self.published.edition
 
     def to_registration_command(self, at: datetime) -> RegisterApplication:
@@ -58,7 +58,7 @@ class LoadedDraftApplication(NamedTuple):
         )
 
 
-async def start_draft(work: UnitOfWork, acting: ActorContext, command: BeginApplication) -> str:
+async def start_draft(work: UnitOfWork, acting: ActorContext, command: StartDraftApplication) -> str:
     """Create or resume a draft and return its id, which will become the application's id.
 
     Raise UnknownProcedure, NotInForce or ChannelNotOffered.
@@ -66,11 +66,11 @@ async def start_draft(work: UnitOfWork, acting: ActorContext, command: BeginAppl
     account = await accounts.load_account_by_id(work, acting.account)
     procedure = (await load_edition_in_force(work.store, command.procedure, work.now)).edition.procedure
     if submission.PORTAL_CHANNEL not in procedure.channels:
-        raise ChannelNotOffered(channel=submission.PORTAL_CHANNEL, offered=procedure.channels)
+        raise SubmissionChannelNotAllowed(channel=submission.PORTAL_CHANNEL, offered=procedure.channels)
     await work.load_person_keys([account.account])
     empty = DraftContent().model_dump_json().encode()
     return str(
-        await draft_store.get_or_create_draft(work.store.pool, work.keys, account.account, command.procedure, empty)
+        await draft_store.get_or_create_draft(work.store.pool, work.key_ring, account.account, command.procedure, empty)
     )
 
 
@@ -81,7 +81,7 @@ async def load_own_draft(work: UnitOfWork, account: UUID, draft: UUID) -> Loaded
     """
     owner = await accounts.load_account_by_id(work, account)
     await work.load_person_keys([account])
-    stored = await draft_store.find_draft(work.store.pool, work.keys, draft)
+    stored = await draft_store.find_draft(work.store.pool, work.key_ring, draft)
     if stored is None or stored.account != account or stored.content is None:
         raise NotFound
     return await _build_draft(work, owner, stored, stored.content)
@@ -90,7 +90,7 @@ async def load_own_draft(work: UnitOfWork, account: UUID, draft: UUID) -> Loaded
 async def list_own_drafts(work: UnitOfWork, account: UUID) -> list[LoadedDraftApplication]:
     """Return the account's drafts, most recently changed first."""
     await work.load_person_keys([account])
-    stored_drafts = await draft_store.list_account_drafts(work.store.pool, work.keys, account)
+    stored_drafts = await draft_store.list_account_drafts(work.store.pool, work.key_ring, account)
     return [
         await _build_draft(work, await accounts.load_account_by_id(work, account), k, k.content)
         for k in stored_drafts
@@ -105,7 +105,10 @@ async def _build_draft(
 
     This also works when the legal act is no longer in force, so that the draft can still be discarded.
     """
-    editions, parsed = await load_editions(work.store, stored.procedure), DraftContent.model_validate_json(content)
+    editions, parsed = (
+        await load_regulation_editions(work.store, stored.procedure),
+        DraftContent.model_validate_json(content),
+    )
     signed = [candidate for candidate in editions if parsed.handed_in and candidate.digest == parsed.handed_in.edition]
     published, _ = select_current_edition(signed or editions, work.now)
     return LoadedDraftApplication(
@@ -113,36 +116,40 @@ async def _build_draft(
     )
 
 
-async def set_applicant_details(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveOwnData) -> str:
+async def set_applicant_details(
+    work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftApplicantDetails
+) -> str:
     current = await load_editable_draft(work, acting, draft, "applicant", command.digest)
     procedure, errors = current.edition.procedure, list[Refused]()
     if command.kind not in procedure.applicants:
         errors.append(ApplicantNotEligible(kind=command.kind, allowed=procedure.applicants).attach_to_field("/kind"))
     errors += counter.check_applicant_settlement(command.unit, current.edition)
     errors += household.check_household(command.household, current.account.number.text or "", procedure)
-    raise_combined_refusals(errors)
+    raise_combined_request_errors(errors)
     return await save_draft(work, current, applicant=command.model_dump(mode="json", exclude={"digest"}))
 
 
-async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveProject) -> str:
+async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftFormAnswers) -> str:
     """Save the answers to the procedure's form. Raise FormNotMet if they do not fit the form."""
     current = await load_editable_draft(work, acting, draft, "project", command.digest)
-    raise_combined_refusals(check_form_answers(current.edition.procedure, command.project))
+    raise_combined_request_errors(check_form_answers(current.edition.procedure, command.project))
     return await save_draft(work, current, project=command.project)
 
 
-async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveDocuments) -> str:
+async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, command: UpdateDraftDocuments) -> str:
     """Attach and remove the draft's documents. Raise UnknownDocuments or DocumentsNotUploaded."""
     current = await load_editable_draft(work, acting, draft)
     attached = {document.code: document.digest for document in command.documents}
-    raise_combined_refusals(submission.check_unknown_documents([*attached, *command.removed], current.edition))
+    raise_combined_request_errors(submission.check_unknown_documents([*attached, *command.removed], current.edition))
     stored_scans = await documents.find_stored_documents(work.store.pool, acting.account, [*attached.values()])
-    raise_combined_refusals(submission.check_scans_uploaded(attached, stored_scans, current.edition))
+    raise_combined_request_errors(submission.check_scans_uploaded(attached, stored_scans, current.edition))
     remaining = {code: digest for code, digest in current.content.documents.items() if code not in command.removed}
     return await save_draft(work, current, documents=remaining | attached)
 
 
-async def set_representative(work: UnitOfWork, acting: ActorContext, draft: UUID, command: GiveRepresentative) -> str:
+async def set_representative(
+    work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftRepresentative
+) -> str:
     """Set or remove the draft's representative. Raise RepresentsThemselves or PowerOfAttorneyEnded."""
     current = await load_editable_draft(work, acting, draft, "representative", command.digest)
     validate_representative(
@@ -176,9 +183,9 @@ async def load_editable_draft(
     """
     current = await load_own_draft(work, acting.account, draft)
     if current.content.handed_in:
-        raise DraftHandedIn
+        raise DraftAlreadySubmitted
     if expected_digest and expected_digest != current.content.compute_content_digest(part):
-        raise DraftChanged
+        raise DraftChangedOnAnotherDevice
     return current
 
 
@@ -188,7 +195,7 @@ async def save_draft(work: UnitOfWork, draft: LoadedDraftApplication, **parts: A
     text, is_pending = content.model_dump_json().encode(), content.handed_in is not None
     await draft_store.update_draft(
         work.store.pool,
-        work.keys,
+        work.key_ring,
         draft.id,
         draft.account.account,
         text,

@@ -3,7 +3,7 @@
 from shared.refusal import Refused
 
 
-class DraftChanged(Refused):
+class DraftChangedOnAnotherDevice(Refused, code="draft-changed"):
     """The draft was changed on another device since the client read it."""
 
 
@@ -11,5 +11,5 @@ class DraftIncomplete(Refused):
     """Required sections of the draft are still empty."""
 
 
-class DraftHandedIn(Refused):
+class DraftAlreadySubmitted(Refused, code="draft-handed-in"):
     """The draft is signed and waits for the certification authority, so it cannot be changed."""

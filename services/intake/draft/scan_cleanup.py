@@ -12,7 +12,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 
 ORPHANED_SCAN_CHECK_INTERVAL = timedelta(days=1)
-CLAIM_SCANS_FOR_CLEANUP_CHECK_SQL = """update draft_scans set seen = now() where (account, digest) in (
+PICK_SCANS_DUE_FOR_CLEANUP_SQL = """update draft_scans set seen = now() where (account, digest) in (
     select account, digest from draft_scans where seen < now() - $1::interval limit 100 for update skip locked
   ) returning account, digest, seen"""
 SCAN_IS_REFERENCED_SQL = "select exists(select from events where subject = any($1::text[]) and strpos(data, $2) > 0)"
@@ -25,7 +25,7 @@ DELETE_SCAN_SQL = (
 
 async def delete_orphaned_scans(node: ServiceNode) -> None:
     for account, digest, checked_at in await node.store.pool.fetch(
-        CLAIM_SCANS_FOR_CLEANUP_CHECK_SQL, ORPHANED_SCAN_CHECK_INTERVAL
+        PICK_SCANS_DUE_FOR_CLEANUP_SQL, ORPHANED_SCAN_CHECK_INTERVAL
     ):
         # Check drafts first, in a separate read: a draft that is filed meanwhile is then found among the applications.
         if await _is_scan_used_by_draft(await node.begin_unit_of_work(), account, digest):
@@ -42,7 +42,7 @@ async def _is_scan_used_by_draft(work: UnitOfWork, account: UUID, digest: str) -
     This checks the raw content, because a document that today's edition omits may be required again by a later edition.
     """
     await work.load_person_keys([account])
-    stored_drafts = await draft_store.list_account_drafts(work.store.pool, work.keys, account)
+    stored_drafts = await draft_store.list_account_drafts(work.store.pool, work.key_ring, account)
     return any(draft.content is None or digest.encode() in draft.content for draft in stored_drafts)
 
 

@@ -9,13 +9,14 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.intake.application.available_commands import POWER_OF_ATTORNEY_DOCUMENT_CODE, get_settlement_names
 from services.intake.draft.content import documents_to_upload
 from services.intake.draft.handlers import LoadedDraftApplication
+from shared.contracts.schema_names import published_as
 from shared.kernel.store.documents import StoredDocument
-from shared.procedure.act import Edition
-from shared.procedure.calls import Call, local_time_to_instant
+from shared.procedure.act import RegulationEdition
+from shared.procedure.calls import ApplicationPeriod, local_time_to_instant
 from shared.procedure.display_names import get_display_names, get_form_field_title
 from shared.texts.commands import get_choice_titles, get_command_field_texts, get_command_text
 from shared.texts.languages import Language
-from shared.web.available_commands.schemas import Blocked, Said
+from shared.web.available_commands.schemas import CommandBlockedReason, CommandConfirmationValue
 
 DraftSectionState = Literal["done", "asked", "if-any"]
 APPLICANT_FIELDS = ("kind", "name", "phone", "email", "language", "unit", "household")
@@ -27,7 +28,8 @@ COMMAND_BY_DRAFT_SECTION = {
 }
 
 
-class DraftLine(BaseModel):
+@published_as("DraftLine")
+class DraftApplicationListItem(BaseModel):
     """A summary of one draft application in the applicant's list of drafts.
 
     `handed_in` is the time of signing. It is set only while the draft waits for the certification authority's response.
@@ -38,10 +40,11 @@ class DraftLine(BaseModel):
     service: str = Field(description="Short name of the procedure", examples=["Grant for a new business idea"])
     saved: AwareDatetime = Field(description="System time of the last change")
     handed_in: AwareDatetime | None
-    refused: Blocked | None = Field(description="Why the draft was returned after it was submitted")
+    refused: CommandBlockedReason | None = Field(description="Why the draft was returned after it was submitted")
 
 
-class ScanShown(BaseModel):
+@published_as("ScanShown")
+class DraftDocumentResponse(BaseModel):
     """A document that the procedure asks for. `digest` identifies its scan, once one is attached."""
 
     code: str
@@ -51,44 +54,46 @@ class ScanShown(BaseModel):
     size: int | None = Field(description="Bytes")
 
 
-class PartShown(BaseModel):
+@published_as("PartShown")
+class DraftSectionResponse(BaseModel):
     """A section of a draft. `command` is the command that fills it in. The state `if-any` means that it is optional."""
 
     command: str = Field(examples=["give-project"])
     title: str = Field(examples=["Project"])
     state: DraftSectionState
-    says: list[Said]
+    says: list[CommandConfirmationValue]
 
 
-class DraftShown(DraftLine):
+@published_as("DraftShown")
+class DraftApplicationResponse(DraftApplicationListItem):
     """A draft application in full. `digest` is the digest of all the content that would be filed."""
 
     digest: str
-    parts: list[PartShown]
-    documents: list[ScanShown]
+    parts: list[DraftSectionResponse]
+    documents: list[DraftDocumentResponse]
     complete: bool
     opens: AwareDatetime | None = Field(description="When the next call for applications opens, if none is open now")
     closes: AwareDatetime | None = Field(description="When the open call closes")
 
 
-def build_draft_summary(draft: LoadedDraftApplication, language: Language) -> DraftLine:
+def build_draft_summary(draft: LoadedDraftApplication, language: Language) -> DraftApplicationListItem:
     content, edition = draft.content, draft.edition
-    return DraftLine(
+    return DraftApplicationListItem(
         id=draft.id,
         procedure=edition.code,
         service=getattr(get_display_names(edition).short, language),
         saved=draft.saved,
         handed_in=content.handed_in and content.handed_in.at.astimezone(edition.provider_calendar.zone),
-        refused=Blocked(**content.refused[language]._asdict()) if content.refused else None,
+        refused=CommandBlockedReason(**content.refused[language]._asdict()) if content.refused else None,
     )
 
 
 def build_draft_response(
     draft: LoadedDraftApplication,
     scans: dict[str, StoredDocument],
-    call: tuple[Call | None, Call | None],
+    call: tuple[ApplicationPeriod | None, ApplicationPeriod | None],
     language: Language,
-) -> DraftShown:
+) -> DraftApplicationResponse:
     """Build the full response for a draft application.
 
     `scans` is keyed by digest. `call` holds the currently open call for applications and the next one.
@@ -96,7 +101,7 @@ def build_draft_response(
     content, edition = draft.content, draft.edition
     missing, zone = content.find_incomplete_sections(edition.procedure), edition.act.zone
     open_call, next_call = call
-    return DraftShown(
+    return DraftApplicationResponse(
         **build_draft_summary(draft, language).model_dump(),
         digest=content.compute_content_digest(),
         parts=_build_draft_sections(draft, missing, language),
@@ -109,7 +114,7 @@ def build_draft_response(
 
 def _build_draft_sections(
     draft: LoadedDraftApplication, missing: dict[str, list[str]], language: Language
-) -> list[PartShown]:
+) -> list[DraftSectionResponse]:
     content, state = draft.content, {part: "asked" if part in missing else "done" for part in COMMAND_BY_DRAFT_SECTION}
     answers = {
         "applicant": _format_applicant_answers(draft.edition, content.applicant, language),
@@ -120,7 +125,7 @@ def _build_draft_sections(
     if not content.representative:
         state["representative"] = "if-any"
     return [
-        PartShown(
+        DraftSectionResponse(
             command=command, title=get_command_text(command, language).title, state=state[part], says=answers[part]
         )
         for part, command in COMMAND_BY_DRAFT_SECTION.items()
@@ -129,7 +134,9 @@ def _build_draft_sections(
     ]
 
 
-def _format_applicant_answers(edition: Edition, answers: dict[str, Any] | None, language: Language) -> list[Said]:
+def _format_applicant_answers(
+    edition: RegulationEdition, answers: dict[str, Any] | None, language: Language
+) -> list[CommandConfirmationValue]:
     if answers is None:
         return []
     display_values = answers | {
@@ -138,17 +145,19 @@ def _format_applicant_answers(edition: Edition, answers: dict[str, Any] | None, 
     display_values["unit"] = get_settlement_names(edition, language).get(answers["unit"])
     display_values["household"] = ", ".join(item["name"] for item in answers["household"])
     return [
-        Said(title=_field_title("give-own-data", name, language), value=display_values[name], format=None)
+        CommandConfirmationValue(
+            title=_field_title("give-own-data", name, language), value=display_values[name], format=None
+        )
         for name in APPLICANT_FIELDS
         if display_values[name]
     ]
 
 
 def _format_application_form_answers(
-    edition: Edition, answers: dict[str, str] | None, language: Language
-) -> list[Said]:
+    edition: RegulationEdition, answers: dict[str, str] | None, language: Language
+) -> list[CommandConfirmationValue]:
     return [
-        Said(
+        CommandConfirmationValue(
             title=getattr(get_form_field_title(edition, name), language),
             value=text,
             format="money" if name == "amount" else None,
@@ -158,12 +167,16 @@ def _format_application_form_answers(
     ]
 
 
-def _format_representative_answers(answers: dict[str, Any] | None, language: Language) -> list[Said]:
+def _format_representative_answers(
+    answers: dict[str, Any] | None, language: Language
+) -> list[CommandConfirmationValue]:
     display_values = (
         {"representative": answers["name"], "number": answers["number"], "until": answers["until"]} if answers else {}
     )
     return [
-        Said(title=_field_title("give-draft-representative", name, language), value=text, format=None)
+        CommandConfirmationValue(
+            title=_field_title("give-draft-representative", name, language), value=text, format=None
+        )
         for name, text in display_values.items()
         if text
     ]
@@ -175,13 +188,13 @@ def _field_title(command: str, field: str, language: Language) -> str:
 
 def _build_documents(
     draft: LoadedDraftApplication, missing_codes: Iterable[str], scans: dict[str, StoredDocument], language: Language
-) -> list[ScanShown]:
+) -> list[DraftDocumentResponse]:
     titles, attached = get_display_names(draft.edition).documents, draft.content.documents
     accepted = documents_to_upload(draft.edition.procedure)
     required = {document.code for document in accepted if document.required} | set(missing_codes)
     codes_and_digests = [(document.code, attached.get(document.code)) for document in accepted]
     return [
-        ScanShown(
+        DraftDocumentResponse(
             code=code,
             title=getattr(titles[code].title, language),
             needed=code in required,

@@ -28,7 +28,7 @@ async def publish_calendar(work: UnitOfWork, name: str) -> str:
             corrected=_find_newly_corrected_calendar_days(current, previous),
             rules=current.model_dump_json(by_alias=True),
         )
-        work.record(name, event)
+        work.record_integration_event(name, event)
     return name
 
 

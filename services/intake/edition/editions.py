@@ -3,12 +3,12 @@
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from services.intake.edition.refusals import NotInForce, UnknownProcedure
+from services.intake.edition.refusals import LegalActNotInForce, UnknownProcedure
 from shared.case import loading
 from shared.contracts.intake import EditionPublished
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventStore
-from shared.procedure.act import Act
+from shared.procedure.act import LegalAct
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import PublishedEdition
 
@@ -16,11 +16,11 @@ EDITION_DIGESTS_SQL = """select subject from events where type = 'EditionPublish
   order by at, subject"""
 
 
-async def publish_edition(work: UnitOfWork, published: PublishedEdition) -> str:
+async def publish_regulation_edition(work: UnitOfWork, published: PublishedEdition) -> str:
     """Publish an edition to all services, unless it is already published. Return its digest."""
     if not await work.load_events(published.digest):
         event = EditionPublished(happened_at=work.now, procedure=published.edition.code, edition=published.text)
-        work.record(published.digest, event)
+        work.record_integration_event(published.digest, event)
     return published.digest
 
 
@@ -28,13 +28,13 @@ async def publish_edition_as_latest(work: UnitOfWork, published: PublishedEditio
     """Publish an edition as the latest one, even if it was published before and then replaced."""
     await work.prepare_to_record_events(published.digest)
     event = EditionPublished(happened_at=work.now, procedure=published.edition.code, edition=published.text)
-    work.record(published.digest, event)
+    work.record_integration_event(published.digest, event)
 
 
-async def load_editions(store: EventStore, procedure: str) -> list[PublishedEdition]:
+async def load_regulation_editions(store: EventStore, procedure: str) -> list[PublishedEdition]:
     """Return all editions of `act/procedure`, in order of publication."""
     digests = [row["subject"] for row in await store.pool.fetch(EDITION_DIGESTS_SQL, procedure)]
-    by_digest = await loading.load_editions(store, set(digests))
+    by_digest = await loading.load_regulation_editions(store, set(digests))
     return [by_digest[digest] for digest in digests]
 
 
@@ -43,13 +43,13 @@ async def load_edition_in_force(store: EventStore, procedure: str, at: datetime)
 
     Raise UnknownProcedure or NotInForce.
     """
-    editions = await load_editions(store, procedure)
+    editions = await load_regulation_editions(store, procedure)
     if not editions:
         raise UnknownProcedure
-    editions = _exclude_ended_editions(editions, get_date_in_act_time_zone(editions[-1], at))
+    editions = _exclude_expired_editions(editions, get_date_in_act_time_zone(editions[-1], at))
     candidates = [p for p in editions if p.edition.act.in_force.includes_day(get_date_in_act_time_zone(p, at))]
     if not candidates:
-        raise NotInForce(
+        raise LegalActNotInForce(
             procedure=get_display_names(editions[-1].edition).short,
             day=get_date_in_act_time_zone(editions[-1], at),
             in_force=sorted({_format_validity_period(p) for p in editions}),
@@ -76,12 +76,12 @@ def select_current_edition(
     """
     day = on or get_date_in_act_time_zone(editions[-1], now)
     return next(
-        (p for p in reversed(_exclude_ended_editions(editions, day)) if p.edition.act.in_force.includes_day(day)),
+        (p for p in reversed(_exclude_expired_editions(editions, day)) if p.edition.act.in_force.includes_day(day)),
         editions[-1],
     ), day
 
 
-def _exclude_ended_editions(editions: list[PublishedEdition], day: date) -> list[PublishedEdition]:
+def _exclude_expired_editions(editions: list[PublishedEdition], day: date) -> list[PublishedEdition]:
     """Return the editions of a regulation, without those that a later edition has ended by this day.
 
     A legal act is first published without an end date. A later edition adds the end date, and that date then applies to
@@ -95,7 +95,7 @@ def _exclude_ended_editions(editions: list[PublishedEdition], day: date) -> list
     ]
 
 
-def _is_ended_by_later_edition(later: Act, earlier: Act, day: date) -> bool:
+def _is_ended_by_later_edition(later: LegalAct, earlier: LegalAct, day: date) -> bool:
     """Return whether the end date in a later edition of a regulation also ends the earlier edition by this day.
 
     The end of a temporary amendment does not affect earlier editions. A repeal ends every edition that began before it.

@@ -10,7 +10,7 @@ class UnknownProcedure(Refused):
     field = "/procedure"
 
 
-class NotInForce(Refused):
+class LegalActNotInForce(Refused, code="not-in-force"):
     """The act is not in force on that day. `in_force` lists the periods in which its editions are in force."""
 
     status = 422

@@ -6,9 +6,10 @@ from typing import Any, Literal
 from pydantic import BaseModel, Field
 
 from shared.case.benefit_texts import describe_benefit_option
-from shared.procedure.act import Act, Edition, InForce
-from shared.procedure.basics import Names
-from shared.procedure.calls import Call, local_time_to_instant
+from shared.contracts.schema_names import published_as
+from shared.procedure.act import LegalAct, LegalActValidityPeriod, RegulationEdition
+from shared.procedure.basics import TrilingualName
+from shared.procedure.calls import ApplicationPeriod, local_time_to_instant
 from shared.procedure.display_names import (
     format_action_time_limits,
     format_time_limit,
@@ -16,13 +17,14 @@ from shared.procedure.display_names import (
     get_participant_title,
 )
 from shared.procedure.editions import PublishedEdition
-from shared.procedure.format import Action, Procedure
-from shared.procedure.wording import Word
+from shared.procedure.format import PrescribedAction, Procedure
+from shared.procedure.wording import DisplayNameWithHint
 
 EXAMPLE_TOTAL_TIME_LIMIT = {"kk": "29 жұмыс күні", "ru": "29 рабочих дней", "en": "29 working days"}
 
 
-class CallShown(BaseModel):
+@published_as("CallShown")
+class CallForApplicationsResponse(BaseModel):
     """A call for applications: the period in which applications are accepted."""
 
     code: str
@@ -30,25 +32,27 @@ class CallShown(BaseModel):
     closes: datetime
 
 
-class ProcedureLine(BaseModel):
+@published_as("ProcedureLine")
+class ProcedureListItem(BaseModel):
     """A summary of one public-service procedure in the list of procedures."""
 
     code: str = Field(examples=["karaganda-2019/new-business-ideas"])
     edition: str
-    title: Names = Field(description="Official title, as in the act")
-    short: Names = Field(description="Short everyday name")
+    title: TrilingualName = Field(description="Official title, as in the act")
+    short: TrilingualName = Field(description="Short everyday name")
     provider: str
-    provider_title: Names
-    total: Names | None = Field(description="Total time limit, in words", examples=[EXAMPLE_TOTAL_TIME_LIMIT])
+    provider_title: TrilingualName
+    total: TrilingualName | None = Field(description="Total time limit, in words", examples=[EXAMPLE_TOTAL_TIME_LIMIT])
     channels: tuple[Literal["paper", "portal"], ...]
-    interval: InForce
+    interval: LegalActValidityPeriod
     in_force: bool = Field(description="Whether it is in force on the requested day")
-    calls: list[CallShown] | None = Field(
+    calls: list[CallForApplicationsResponse] | None = Field(
         None, description="Open and future calls; null if applications are accepted on any day"
     )
 
 
-class Paper(Word):
+@published_as("Paper")
+class ProcedureDocumentResponse(DisplayNameWithHint):
     """A document that an application may need, with its everyday name.
 
     `required` means that every applicant must submit it.
@@ -58,36 +62,40 @@ class Paper(Word):
     required: bool
 
 
-class Ahead(BaseModel):
+@published_as("Ahead")
+class UpcomingProcedureActionResponse(BaseModel):
     """One action that lies ahead in the procedure, with who performs it and its time limit.
 
     Actions are listed in the same order as in the legal act.
     """
 
-    title: Names
-    who: Names
-    term: Names | None
+    title: TrilingualName
+    who: TrilingualName
+    term: TrilingualName | None
     paragraph: str | None
 
 
-class ProcedureShown(ProcedureLine):
+@published_as("ProcedureShown")
+class ProcedureDetailsResponse(ProcedureListItem):
     """A procedure in full, with its act. `procedure.contradictions` lists the contradictions in the legal text."""
 
-    documents: list[Paper]
-    fields: dict[str, Word] = Field(description="Titles and hints of the form's fields, where the act defines them")
-    steps: list[Ahead]
-    gives: list[Names] = Field(description="The benefits that a decision can grant, with amounts")
-    act: Act
+    documents: list[ProcedureDocumentResponse]
+    fields: dict[str, DisplayNameWithHint] = Field(
+        description="Titles and hints of the form's fields, where the act defines them"
+    )
+    steps: list[UpcomingProcedureActionResponse]
+    gives: list[TrilingualName] = Field(description="The benefits that a decision can grant, with amounts")
+    act: LegalAct
     procedure: Procedure
 
 
-def build_procedure_summary(published: PublishedEdition, day: date, now: datetime) -> ProcedureLine:
-    return ProcedureLine(**_build_procedure_summary_fields(published, day, now))
+def build_procedure_summary(published: PublishedEdition, day: date, now: datetime) -> ProcedureListItem:
+    return ProcedureListItem(**_build_procedure_summary_fields(published, day, now))
 
 
-def build_procedure_response(published: PublishedEdition, day: date, now: datetime) -> ProcedureShown:
+def build_procedure_response(published: PublishedEdition, day: date, now: datetime) -> ProcedureDetailsResponse:
     edition = published.edition
-    return ProcedureShown(
+    return ProcedureDetailsResponse(
         **_build_procedure_summary_fields(published, day, now),
         **_build_procedure_detail_fields(edition),
         act=edition.act,
@@ -108,24 +116,26 @@ def _build_procedure_summary_fields(published: PublishedEdition, day: date, now:
         "channels": procedure.channels,
         "interval": act.in_force,
         "in_force": act.in_force.includes_day(day),
-        "calls": _list_unclosed_application_calls(published.edition, now),
+        "calls": _list_open_and_future_application_periods(published.edition, now),
     }
 
 
-def _list_unclosed_application_calls(edition: Edition, now: datetime) -> list[CallShown] | None:
+def _list_open_and_future_application_periods(
+    edition: RegulationEdition, now: datetime
+) -> list[CallForApplicationsResponse] | None:
     if (calls := edition.procedure.calls) is None:
         return None
-    all_calls = (_build_application_call_response(call, edition.act.zone) for call in calls.announced)
+    all_calls = (_build_call_for_applications_response(call, edition.act.zone) for call in calls.announced)
     return [call for call in all_calls if call.closes > now]
 
 
-def _build_application_call_response(call: Call, zone: str) -> CallShown:
-    return CallShown(
+def _build_call_for_applications_response(call: ApplicationPeriod, zone: str) -> CallForApplicationsResponse:
+    return CallForApplicationsResponse(
         code=call.code, opens=local_time_to_instant(call.opens, zone), closes=local_time_to_instant(call.closes, zone)
     )
 
 
-def _build_procedure_detail_fields(edition: Edition) -> dict[str, Any]:
+def _build_procedure_detail_fields(edition: RegulationEdition) -> dict[str, Any]:
     procedure, words = edition.procedure, get_display_names(edition)
     is_required = {d.code: d.required for d in procedure.documents}
     return {
@@ -136,6 +146,10 @@ def _build_procedure_detail_fields(edition: Edition) -> dict[str, Any]:
     }
 
 
-def _build_procedure_action_response(edition: Edition, action: Action) -> Ahead:
+def _build_procedure_action_response(
+    edition: RegulationEdition, action: PrescribedAction
+) -> UpcomingProcedureActionResponse:
     actor = get_participant_title(edition, action.responsible_actor)
-    return Ahead(title=action.title, who=actor, term=format_action_time_limits(action), paragraph=action.paragraph)
+    return UpcomingProcedureActionResponse(
+        title=action.title, who=actor, term=format_action_time_limits(action), paragraph=action.paragraph
+    )

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from shared.procedure.format import Action, Moment, Procedure
+from shared.procedure.format import PrescribedAction, Procedure, TimeLimitStartPoint
 
 
 @dataclass(frozen=True)
@@ -15,7 +15,7 @@ class ProcedureDurationCalculator:
     """
 
     procedure: Procedure
-    since: Moment
+    since: TimeLimitStartPoint
     durations: dict[str, int]
     _ends: dict[str, int | None] = field(default_factory=dict)
 
@@ -37,10 +37,10 @@ class ProcedureDurationCalculator:
         """Return a copy of this calculator in which one action has a different duration."""
         return ProcedureDurationCalculator(self.procedure, self.since, self.durations | {code: count})
 
-    def _find_action(self, code: str) -> Action:
+    def _find_action(self, code: str) -> PrescribedAction:
         return next(a for a in self.procedure.actions if a.code == code)
 
-    def _compute_action_end_offset(self, action: Action) -> int | None:
+    def _compute_action_end_offset(self, action: PrescribedAction) -> int | None:
         """Return the time from the starting point to the end of the action, or None if the action does not follow that
         point.
         """
@@ -50,7 +50,7 @@ class ProcedureDurationCalculator:
             self._ends[action.code] = None if start is None else start + self.durations.get(action.code, 0)
         return self._ends[action.code]
 
-    def _compute_action_start_offset(self, action: Action) -> int | None:
+    def _compute_action_start_offset(self, action: PrescribedAction) -> int | None:
         if action.runs_from and self._is_overall_starting_point(action.runs_from):
             return 0
         predecessors = [self.procedure.steps[code][0] for code in _preceding_steps(action)]
@@ -58,18 +58,18 @@ class ProcedureDurationCalculator:
             return 0 if self.since.moment == "receipt" else None
         return max((end for end in map(self._compute_action_end_offset, predecessors) if end is not None), default=None)
 
-    def _is_overall_starting_point(self, moment: Moment) -> bool:
+    def _is_overall_starting_point(self, moment: TimeLimitStartPoint) -> bool:
         return (
             moment == self.since
             or _get_time_limit_start_step(moment) == _get_time_limit_start_step(self.since) is not None
         )
 
 
-def _get_time_limit_start_step(moment: Moment | None) -> str | None:
+def _get_time_limit_start_step(moment: TimeLimitStartPoint | None) -> str | None:
     return (moment.first or moment.latest) if moment else None
 
 
-def _preceding_steps(action: Action) -> list[str]:
+def _preceding_steps(action: PrescribedAction) -> list[str]:
     """Return the codes of the steps that must finish before an action begins.
 
     If the action's time limit starts from a named step, return that step. Otherwise return the steps of other actions

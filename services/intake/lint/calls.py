@@ -8,7 +8,7 @@ from shared.procedure.checks import RegulationFault
 from shared.texts.sentences import translate_message
 
 
-def find_application_calls_closing_late(text: ProcedureLintInput) -> Iterator[RegulationFault]:
+def find_application_periods_closing_late(text: ProcedureLintInput) -> Iterator[RegulationFault]:
     """Yield a lint error for each call for applications that closes after the end of a working day.
 
     When time limits are calculated, such a call counts as closing on the next working day.

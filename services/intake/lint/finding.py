@@ -3,8 +3,8 @@
 from dataclasses import dataclass, field
 from typing import Any
 
-from shared.procedure.act import Act, Edition
-from shared.procedure.format import Action, Contradiction, Procedure
+from shared.procedure.act import LegalAct, RegulationEdition
+from shared.procedure.format import LegalTextContradiction, PrescribedAction, Procedure
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +30,7 @@ class LintFinding:
         """
         return f"{self.rule}:{self.subject}{f'={self.numbers}' if self.numbers else ''}"
 
-    def to_dict(self, declared: Contradiction | None) -> dict[str, Any]:
+    def to_dict(self, declared: LegalTextContradiction | None) -> dict[str, Any]:
         return {
             "key": self.key,
             "rule": self.rule,
@@ -45,7 +45,7 @@ class LintFinding:
 class ProcedureLintInput:
     """The input of a lint rule: a procedure, its act, and the act's other procedures."""
 
-    act: Act
+    act: LegalAct
     procedure: Procedure
     siblings: tuple[Procedure, ...] = field(default=())
 
@@ -54,10 +54,10 @@ class ProcedureLintInput:
         return f"{self.act.code}/{self.procedure.code}"
 
     @property
-    def edition(self) -> Edition:
-        return Edition(act=self.act, procedure=self.procedure)
+    def edition(self) -> RegulationEdition:
+        return RegulationEdition(act=self.act, procedure=self.procedure)
 
-    def get_action_for_step(self, step: str) -> Action:
+    def get_action_for_step(self, step: str) -> PrescribedAction:
         return self.procedure.steps[step][0]
 
     def make_finding(

@@ -8,7 +8,7 @@ from typing import Any
 from pydantic import BaseModel
 
 from services.intake.lint import coverage
-from services.intake.lint.calls import find_application_calls_closing_late
+from services.intake.lint.calls import find_application_periods_closing_late
 from services.intake.lint.finding import LintFinding, ProcedureLintInput
 from services.intake.lint.report import lint_procedure
 from shared.procedure.checks import RegulationFault
@@ -41,19 +41,23 @@ def collect_lint_warnings(folder: Path, texts: Sequence[ProcedureLintInput]) -> 
 
     `texts` are its procedures, in the order of their files.
     """
-    yield from find_copied_lines(folder)
+    yield from find_yaml_lines_marked_as_copied(folder)
     for path, text in zip(list_procedure_files(folder), texts, strict=True):
         undeclared = (
-            RegulationFault(_locate_finding(text.procedure, finding), finding.message)
-            for finding in lint_procedure(text).unexplained_findings
+            RegulationFault(_find_yaml_location_of_lint_finding(text.procedure, finding), finding.message)
+            for finding in lint_procedure(text).undeclared_lint_findings
         )
         yield from (
             add_line_number_to_fault(path, fault)
-            for fault in (*undeclared, *_iter_invalid_citation_errors(text), *find_application_calls_closing_late(text))
+            for fault in (
+                *undeclared,
+                *_iter_invalid_citation_errors(text),
+                *find_application_periods_closing_late(text),
+            )
         )
 
 
-def find_copied_lines(folder: Path) -> Iterator[RegulationFileFault]:
+def find_yaml_lines_marked_as_copied(folder: Path) -> Iterator[RegulationFileFault]:
     """Yield a note for each line that is still marked as copied from another act."""
     for path in (folder / "act.yaml", *list_procedure_files(folder), *folder.glob(DISPLAY_NAMES_FILE)):
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1):
@@ -71,7 +75,7 @@ def _iter_invalid_citation_errors(text: ProcedureLintInput) -> Iterator[Regulati
         yield RegulationFault(_resolve_yaml_path(text.procedure, entry.split(".")), message)
 
 
-def _locate_finding(procedure: Procedure, finding: LintFinding) -> YamlPath:
+def _find_yaml_location_of_lint_finding(procedure: Procedure, finding: LintFinding) -> YamlPath:
     """Return the YAML path of the action or step that a finding concerns."""
     name = finding.subject.partition(":")[0]
     actions = [("actions", i) for i, action in enumerate(procedure.actions) if action.code == name]

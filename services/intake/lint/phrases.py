@@ -2,7 +2,7 @@
 
 from shared.calendar.term import Term
 from shared.procedure.display_names import format_time_limit
-from shared.procedure.format import Moment
+from shared.procedure.format import TimeLimitStartPoint
 from shared.texts.sentences import TranslatedMessage, translate_message
 
 
@@ -11,7 +11,7 @@ def describe_time_limit(term: Term | None) -> TranslatedMessage:
     return TranslatedMessage(**format_time_limit(term).text_by_language) if term else translate_message("no term")
 
 
-def describe_time_limit_start(moment: Moment | None) -> TranslatedMessage:
+def describe_time_limit_start(moment: TimeLimitStartPoint | None) -> TranslatedMessage:
     """Return the starting point of a time limit in words, for example "receipt" or "the first check"."""
     if moment is None:
         return translate_message("no moment")

@@ -9,7 +9,7 @@ from services.intake.lint.finding import LintFinding, ProcedureLintInput
 from services.intake.lint.rules import PROCEDURE_LINT_RULES
 from services.intake.lint.totals import explain_incomparable_total_time_limit
 from shared.documents.samples import check_act_document_settings
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.act_checks import check_demo_start_date, check_sections_name_known_procedures
 from shared.procedure.editions import (
     InvalidRegulation,
@@ -18,7 +18,7 @@ from shared.procedure.editions import (
     list_procedure_files,
     load_editions_from_act_folder,
 )
-from shared.procedure.format import Contradiction
+from shared.procedure.format import LegalTextContradiction
 from shared.procedure.path_checks import check_all_procedure_paths
 
 
@@ -31,22 +31,22 @@ class LintReport:
 
     kind: Literal["procedure", "evaluation"]
     code: str
-    contradictions: tuple[Contradiction, ...]
+    contradictions: tuple[LegalTextContradiction, ...]
     findings: tuple[LintFinding, ...]
     not_compared: tuple[str, ...] = ()
 
-    def find_declared_contradiction(self, finding: LintFinding) -> Contradiction | None:
+    def find_declared_contradiction(self, finding: LintFinding) -> LegalTextContradiction | None:
         """Return the known contradiction, listed in the regulation's YAML data, that explains this lint finding, or
         None.
         """
         return next((c for c in self.contradictions if finding.key in c.shows), None)
 
     @property
-    def unexplained_findings(self) -> list[LintFinding]:
+    def undeclared_lint_findings(self) -> list[LintFinding]:
         return [f for f in self.findings if self.find_declared_contradiction(f) is None]
 
     @property
-    def contradictions_without_findings(self) -> list[Contradiction]:
+    def contradictions_not_found_by_lint(self) -> list[LegalTextContradiction]:
         keys = {f.key for f in self.findings}
         return [c for c in self.contradictions if not keys & set(c.shows)]
 
@@ -54,7 +54,9 @@ class LintReport:
         return {
             self.kind: self.code,
             "findings": [f.to_dict(self.find_declared_contradiction(f)) for f in self.findings],
-            "by_reading": [c.model_dump(mode="json", exclude_unset=True) for c in self.contradictions_without_findings],
+            "by_reading": [
+                c.model_dump(mode="json", exclude_unset=True) for c in self.contradictions_not_found_by_lint
+            ],
             "not_compared": list(self.not_compared),
         }
 
@@ -81,7 +83,7 @@ def load_procedures_for_lint(folder: Path) -> list[ProcedureLintInput]:
     ]  # fmt: skip
 
 
-def _find_lint_only_errors(folder: Path, editions: list[Edition]) -> Iterator[RegulationFileFault]:
+def _find_lint_only_errors(folder: Path, editions: list[RegulationEdition]) -> Iterator[RegulationFileFault]:
     """Yield the errors that the linter reports but that do not block startup.
 
     They are descriptive data that differs between the legal act and its procedures, and invalid paths that a case could

@@ -10,9 +10,9 @@ from services.intake.lint.durations import format_time_limit_for_finding_key, ti
 from services.intake.lint.finding import LintFinding, ProcedureLintInput
 from services.intake.lint.phrases import describe_time_limit, describe_time_limit_start
 from shared.calendar.term import Term
-from shared.procedure.basics import After
-from shared.procedure.format import Action
-from shared.procedure.text_details import Place
+from shared.procedure.basics import StepPrecondition
+from shared.procedure.format import PrescribedAction
+from shared.procedure.text_details import AlternativeActionDescription
 from shared.texts.sentences import translate_message
 
 
@@ -46,8 +46,10 @@ def _compare_time_limits(
         yield text.make_finding("two-terms", subject, message, *(p for _, p in stated_limits), numbers=numbers)
 
 
-def _time_limit_for_outcome(outcome: After, mention: Action | Place) -> Term | None:
-    if isinstance(mention, Action) and mention.term_for == outcome:
+def _time_limit_for_outcome(
+    outcome: StepPrecondition, mention: PrescribedAction | AlternativeActionDescription
+) -> Term | None:
+    if isinstance(mention, PrescribedAction) and mention.term_for == outcome:
         return mention.term
     return next((o.term for o in mention.other_terms if o.outcome == outcome), None)
 

@@ -14,14 +14,14 @@ from services.intake.lint.restatements import (
 )
 from services.intake.lint.totals import find_total_time_limit_mismatches
 from shared.identity.roles import Role
-from shared.procedure.format import Action
+from shared.procedure.format import PrescribedAction
 from shared.procedure.kinds import APPLICANT_PARTY_CODE
 from shared.texts.sentences import translate_message
 
 LintRule = Callable[[ProcedureLintInput], Iterator[LintFinding]]
 
 
-def find_self_starting_actions(text: ProcedureLintInput) -> Iterator[LintFinding]:
+def find_actions_triggered_by_themselves(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a lint finding for each action that, according to the legal text, is triggered by its own result."""
     for action in text.procedure.actions:
         if action.result and action.code in action.result.started_actions:
@@ -88,7 +88,7 @@ def find_case_outcomes_without_action(text: ProcedureLintInput) -> Iterator[Lint
                 yield text.make_finding("branch-without-action", step.code, message, end.paragraph, action.paragraph)
 
 
-def find_unlisted_actors(text: ProcedureLintInput) -> Iterator[LintFinding]:
+def find_actors_missing_from_role_list(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a lint finding for each actor who takes part in the procedure but is missing from the legal text's list of
     participants.
     """
@@ -115,7 +115,7 @@ def _first_action_by_actor(text: ProcedureLintInput) -> dict[str, str]:
     return {actor: location for actor, location in by_actor.items() if actor != "provider"}
 
 
-def _get_roles_listed_by_other_procedures(text: ProcedureLintInput, action: Action) -> list[str]:
+def _get_roles_listed_by_other_procedures(text: ProcedureLintInput, action: PrescribedAction) -> list[str]:
     listed_roles = {str(w) for s in text.siblings if s.participants for w in s.participants.listed}
     return [s.role for s in action.steps if s.role in listed_roles]
 
@@ -176,7 +176,7 @@ def find_unsigned_result(text: ProcedureLintInput) -> Iterator[LintFinding]:
         yield text.make_finding("unsigned-result", "issue", message, action.paragraph)
 
 
-def find_missing_portal_branches(text: ProcedureLintInput) -> Iterator[LintFinding]:
+def find_conditions_missing_yes_or_no_branch(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a finding for each yes/no condition in the portal flow that has no branch for one of its answers."""
     for step in text.procedure.portal:
         branches = {str(w) for s in text.procedure.portal for w in s.after}
@@ -192,15 +192,15 @@ PROCEDURE_LINT_RULES: tuple[LintRule, ...] = (
     find_conflicting_time_limit_starts,
     find_incomplete_action_lists,
     find_total_time_limit_mismatches,
-    find_self_starting_actions,
+    find_actions_triggered_by_themselves,
     find_actions_without_trigger,
     find_trigger_and_start_mismatches,
     find_unreachable_time_limit_starts,
     find_case_outcomes_without_action,
-    find_unlisted_actors,
+    find_actors_missing_from_role_list,
     find_outcomes_without_time_limit,
     find_total_time_limit_start_mismatches,
     find_unsigned_contract,
     find_unsigned_result,
-    find_missing_portal_branches,
+    find_conditions_missing_yes_or_no_branch,
 )

@@ -12,8 +12,8 @@ from services.intake.lint.finding import LintFinding, ProcedureLintInput
 from services.intake.lint.phrases import describe_time_limit
 from shared.calendar.term import TIME_LIMIT_UNITS, Term
 from shared.case.total_deadline import BRING_DOCUMENTS_STEP_KIND
-from shared.procedure.format import Action, Procedure, Total
-from shared.procedure.text_details import OtherTerm
+from shared.procedure.format import OverallTimeLimit, PrescribedAction, Procedure
+from shared.procedure.text_details import OutcomeDependentTimeLimit
 from shared.texts.sentences import TranslatedMessage, translate_message
 
 
@@ -67,7 +67,7 @@ def explain_incomparable_total_time_limit(text: ProcedureLintInput) -> Iterator[
         )
 
 
-def compute_total_duration_variants(procedure: Procedure, total: Total) -> dict[TranslatedMessage, int]:
+def compute_total_duration_variants(procedure: Procedure, total: OverallTimeLimit) -> dict[TranslatedMessage, int]:
     """Return the procedure's total duration for each way of adding up the actions' time limits.
 
     An action whose time limit applies to only one outcome is treated as running in parallel with the others. If the
@@ -101,7 +101,7 @@ def compute_total_duration_variants(procedure: Procedure, total: Total) -> dict[
     return totals
 
 
-def _alternative_time_limits(procedure: Procedure) -> Iterator[tuple[str, Action, Term]]:
+def _alternative_time_limits(procedure: Procedure) -> Iterator[tuple[str, PrescribedAction, Term]]:
     """Yield the alternative time limits of the procedure's actions.
 
     An alternative is a different limit stated in another paragraph of the legal text, or a limit for a specific outcome
@@ -119,12 +119,12 @@ def _alternative_time_limits(procedure: Procedure) -> Iterator[tuple[str, Action
             )
 
 
-def _case_continues_after_outcome(procedure: Procedure, other: OtherTerm) -> bool:
+def _case_continues_after_outcome(procedure: Procedure, other: OutcomeDependentTimeLimit) -> bool:
     following = [(s, a) for _, s in procedure.steps.values() for a in s.after if a.step == other.outcome.step]
     return any(s.kind != "notify" and a.outcome in (None, other.outcome.outcome) for s, a in following)
 
 
-def _are_time_units_comparable(procedure: Procedure, total: Total) -> bool:
+def _are_time_units_comparable(procedure: Procedure, total: OverallTimeLimit) -> bool:
     """Return whether the actions' time limits use the same base unit as the total time limit.
 
     When limits are counted in days, limits in minutes or hours are treated as zero.
@@ -136,7 +136,7 @@ def _are_time_units_comparable(procedure: Procedure, total: Total) -> bool:
     }
 
 
-def _list_actions_in_total_time_limit(procedure: Procedure) -> list[Action]:
+def _list_actions_in_total_time_limit(procedure: Procedure) -> list[PrescribedAction]:
     """Return the actions that count towards the procedure's total time limit.
 
     Time spent waiting for the applicant's documents does not count.

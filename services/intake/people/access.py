@@ -14,7 +14,7 @@ from shared.case.read_access import is_involved_official
 from shared.case.refusals import UnknownApplication
 from shared.case.representation import can_act_for_applicant
 from shared.identity.roles import OFFICIAL_ROLES, Role
-from shared.identity.tokens import Caller, NotYourProvider
+from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.web.access import allow_roles
 
 CallerAllowedToReadRecipients = Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Role.APPLICANT, Role.AUDITOR))]
@@ -32,4 +32,4 @@ def require_recipient_list_access(case: Case, caller: Caller, now: datetime) -> 
     ):
         return
     role = next((role for role in OFFICIAL_ROLES if caller.has_role(role)), None)
-    raise NotYourProvider(role=role) if role else UnknownApplication
+    raise CallerLacksRoleInGovernmentOffice(role=role) if role else UnknownApplication

@@ -12,7 +12,7 @@ from services.intake.access import INTAKE_API_PREFIX, OfficialCaller, OfficialCo
 from services.intake.account.login import get_installation_secret
 from services.intake.people import handlers
 from services.intake.people.access import CallerAllowedToReadRecipients, require_recipient_list_access
-from services.intake.people.commands import StrikePerson
+from services.intake.people.commands import ExcludeBenefitRecipient
 from services.intake.people.documents import build_recipient_letters
 from services.intake.people.queries import (
     RecipientListState,
@@ -20,8 +20,8 @@ from services.intake.people.queries import (
     load_recipient_list_state,
     load_recipient_page,
 )
-from services.intake.people.refusals import WrongList
-from services.intake.people.schemas import PeopleShown, build_recipient_page_response
+from services.intake.people.refusals import InvalidRecipientSpreadsheet
+from services.intake.people.schemas import BenefitRecipientPageResponse, build_recipient_page_response
 from services.intake.people.template import build_recipient_xlsx_template
 from services.intake.people.upload import RecipientListUpload
 from shared.case.case import Case
@@ -30,10 +30,10 @@ from shared.documents.published import load_document_settings
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
-from shared.tables.check import WrongTable
+from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
-from shared.web.command_execution import Accepted
+from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
 from shared.web.language import RequestLanguage
@@ -63,7 +63,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX + "/applications/{application}", tag
 )
 async def upload_recipient_list(
     application: UUID, request: Request, by: OfficialCommandRequest, table: Annotated[UploadFile, File()]
-) -> Accepted:
+) -> CommandAcceptedResponse:
     """Import a spreadsheet of benefit recipients. If it has errors, import nothing and return the errors.
 
     Sending the same file again is safe and resumes an interrupted import.
@@ -72,14 +72,16 @@ async def upload_recipient_list(
         return await by.execute(handlers.dry_run_recipient_list_upload, application)
     try:
         return await RecipientListUpload(by, get_installation_secret(request), application).import_spreadsheet(table)
-    except WrongTable as error:
-        return build_cell_errors_response(request, WrongList(problems=len(error.checked.problems)), error)  # type: ignore[return-value]
+    except TableHasInvalidRows as error:
+        return build_cell_errors_response(
+            request, InvalidRecipientSpreadsheet(problems=len(error.checked.problems)), error
+        )  # type: ignore[return-value]
 
 
 @router.post("/people/struck", name="strike", status_code=201, summary="Strike a person from the list")
 async def exclude_person_from_recipient_list(
-    application: UUID, request: Request, by: OfficialCommandRequest, command: StrikePerson
-) -> Accepted:
+    application: UUID, request: Request, by: OfficialCommandRequest, command: ExcludeBenefitRecipient
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.exclude_recipient, get_installation_secret(request), application, command)
 
 
@@ -91,9 +93,9 @@ async def list_benefit_recipients(
     language: RequestLanguage,
     unit: SettlementIndexQuery = None,
     page: PageNumber = 1,
-) -> PeopleShown:
+) -> BenefitRecipientPageResponse:
     work, case, state = await _load_recipient_list_for_reader(request, application, caller)
-    positions = state.get_recipient_positions(unit)
+    positions = state.get_recipient_positions_in_list(unit)
     return build_recipient_page_response(
         case, state, await load_recipient_page(work, state, positions, page), page, len(positions), language
     )
@@ -106,7 +108,7 @@ async def list_duplicate_recipients(
     caller: CallerAllowedToReadRecipients,
     language: RequestLanguage,
     page: PageNumber = 1,
-) -> PeopleShown:
+) -> BenefitRecipientPageResponse:
     work, case, state = await _load_recipient_list_for_reader(request, application, caller)
     positions = state.people_list.repeated
     on_page = await load_recipient_page(work, state, positions, page) if positions else []
@@ -120,7 +122,7 @@ async def list_excluded_recipients(
     caller: CallerAllowedToReadRecipients,
     language: RequestLanguage,
     page: PageNumber = 1,
-) -> PeopleShown:
+) -> BenefitRecipientPageResponse:
     work, case, state = await _load_recipient_list_for_reader(request, application, caller)
     return build_recipient_page_response(
         case, state, await load_excluded_recipient_page(work, state, page), page, len(state.exclusions), language
@@ -139,7 +141,7 @@ async def print_recipient_letters(
     work, case, state = await _load_recipient_list_for_reader(request, application, caller)
     if not (
         people := state.select_letter_recipients(
-            await load_recipient_page(work, state, state.get_recipient_positions(unit), page)
+            await load_recipient_page(work, state, state.get_recipient_positions_in_list(unit), page)
         )
     ):
         raise NotFound

@@ -8,25 +8,25 @@ from shared.case.case import Case
 from shared.case.payment_status import get_benefit_stop_reason_titles
 from shared.texts.languages import Language
 from shared.web import table_uploads
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 EXAMPLE_IIN = "900101300017"
 """A valid IIN that belongs to no real person."""
 
 
-def list_recipient_list_commands(case: Case, language: Language) -> Iterator[Offer]:
+def list_recipient_list_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
     if case.procedure.people is None or case.procedure.gives is None:
         return
     path_params = {"application": case.application}
     template_url = f"{INTAKE_API_PREFIX}/applications/{case.application}/people/template.xlsx?lang={language}"
-    yield Offer(
+    yield CandidateCommand(
         "propose-people",
         api.upload_recipient_list,
         path_params,
         schema={"table": table_uploads.build_spreadsheet_field_schema(template_url)},
     )
     grounds = {"ground": get_benefit_stop_reason_titles(case, language)}
-    yield Offer(
+    yield CandidateCommand(
         "strike-person",
         api.exclude_person_from_recipient_list,
         path_params,

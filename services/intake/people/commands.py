@@ -3,10 +3,12 @@
 from pydantic import Field
 
 from services.intake.account.commands import IinOrBin
+from shared.contracts.schema_names import published_as
 from shared.web.commands import Command
 
 
-class StrikePerson(Command):
+@published_as("StrikePerson")
+class ExcludeBenefitRecipient(Command):
     """Request to exclude a person from a list of benefit recipients.
 
     `ground` is the code of the legal ground for refusing them the benefit.

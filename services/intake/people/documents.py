@@ -8,7 +8,7 @@ from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.contracts.people import PeopleGranted
-from shared.documents.published import ActDocumentSettings
+from shared.documents.published import LegalActDocumentSettings
 from shared.documents.rendering import PdfDocument
 from shared.documents.requisites import find_party_official_details
 from shared.documents.spelling import spell_date
@@ -19,7 +19,7 @@ from shared.procedure.display_names import get_display_names, get_participant_ti
 
 def build_recipient_letters(
     case: Case,
-    act_templates: ActDocumentSettings,
+    act_templates: LegalActDocumentSettings,
     people: list[RecipientListEntry],
     granted: PeopleGranted,
     specimen: bool,

@@ -12,7 +12,7 @@ from uuid import UUID
 from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict
 
-from services.intake.people.refusals import AnotherList, StruckAlready
+from services.intake.people.refusals import RecipientAlreadyExcluded, RecipientListAlreadyUploaded
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
@@ -98,7 +98,7 @@ class BenefitRecipientList(Aggregate):
         Sending the same file again resumes an interrupted import.
         """
         if file != self.file:
-            raise AnotherList
+            raise RecipientListAlreadyUploaded
 
     @property
     def remaining_recipient_count(self) -> int:
@@ -107,7 +107,7 @@ class BenefitRecipientList(Aggregate):
     def exclude_recipient(self, person: UUID, part: int, ground: str, by: UUID, at: datetime) -> None:
         """Exclude a person from the list of benefit recipients. Raise StruckAlready if they were already excluded."""
         if person in self.struck:
-            raise StruckAlready
+            raise RecipientAlreadyExcluded
         self._apply_recipient_excluded(person, part, ground, by, at)
 
     @event(RecipientExcluded)

@@ -6,18 +6,23 @@ from collections.abc import Sequence
 from uuid import UUID
 
 from services.intake.account.accounts import find_account_by_iin_or_bin, get_or_open_accounts
-from services.intake.people.commands import StrikePerson
+from services.intake.people.commands import ExcludeBenefitRecipient
 from services.intake.people.domain import (
     RECIPIENTS_PER_BATCH,
     BenefitRecipientList,
     RecipientListBatch,
     RecipientListEntry,
 )
-from services.intake.people.refusals import AnotherList, ListIncomplete, NobodyProposed, NotOnTheList
+from services.intake.people.refusals import (
+    PersonNotOnRecipientList,
+    RecipientListAlreadyUploaded,
+    RecipientListImportIncomplete,
+    RecipientListNotUploaded,
+)
 from services.intake.people.rows import ImportedPersonRow
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.refusals import NoSuchStep, UnknownGround
+from shared.case.refusals import NoSuchStep, UnknownRefusalGround
 from shared.contracts.personal import Personal
 from shared.identity.digests import compute_person_pseudonym
 from shared.identity.roles import OFFICIAL_ROLES
@@ -42,10 +47,10 @@ async def create_recipient_list(
     Sending the same file again changes nothing. Raise AnotherList for a different file.
     """
     await _load_case_during_document_check(work, acting, application)
-    if people_list := await work.find(BenefitRecipientList, BenefitRecipientList.create_id(application)):
+    if people_list := await work.find_aggregate(BenefitRecipientList, BenefitRecipientList.create_id(application)):
         people_list.require_same_file(file)
     else:
-        work.save(
+        work.save_aggregate(
             BenefitRecipientList(
                 application, file, people, -(-people // RECIPIENTS_PER_BATCH), units, repeated, acting.account, work.now
             )
@@ -59,11 +64,11 @@ async def dry_run_recipient_list_upload(work: UnitOfWork, acting: ActorContext, 
     An upload is possible until the list's last batch is imported. After that, raise AnotherList.
     """
     await _load_case_during_document_check(work, acting, application)
-    people_list = await work.find(BenefitRecipientList, BenefitRecipientList.create_id(application))
+    people_list = await work.find_aggregate(BenefitRecipientList, BenefitRecipientList.create_id(application))
     last = people_list.parts if people_list else 1
-    if await work.find(RecipientListBatch, RecipientListBatch.create_id(application, last)):
-        raise AnotherList
-    work.save(RecipientListBatch(application, last, (), work.now))
+    if await work.find_aggregate(RecipientListBatch, RecipientListBatch.create_id(application, last)):
+        raise RecipientListAlreadyUploaded
+    work.save_aggregate(RecipientListBatch(application, last, (), work.now))
     return str(application)
 
 
@@ -80,19 +85,19 @@ async def import_recipient_batch(
     Each person gets an account with its own encryption key, so that each person's data can be erased separately.
     """
     await _load_case_during_document_check(work, acting, application)
-    if await work.find(RecipientListBatch, RecipientListBatch.create_id(application, part)) is None:
+    if await work.find_aggregate(RecipientListBatch, RecipientListBatch.create_id(application, part)) is None:
         accounts = await get_or_open_accounts(work, secret, [person.number for person in people])
         for account in accounts:
             account.record_recipient_list_entry(application, part)
-            work.save(account)
+            work.save_aggregate(account)
         ids = [account.account for account in accounts]
         entries = tuple(_build_recipient_entry(secret, *pair) for pair in zip(ids, people, strict=True))
-        work.save(RecipientListBatch(application, part, entries, work.now))
+        work.save_aggregate(RecipientListBatch(application, part, entries, work.now))
     return str(application)
 
 
 async def exclude_recipient(
-    work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, command: StrikePerson
+    work: UnitOfWork, acting: ActorContext, secret: bytes, application: UUID, command: ExcludeBenefitRecipient
 ) -> str:
     """Exclude a person from the list of benefit recipients.
 
@@ -102,23 +107,23 @@ async def exclude_recipient(
     case = await _load_case_during_document_check(work, acting, application)
     gives = case.procedure.gives
     if command.ground not in [reason.code for reason in (gives.stops if gives else ())]:
-        raise UnknownGround
+        raise UnknownRefusalGround
     people_list = await load_recipient_list(work, application)
     account = await find_account_by_iin_or_bin(work, secret, command.number)
     if account is None or account.erased or application not in account.list_part_by_application:
-        raise NotOnTheList
+        raise PersonNotOnRecipientList
     people_list.exclude_recipient(
         account.account, account.list_part_by_application[application], command.ground, acting.account, work.now
     )
-    work.save(people_list)
+    work.save_aggregate(people_list)
     return str(application)
 
 
 async def load_recipient_list(work: UnitOfWork, application: UUID) -> BenefitRecipientList:
     """Load the application's list of benefit recipients. Raise NobodyProposed if it has none."""
-    people_list = await work.find(BenefitRecipientList, BenefitRecipientList.create_id(application))
+    people_list = await work.find_aggregate(BenefitRecipientList, BenefitRecipientList.create_id(application))
     if people_list is None:
-        raise NobodyProposed
+        raise RecipientListNotUploaded
     return people_list
 
 
@@ -131,8 +136,11 @@ async def count_remaining_recipients(work: UnitOfWork, case: Case) -> int | None
     if case.procedure.people is None:
         return None
     people_list = await load_recipient_list(work, case.application)
-    if await work.find(RecipientListBatch, RecipientListBatch.create_id(case.application, people_list.parts)) is None:
-        raise ListIncomplete
+    if (
+        await work.find_aggregate(RecipientListBatch, RecipientListBatch.create_id(case.application, people_list.parts))
+        is None
+    ):
+        raise RecipientListImportIncomplete
     return people_list.remaining_recipient_count
 
 
@@ -141,7 +149,7 @@ async def _load_case_during_document_check(work: UnitOfWork, acting: ActorContex
 
     Raise NoSuchStep, NotYourProvider or StepNotOpenYet.
     """
-    await work.prefetch([str(application)], [BenefitRecipientList.create_id(application)])
+    await work.prefetch_events([str(application)], [BenefitRecipientList.create_id(application)])
     case = await load_case(work, application)
     if case.procedure.people is None:
         raise NoSuchStep

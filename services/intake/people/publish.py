@@ -11,7 +11,7 @@ from shared.contracts.people import ListedPerson, PeopleListed, PeopleProposed, 
 from shared.kernel.commands.aggregate import DomainEvent
 
 
-def translate_recipient_list_event(
+def recipient_event_to_integration_events(
     event: DomainEvent, aggregate: BenefitRecipientList | RecipientListBatch
 ) -> Iterable[tuple[str, PublicFact]]:
     application = aggregate.application

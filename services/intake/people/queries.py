@@ -52,7 +52,7 @@ class RecipientListState:
         all_decided = len(self.granted) == self.people_list.parts
         return [entry for entry in people if all_decided and entry.person not in self.exclusions and entry.name.text]
 
-    def get_recipient_positions(self, unit: int | None) -> range:
+    def get_recipient_positions_in_list(self, unit: int | None) -> range:
         """Return the range of positions that one settlement's people have in the list of benefit recipients.
 
         `unit` is the settlement's number, counted from 1, or None for the whole list. Raise NotFound if there is no
@@ -92,7 +92,7 @@ async def _load_settlements(work: UnitOfWork, people_list: BenefitRecipientList)
     """
     settlements, offset = [], 0
     for count in people_list.units:
-        part = await work.find(
+        part = await work.find_aggregate(
             RecipientListBatch,
             RecipientListBatch.create_id(people_list.application, offset // RECIPIENTS_PER_BATCH + 1),
         )
@@ -133,5 +133,5 @@ async def _load_recipient_batch(
     work: UnitOfWork, state: RecipientListState, part: int
 ) -> tuple[RecipientListEntry, ...]:
     return (
-        await work.load(RecipientListBatch, RecipientListBatch.create_id(state.people_list.application, part))
+        await work.load_aggregate(RecipientListBatch, RecipientListBatch.create_id(state.people_list.application, part))
     ).people

@@ -1,24 +1,24 @@
 """Errors specific to lists of benefit recipients. Errors common to all spreadsheets are in `shared.tables.refusals`."""
 
 from shared.refusal import Refused
-from shared.tables.refusals import Unimportable
+from shared.tables.refusals import TableImportError
 
 
-class NoIinInRow(Unimportable):
+class NoIinInRow(TableImportError):
     """The row has no IIN. It may not describe a person at all, but be a subtitle, a total or a signature."""
 
 
-class NoDayOfBirth(Unimportable):
+class InvalidBirthDateInIin(TableImportError, code="no-day-of-birth"):
     """The IIN does not begin with a possible date of birth. It is mistyped, or it is a BIN."""
 
 
-class ListedTwice(Unimportable):
+class DuplicateIinWithDifferentDetails(TableImportError, code="listed-twice"):
     """An earlier row has the same IIN with a different name or bank account."""
 
     param_names = ("earlier",)
 
 
-class WrongList(Refused):
+class InvalidRecipientSpreadsheet(Refused, code="wrong-list"):
     """The spreadsheet of benefit recipients has errors, so no one was imported. Each error is listed with its cell."""
 
     status = 422
@@ -26,26 +26,26 @@ class WrongList(Refused):
     param_names = ("problems",)
 
 
-class NobodyProposed(Refused):
+class RecipientListNotUploaded(Refused, code="nobody-proposed"):
     """The application needs a list of benefit recipients, but none has been uploaded yet."""
 
 
-class AnotherList(Refused):
+class RecipientListAlreadyUploaded(Refused, code="another-list"):
     """A list of benefit recipients was already uploaded for this application."""
 
 
-class ListIncomplete(Refused):
+class RecipientListImportIncomplete(Refused, code="list-incomplete"):
     """The import of the list of benefit recipients was interrupted. Send the same file again to resume it."""
 
     is_temporary = True
 
 
-class NotOnTheList(Refused):
+class PersonNotOnRecipientList(Refused, code="not-on-the-list"):
     """The list of benefit recipients has no person with this IIN."""
 
     status = 422
     field = "/number"
 
 
-class StruckAlready(Refused):
+class RecipientAlreadyExcluded(Refused, code="struck-already"):
     """This person was already excluded from the list of benefit recipients."""

@@ -65,7 +65,7 @@ class PersonRowParser:
     def _check_birth_date(self, number: Iin, row: TableRowReader) -> None:
         day = parse_birth_date(number)
         if day is None or day > self.today:
-            row.add_error("iin", refusals.NoDayOfBirth())
+            row.add_error("iin", refusals.InvalidBirthDateInIin())
 
     def _is_first_occurrence(self, person: dict[str, str], row: TableRowReader) -> bool:
         """Return whether this is the first row with this IIN.
@@ -79,7 +79,7 @@ class PersonRowParser:
         )
         earlier, first_payee = self.first_seen.setdefault(person["number"], (cell_address, payee))
         if payee != first_payee:
-            row.add_error("iin", refusals.ListedTwice(earlier=earlier))
+            row.add_error("iin", refusals.DuplicateIinWithDifferentDetails(earlier=earlier))
         elif earlier != cell_address:
             self.repeated.add(person["number"])
         return earlier == cell_address

@@ -30,7 +30,8 @@ class PersonShown(BaseModel):
     elsewhere: str | None
 
 
-class PeopleShown(BaseModel):
+@published_as("PeopleShown")
+class BenefitRecipientPageResponse(BaseModel):
     """One page of an application's list of benefit recipients."""
 
     people: int = Field(description="Number of people on the whole list")
@@ -47,7 +48,7 @@ class PeopleShown(BaseModel):
 
 def build_recipient_page_response(
     case: Case, state: RecipientListState, people: list[RecipientListEntry], page: int, total: int, language: Language
-) -> PeopleShown:
+) -> BenefitRecipientPageResponse:
     """Build one page of a list of benefit recipients. `total` is the number of matching people on all pages."""
     grounds = get_benefit_stop_reason_titles(case, language)
 
@@ -62,7 +63,7 @@ def build_recipient_page_response(
             elsewhere=exclusion.elsewhere if exclusion else None,
         )
 
-    return PeopleShown(
+    return BenefitRecipientPageResponse(
         people=state.people_list.people,
         struck=len(state.exclusions),
         repeated=len(state.people_list.repeated),

@@ -2,12 +2,12 @@
 
 from functools import cache
 
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 from shared.tables import template as tables
 from shared.tables.people import load_people_table_definition
 from shared.texts.languages import Language
 
-_SHEET_NAME = Names(kk="Тізім", ru="Список", en="List")
+_SHEET_NAME = TrilingualName(kk="Тізім", ru="Список", en="List")
 
 
 @cache

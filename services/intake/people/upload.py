@@ -19,9 +19,9 @@ from services.intake.people.check import check_people_table, find_duplicate_peop
 from services.intake.people.domain import RECIPIENTS_PER_BATCH
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.tables.check import WrongTable, iter_batches
+from shared.tables.check import TableHasInvalidRows, iter_batches
 from shared.tables.check_process import validate_table_in_subprocess
-from shared.web.command_execution import Accepted, get_service_node
+from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import CommandRequest
 from shared.web.table_uploads import save_upload
 
@@ -34,7 +34,7 @@ class RecipientListUpload:
     secret: bytes
     application: UUID
 
-    async def import_spreadsheet(self, upload: UploadFile) -> Accepted:
+    async def import_spreadsheet(self, upload: UploadFile) -> CommandAcceptedResponse:
         """Validate the spreadsheet of benefit recipients and import it in batches.
 
         Raise WrongTable, CheckFailed, or a refusal from the import commands.
@@ -48,7 +48,7 @@ class RecipientListUpload:
             today = (await load_case(work, self.application)).calendar.to_local_date(work.now)
             checked = await validate_table_in_subprocess(partial(check_people_table, file, today, rows_path))
             if checked.problems:
-                raise WrongTable(checked)
+                raise TableHasInvalidRows(checked)
             list_args = (
                 file_digest,
                 checked.rows,
@@ -64,4 +64,4 @@ class RecipientListUpload:
         async def run_in_unit_of_work(work: UnitOfWork) -> str:
             return await handler(work, self.by.actor_context, *args)  # type: ignore[no-any-return,operator]
 
-        await get_service_node(self.by.request).execute(run_in_unit_of_work, self.by.event_actor)
+        await get_service_node(self.by.request).execute_command(run_in_unit_of_work, self.by.event_actor)

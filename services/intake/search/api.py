@@ -9,9 +9,14 @@ from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
 from services.intake.search import projections
 from services.intake.search.access import get_providers_visible_to_caller
-from services.intake.search.commands import Filter, Listing, Search
+from services.intake.search.commands import ApplicationFilters, ApplicationListParameters, SearchApplications
 from services.intake.search.normalization import extract_application_number, extract_iin_or_bin
-from services.intake.search.schemas import Counted, Line, build_counts_response, build_page_response
+from services.intake.search.schemas import (
+    ApplicationCountsResponse,
+    ApplicationListItem,
+    build_counts_response,
+    build_page_response,
+)
 from shared.calendar.today import end_of_day
 from shared.identity.roles import OFFICIAL_ROLES, Role
 from shared.identity.tokens import Caller
@@ -37,8 +42,8 @@ async def list_applications(
     request: Request,
     caller: CallerAllowedToListApplications,
     language: RequestLanguage,
-    asked: Annotated[Listing, Query()],
-) -> Page[Line]:
+    asked: Annotated[ApplicationListParameters, Query()],
+) -> Page[ApplicationListItem]:
     work = await begin_unit_of_work_for_reading(request, caller)
     query = asked.to_application_query(await _visible_offices(work, caller), work.now)
     if asked.number:
@@ -52,8 +57,8 @@ async def list_applications(
 
 @router.get("/counts", summary="Count matching applications: in total, overdue, and due today")
 async def count_applications(
-    request: Request, caller: CallerAllowedToListApplications, asked: Annotated[Filter, Query()]
-) -> Counted:
+    request: Request, caller: CallerAllowedToListApplications, asked: Annotated[ApplicationFilters, Query()]
+) -> ApplicationCountsResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     query = asked.to_application_query(await _visible_offices(work, caller), work.now)
     return build_counts_response(
@@ -71,8 +76,8 @@ async def search_applications(
     request: Request,
     caller: Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Role.AUDITOR))],
     language: RequestLanguage,
-    asked: Search,
-) -> Page[Line]:
+    asked: SearchApplications,
+) -> Page[ApplicationListItem]:
     """Search applications. The results include applicants' names, so each result is written to the access log."""
     work = await begin_unit_of_work_for_reading(request, caller)
     query = asked.to_application_query(await _visible_offices(work, caller), work.now)

@@ -8,17 +8,18 @@ from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 
 from services.intake.search.projections import AFTER_ALL_DATES, MOST_URGENT_FIRST, NEWEST_FIRST, ApplicationListQuery
 from shared.calendar.today import end_of_day
+from shared.contracts.schema_names import published_as
 from shared.pagination import Cursor, PageSize, decode_cursor
-from shared.web.codes import CASE_RUNNING_CODE, CaseRunningOrEndCode
+from shared.web.codes import CASE_RUNNING_CODE, CaseRunningOrFinalStatusCode
 from shared.web.commands import STORABLE_TEXT_PATTERN
 
 FilterText = Annotated[str, Field(max_length=200, pattern=STORABLE_TEXT_PATTERN)]
 
 
-class Filter(BaseModel):
+class ApplicationFilters(BaseModel):
     """Filters on the applications that the caller may see. An omitted filter matches everything."""
 
-    state: CaseRunningOrEndCode | None = None
+    state: CaseRunningOrFinalStatusCode | None = None
     procedure: FilterText | None = Field(None, examples=["karaganda-2019/new-business-ideas"])
     executor: UUID | None = Field(None, description="The assigned executor, or else the last one who acted")
     term: Literal["overdue", "today"] | None = Field(None, description="Filter by the next deadline")
@@ -43,13 +44,14 @@ class Filter(BaseModel):
         return ApplicationListQuery(offices, self.procedure, state, executor, order, after, until)
 
 
-class Listing(Filter):
+class ApplicationListParameters(ApplicationFilters):
     """The query parameters for listing applications: the filters and an optional application number."""
 
     number: str | None = Field(None, examples=["KRG/2019/000001"])
 
 
-class Search(Filter):
+@published_as("Search")
+class SearchApplications(ApplicationFilters):
     """A request to search applications.
 
     It is sent in the request body, because it may name a person and URLs are logged.

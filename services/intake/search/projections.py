@@ -12,7 +12,7 @@ from uuid import UUID
 
 from services.intake.numbers import normalize_application_number
 from services.intake.search.normalization import build_tsquery, extract_search_words
-from services.intake.search.refusals import TooManyFound
+from services.intake.search.refusals import TooManySearchResults
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.assignment import get_involved_offices, get_responsible_executor
 from shared.case.overdue import get_earliest_deadline
@@ -45,7 +45,7 @@ MAX_COUNTED_APPLICATIONS = 1_000
 MAX_SEARCH_MATCHES = 20_000
 BEFORE_ALL_DATES, NO_DEADLINE, AFTER_ALL_DATES = (datetime(year, 1, 1, tzinfo=UTC) for year in (1, 9998, 9999))
 
-PROCEDURE_STATE_GROUPS_CTE_SQL = """with recursive lanes as (
+DISTINCT_PROCEDURES_AND_STATES_SQL = """with recursive lanes as (
   select first.* from unnest($1::text[]) asked(whose), lateral (
     select {of} as whose, procedure, state from views.applications where {of} = asked.whose
     order by procedure, state limit 1) first
@@ -56,24 +56,24 @@ PROCEDURE_STATE_GROUPS_CTE_SQL = """with recursive lanes as (
     order by procedure, state limit 1) next
 ), lane as (select * from lanes where ($2::text is null or procedure = $2) and ($3::text is null or state = $3))"""
 ROW_VISIBLE_TO_OFFICES_SQL = "office = any($4::text[]) and not earlier && $4::text[]"
-FROM_PROCEDURE_STATE_GROUP_SQL = f"""from views.applications a
+FROM_MATCHING_APPLICATIONS_SQL = f"""from views.applications a
   where a.{{of}} = lane.whose and a.procedure = lane.procedure and a.state = lane.state and {ROW_VISIBLE_TO_OFFICES_SQL}"""
 ORDER_AND_LIMIT_SQL = "order by {at} {way}, subject {way} limit $5"
 KEYSET_PAGE_SQL = f"({{at}}, subject) {{beyond}} ($6, $7) and {{at}} < $8 {ORDER_AND_LIMIT_SQL}"
 LIST_APPLICATIONS_SQL = (
-    f"{PROCEDURE_STATE_GROUPS_CTE_SQL} select page.* from lane,"
-    f" lateral (select * {FROM_PROCEDURE_STATE_GROUP_SQL} and {KEYSET_PAGE_SQL}) page"
+    f"{DISTINCT_PROCEDURES_AND_STATES_SQL} select page.* from lane,"
+    f" lateral (select * {FROM_MATCHING_APPLICATIONS_SQL} and {KEYSET_PAGE_SQL}) page"
     f" {ORDER_AND_LIMIT_SQL}"
 )
 COUNT_APPLICATIONS_SQL = (
-    f"{PROCEDURE_STATE_GROUPS_CTE_SQL} select\n"
-    f"  (select count(*) from (select from lane, lateral (select {FROM_PROCEDURE_STATE_GROUP_SQL} limit $5) one limit $5)"
+    f"{DISTINCT_PROCEDURES_AND_STATES_SQL} select\n"
+    f"  (select count(*) from (select from lane, lateral (select {FROM_MATCHING_APPLICATIONS_SQL} limit $5) one limit $5)"
     " counted) as every,\n"
     "  (select count(*) from (select from lane,"
-    f" lateral (select {FROM_PROCEDURE_STATE_GROUP_SQL} and due < $6 limit $5) one limit $5)"
+    f" lateral (select {FROM_MATCHING_APPLICATIONS_SQL} and due < $6 limit $5) one limit $5)"
     " counted) as overdue,\n"
     "  (select count(*) from (\n"
-    f"    select from lane, lateral (select {FROM_PROCEDURE_STATE_GROUP_SQL} and due >= $6 and due < $7 limit $5) one limit $5)"
+    f"    select from lane, lateral (select {FROM_MATCHING_APPLICATIONS_SQL} and due >= $6 and due < $7 limit $5) one limit $5)"
     " counted) as today"
 )
 DISTINCT_PROVIDERS_SQL = """with recursive p as (
@@ -236,7 +236,7 @@ async def _search_applications(
     params = search_value, procedure, state, offices, limit, *query.after, query.until, query.executor
     rows = await store.pool.fetch(query.format_sql(SEARCH_APPLICATIONS_SQL, condition), *params)
     if rows[0]["matched"] > MAX_SEARCH_MATCHES:
-        raise TooManyFound
+        raise TooManySearchResults
     return [row for row in rows if row["subject"]]
 
 

@@ -3,7 +3,7 @@
 from shared.refusal import Refused
 
 
-class TooManyFound(Refused):
+class TooManySearchResults(Refused, code="too-many-found"):
     """The search matches too many applications to sort. It needs more specific words."""
 
     status = 422

@@ -7,8 +7,9 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.search.projections import NO_DEADLINE, ApplicationCounts, SortOrder
-from shared.case.loading import load_editions
+from shared.case.loading import load_regulation_editions
 from shared.case.officials import Official, load_officials
+from shared.contracts.schema_names import published_as
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.pagination import Page, encode_cursor
@@ -16,10 +17,11 @@ from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import PublishedEdition
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
-from shared.web.codes import CaseRunningOrEndCode
+from shared.web.codes import CaseRunningOrFinalStatusCode
 
 
-class Line(BaseModel):
+@published_as("Line")
+class ApplicationListItem(BaseModel):
     """A summary of one application in a list or search result.
 
     `state` is "running" or the final outcome of the case. `open` lists the steps that can be done now.
@@ -31,7 +33,7 @@ class Line(BaseModel):
     provider: str
     received_at: AwareDatetime
     total_due: AwareDatetime | None
-    state: CaseRunningOrEndCode
+    state: CaseRunningOrFinalStatusCode
     open: list[str]
     state_name: str = Field(examples=["Under consideration"])
     service: str = Field(description="Short name of the procedure", examples=["Grant for a new business idea"])
@@ -43,7 +45,8 @@ class Line(BaseModel):
     applicant: str | None = Field(None, description="Applicant's name; only in search results, which are logged")
 
 
-class Counted(BaseModel):
+@published_as("Counted")
+class ApplicationCountsResponse(BaseModel):
     """Counts of matching applications. Counting stops at 1000, so that value means "1000 or more"."""
 
     all: int
@@ -59,12 +62,12 @@ async def build_page_response(
     language: Language,
     *,
     with_names: bool = False,
-) -> Page[Line]:
+) -> Page[ApplicationListItem]:
     """Build one page of the list of applications. `rows` has one extra row if another page follows.
 
     `with_names` adds the applicants' names.
     """
-    edition_by_digest = await load_editions(work.store, {row["edition"] for row in rows})
+    edition_by_digest = await load_regulation_editions(work.store, {row["edition"] for row in rows})
     officials = await load_officials(work, {UUID(row["executor"]) for row in rows if row["executor"]})
     items = [
         _build_application_summary(row, edition_by_digest[row["edition"]], officials, language, work.now)
@@ -76,17 +79,17 @@ async def build_page_response(
     return Page(items=items, next=encode_cursor(last[order.column], last["subject"]) if last else None)
 
 
-def build_counts_response(counts: ApplicationCounts) -> Counted:
-    return Counted(all=counts.total, overdue=counts.overdue, today=counts.today)
+def build_counts_response(counts: ApplicationCounts) -> ApplicationCountsResponse:
+    return ApplicationCountsResponse(all=counts.total, overdue=counts.overdue, today=counts.today)
 
 
 def _build_application_summary(
     row: EventRow, published: PublishedEdition, officials: Mapping[UUID, Official], language: Language, now: datetime
-) -> Line:
+) -> ApplicationListItem:
     edition, statuses = published.edition, load_display_names("statuses")
     due = row["due"] if row["due"] and row["due"] < NO_DEADLINE else None
     next_action = edition.procedure.steps[row["doing"]][0].title if row["doing"] else None
-    return Line(
+    return ApplicationListItem(
         **{
             name: row[name] for name in ("number", "procedure", "provider", "received_at", "total_due", "state", "open")
         },

@@ -11,24 +11,24 @@ from services.intake.access import INTAKE_API_PREFIX, OperatorCommandRequest, Op
 from services.intake.account import accounts
 from services.intake.account.handlers import PASSWORD_CODE_LIFETIME
 from services.intake.account.login import get_installation_secret
-from services.intake.account.schemas import PasswordCodeShown
+from services.intake.account.schemas import PasswordSetupCodeResponse
 from services.intake.edition.editions import list_current_editions
 from services.intake.staff import commands, handlers
 from services.intake.staff.lookup import build_official_summaries, search_by_iin_or_bin, search_officials
 from services.intake.staff.posts import build_provider_and_office_titles, list_required_staff_positions
 from services.intake.staff.schemas import (
-    OfficialLine,
+    OfficialListItem,
     PersonShown,
-    PostShown,
+    StaffPositionResponse,
     build_official_role_response,
     build_person_response,
 )
-from shared.case.loading import load_edition_contents
+from shared.case.loading import load_regulation_edition_contents
 from shared.identity.digests import derive_one_time_code
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.store.lookups import find_application_numbers
 from shared.pagination import Cursor, Page, PageSize
-from shared.web.command_execution import Accepted
+from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
@@ -42,7 +42,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["staff"])
 @router.get("/posts", name="list_posts", summary="List the roles that current procedures need, with holder counts")
 async def list_staff_positions(
     request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage
-) -> list[PostShown]:
+) -> list[StaffPositionResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     current = (published.edition for published, _ in await list_current_editions(work.store, work.now))
     editions = [edition for edition in current if not edition.act.has_expired(work.now)]
@@ -51,7 +51,9 @@ async def list_staff_positions(
         grant for account in await accounts.list_role_holders(work, *required_posts) for grant in account.grants
     )
     return [
-        PostShown(**dict(build_official_role_response(post, scope_titles, language)), people=holder_counts[post])
+        StaffPositionResponse(
+            **dict(build_official_role_response(post, scope_titles, language)), people=holder_counts[post]
+        )
         for post in required_posts
     ]
 
@@ -67,10 +69,10 @@ async def list_officials(
     provider: str | None = None,
     cursor: Cursor = None,
     limit: PageSize = 50,
-) -> Page[OfficialLine]:
+) -> Page[OfficialListItem]:
     """List all officials, or only those who hold the given role at the given service provider (government office)."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    holders = await accounts.list_role_holders(work, Grant(role=role, provider=provider)) if role else None
+    holders = await accounts.list_role_holders(work, AccountRoleGrant(role=role, provider=provider)) if role else None
     account_ids = None if holders is None else [account.account for account in holders]
     return await search_officials(work, language, None, account_ids, cursor, limit)
 
@@ -82,8 +84,8 @@ async def list_officials(
     dependencies=[Depends(allow_without_idempotency_key)],
 )
 async def search_accounts(
-    request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage, command: commands.LookUp
-) -> Page[OfficialLine]:
+    request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage, command: commands.SearchAccounts
+) -> Page[OfficialListItem]:
     """Find any account, including an applicant's, by IIN or BIN. For other text, return the first officials with a
     matching name.
     """
@@ -109,19 +111,23 @@ async def get_account(
     return build_person_response(
         aggregate,
         application_numbers,
-        build_provider_and_office_titles(await load_edition_contents(work.store)),
+        build_provider_and_office_titles(await load_regulation_edition_contents(work.store)),
         language,
     )
 
 
 @router.put(f"{ACCOUNT_PATH}/grants", name="hold_roles", summary="Replace an account's roles")
-async def set_account_roles(account: UUID, by: OperatorCommandRequest, command: commands.HoldRoles) -> Accepted:
+async def set_account_roles(
+    account: UUID, by: OperatorCommandRequest, command: commands.ReplaceAccountRoles
+) -> CommandAcceptedResponse:
     """Set the full list of the account's roles. Tokens already issued stay valid until they expire."""
     return await by.execute(handlers.replace_roles, account, command)
 
 
 @router.post(f"{ACCOUNT_PATH}/name", name="call", summary="Correct the name on an account")
-async def correct_account_holder_name(account: UUID, by: OperatorCommandRequest, command: commands.Call) -> Accepted:
+async def correct_account_holder_name(
+    account: UUID, by: OperatorCommandRequest, command: commands.RenameAccountHolder
+) -> CommandAcceptedResponse:
     """Change the name of the account's holder."""
     return await by.execute(handlers.rename_account, account, command)
 
@@ -129,8 +135,10 @@ async def correct_account_holder_name(account: UUID, by: OperatorCommandRequest,
 @router.post(
     f"{ACCOUNT_PATH}/codes", name="give_code", status_code=201, summary="Issue a one-time code for setting a password"
 )
-async def issue_account_password_code(request: Request, account: UUID, by: OperatorCommandRequest) -> PasswordCodeShown:
+async def issue_account_password_code(
+    request: Request, account: UUID, by: OperatorCommandRequest
+) -> PasswordSetupCodeResponse:
     accepted = await by.execute(handlers.issue_password_code, account)
-    return PasswordCodeShown(
+    return PasswordSetupCodeResponse(
         code=derive_one_time_code(get_installation_secret(request), UUID(accepted.id)), days=PASSWORD_CODE_LIFETIME.days
     )

@@ -11,31 +11,35 @@ from services.intake.account.domain import Account
 from services.intake.staff import api
 from services.intake.staff.handlers import APPLICANT_AND_REPRESENTATIVE_ROLES
 from services.intake.staff.posts import build_provider_and_office_titles, list_required_staff_positions
-from shared.identity.roles import Grant, Role
-from shared.procedure.act import Edition
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.procedure.act import RegulationEdition
 from shared.texts.commands import get_choice_titles
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
-INSTALLATION_WIDE_GRANTS = tuple(Grant(role=role) for role in (Role.OPERATOR, Role.AUDITOR, Role.EVALUATOR))
+INSTALLATION_WIDE_ROLE_GRANTS = tuple(
+    AccountRoleGrant(role=role) for role in (Role.OPERATOR, Role.AUDITOR, Role.EVALUATOR)
+)
 """Roles that are held for the whole installation."""
 EVALUATED_STATE_BODIES_URL = "/api/scoring/v1/bodies"
 """The URL at which the scoring service lists the evaluated state bodies and the roles that can be granted for each."""
 
 
-def build_open_account_command(editions: Iterable[Edition], language: Language) -> Offer:
+def build_open_account_command(editions: Iterable[RegulationEdition], language: Language) -> CandidateCommand:
     editions = list(editions)
     grants_schema = _build_role_selection_schema(
-        [*list_required_staff_positions(editions), *INSTALLATION_WIDE_GRANTS], editions, language
+        [*list_required_staff_positions(editions), *INSTALLATION_WIDE_ROLE_GRANTS], editions, language
     )
     preset = {"password": None, "must_be_new": True}
-    return Offer("open-account", accounts.open_account, {}, preset, schema={"grants": grants_schema})
+    return CandidateCommand("open-account", accounts.open_account, {}, preset, schema={"grants": grants_schema})
 
 
-def list_account_commands(account: Account, editions: Iterable[Edition], language: Language) -> Iterator[Offer]:
+def list_account_commands(
+    account: Account, editions: Iterable[RegulationEdition], language: Language
+) -> Iterator[CandidateCommand]:
     path_params, editions = {"account": account.account}, list(editions)
-    code_command = Offer(
+    code_command = CandidateCommand(
         "give-password-code",
         api.issue_account_password_code,
         path_params,
@@ -46,7 +50,7 @@ def list_account_commands(account: Account, editions: Iterable[Edition], languag
     yield _build_set_roles_command(account, editions, language)
     reporter = {"role": Role.REPORTER}
     choices = {"body": f"{EVALUATED_STATE_BODIES_URL}/options"}
-    yield Offer(
+    yield CandidateCommand(
         "name-reporter",
         accounts.grant_account_role,
         path_params,
@@ -56,37 +60,39 @@ def list_account_commands(account: Account, editions: Iterable[Edition], languag
     )
     if account.credential:
         yield code_command
-    yield Offer("call-otherwise", api.correct_account_holder_name, path_params)
-    yield Offer("give-contact", accounts.set_account_contact_details, path_params)
+    yield CandidateCommand("call-otherwise", api.correct_account_holder_name, path_params)
+    yield CandidateCommand("give-contact", accounts.set_account_contact_details, path_params)
 
 
-def _build_set_roles_command(account: Account, editions: list[Edition], language: Language) -> Offer:
+def _build_set_roles_command(
+    account: Account, editions: list[RegulationEdition], language: Language
+) -> CandidateCommand:
     path_params = {"account": account.account}
     held = [grant for grant in account.grants if grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES]
     selectable = list(
         dict.fromkeys(
             [
                 *list_required_staff_positions(editions),
-                *INSTALLATION_WIDE_GRANTS,
+                *INSTALLATION_WIDE_ROLE_GRANTS,
                 *(g for g in held if g.role is not Role.EVALUATED_BODY),
             ]
         )
     )
     example_grants = next(([*held, grant] for grant in selectable if grant not in held), [])
-    return Offer(
+    return CandidateCommand(
         "hold-roles",
         api.set_account_roles,
         path_params,
         schema={
             "grants": _build_role_selection_schema(selectable, editions, language)
-            | {"default": _serialize_grants(held)}
+            | {"default": _serialize_role_grants(held)}
         },
-        example={"grants": _serialize_grants(example_grants)},
+        example={"grants": _serialize_role_grants(example_grants)},
     )
 
 
 def _build_role_selection_schema(
-    grants: Iterable[Grant], editions: Iterable[Edition], language: Language
+    grants: Iterable[AccountRoleGrant], editions: Iterable[RegulationEdition], language: Language
 ) -> dict[str, Any]:
     """Return the form schema for choosing roles, grouped by the organisation at which they are held.
 
@@ -94,7 +100,7 @@ def _build_role_selection_schema(
     """
     scope_titles = build_provider_and_office_titles(editions)
 
-    def build_role_option(grant: Grant) -> dict[str, Any]:
+    def build_role_option(grant: AccountRoleGrant) -> dict[str, Any]:
         scope_title = scope_titles.get(grant.provider or "")
         group = (
             getattr(scope_title, language)
@@ -102,7 +108,7 @@ def _build_role_selection_schema(
             else grant.provider or get_choice_titles(["everywhere"], language)["everywhere"]
         )
         return {
-            "const": _serialize_grants([grant])[0],
+            "const": _serialize_role_grants([grant])[0],
             "title": get_display_name_for_code("roles", grant.role, language),
             "group": group,
         }
@@ -117,5 +123,5 @@ def _build_role_selection_schema(
     }
 
 
-def _serialize_grants(grants: Iterable[Grant]) -> list[dict[str, Any]]:
+def _serialize_role_grants(grants: Iterable[AccountRoleGrant]) -> list[dict[str, Any]]:
     return [grant.model_dump(mode="json", exclude_none=True) for grant in grants]

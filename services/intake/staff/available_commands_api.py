@@ -7,9 +7,9 @@ from fastapi import APIRouter, Depends, Request
 from services.intake.access import INTAKE_API_PREFIX, OperatorOrAuditorCaller
 from services.intake.account import accounts
 from services.intake.staff.available_commands import build_open_account_command, list_account_commands
-from shared.case.loading import load_edition_contents
+from shared.case.loading import load_regulation_edition_contents
 from shared.web.available_commands import filter_available_commands
-from shared.web.available_commands.schemas import CommandShown
+from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
@@ -20,19 +20,20 @@ router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/accounts", tags=["commands"], de
 @router.get("/commands", name="about_accounts", summary="List the commands available for accounts")
 async def get_account_collection_commands(
     request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     return await filter_available_commands(
-        request, [build_open_account_command(await load_edition_contents(work.store, work.now), language)]
+        request, [build_open_account_command(await load_regulation_edition_contents(work.store, work.now), language)]
     )
 
 
 @router.get("/{account}/commands", name="about_account", summary="List the commands available for this account")
 async def get_account_commands(
     request: Request, account: UUID, caller: OperatorOrAuditorCaller, language: RequestLanguage
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await accounts.load_account_by_id(work, account)
     return await filter_available_commands(
-        request, list_account_commands(aggregate, await load_edition_contents(work.store, work.now), language)
+        request,
+        list_account_commands(aggregate, await load_regulation_edition_contents(work.store, work.now), language),
     )

@@ -3,25 +3,29 @@
 from pydantic import Field
 
 from services.intake.account.commands import NameText
-from shared.identity.roles import Grant
+from shared.contracts.schema_names import published_as
+from shared.identity.roles import AccountRoleGrant
 from shared.web.commands import Command
 
 
-class HoldRoles(Command):
+@published_as("HoldRoles")
+class ReplaceAccountRoles(Command):
     """Replace an account's roles. Any role that is not in `grants` is revoked."""
 
-    grants: tuple[Grant, ...] = Field(
+    grants: tuple[AccountRoleGrant, ...] = Field(
         max_length=1000, examples=[[{"role": "executor", "provider": "karaganda-region"}]]
     )
 
 
-class Call(Command):
+@published_as("Call")
+class RenameAccountHolder(Command):
     """Change the name of an account's holder."""
 
     name: NameText
 
 
-class LookUp(Command):
+@published_as("LookUp")
+class SearchAccounts(Command):
     """Search for any account by its full IIN or BIN, or for officials by part of their name.
 
     The search text is in the request body so that it never appears in a URL.

@@ -4,9 +4,9 @@ from uuid import UUID
 
 from services.intake.account import accounts
 from services.intake.account.grants import validate_role_grant_scope
-from services.intake.account.handlers import issue_password_code_for_account, publish_official_name
-from services.intake.staff.commands import Call, HoldRoles
-from services.intake.staff.refusals import OwnRole
+from services.intake.account.handlers import issue_password_code_for_account, publish_name_of_official
+from services.intake.staff.commands import RenameAccountHolder, ReplaceAccountRoles
+from services.intake.staff.refusals import CannotRevokeOwnOperatorRole
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -16,12 +16,12 @@ APPLICANT_AND_REPRESENTATIVE_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
 """Roles that come from filing an application. The operator cannot grant or revoke them."""
 
 
-async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, command: HoldRoles) -> str:
+async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, command: ReplaceAccountRoles) -> str:
     """Replace an account's official roles. Raise OwnRole, ProviderMissing, UnknownProvider or BodyMissing."""
     aggregate = await accounts.load_account_by_id(work, account)
     offices = [grant for grant in aggregate.grants if grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES]
     if account == acting.account and any(g.role is Role.OPERATOR and g not in command.grants for g in offices):
-        raise OwnRole
+        raise CannotRevokeOwnOperatorRole
     for index, grant in enumerate(command.grants):
         if grant not in offices and grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES:
             await validate_role_grant_scope(work.store, grant, f"/grants/{index}")
@@ -29,17 +29,17 @@ async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, c
     for grant in offices:
         if grant not in command.grants:
             aggregate.revoke_role(grant)
-    await publish_official_name(work, aggregate)
-    work.save(aggregate)
+    await publish_name_of_official(work, aggregate)
+    work.save_aggregate(aggregate)
     return str(account)
 
 
-async def rename_account(work: UnitOfWork, _: ActorContext, account: UUID, command: Call) -> str:
+async def rename_account(work: UnitOfWork, _: ActorContext, account: UUID, command: RenameAccountHolder) -> str:
     """Correct or change the name of the account's holder."""
     aggregate = await accounts.load_account_by_id(work, account)
     aggregate.set_name(Personal(person=account, text=command.name), aggregate.language)
-    await publish_official_name(work, aggregate)
-    work.save(aggregate)
+    await publish_name_of_official(work, aggregate)
+    work.save_aggregate(aggregate)
     return str(account)
 
 

@@ -7,9 +7,9 @@ from services.intake.account import accounts
 from services.intake.account.domain import Account
 from services.intake.staff import projections
 from services.intake.staff.posts import build_provider_and_office_titles
-from services.intake.staff.schemas import OfficialLine, build_official_role_responses
-from shared.case.loading import load_edition_contents
-from shared.identity.number import InvalidNumber, parse_iin
+from services.intake.staff.schemas import OfficialListItem, build_official_role_responses
+from shared.case.loading import load_regulation_edition_contents
+from shared.identity.number import InvalidIdentificationNumber, parse_iin
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Page
 from shared.texts.languages import Language
@@ -22,7 +22,7 @@ async def search_officials(
     account_ids: Iterable[UUID] | None,
     cursor: str | None,
     limit: int,
-) -> Page[OfficialLine]:
+) -> Page[OfficialListItem]:
     """Return a page of officials, optionally filtered by part of their name or limited to some accounts."""
     page_ids, next_cursor = await projections.list_official_ids(work.store, name_part, account_ids, cursor, limit)
     return Page(
@@ -44,17 +44,17 @@ async def search_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str
         return None
     try:
         account = await accounts.find_account_by_iin_or_bin(work, secret, parse_iin(digits))
-    except InvalidNumber as error:
+    except InvalidIdentificationNumber as error:
         raise error.attach_to_field("/who") from None
     return [account] if account and not account.erased else []
 
 
 async def build_official_summaries(
     work: UnitOfWork, holders: Sequence[Account], language: Language
-) -> list[OfficialLine]:
-    scope_titles = build_provider_and_office_titles(await load_edition_contents(work.store))
+) -> list[OfficialListItem]:
+    scope_titles = build_provider_and_office_titles(await load_regulation_edition_contents(work.store))
     return [
-        OfficialLine(
+        OfficialListItem(
             account=account.account,
             name=account.name.text if account.name else None,
             offices=build_official_role_responses(account.grants, scope_titles, language),

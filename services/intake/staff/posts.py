@@ -7,15 +7,15 @@ from collections.abc import Iterable, Iterator
 
 from services.intake.account.grants import COMMISSION_OR_COUNCIL_ROLES
 from services.intake.application.counter import list_registering_office_codes, list_role_scopes_for_office
-from shared.identity.roles import Grant, Role
-from shared.procedure.act import Edition
-from shared.procedure.basics import Names
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.procedure.act import RegulationEdition
+from shared.procedure.basics import TrilingualName
 from shared.procedure.display_names import get_display_names
-from shared.procedure.format import PROVIDER_OFFICE_CODE, REGISTERING_OFFICE_CODE, Step
+from shared.procedure.format import PROVIDER_OFFICE_CODE, REGISTERING_OFFICE_CODE, ProcedureStep
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.texts.languages import LANGUAGES
 
-ROLES_NEEDING_NO_OFFICIAL = (Role.APPLICANT, Role.SYSTEM)
+NON_STAFF_ROLES = (Role.APPLICANT, Role.SYSTEM)
 """Roles that need no appointed official."""
 ASSIGNING_ROLE_BY_ASSIGNED_ROLE = {Role.INSTITUTE_EXPERT: Role.INSTITUTE_HEAD}
 """Maps a role that must be assigned to a case before it can act to the role that makes the assignment.
@@ -24,7 +24,7 @@ For example, the institute's head assigns an expert.
 """
 
 
-def list_required_staff_positions(editions: Iterable[Edition]) -> list[Grant]:
+def list_required_staff_positions(editions: Iterable[RegulationEdition]) -> list[AccountRoleGrant]:
     """Return the staff positions (a role at an office) that these editions of regulations need, without duplicates.
 
     They are grouped by service provider or office, in order of first use.
@@ -37,18 +37,21 @@ def list_required_staff_positions(editions: Iterable[Edition]) -> list[Grant]:
         if edition.procedure.body:  # a sitting needs a chair, even if no step belongs to the chair
             roles_by_scope.setdefault(edition.procedure.provider.code, set()).update(COMMISSION_OR_COUNCIL_ROLES)
     return [
-        Grant(role=role, provider=scope) for scope, roles in roles_by_scope.items() for role in Role if role in roles
+        AccountRoleGrant(role=role, provider=scope)
+        for scope, roles in roles_by_scope.items()
+        for role in Role
+        if role in roles
     ]
 
 
-def _roles_for_step(step: Step) -> Iterator[Role]:
+def _roles_for_step(step: ProcedureStep) -> Iterator[Role]:
     parties = (SIGNER_ROLE_BY_CONTRACT_PARTY[part] for part in step.parts if part in SIGNER_ROLE_BY_CONTRACT_PARTY)
     for role in (ASSIGNING_ROLE_BY_ASSIGNED_ROLE.get(step.role, step.role), step.role, *parties):
-        if role not in ROLES_NEEDING_NO_OFFICIAL:
+        if role not in NON_STAFF_ROLES:
             yield role
 
 
-def _list_role_scopes_for_office(edition: Edition, office: str | tuple[str, ...] | None) -> list[str]:
+def _list_role_scopes_for_office(edition: RegulationEdition, office: str | tuple[str, ...] | None) -> list[str]:
     """Return the codes of the service providers or offices at which an official needs a role to perform a step of this
     office.
     """
@@ -62,9 +65,9 @@ def _list_role_scopes_for_office(edition: Edition, office: str | tuple[str, ...]
     return [scope for code in office_codes for scope in list_role_scopes_for_office(edition, code)]
 
 
-def build_provider_and_office_titles(editions: Iterable[Edition]) -> dict[str, Names]:
+def build_provider_and_office_titles(editions: Iterable[RegulationEdition]) -> dict[str, TrilingualName]:
     """Return the title of each provider and office by code. A settlement's office includes the settlement's name."""
-    title_by_scope = dict[str, Names]()
+    title_by_scope = dict[str, TrilingualName]()
     for edition in editions:
         act = edition.act
         title_by_scope[edition.procedure.provider.code] = get_display_names(edition).provider
@@ -78,5 +81,7 @@ def build_provider_and_office_titles(editions: Iterable[Edition]) -> dict[str, N
     return title_by_scope
 
 
-def _join_office_and_settlement_titles(office: Names, unit: Names) -> Names:
-    return Names(**{language: f"{getattr(office, language)}, {getattr(unit, language)}" for language in LANGUAGES})
+def _join_office_and_settlement_titles(office: TrilingualName, unit: TrilingualName) -> TrilingualName:
+    return TrilingualName(
+        **{language: f"{getattr(office, language)}, {getattr(unit, language)}" for language in LANGUAGES}
+    )

@@ -44,7 +44,7 @@ def is_official_named_event(row: EventRow) -> bool:
 
 
 async def load_decryption_keys(_: EventStore, vault: KeyVault, rows: Sequence[EventRow]) -> KeyRing:
-    return await vault.load_keys_for_texts(r.data for r in rows)
+    return await vault.load_keys_to_decrypt_texts(r.data for r in rows)
 
 
 def build_official_rows(subject: str, rows: list[EventRow], keys: KeyRing) -> ReadModelRows:

@@ -3,5 +3,5 @@
 from shared.refusal import Refused
 
 
-class OwnRole(Refused):
+class CannotRevokeOwnOperatorRole(Refused, code="own-role"):
     """An operator cannot revoke their own operator role. Another operator must do it."""

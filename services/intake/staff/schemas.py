@@ -6,16 +6,17 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from services.intake.account.domain import Account
-from services.intake.account.schemas import AccountShown, build_account_response
+from services.intake.account.schemas import AccountResponse, build_account_response
 from shared.contracts.schema_names import published_as
-from shared.identity.roles import Grant
-from shared.procedure.basics import Names
+from shared.identity.roles import AccountRoleGrant
+from shared.procedure.basics import TrilingualName
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.codes import RoleCode
 
 
-class OfficeShown(BaseModel):
+@published_as("OfficeShown")
+class OfficialRoleResponse(BaseModel):
     """A role that an official holds, and where it applies.
 
     It applies at a service provider or office, to an evaluated state body, or to the whole installation.
@@ -28,15 +29,17 @@ class OfficeShown(BaseModel):
     place: str | None = Field(description="Title of the provider or office, if a procedure defines it")
 
 
-class OfficialLine(BaseModel):
+@published_as("OfficialLine")
+class OfficialListItem(BaseModel):
     """A summary of one official in the list of officials."""
 
     account: UUID
     name: str | None = Field(examples=["Ерлан Сағатов"])
-    offices: list[OfficeShown] = Field(description="Empty for a former official or an applicant")
+    offices: list[OfficialRoleResponse] = Field(description="Empty for a former official or an applicant")
 
 
-class Filed(BaseModel):
+@published_as("Filed")
+class ApplicationIdAndNumber(BaseModel):
     """The id and number of an application."""
 
     id: UUID
@@ -44,15 +47,18 @@ class Filed(BaseModel):
 
 
 @published_as("services__intake__staff__shown__PersonShown")
-class PersonShown(AccountShown):
+class PersonShown(AccountResponse):
     """An account as the operator and the auditor see it."""
 
-    offices: list[OfficeShown]
-    applications: list[Filed] = Field(description="Applications filed by or for this person")
-    named_in: list[Filed] = Field(description="Applications in which they are a representative or on a list")
+    offices: list[OfficialRoleResponse]
+    applications: list[ApplicationIdAndNumber] = Field(description="Applications filed by or for this person")
+    named_in: list[ApplicationIdAndNumber] = Field(
+        description="Applications in which they are a representative or on a list"
+    )
 
 
-class PostShown(OfficeShown):
+@published_as("PostShown")
+class StaffPositionResponse(OfficialRoleResponse):
     """A staff position (a role at an office) that a current procedure needs, with the number of officials who hold
     it.
     """
@@ -60,9 +66,11 @@ class PostShown(OfficeShown):
     people: int = Field(description="Number of holders; if 0, its steps cannot be done")
 
 
-def build_official_role_response(grant: Grant, titles: Mapping[str, Names], language: Language) -> OfficeShown:
+def build_official_role_response(
+    grant: AccountRoleGrant, titles: Mapping[str, TrilingualName], language: Language
+) -> OfficialRoleResponse:
     place = titles.get(grant.provider or "")
-    return OfficeShown(
+    return OfficialRoleResponse(
         role=grant.role,
         role_name=get_display_name_for_code("roles", grant.role, language),
         provider=grant.provider,
@@ -72,16 +80,16 @@ def build_official_role_response(grant: Grant, titles: Mapping[str, Names], lang
 
 
 def build_official_role_responses(
-    grants: Iterable[Grant], titles: Mapping[str, Names], language: Language
-) -> list[OfficeShown]:
+    grants: Iterable[AccountRoleGrant], titles: Mapping[str, TrilingualName], language: Language
+) -> list[OfficialRoleResponse]:
     return [build_official_role_response(grant, titles, language) for grant in grants]
 
 
 def build_person_response(
-    account: Account, numbers: Mapping[str, str], titles: Mapping[str, Names], language: Language
+    account: Account, numbers: Mapping[str, str], titles: Mapping[str, TrilingualName], language: Language
 ) -> PersonShown:
     """Build the operator's view of an account. `numbers` maps the ids of the person's applications to their numbers."""
-    cases = [Filed(id=UUID(id), number=number) for id, number in numbers.items()]
+    cases = [ApplicationIdAndNumber(id=UUID(id), number=number) for id, number in numbers.items()]
     return PersonShown(
         **dict(build_account_response(account)),
         offices=build_official_role_responses(account.grants, titles, language),

@@ -11,8 +11,8 @@ from fastapi import Depends
 from pydantic_core import from_json
 
 from services.notification.cabinet.projections import ApplicationStateRow
-from shared.identity.roles import Grant, Role
-from shared.identity.tokens import Caller, NotYourProvider
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.web.access import allow_roles
 
 CONTRACT_PARTY_ROLES = (Role.FINANCIAL_AGENCY, Role.INSTITUTE_HEAD)
@@ -39,10 +39,10 @@ def require_read_access(caller: Caller, row: ApplicationStateRow) -> None:
     """
     reader_grants = [g for g in caller.grants if g.role in APPLICATION_READER_ROLES]
     if not any(_can_role_read_application(g, row) for g in reader_grants):
-        raise NotYourProvider(role=reader_grants[0].role if reader_grants else Role.EXECUTOR)
+        raise CallerLacksRoleInGovernmentOffice(role=reader_grants[0].role if reader_grants else Role.EXECUTOR)
 
 
-def _can_role_read_application(grant: Grant, row: ApplicationStateRow) -> bool:
+def _can_role_read_application(grant: AccountRoleGrant, row: ApplicationStateRow) -> bool:
     if grant.role in CONTRACT_PARTY_ROLES and not _has_contract_signing_started(row):
         return False
     if grant.provider is None:

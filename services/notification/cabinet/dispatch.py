@@ -14,7 +14,7 @@ from services.notification.cabinet import projections
 from services.notification.cabinet.mailbox import WebSocketOutgoingQueue
 from services.notification.cabinet.projections import ApplicationStateRow
 from shared.calendar.clock import Clock
-from shared.kernel.store.event_store import START_POSITION, EventStore, GlobalPosition
+from shared.kernel.store.event_store import START_POSITION, EventStore, EventStorePosition
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.telemetry.log import log_failure
@@ -74,7 +74,7 @@ class ApplicationUpdatesDispatcher:
     store: EventStore
     clock: Clock
     _subscribers: set[ApplicationUpdatesSubscriber] = field(default_factory=set)
-    _position: GlobalPosition = START_POSITION
+    _position: EventStorePosition = START_POSITION
     _task: asyncio.Task[None] | None = None
     _lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
@@ -96,7 +96,7 @@ class ApplicationUpdatesDispatcher:
             self._subscribers.add(subscriber)
         try:
             after, now = subscriber.mailbox.cursor.position, await self.clock.now()
-            subscriber.mailbox.enqueue_newer_rows(
+            subscriber.mailbox.enqueue_newer_application_states(
                 *await projections.fetch_changed_applications(
                     self.store, after, now, subscriber.account, subscriber.application
                 )
@@ -137,5 +137,5 @@ class ApplicationUpdatesDispatcher:
         rows, position = await projections.fetch_changed_applications(self.store, self._position, now)
         changes = ChangedApplicationsIndex(rows, now)
         for subscriber in self._subscribers if rows or position != self._position else ():
-            subscriber.mailbox.enqueue_newer_rows(subscriber.select_relevant_changes(changes), position)
+            subscriber.mailbox.enqueue_newer_application_states(subscriber.select_relevant_changes(changes), position)
         self._position = position

@@ -33,7 +33,7 @@ async def find_notice_document_location(work: UnitOfWork, secret: bytes, case: C
     if not isinstance(body, ApplicantNotified):
         raise NotFound
     signed_location = build_document_location("notice", case.application, body.notice)
-    issued = await work.find(
+    issued = await work.find_aggregate(
         IssuedDocument,
         IssuedDocument.create_id(
             hash_document_lookup_code(secret, derive_document_lookup_code(secret, signed_location))

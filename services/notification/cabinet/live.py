@@ -19,7 +19,8 @@ from services.notification.cabinet.access import APPLICATION_READER_ROLES, requi
 from services.notification.cabinet.dispatch import ApplicationUpdatesDispatcher, ApplicationUpdatesSubscriber
 from services.notification.cabinet.mailbox import WebSocketOutgoingQueue, decode_cursor_text
 from services.notification.cabinet.projections import SERVICE_NAME, ApplicationStateRow
-from services.notification.cabinet.schemas import State, render_application_state
+from services.notification.cabinet.schemas import ApplicationStateResponse, render_application_state
+from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
 from shared.kernel.node import ServiceNode
 from shared.kernel.store import access_log
@@ -30,7 +31,7 @@ from shared.telemetry.spans import start_span
 from shared.telemetry.tracing import continue_trace
 from shared.texts.languages import Language
 from shared.web import live_socket
-from shared.web.live_socket import LiveSocket, Renewed, get_websocket_close_status
+from shared.web.live_socket import LiveUpdateWebSocket, WebSocketTokenRenewalMessage, get_websocket_close_status
 
 OPEN_SOCKETS_GAUGE = OPEN_WEBSOCKETS_GAUGE.labels(SERVICE_NAME)
 FRAMES_SENT_COUNTER = SENT_WEBSOCKET_FRAMES_COUNTER.labels(SERVICE_NAME)
@@ -40,30 +41,38 @@ MAX_CLOSE_REASON_BYTES = 123
 """The maximum length of a WebSocket close reason (RFC 6455)."""
 
 
-class Hello(live_socket.Hello):
+@published_as("Hello")
+class SubscribeToApplicationUpdates(live_socket.WebSocketLoginMessage):
     """The client's first message. Send the `cursor` of the last frame received to get only later changes."""
 
     cursor: str | None = None
     application: UUID | None = None
 
 
-class Frame(BaseModel):
+@published_as("Frame")
+class ApplicationUpdateMessage(BaseModel):
     """The full new state of an application. Use `cursor` to resume after a disconnect."""
 
     application: UUID
     version: int
-    state: State
+    state: ApplicationStateResponse
     cursor: str
 
 
-class Ping(BaseModel):
+@published_as("Ping")
+class ApplicationUpdatesHeartbeat(BaseModel):
     """A heartbeat, sent when nothing has changed for a while. `ping` is the system time."""
 
     ping: AwareDatetime
     cursor: str
 
 
-WEBSOCKET_MESSAGE_TYPES = (Hello, Renewed, Frame, Ping)
+WEBSOCKET_MESSAGE_TYPES = (
+    SubscribeToApplicationUpdates,
+    WebSocketTokenRenewalMessage,
+    ApplicationUpdateMessage,
+    ApplicationUpdatesHeartbeat,
+)
 """The message types of this WebSocket, for the API description."""
 
 
@@ -78,8 +87,8 @@ class SharedWebSocketResources:
 async def serve_application_updates_socket(websocket: WebSocket) -> None:
     """Serve one WebSocket that sends live application updates, from the client's first message until it closes."""
     shared: SharedWebSocketResources = websocket.app.state.live
-    socket = LiveSocket(websocket, websocket.app.state.sockets)
-    if (greeting := await socket.accept_and_authenticate(Hello)) is None:
+    socket = LiveUpdateWebSocket(websocket, websocket.app.state.sockets)
+    if (greeting := await socket.accept_and_authenticate(SubscribeToApplicationUpdates)) is None:
         return
     hello, caller = greeting
     try:
@@ -98,7 +107,7 @@ async def serve_application_updates_socket(websocket: WebSocket) -> None:
                 caller,
                 sender.send_queued_states(),
                 authorize=lambda renewed: _authorise_subscription(shared, renewed, hello.application),
-                get_resume_token=sender.cursor_for_close_reason,
+                get_resume_token=sender.get_resume_cursor_for_close_frame,
             )
     if end:
         await socket.close(*end)
@@ -131,13 +140,13 @@ async def _authorise_subscription(
 class ApplicationStateSender:
     """Sends queued application states to one WebSocket client, in the client's language."""
 
-    socket: LiveSocket
+    socket: LiveUpdateWebSocket
     shared: SharedWebSocketResources
     mailbox: WebSocketOutgoingQueue
     store_id: str
     language: Language
 
-    def cursor_for_close_reason(self) -> str:
+    def get_resume_cursor_for_close_frame(self) -> str:
         """Return the cursor from which the client can resume, shortened if it does not fit in a WebSocket close reason.
 
         The short form keeps only the event store position. States that were already sent beyond that position are then
@@ -149,7 +158,7 @@ class ApplicationStateSender:
     async def send_queued_states(self) -> None:
         while True:
             self.mailbox.has_pending.clear()
-            while row := self.mailbox.peek():
+            while row := self.mailbox.peek_next_state():
                 await self._send_application_state(row)
             if not await wait_for_wakeup(self.mailbox.has_pending, self.socket.settings.heartbeat_seconds):
                 ping = {"ping": datetime.now(UTC), "cursor": self.mailbox.cursor.encode(self.store_id)}

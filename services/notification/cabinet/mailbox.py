@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from uuid import UUID
 
 from services.notification.cabinet.projections import ApplicationStateRow
-from shared.kernel.store.event_store import START_POSITION, GlobalPosition
+from shared.kernel.store.event_store import START_POSITION, EventStorePosition
 
 CURSOR_PATTERN = re.compile(r"([0-9a-f]{8})\.(\d{1,18})\.(\d{1,18})((?:\.[0-9a-f]{32}-\d{1,9})*)")
 
@@ -24,7 +24,7 @@ class WebSocketResumeCursor:
     them.
     """
 
-    position: GlobalPosition
+    position: EventStorePosition
     ahead: Mapping[str, int]
 
     def encode(self, store_id: str) -> str:
@@ -35,7 +35,7 @@ class WebSocketResumeCursor:
 
 
 INITIAL_CURSOR = WebSocketResumeCursor(START_POSITION, {})
-MAX_EVENT_STORE_POSITION = GlobalPosition(2**63, 0)
+MAX_EVENT_STORE_POSITION = EventStorePosition(2**63, 0)
 
 
 def decode_cursor_text(text: str | None, store_id: str) -> WebSocketResumeCursor:
@@ -45,13 +45,13 @@ def decode_cursor_text(text: str | None, store_id: str) -> WebSocketResumeCursor
         return INITIAL_CURSOR
     pairs = (pair.split("-") for pair in match[4].split(".") if pair)
     ahead = {str(UUID(application)): int(version) for application, version in pairs}
-    return WebSocketResumeCursor(GlobalPosition(int(match[2]), int(match[3])), ahead)
+    return WebSocketResumeCursor(EventStorePosition(int(match[2]), int(match[3])), ahead)
 
 
 @dataclass(slots=True)
 class _SentApplicationVersion:
     version: int
-    position: GlobalPosition
+    position: EventStorePosition
 
 
 class WebSocketOutgoingQueue:
@@ -71,7 +71,9 @@ class WebSocketOutgoingQueue:
             for application, version in start.ahead.items()
         }
 
-    def enqueue_newer_rows(self, rows: Iterable[ApplicationStateRow], projected_position: GlobalPosition) -> None:
+    def enqueue_newer_application_states(
+        self, rows: Iterable[ApplicationStateRow], projected_position: EventStorePosition
+    ) -> None:
         """Queue the rows that are newer than what was sent or is already queued.
 
         `projected_position` is the position that the read model had reached when the rows were read.
@@ -87,7 +89,7 @@ class WebSocketOutgoingQueue:
         if self._pending:
             self.has_pending.set()
 
-    def peek(self) -> ApplicationStateRow | None:
+    def peek_next_state(self) -> ApplicationStateRow | None:
         """Return the next row to send without removing it. Call `mark_sent` after sending it."""
         return next(iter(self._pending.values()), None)
 
@@ -109,7 +111,7 @@ class WebSocketOutgoingQueue:
         return self._build_cursor(self._projected_position if last else self._sent_position, sent)
 
     def _build_cursor(
-        self, sent_position: GlobalPosition, sent: Mapping[str, _SentApplicationVersion]
+        self, sent_position: EventStorePosition, sent: Mapping[str, _SentApplicationVersion]
     ) -> WebSocketResumeCursor:
         return WebSocketResumeCursor(
             sent_position, {a: s.version for a, s in sent.items() if s.position > sent_position}

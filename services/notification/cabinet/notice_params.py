@@ -24,7 +24,7 @@ def build_decision_notice_params(case: Case, notice: CaseFact) -> dict[str, Any]
     on.
     """
     params: dict[str, Any] = {"number": case.registered.number, "body": get_decision_maker_title(case)}
-    if refused := _find_latest_event_in_effect(case, ApplicationRefused):
+    if refused := _find_latest_effective_case_event(case, ApplicationRefused):
         params |= {"ground": get_refusal_ground_title(case.procedure, refused.ground), "reasons": refused.reasons.text}
     grounds = (case.events[ground].body for ground in notice.grounds if ground in case.events)
     if determined := next((body for body in grounds if isinstance(body, ApplicationDetermined)), None):
@@ -33,9 +33,9 @@ def build_decision_notice_params(case: Case, notice: CaseFact) -> dict[str, Any]
         params |= {**ground, **({"reasons": determined.reasons.text} if determined.reasons else {})}
         params |= describe_benefit(case.procedure, determined.gives) if determined.gives else {}
         params |= {"goods": determined.in_kind.text} if determined.in_kind else {}
-    if drawn := _find_latest_event_in_effect(case, ProtocolDrawn):
+    if drawn := _find_latest_effective_case_event(case, ProtocolDrawn):
         params["protocol"] = drawn.number
-    if decided := _find_latest_event_in_effect(case, ApplicationDecided):
+    if decided := _find_latest_effective_case_event(case, ApplicationDecided):
         # The official who decided on the protocol may have given more reasons.
         params.setdefault("reasons", decided.reasons.text)
         params["protocol_day"] = case.format_local_time(decided.happened_at)
@@ -50,7 +50,7 @@ def get_decision_maker_title(case: Case) -> dict[str, str]:
     return (case.procedure.body or case.procedure.provider).title.text_by_language
 
 
-def _find_latest_event_in_effect(case: Case, kind: type[Any]) -> Any:
+def _find_latest_effective_case_event(case: Case, kind: type[Any]) -> Any:
     """Return the newest event of this type that is in effect, or None."""
     matching = [
         f for f in case.progress.effective_events if isinstance(f.body, kind) and f not in case.progress.late_events

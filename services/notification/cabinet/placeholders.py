@@ -20,15 +20,15 @@ from services.notification.cabinet.titles import (
     get_refusal_ground_title,
     join_document_titles,
 )
-from shared.calendar.reason import Reason
+from shared.calendar.reason import DeadlineReason
 from shared.case.benefit_texts import describe_benefit
 from shared.case.timeline import TITLE_LOOKUP_BY_KIND
 from shared.contracts.commission import Giving
 from shared.contracts.common import Because
-from shared.procedure.act import Edition
+from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names, get_form_field_title
 from shared.procedure.editions import parse_edition
-from shared.procedure.format import Contradiction
+from shared.procedure.format import LegalTextContradiction
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
 
@@ -45,7 +45,7 @@ def build_display_name_placeholder(kind: str, code: str = "") -> TranslationPlac
     return {"@": f"{kind}:{code}"}
 
 
-def build_deadline_reason_placeholders(reasons: Iterable[Because | Reason]) -> list[TranslationPlaceholder]:
+def build_deadline_reason_placeholders(reasons: Iterable[Because | DeadlineReason]) -> list[TranslationPlaceholder]:
     return [{"@": f"why:{r.code}", **r.params} for r in reasons]
 
 
@@ -75,7 +75,7 @@ def render_placeholder(placeholder: str, edition_text: str, language: Language) 
     return to_json(LocalisedValueRenderer(language, edition.provider_calendar.zone).render(value)).decode()
 
 
-def _contradiction_to_json(contradiction: Contradiction) -> dict[str, Any]:
+def _contradiction_to_json(contradiction: LegalTextContradiction) -> dict[str, Any]:
     return {
         "code": contradiction.code,
         "about": contradiction.about.text_by_language,
@@ -88,7 +88,7 @@ def _contradiction_to_json(contradiction: Contradiction) -> dict[str, Any]:
     }
 
 
-DISPLAY_NAME_RESOLVERS: Mapping[str, Callable[[Edition, str], Any]] = {
+DISPLAY_NAME_RESOLVERS: Mapping[str, Callable[[RegulationEdition, str], Any]] = {
     **TITLE_LOOKUP_BY_KIND,
     "provider": lambda edition, _: edition.procedure.provider.title.text_by_language,
     "procedure": lambda edition, _: edition.procedure.title.text_by_language,

@@ -14,11 +14,11 @@ from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.state import build_application_state
 from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.assignment import get_responsible_executor
-from shared.case.loading import load_editions
+from shared.case.loading import load_regulation_editions
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
-from shared.case.representation import get_representation_end, get_representative
+from shared.case.representation import get_power_of_attorney_end, get_representative
 from shared.kernel.projections.projection import Projection, ReadModelRows
-from shared.kernel.store.event_store import EventRow, EventStore, GlobalPosition
+from shared.kernel.store.event_store import EventRow, EventStore, EventStorePosition
 from shared.procedure.display_names import compute_display_names_digest
 from shared.procedure.editions import PublishedEdition
 from shared.texts.languages import Language
@@ -81,7 +81,7 @@ class ApplicationStateRow:
     provider: str
     registered_at: datetime
     version: int
-    position: GlobalPosition
+    position: EventStorePosition
     edition: PublishedEdition
     state: str
     messages: str
@@ -112,7 +112,7 @@ def project_application(subject: str, rows: list[EventRow], context: ProjectionC
             "person": case.person,
             "account": case.registered.applicant.account,
             "representative": representative and representative.account,
-            "represented_until": representative and get_representation_end(case, representative),
+            "represented_until": representative and get_power_of_attorney_end(case, representative),
             "provider": case.registered.provider,
             "executor": get_responsible_executor(case, rows),
             "number": case.registered.number,
@@ -136,7 +136,7 @@ def get_projection_inputs_version() -> str:
     return f"{get_all_calendar_data_versions()}\n{compute_display_names_digest()}"
 
 
-APPLICANT_CABINET_PROJECTION = Projection(
+APPLICATION_STATE_PROJECTION = Projection(
     "cabinet",
     CREATE_TABLE_SQL,
     is_case_event,
@@ -162,25 +162,29 @@ async def list_applications_for_account(
 
 
 async def fetch_changed_applications(
-    store: EventStore, after: GlobalPosition, now: datetime, account: UUID | None = None, application: str | None = None
-) -> tuple[list[ApplicationStateRow], GlobalPosition]:
+    store: EventStore,
+    after: EventStorePosition,
+    now: datetime,
+    account: UUID | None = None,
+    application: str | None = None,
+) -> tuple[list[ApplicationStateRow], EventStorePosition]:
     """Return the rows changed after this position, and the read model's checkpoint. One statement reads both."""
     rows = await store.pool.fetch(SELECT_CHANGED_APPLICATIONS_SQL, *after, account, application, now)
     if not rows:
         return [], after
-    return await _to_application_state_rows(store, [r for r in rows if r["subject"]]), GlobalPosition(
+    return await _to_application_state_rows(store, [r for r in rows if r["subject"]]), EventStorePosition(
         rows[0]["seen_tx"], rows[0]["seen_position"]
     )
 
 
-async def fetch_projection_checkpoint(store: EventStore) -> GlobalPosition:
+async def fetch_projection_checkpoint(store: EventStore) -> EventStorePosition:
     """Return the event store position up to which the read model of application states is built."""
     row = await store.pool.fetchrow(SELECT_CHECKPOINT_SQL)
-    return row.global_position if row else GlobalPosition(0, 0)
+    return row.global_position if row else EventStorePosition(0, 0)
 
 
 async def _to_application_state_rows(store: EventStore, rows: Sequence[EventRow]) -> list[ApplicationStateRow]:
-    published = await load_editions(store, {r["edition"] for r in rows})
+    published = await load_regulation_editions(store, {r["edition"] for r in rows})
     return [
         ApplicationStateRow(
             row.subject or "",

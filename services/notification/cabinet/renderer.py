@@ -8,7 +8,7 @@ from string import Formatter
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from shared.calendar.reason import Reason, format_day
+from shared.calendar.reason import DeadlineReason, format_day
 from shared.procedure.messages import load_built_in_messages
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
@@ -43,7 +43,7 @@ class LocalisedValueRenderer:
             return value[self.language]
         if "params" in value:
             if "reason" in value:
-                return Reason(code=value["reason"], params=value["params"]).render(self.language, self.zone)
+                return DeadlineReason(code=value["reason"], params=value["params"]).render(self.language, self.zone)
             if "template" in value:
                 return self._render_message(**value)
         return {key: inner if type(inner) is str else self.render(inner) for key, inner in value.items()}
@@ -60,13 +60,15 @@ class LocalisedValueRenderer:
         return {
             **rest,
             "template": template,
-            "title": " ".join(self._fill_sentence(sentence, values) for sentence in title),
+            "title": " ".join(self._fill_sentence_placeholders(sentence, values) for sentence in title),
             "text": " ".join(
-                self._fill_sentence(s, values) for s in text if all(name in values for _, name, _ in s if name)
+                self._fill_sentence_placeholders(s, values)
+                for s in text
+                if all(name in values for _, name, _ in s if name)
             ),
         }
 
-    def _fill_sentence(self, sentence: ParsedSentence, values: Mapping[str, Any]) -> str:
+    def _fill_sentence_placeholders(self, sentence: ParsedSentence, values: Mapping[str, Any]) -> str:
 
         return "".join(
             f"{text}{self._format_param(values.get(name, MISSING_PARAMETER_TEXT), format_spec)}" if name else text

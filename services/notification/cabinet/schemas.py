@@ -12,41 +12,47 @@ from pydantic_core import from_json, to_json
 from services.notification.cabinet.placeholders import PLACEHOLDER_END, PLACEHOLDER_START, render_placeholder
 from services.notification.cabinet.projections import ApplicationStateRow
 from services.notification.cabinet.renderer import LocalisedValueRenderer
-from services.notification.cabinet.timeline import Standing
+from services.notification.cabinet.timeline import TimelineEventStatus
 from shared.case.officials import Official
-from shared.case.outcome_deadlines import ByOutcome
-from shared.case.timeline import Paper, Stop
+from shared.case.outcome_deadlines import StepOutcomeDeadline
+from shared.case.timeline import FiledApplicationDocument, Stop
+from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
-from shared.web.codes import CaseEndCode, CaseStatusCode, RoleCode, StepKindCode, StepOutcomeCode
+from shared.web.codes import CaseFinalStatusCode, CaseStatusCode, RoleCode, StepKindCode, StepOutcomeCode
 
 
-class Named(BaseModel):
+@published_as("Named")
+class CodeWithLocalisedTitle(BaseModel):
     """A code with its title in the reader's language."""
 
     code: str = Field(examples=["karaganda-2019/new-business-ideas"])
     title: str = Field(examples=["Granting state grants to small-business entities for new business ideas"])
 
 
-class Service(Named):
+@published_as("Service")
+class PublicServiceTitleResponse(CodeWithLocalisedTitle):
     """A procedure, with its official title and its short everyday name."""
 
     short: str = Field(examples=["Grant for a new business idea"])
 
 
-class StatusShown(Named):
+@published_as("StatusShown")
+class ApplicationStatusResponse(CodeWithLocalisedTitle):
     """The status of an application, with its title."""
 
     code: CaseStatusCode = Field(examples=["in-progress"])
 
 
-class Applicant(BaseModel):
+@published_as("Applicant")
+class ApplicantSummaryResponse(BaseModel):
     """The applicant's kind (such as entrepreneur) and name."""
 
     kind: str = Field(examples=["entrepreneur"])
     name: str | None = Field(description="Null after the person's data is erased", examples=["Алия Сериккызы"])
 
 
-class RepresentedBy(BaseModel):
+@published_as("RepresentedBy")
+class ApplicantRepresentativeResponse(BaseModel):
     """The applicant's representative.
 
     `until` is the last day on which they can act online. If it is null, they can act only in person, at the office
@@ -57,7 +63,8 @@ class RepresentedBy(BaseModel):
     until: date | None
 
 
-class Answer(BaseModel):
+@published_as("Answer")
+class FormFieldAnswerResponse(BaseModel):
     """One field of the application form with the applicant's answer."""
 
     field: str = Field(examples=["kind_of_activity"])
@@ -65,14 +72,16 @@ class Answer(BaseModel):
     value: str | None = Field(description="Includes corrections. Null after erasure", examples=["10.71"])
 
 
-class Withdrawal(BaseModel):
+@published_as("Withdrawal")
+class PendingWithdrawalResponse(BaseModel):
     """A request to withdraw the application that has not been answered yet."""
 
     status: str = Field(examples=["asked"])
     asked_at: AwareDatetime
 
 
-class CorrectionsAsked(BaseModel):
+@published_as("CorrectionsAsked")
+class RequestedCorrectionsResponse(BaseModel):
     """Documents that the applicant must correct by `until`. Time limits are paused until the answer or that time."""
 
     documents: str
@@ -81,14 +90,16 @@ class CorrectionsAsked(BaseModel):
     until: AwareDatetime
 
 
-class Pause(BaseModel):
+@published_as("Pause")
+class TimeLimitPauseResponse(BaseModel):
     """A period in which the case's time limits do not run. It includes `start` and excludes `end`."""
 
     start: AwareDatetime
     end: AwareDatetime
 
 
-class Sitting(BaseModel):
+@published_as("Sitting")
+class ScheduledSittingResponse(BaseModel):
     """The time and place of the commission or council sitting that has this application on its agenda."""
 
     id: UUID
@@ -96,7 +107,8 @@ class Sitting(BaseModel):
     place: str
 
 
-class IncomeShown(BaseModel):
+@published_as("IncomeShown")
+class HouseholdIncomeResponse(BaseModel):
     """A household's monthly income per person, in tenge, and the income limit (`at_most`).
 
     The limit is a percentage of a reference amount set by law, such as the subsistence minimum.
@@ -112,7 +124,8 @@ class IncomeShown(BaseModel):
     source: str
 
 
-class Gives(BaseModel):
+@published_as("Gives")
+class BenefitAmountResponse(BaseModel):
     """A granted benefit: its name, its amount, and the calculation if it is based on a reference amount such as the
     MCI.
 
@@ -130,7 +143,8 @@ class Gives(BaseModel):
     renew: str | None = Field(None, examples=["24 февраля 2027 г."])
 
 
-class Payment(BaseModel):
+@published_as("Payment")
+class BenefitPaymentListItem(BaseModel):
     """One payment of a benefit. `back` is true if this entry records that the bank returned it."""
 
     at: AwareDatetime
@@ -139,30 +153,33 @@ class Payment(BaseModel):
     months: list[date]
 
 
-class Stopped(BaseModel):
+@published_as("Stopped")
+class BenefitStopDetailsResponse(BaseModel):
     """Why a benefit was stopped, and from which day. For money, `since` is the first day of a month."""
 
     title: str
     since: date
 
 
-class Given(BaseModel):
+@published_as("Given")
+class BenefitWithPaymentsResponse(BaseModel):
     """A granted benefit with its payments.
 
     `goods` describes goods provided instead of the money. `owed` is the amount in tenge that was `overpaid` and is not
     yet `returned`.
     """
 
-    gives: Gives
+    gives: BenefitAmountResponse
     goods: str | None
-    payments: list[Payment]
-    stopped: Stopped | None
+    payments: list[BenefitPaymentListItem]
+    stopped: BenefitStopDetailsResponse | None
     overpaid: str = Field(examples=["92899.80"])
     returned: str = Field(examples=["50000.00"])
     owed: str = Field(examples=["42899.80"])
 
 
-class PeopleShown(BaseModel):
+@published_as("PeopleShown")
+class RecipientListSummaryResponse(BaseModel):
     """A summary of a list of benefit recipients.
 
     It states the benefit and the day for which it is given. It also gives the numbers of people who were proposed,
@@ -177,7 +194,7 @@ class PeopleShown(BaseModel):
     sum: str | None = Field(examples=["12704790.00"])
 
 
-class OfStep(BaseModel):
+class ProcedureStepReference(BaseModel):
     """Identifies a step of the procedure, and the legally prescribed action that the step belongs to."""
 
     step: str = Field(examples=["check"])
@@ -186,17 +203,19 @@ class OfStep(BaseModel):
     title: str = Field(description="The title of the action", examples=["Checking the documents"])
 
 
-class ReportShown(OfStep):
+@published_as("ReportShown")
+class CaseReportListItem(ProcedureStepReference):
     """A report filed by an official who examined the case."""
 
     outcome: StepOutcomeCode = Field(examples=["positive"])
     outcome_title: str = Field(examples=["a positive report"])
     findings: str | None = Field(description="Null after the person's data is erased")
-    income: IncomeShown | None
+    income: HouseholdIncomeResponse | None
     at: AwareDatetime
 
 
-class Open(OfStep):
+@published_as("Open")
+class OpenStepResponse(ProcedureStepReference):
     """A step that can be done now, with the responsible role, the deadline and its explanation.
 
     `overdue` is evaluated for each request, on the clock used for legal deadlines. It is false for a step that was done
@@ -211,7 +230,7 @@ class Open(OfStep):
     due: AwareDatetime | None
     because: list[str]
     why: list[str] = Field(description="A short version of `because`, for display")
-    by_outcome: list[ByOutcome]
+    by_outcome: list[StepOutcomeDeadline]
     provisional: bool = Field(description="The official calendar is not yet confirmed up to the deadline")
     once_in_time: bool = Field(description="The step was already done on time under this time limit")
     overdue: bool
@@ -219,7 +238,8 @@ class Open(OfStep):
     assumed: bool = Field(description="The step is assumed: no legal text states it")
 
 
-class Entry(OfStep):
+@published_as("Entry")
+class CaseTimelineEntryResponse(ProcedureStepReference):
     """One event in the timeline of a case: a step was completed or undone.
 
     `standing` is the event's current status: `stands` (in effect), `fell` (superseded), `undid` (the event undid its
@@ -239,11 +259,12 @@ class Entry(OfStep):
     due: AwareDatetime | None
     because: list[str]
     late: bool
-    standing: Standing
+    standing: TimelineEventStatus
     assumed: bool
 
 
-class ActionDone(BaseModel):
+@published_as("ActionDone")
+class CompletedActionResponse(BaseModel):
     """A completed action that had a time limit, with its start, deadline and completion time."""
 
     code: str
@@ -258,7 +279,8 @@ class ActionDone(BaseModel):
     event: str
 
 
-class Escalation(OfStep):
+@published_as("Escalation")
+class EscalationEventResponse(ProcedureStepReference):
     """An overdue action was escalated to the head of the office, or that escalation was withdrawn.
 
     `event` says which.
@@ -269,7 +291,8 @@ class Escalation(OfStep):
     at: AwareDatetime
 
 
-class Message(BaseModel):
+@published_as("Message")
+class ApplicantMessageResponse(BaseModel):
     """A message to the applicant."""
 
     id: UUID
@@ -280,12 +303,13 @@ class Message(BaseModel):
     text: str
 
 
-class Result(BaseModel):
+@published_as("Result")
+class CaseOutcomeResponse(BaseModel):
     """How the case ended: the outcome, the legal ground and reasons for a refusal, and the issued documents with their
     numbers.
     """
 
-    outcome: CaseEndCode = Field(examples=["contract"])
+    outcome: CaseFinalStatusCode = Field(examples=["contract"])
     at: AwareDatetime
     event: str
     papers: dict[str, str | None] = Field(default_factory=dict, examples=[{"extract": "KRG-1/2019"}])
@@ -295,7 +319,8 @@ class Result(BaseModel):
     reasons: str | None = None
 
 
-class Reading(BaseModel):
+@published_as("Reading")
+class LegalInterpretationResponse(BaseModel):
     """One possible interpretation of a contradictory legal text."""
 
     value: str
@@ -304,74 +329,80 @@ class Reading(BaseModel):
     assumed: bool
 
 
-class Contradiction(BaseModel):
+@published_as("Contradiction")
+class LegalContradictionResponse(BaseModel):
     """A contradiction in a legal act's text, with its possible interpretations and the one that the system uses."""
 
     code: str
     about: str
     in_use: str
     why: str
-    readings: list[Reading]
+    readings: list[LegalInterpretationResponse]
 
 
-class State(BaseModel):
+@published_as("State")
+class ApplicationStateResponse(BaseModel):
     """The full state of one application. `version` is the number of events that it was built from."""
 
     id: UUID
     version: int
     number: str = Field(examples=["KRG/2019/000001"])
-    provider: Named
-    procedure: Service
+    provider: CodeWithLocalisedTitle
+    procedure: PublicServiceTitleResponse
     edition: str = Field(description="Digest of the procedure edition that the case runs on")
     zone: str
     channel: str
-    applicant: Applicant
+    applicant: ApplicantSummaryResponse
     unit: str | None = Field(description="The settlement whose offices handle the case")
     household: list[str | None] = Field(description="Names of household members; null for an erased person")
-    representative: RepresentedBy | None
+    representative: ApplicantRepresentativeResponse | None
     project: dict[str, str | None] = Field(
         description="The answers to the application form, including corrections. Amounts are in tenge",
         examples=[{"title": "Пекарня", "kind_of_activity": "10.71", "amount": "3000000.00"}],
     )
-    answers: list[Answer] = Field(description="The fields of `project` with their titles, except the project title")
-    status: StatusShown
-    withdrawal: Withdrawal | None
-    corrections_asked: CorrectionsAsked | None
-    pauses: list[Pause]
+    answers: list[FormFieldAnswerResponse] = Field(
+        description="The fields of `project` with their titles, except the project title"
+    )
+    status: ApplicationStatusResponse
+    withdrawal: PendingWithdrawalResponse | None
+    corrections_asked: RequestedCorrectionsResponse | None
+    pauses: list[TimeLimitPauseResponse]
     total_due: AwareDatetime | None
     total_because: list[str]
     total_why: list[str]
-    sitting: Sitting | None
+    sitting: ScheduledSittingResponse | None
     way: list[Stop]
-    documents: list[Paper]
-    reports: list[ReportShown]
-    given: Given | None
-    people: PeopleShown | None
-    open: list[Open]
-    actions: list[ActionDone]
-    timeline: list[Entry]
+    documents: list[FiledApplicationDocument]
+    reports: list[CaseReportListItem]
+    given: BenefitWithPaymentsResponse | None
+    people: RecipientListSummaryResponse | None
+    open: list[OpenStepResponse]
+    actions: list[CompletedActionResponse]
+    timeline: list[CaseTimelineEntryResponse]
     offices: list[str] = Field(description="The offices other than the provider that the case has reached")
     reopened: list[str]
-    escalations: list[Escalation]
-    messages: list[Message]
-    result: Result | None
-    contradictions: list[Contradiction]
+    escalations: list[EscalationEventResponse]
+    messages: list[ApplicantMessageResponse]
+    result: CaseOutcomeResponse | None
+    contradictions: list[LegalContradictionResponse]
 
 
-class Opened(State):
+@published_as("Opened")
+class ApplicationStateForOfficialResponse(ApplicationStateResponse):
     """The full state of an application as officials see it, including its executor (the responsible official)."""
 
     executor: Official | None = Field(description="The assigned executor, or else the last one who acted")
 
 
-class Summary(BaseModel):
+@published_as("Summary")
+class MyApplicationListItem(BaseModel):
     """One entry in the applicant's list of applications."""
 
     id: UUID
     version: int
     number: str
-    procedure: Service
-    status: StatusShown
+    procedure: PublicServiceTitleResponse
+    status: ApplicationStatusResponse
     about: str | None = Field(description="The title of the project", examples=["Наубайхана"])
     registered_at: AwareDatetime
     total_due: AwareDatetime | None

@@ -23,7 +23,7 @@ from services.notification.cabinet.timeline import (
     list_completed_actions,
 )
 from services.notification.deadline.domain import is_step_escalated
-from shared.calendar.reason import Reason
+from shared.calendar.reason import DeadlineReason
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.assignment import get_involved_offices
 from shared.case.case import Case, decode_deadline_reasons, encode_deadline_reasons
@@ -35,7 +35,7 @@ from shared.case.payment_status import calculate_debt, calculate_payment_status,
 from shared.case.progress import OpenStep
 from shared.case.reports import ReportHistory, collect_reports
 from shared.case.representation import get_representative, get_representative_name
-from shared.case.timeline import build_action_timeline, list_package_documents
+from shared.case.timeline import build_action_timeline, list_filed_application_documents
 from shared.case.total_deadline import get_current_total_deadline
 from shared.case.withdrawal import list_unanswered_withdrawals
 from shared.contracts.commission import (
@@ -71,7 +71,7 @@ def build_application_state(case: Case) -> JsonObject:
         **_build_overall_deadline_fields(case),
         "sitting": build_scheduled_sitting_json(case),
         "way": build_action_timeline(case, build_display_name_placeholder),
-        "documents": list_package_documents(case, build_display_name_placeholder),
+        "documents": list_filed_application_documents(case, build_display_name_placeholder),
         "reports": build_case_reports_json(case),
         "given": build_granted_benefit(case),
         "people": build_recipient_list_summary(case),
@@ -386,7 +386,7 @@ def _build_step_json_fields(step: str, action: str, case: Case) -> JsonObject:
 
 
 def _build_short_explanation_placeholders(
-    full_reasons: Sequence[Reason], paragraph: str | None
+    full_reasons: Sequence[DeadlineReason], paragraph: str | None
 ) -> list[TranslationPlaceholder]:
     """Return placeholders for the short version of a deadline's explanation."""
     return build_deadline_reason_placeholders(shorten_deadline_explanation(full_reasons, paragraph))

@@ -13,7 +13,8 @@ from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.progress import CaseProgress
 from shared.case.timeline import is_step_unreachable
 from shared.contracts.common import Because, StepDone
-from shared.procedure.format import Action, Procedure, Step
+from shared.contracts.schema_names import published_as
+from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep
 
 StepTimeLimitKey = tuple[str, str | None, datetime | None]
 StepCompletionsByTimeLimit = dict[StepTimeLimitKey, list[tuple[CaseEvent, StepDone]]]
@@ -23,7 +24,8 @@ Events that undid a step are not included.
 """
 
 
-class Standing(StrEnum):
+@published_as("Standing")
+class TimelineEventStatus(StrEnum):
     """The current status of an event in a case's timeline.
 
     `stands`: the event is in effect. `fell`: the step was repeated, or an event that this one depended on no longer
@@ -44,11 +46,11 @@ class TimelineEntry:
 
     event: CaseEvent
     done: StepDone
-    action: Action
-    step: Step
+    action: PrescribedAction
+    step: ProcedureStep
     has_deadline: bool
     late: bool
-    standing: Standing
+    standing: TimelineEventStatus
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +60,7 @@ class CompletedAction:
     `started_at` is when the time limit started. `event` is the name of the event that completed the action.
     """
 
-    action: Action
+    action: PrescribedAction
     started_at: datetime
     due_at: datetime
     completed_at: datetime
@@ -139,17 +141,17 @@ def _was_step_completed_late(done: StepDone, completions_by_run: StepCompletions
     return done.due is not None and all(other.happened_at > done.due for _, other in completions)
 
 
-def _get_timeline_event_status(event: CaseEvent, done: StepDone, progress: CaseProgress) -> Standing:
+def _get_timeline_event_status(event: CaseEvent, done: StepDone, progress: CaseProgress) -> TimelineEventStatus:
     if event in progress.late_events:
-        return Standing.LATER
+        return TimelineEventStatus.LATER
     if event.id in progress.missing_dependencies:
-        return Standing.WAITS
+        return TimelineEventStatus.WAITS
     if done.undone:
-        return Standing.UNDID
-    return Standing.STANDS if event in progress.effective_events else Standing.FELL
+        return TimelineEventStatus.UNDID
+    return TimelineEventStatus.STANDS if event in progress.effective_events else TimelineEventStatus.FELL
 
 
-def _is_action_complete(procedure: Procedure, action: Action, progress: CaseProgress) -> bool:
+def _is_action_complete(procedure: Procedure, action: PrescribedAction, progress: CaseProgress) -> bool:
     done = [progress.get_step_completion(s.code) is not None for s in action.steps]
     return any(done) and all(
         d or is_step_unreachable(procedure, s, progress) for s, d in zip(action.steps, done, strict=True)
@@ -157,7 +159,7 @@ def _is_action_complete(procedure: Procedure, action: Action, progress: CaseProg
 
 
 def _build_completed_action(
-    action: Action, completions_by_run: StepCompletionsByTimeLimit, progress: CaseProgress
+    action: PrescribedAction, completions_by_run: StepCompletionsByTimeLimit, progress: CaseProgress
 ) -> CompletedAction | None:
     completions = [c for s in action.steps if (c := progress.get_step_completion(s.code))]
     current_events = [f for c in completions for f in c.events if f.step and f.step.step == c.step.code]

@@ -9,7 +9,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 
 from services.notification.convocation.projections import list_letters_for_member
-from services.notification.convocation.schemas import LetterShown, build_letter_response
+from services.notification.convocation.schemas import CommissionMemberLetterResponse, build_letter_response
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
@@ -34,7 +34,7 @@ async def list_my_letters_about_sittings(
     language: RequestLanguage,
     limit: PageSize = 50,
     cursor: Cursor = None,
-) -> Page[LetterShown]:
+) -> Page[CommissionMemberLetterResponse]:
     after = decode_cursor(cursor, tuple[datetime, UUID]) if cursor else None
     node = get_service_node(request)
     rows = await list_letters_for_member(node.store, caller.account, await node.clock.now(), after, limit + 1)

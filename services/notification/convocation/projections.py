@@ -8,7 +8,7 @@ from services.notification.convocation.letters import SittingEvent, derive_lette
 from services.notification.convocation.rules import load_sitting_reminder_settings
 from shared.contracts.commission import SittingCancelled, SittingScheduled
 from shared.contracts.notification import ConvocationDelivered, ConvocationNotDelivered
-from shared.kernel.projections.projection import Projection, ReadModelRows, load_no_projection_context
+from shared.kernel.projections.projection import Projection, ReadModelRows, load_empty_projection_context
 from shared.kernel.store.event_store import EventRow, EventStore
 
 CREATE_TABLE_SQL = """
@@ -62,7 +62,7 @@ MEMBER_LETTERS_PROJECTION = Projection(
     "letters",
     CREATE_TABLE_SQL,
     is_relevant_event,
-    load_no_projection_context,
+    load_empty_projection_context,
     build_letter_read_model_rows,
     fold_version=2,
 )

@@ -6,13 +6,15 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.notification.convocation.letter_text import render_letter_about_sitting
 from shared.case.refusals import UnknownApplication
+from shared.contracts.schema_names import published_as
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
-from shared.kernel.subscriptions.subscription import DependencyMissing
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.texts.languages import Language
 
 
-class LetterShown(BaseModel):
+@published_as("LetterShown")
+class CommissionMemberLetterResponse(BaseModel):
     """A letter to a commission member about a sitting.
 
     `at` is when it was sent, on the clock used for legal deadlines.
@@ -28,7 +30,9 @@ class LetterShown(BaseModel):
     text: str
 
 
-async def build_letter_response(work: UnitOfWork, row: EventRow, language: Language) -> LetterShown | None:
+async def build_letter_response(
+    work: UnitOfWork, row: EventRow, language: Language
+) -> CommissionMemberLetterResponse | None:
     """Render a letter to a commission member as an API response.
 
     The letter's text comes from the procedure of an application. Return None if that application has not reached this
@@ -36,9 +40,9 @@ async def build_letter_response(work: UnitOfWork, row: EventRow, language: Langu
     """
     try:
         texts = await render_letter_about_sitting(work, row, language)
-    except (UnknownApplication, DependencyMissing):
+    except (UnknownApplication, EventDependencyMissing):
         return None
-    return LetterShown(
+    return CommissionMemberLetterResponse(
         id=row["id"],
         at=row["goes_at"],
         sitting=UUID(row.subject),

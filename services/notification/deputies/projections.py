@@ -9,7 +9,7 @@ from uuid import UUID
 
 from shared.calendar.today import DEFAULT_TIME_ZONE, date_in_default_zone
 from shared.contracts.intake import AbsencesRecorded
-from shared.kernel.projections.projection import Projection, load_no_projection_context
+from shared.kernel.projections.projection import Projection, load_empty_projection_context
 from shared.kernel.store.event_store import EventRow, EventStore
 
 CREATE_TABLE_SQL = """create table {table}(
@@ -74,7 +74,7 @@ DEPUTIES_PROJECTION = Projection(
     "deputies",
     CREATE_TABLE_SQL,
     is_relevant_event,
-    load_no_projection_context,
+    load_empty_projection_context,
     build_absence_read_model_rows,
     fold_version=2,
 )

@@ -17,7 +17,7 @@ from shared.case.refusals import UnknownApplication
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import Conflict
-from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, DependencyMissing
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import MAIL_ATTEMPTS
 from shared.telemetry.spans import start_span
@@ -58,7 +58,7 @@ async def send_pending_mail(
     A failed message does not block others. `not_before` remembers until when each message can be skipped. Raise
     MailServerUnavailable if the server cannot be reached; no attempt is recorded then.
     """
-    attempts, mail_round = 0, MailSendingPass(node, settings, now, {} if not_before is None else not_before)
+    attempts, mail_round = 0, PendingEmailSender(node, settings, now, {} if not_before is None else not_before)
     for source in sources:
         group: list[PendingMail] = []
         async for pending in source(node, now):
@@ -72,7 +72,7 @@ async def send_pending_mail(
 
 
 @dataclass(frozen=True, slots=True)
-class MailSendingPass:
+class PendingEmailSender:
     """One pass over all pending e-mails."""
 
     node: ServiceNode
@@ -97,7 +97,7 @@ class MailSendingPass:
         """Try to send one e-mail if it is due. Return True if an attempt was made."""
         work = await self.node.begin_unit_of_work()
         try:
-            delivery = await work.find(EmailDelivery, EmailDelivery.create_id(pending.message_id))
+            delivery = await work.find_aggregate(EmailDelivery, EmailDelivery.create_id(pending.message_id))
             if delivery and not delivery.is_next_attempt_due(self.now, load_mail_retry_settings()):
                 self.not_before[pending.message_id] = max(
                     delivery.next_attempt_at(load_mail_retry_settings()), self.now + PENDING_MAIL_RECHECK_DELAY
@@ -108,7 +108,7 @@ class MailSendingPass:
                 return await self._try_sending_email(work, pending, delivery)
         except MailServerUnavailable:
             raise
-        except (*TRANSIENT_ERRORS, Conflict, DependencyMissing, UnknownApplication):
+        except (*TRANSIENT_ERRORS, Conflict, EventDependencyMissing, UnknownApplication):
             return False  # A concurrent worker, a transient error or a missing event: try again in the next round.
         except Exception as error:
             log_failure("mailing-failed", error, subject=pending.subject)
@@ -125,7 +125,7 @@ class MailSendingPass:
         try:
             should_send = delivery.start_delivery_attempt(self.now, load_mail_retry_settings()) if delivery else True
             delivery = delivery or EmailDelivery(pending.message_id, UUID(pending.subject), pending.member, self.now)
-            work.save(delivery)
+            work.save_aggregate(delivery)
             await work.commit()
             if should_send:
                 await self._send_email_and_record_outcome(pending, mail, server)
@@ -164,10 +164,10 @@ class MailSendingPass:
     ) -> None:
         async def save_delivery_outcome(work: UnitOfWork) -> str:
             await work.prepare_to_record_events(pending.subject)
-            delivery = await work.load(EmailDelivery, EmailDelivery.create_id(pending.message_id))
+            delivery = await work.load_aggregate(EmailDelivery, EmailDelivery.create_id(pending.message_id))
             apply_outcome(delivery)
-            work.save(delivery)
+            work.save_aggregate(delivery)
             return delivery.outcome
 
-        performed = await self.node.execute(save_delivery_outcome, SYSTEM_ACTOR)
+        performed = await self.node.execute_command(save_delivery_outcome, SYSTEM_ACTOR)
         MAIL_COUNTERS_BY_OUTCOME[performed.result].inc()

@@ -28,7 +28,7 @@ from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
-UNTRUSTED_ADDRESS_CHANGE_PERIOD = timedelta(days=30)
+NEW_EMAIL_ADDRESS_DISTRUST_PERIOD = timedelta(days=30)
 """How long before a one-time password code is issued a clerk's changes to the e-mail address stop being trusted.
 
 The applicant is warned by e-mail when a clerk issues such a code. That warning ignores address corrections made in this
@@ -59,7 +59,7 @@ async def compose_email_to_applicant(
     event = case.events.get(message)
     is_code_warning = event is not None and isinstance(event.body, PasswordCodeGiven)
     address, language = await load_applicant_contact(
-        work, case, event.at - UNTRUSTED_ADDRESS_CHANGE_PERIOD if event and is_code_warning else None
+        work, case, event.at - NEW_EMAIL_ADDRESS_DISTRUST_PERIOD if event and is_code_warning else None
     )
     content = next((m for m in build_applicant_messages(case) if m["id"] == str(message)), None)
     if not address or content is None:

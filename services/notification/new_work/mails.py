@@ -14,7 +14,7 @@ from services.notification.new_work.projections import NewTasksEmailRecipient, f
 from services.notification.new_work.rules import load_new_tasks_email_settings
 from services.notification.queues.access import build_deputy_task_filter, build_work_queue_filter
 from services.notification.queues.projections import FIRST_PAGE_KEY, fetch_new_tasks
-from services.notification.queues.schemas import Work, build_task_responses
+from services.notification.queues.schemas import WorkQueueTaskResponse, build_task_responses
 from services.notification.queues.sweep import have_other_services_events_arrived
 from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
@@ -23,7 +23,7 @@ from shared.calendar.today import date_in_default_zone
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventRow
-from shared.kernel.subscriptions.subscription import DependencyMissing
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.texts.languages import Language
 
 LETTER_ID_NAMESPACE = UUID("6c9f2d1e-9a56-5b1f-8f0e-3d7c5a1b2e44")
@@ -68,7 +68,7 @@ async def compose_new_tasks_email(
     if account_contact is None or not account_contact.email.text:
         return None
     if not (rows := await _fetch_new_tasks(work, recipient, until)):
-        raise DependencyMissing(str(recipient.account))
+        raise EventDependencyMissing(str(recipient.account))
     tasks = await build_task_responses(work, rows[: load_new_tasks_email_settings().named], account_contact.language)
     title = load_new_tasks_email_settings().title.render(account_contact.language, {"count": len(rows)})
     return compose_email(
@@ -100,7 +100,7 @@ async def _fetch_new_tasks(work: UnitOfWork, recipient: NewTasksEmailRecipient, 
     return [by_sort_key[key] for key in sorted(by_sort_key)]
 
 
-def _build_email_body(tasks: list[Work], count: int, language: Language) -> str:
+def _build_email_body(tasks: list[WorkQueueTaskResponse], count: int, language: Language) -> str:
     base_url = get_public_base_url()
     parts = [
         _format_task(task, language) + (f"\n{base_url}/cases/{task.application}" if base_url else "") for task in tasks
@@ -114,7 +114,7 @@ def _build_email_body(tasks: list[Work], count: int, language: Language) -> str:
     return "\n\n".join(parts) + "\n"
 
 
-def _format_task(task: Work, language: Language) -> str:
+def _format_task(task: WorkQueueTaskResponse, language: Language) -> str:
     parts = [load_new_tasks_email_settings().line.render(language, {"title": task.title, "number": task.number})]
     if task.due:
         parts.append(

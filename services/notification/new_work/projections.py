@@ -14,8 +14,8 @@ from services.notification.queues.access import ROLES_WITH_WORK_QUEUE
 from services.notification.queues.projections import UNASSIGNED_ACCOUNT_ID
 from shared.contracts.intake import ContactGiven, OfficialNamed
 from shared.contracts.notification import NewWorkDelivered, NewWorkNotDelivered
-from shared.identity.roles import Grant, Role
-from shared.kernel.projections.projection import Projection, ReadModelRows, load_no_projection_context
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.kernel.projections.projection import Projection, ReadModelRows, load_empty_projection_context
 from shared.kernel.store.event_store import EventRow, EventStore
 
 CREATE_TABLE_SQL = """create table {table}(
@@ -46,7 +46,7 @@ class NewTasksEmailRecipient(NamedTuple):
     """An official with tasks that are new after `since`. `last_mailed_at` is when they were last e-mailed."""
 
     account: UUID
-    grants: tuple[Grant, ...]
+    grants: tuple[AccountRoleGrant, ...]
     since: datetime
     last_mailed_at: datetime | None
 
@@ -84,7 +84,7 @@ def build_email_recipient_row(subject: str, rows: list[EventRow], _context: None
 
 
 EMAIL_RECIPIENTS_PROJECTION = Projection(
-    "correspondents", CREATE_TABLE_SQL, is_relevant_event, load_no_projection_context, build_email_recipient_row
+    "correspondents", CREATE_TABLE_SQL, is_relevant_event, load_empty_projection_context, build_email_recipient_row
 )
 
 
@@ -114,7 +114,9 @@ async def fetch_officials_with_new_tasks(
     return [
         NewTasksEmailRecipient(
             UUID(row["subject"]),
-            tuple(Grant(role=Role(r), provider=o) for r, o in zip(row["roles"], row["offices"], strict=True)),
+            tuple(
+                AccountRoleGrant(role=Role(r), provider=o) for r, o in zip(row["roles"], row["offices"], strict=True)
+            ),
             row["since"],
             row["mailed"],
         )

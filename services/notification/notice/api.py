@@ -6,15 +6,15 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 
 from services.notification.notice import handlers
-from services.notification.notice.commands import NoticeGiven
+from services.notification.notice.commands import RecordApplicantNotification
 from shared.case.loading import load_case
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.available_commands import filter_available_commands
-from shared.web.available_commands.offer import Offer
-from shared.web.available_commands.schemas import CommandShown
-from shared.web.command_execution import Accepted, get_service_node
+from shared.web.available_commands.offer import CandidateCommand
+from shared.web.available_commands.schemas import AvailableCommandResponse
+from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import CommandRequest, command_request_for_roles
 from shared.web.read_your_writes import ReadYourWrites
 
@@ -34,16 +34,18 @@ available_commands_router = APIRouter(
 @router.post("/notices", name="give_notice", status_code=201, summary="Notify the applicant of the outcome")
 async def send_notice_to_applicant(
     application: UUID,
-    command: NoticeGiven,
+    command: RecordApplicantNotification,
     by: Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_NOTIFY_APPLICANTS)],
-) -> Accepted:
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.notify_applicant, application, command, by.document_issuer)
 
 
 @available_commands_router.get("/commands", name="of_application", summary="The notice commands available to me now")
 async def list_application_commands(
     request: Request, application: UUID, _: Annotated[Caller, Depends(allow_roles(*Role))]
-) -> list[CommandShown]:
+) -> list[AvailableCommandResponse]:
     case = await load_case(await get_service_node(request).begin_unit_of_work(), application)
-    command_offer = Offer("notify", send_notice_to_applicant, {"application": application}, step_kind="notify")
+    command_offer = CandidateCommand(
+        "notify", send_notice_to_applicant, {"application": application}, step_kind="notify"
+    )
     return await filter_available_commands(request, [command_offer], case)

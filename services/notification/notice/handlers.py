@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from uuid import UUID
 
 from services.notification.cabinet.documents import build_notice_document, list_notice_ids
-from services.notification.notice.commands import NoticeGiven
+from services.notification.notice.commands import RecordApplicantNotification
 from services.notification.notice.domain import ApplicantNotice, NoticeChannel, derive_notice_id
 from shared.case import refusals
 from shared.case.case import Case
@@ -15,7 +15,7 @@ from shared.case.progress import OpenStep
 from shared.contracts.notification import ApplicantNotified
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.procedure.format import Step
+from shared.procedure.format import ProcedureStep
 from shared.procedure.kinds import STEP_KINDS
 from shared.web.commands import ActorContext
 
@@ -23,7 +23,11 @@ NOTIFY_STEP_KIND = "notify"
 
 
 async def notify_applicant(
-    work: UnitOfWork, acting: ActorContext, application: UUID, command: NoticeGiven, press: DocumentIssuer
+    work: UnitOfWork,
+    acting: ActorContext,
+    application: UUID,
+    command: RecordApplicantNotification,
+    press: DocumentIssuer,
 ) -> str:
     """Send the next notice to the applicant on an official's command, and return the notice's id.
 
@@ -32,12 +36,12 @@ async def notify_applicant(
     """
     case, caller = await load_case(work, application), acting.caller
     step = find_manual_notice_step(case)
-    caller.require_provider_role(step.role, provider=case.get_step_office(step))
+    caller.require_service_provider_role(step.role, provider=case.get_step_office(step))
     if existing_id := find_sent_notice_id(case, step):
         return str(existing_id)
     at = command.at.astimezone(UTC) if command.at else work.now
     opened = case.require_open_step(step.code, caller, at, work.now)
-    await acting.set_actor_for_step(work, case, step, at)
+    await acting.set_event_actor_for_procedure_step(work, case, step, at)
     new_id = await record_notice_to_applicant(work, case, opened, command.channel, at)
     document_id = new_id if press.pen.requires_certificate_signature(command.signature) else list_notice_ids(case)[-1]
     document = build_notice_document(case, document_id, press.specimens)
@@ -69,13 +73,13 @@ async def record_notice_to_applicant(
     notice = derive_notice_id(case.application, opened.step.code, tuple(f.id for f in opened.dependencies))
     if notice not in list_sent_notice_ids(case):
         kind, outcome = get_reported_step_kind_and_outcome(case, opened.step)
-        work.save(
+        work.save_aggregate(
             ApplicantNotice(notice, case.application, opened.step.code, outcome, f"{kind}-{outcome}", channel, at)
         )
     return str(notice)
 
 
-def get_reported_step_kind_and_outcome(case: Case, step: Step) -> tuple[str, str]:
+def get_reported_step_kind_and_outcome(case: Case, step: ProcedureStep) -> tuple[str, str]:
     """Return the kind and outcome of the preceding step that this notice reports."""
     done = [
         c
@@ -85,7 +89,7 @@ def get_reported_step_kind_and_outcome(case: Case, step: Step) -> tuple[str, str
     return done[0].step.kind, done[0].outcome
 
 
-def find_manual_notice_step(case: Case) -> Step:
+def find_manual_notice_step(case: Case) -> ProcedureStep:
     """Return the step in which an official notifies the applicant by hand.
 
     Prefer a step that is open now, then the next such step, then the last one. Raise NoSuchStep if the procedure has
@@ -98,7 +102,7 @@ def find_manual_notice_step(case: Case) -> Step:
     return next((s for s in steps if case.progress.get_open_step(s.code)), incomplete[0] if incomplete else steps[-1])
 
 
-def find_sent_notice_id(case: Case, step: Step) -> UUID | None:
+def find_sent_notice_id(case: Case, step: ProcedureStep) -> UUID | None:
     """Return the id of the notice that completed this step, if any."""
     done = case.progress.get_step_completion(step.code)
     return next(iter(_derive_notice_ids_from_events(done.events)), None) if done else None

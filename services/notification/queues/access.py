@@ -9,7 +9,7 @@ from uuid import UUID
 
 from services.notification.deadline.rules import load_escalation_rules
 from services.notification.queues.projections import UNASSIGNED_ACCOUNT_ID, OfficeRoleTaskSelector, WorkQueueFilter
-from shared.identity.roles import Grant, Role
+from shared.identity.roles import AccountRoleGrant, Role
 
 ROLES_WITH_WORK_QUEUE = (
     Role.CHANCELLERY,
@@ -26,7 +26,7 @@ ROLES_WITH_WORK_QUEUE = (
 
 def build_work_queue_filter(
     account: UUID,
-    grants: Iterable[Grant],
+    grants: Iterable[AccountRoleGrant],
     colleagues: Iterable[UUID],
     roles: Sequence[Role] = ROLES_WITH_WORK_QUEUE,
     *,
@@ -45,7 +45,7 @@ def build_work_queue_filter(
     )
 
 
-def build_deputy_task_filter(grants: Iterable[Grant], colleagues: Iterable[UUID]) -> WorkQueueFilter:
+def build_deputy_task_filter(grants: Iterable[AccountRoleGrant], colleagues: Iterable[UUID]) -> WorkQueueFilter:
     """Return a work queue filter that selects only the tasks assigned to these absent colleagues."""
     offices = [g.provider for g in grants if g.provider and g.role == Role.EXECUTOR]
     return WorkQueueFilter(

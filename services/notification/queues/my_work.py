@@ -8,7 +8,12 @@ from pydantic import AwareDatetime
 from services.notification.deputies.projections import fetch_absent_colleagues
 from services.notification.queues.access import build_deputy_task_filter, build_work_queue_filter
 from services.notification.queues.projections import FIRST_PAGE_KEY, NO_DEADLINE, count_tasks, fetch_open_tasks
-from services.notification.queues.schemas import Counted, MyWork, build_next_page_cursor, build_task_responses
+from services.notification.queues.schemas import (
+    MyOpenTasksPage,
+    OpenTaskCountsResponse,
+    build_next_page_cursor,
+    build_task_responses,
+)
 from shared.calendar.today import end_of_day
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -26,7 +31,7 @@ async def load_open_tasks_page(
     part: TaskListFilter = "all",
     cursor: str | None = None,
     limit: int = 50,
-) -> MyWork:
+) -> MyOpenTasksPage:
     """Return one page of the caller's open tasks. Raise BadCursor for an invalid cursor.
 
     Tasks that are done at sittings are excluded, because the commission service lists them.
@@ -46,8 +51,10 @@ async def load_open_tasks_page(
         counts = await count_tasks(connection, scope, now, day_ends)
         colleagues_count = (await count_tasks(connection, deputy_scope, now, day_ends)).total if colleagues else 0
         rows = await fetch_open_tasks(connection, requested_scope, after or first, until, limit + 1)
-    return MyWork(
+    return MyOpenTasksPage(
         items=await build_task_responses(work, rows[:limit], language),
         next=build_next_page_cursor(rows[limit - 1]) if len(rows) > limit else None,
-        counts=Counted(all=counts.total, overdue=counts.overdue, today=counts.today, colleagues=colleagues_count),
+        counts=OpenTaskCountsResponse(
+            all=counts.total, overdue=counts.overdue, today=counts.today, colleagues=colleagues_count
+        ),
     )

@@ -28,11 +28,11 @@ from shared.contracts.expertise import ExpertsNamed
 from shared.contracts.intake import ExecutorAssigned
 from shared.contracts.notification import ActionEscalated
 from shared.identity.roles import Role
-from shared.kernel.postgres.pool import Queryable
+from shared.kernel.postgres.pool import DbPoolOrConnection
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.procedure.display_names import get_display_names, get_participant_title
-from shared.procedure.format import Step
+from shared.procedure.format import ProcedureStep
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY, STEP_KINDS
 
 EXAMINE_STEP_KIND = "examine"
@@ -224,7 +224,7 @@ def list_task_participants(case: Case, opened: OpenStep) -> tuple[str, ...]:
     return opened.missing_parts or ("",)
 
 
-def get_role_responsible_for_task(step: Step, part: str, channel: str) -> Role:
+def get_role_responsible_for_task(step: ProcedureStep, part: str, channel: str) -> Role:
     """Return the role in whose work queue this task appears.
 
     Signing a contract is a task for the signing party's role. If the applicant acts on paper, the task goes to the
@@ -292,7 +292,7 @@ class TaskCounts(NamedTuple):
 
 
 async def fetch_open_tasks(
-    connection: Queryable, scope: WorkQueueFilter, after: QueueSortKey, until: datetime, limit: int
+    connection: DbPoolOrConnection, scope: WorkQueueFilter, after: QueueSortKey, until: datetime, limit: int
 ) -> list[EventRow]:
     """Return the tasks after the sort key `after` that are due before `until`, most urgent first.
 
@@ -303,7 +303,9 @@ async def fetch_open_tasks(
     )
 
 
-async def count_tasks(connection: Queryable, scope: WorkQueueFilter, now: datetime, day_ends: datetime) -> TaskCounts:
+async def count_tasks(
+    connection: DbPoolOrConnection, scope: WorkQueueFilter, now: datetime, day_ends: datetime
+) -> TaskCounts:
     """Count all tasks, overdue tasks and tasks due later today. Each count stops at MAX_TASKS_TO_COUNT."""
     [row] = await connection.fetch(COUNT_TASKS_SQL, *scope.build_sql_query_args(MAX_TASKS_TO_COUNT), now, day_ends)
     return TaskCounts(*(min(count, MAX_TASKS_TO_COUNT) for count in row))

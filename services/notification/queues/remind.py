@@ -43,7 +43,7 @@ async def _record_due_reminders_for_case(node: ServiceNode, application: str) ->
     try:
         case = await load_case(work, application)
         for event in list(find_due_reminders(case, work.now)):
-            work.record(application, event)
+            work.record_integration_event(application, event)
         await work.commit()
     except Conflict:
         return 0  # A concurrent write changed the case. The next round checks it again.

@@ -10,10 +10,11 @@ from pydantic import AwareDatetime, BaseModel, Field
 from pydantic_core import from_json
 
 from services.notification.cabinet.renderer import LocalisedValueRenderer
-from services.notification.cabinet.schemas import Service
+from services.notification.cabinet.schemas import PublicServiceTitleResponse
 from services.notification.queues.projections import UNASSIGNED_ACCOUNT_ID
 from shared.case.officials import Official, load_officials
-from shared.case.outcome_deadlines import ByOutcome
+from shared.case.outcome_deadlines import StepOutcomeDeadline
+from shared.contracts.schema_names import published_as
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.pagination import Page, encode_cursor
@@ -21,7 +22,8 @@ from shared.texts.languages import Language
 from shared.web.codes import RoleCode, StepKindCode
 
 
-class Work(BaseModel):
+@published_as("Work")
+class WorkQueueTaskResponse(BaseModel):
     """A task in an official's work queue: one open step of an application.
 
     If several participants must act in the step, each has their own task.
@@ -30,7 +32,7 @@ class Work(BaseModel):
     application: UUID
     number: str = Field(examples=["KRG/2019/000001"])
     about: str | None = Field(description="The title of the project", examples=["Наубайхана"])
-    procedure: Service
+    procedure: PublicServiceTitleResponse
     action: str
     title: str = Field(description="The title of the action")
     step: str
@@ -42,7 +44,7 @@ class Work(BaseModel):
     paragraph: str | None
     since: AwareDatetime | None
     due: AwareDatetime | None
-    by_outcome: list[ByOutcome]
+    by_outcome: list[StepOutcomeDeadline]
     overdue: bool = Field(description="By current legal time. False if the step was already done on time once")
     escalated: bool
     reminded: bool = Field(description="The deadline is near and a reminder was sent")
@@ -58,7 +60,8 @@ class Term(BaseModel):
     due: AwareDatetime
 
 
-class Counted(BaseModel):
+@published_as("Counted")
+class OpenTaskCountsResponse(BaseModel):
     """The numbers of open tasks. Counting stops at 1000, so 1000 means "1000 or more"."""
 
     all: int
@@ -67,17 +70,20 @@ class Counted(BaseModel):
     colleagues: int = Field(description="Tasks of absent executors whose deputy is the caller")
 
 
-class MyWork(Page[Work]):
+@published_as("MyWork")
+class MyOpenTasksPage(Page[WorkQueueTaskResponse]):
     """A page of the caller's open tasks in all their roles, most urgent first."""
 
-    counts: Counted
+    counts: OpenTaskCountsResponse
 
 
-async def build_task_responses(work: UnitOfWork, rows: Sequence[EventRow], language: Language) -> list[Work]:
+async def build_task_responses(
+    work: UnitOfWork, rows: Sequence[EventRow], language: Language
+) -> list[WorkQueueTaskResponse]:
     renderer = LocalisedValueRenderer(language, ZoneInfo("UTC"))
     holders = await load_officials(work, {row["holder"] for row in rows} - {UNASSIGNED_ACCOUNT_ID})
     return [
-        Work.model_validate(
+        WorkQueueTaskResponse.model_validate(
             {
                 **renderer.render(from_json(row["shown"])),
                 "overdue": bool(row["due"] and row["due"] < work.now),

@@ -16,14 +16,14 @@ from shared.case.loading import load_case
 from shared.contracts.topics import READERS
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
-from shared.kernel.store.event_store import OWN_INTEGRATION_EVENTS_FILTER, START_POSITION, Conflict, GlobalPosition
+from shared.kernel.store.event_store import OWN_INTEGRATION_EVENTS_FILTER, START_POSITION, Conflict, EventStorePosition
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, find_checkpoint
 from shared.telemetry.log import log_failure
 from shared.telemetry.metrics import OVERDUE_STEPS
 from shared.telemetry.spans import start_span
 
 POLL_SECONDS = 1.0
-COUNT_CURRENT_WATERMARKS_SQL = "select count(*) from watermarks where source = any($1::text[]) and at > $2"
+COUNT_UP_TO_DATE_SERVICES_SQL = "select count(*) from watermarks where source = any($1::text[]) and at > $2"
 
 
 async def run_escalation_loop(node: ServiceNode) -> None:
@@ -31,7 +31,7 @@ async def run_escalation_loop(node: ServiceNode) -> None:
 
     After escalating, wait until the queue read model includes the new events, so that no case is examined twice.
     """
-    written_position: GlobalPosition | None = None
+    written_position: EventStorePosition | None = None
     while True:
         if written_position is None or await _has_queue_projection_reached_position(node, written_position):
             written_position = (
@@ -42,7 +42,7 @@ async def run_escalation_loop(node: ServiceNode) -> None:
         await asyncio.sleep(POLL_SECONDS)
 
 
-async def _has_queue_projection_reached_position(node: ServiceNode, written_position: GlobalPosition) -> bool:
+async def _has_queue_projection_reached_position(node: ServiceNode, written_position: EventStorePosition) -> bool:
     return (await find_checkpoint(node.store, WORK_QUEUE_PROJECTION.name) or START_POSITION) >= written_position
 
 
@@ -64,7 +64,7 @@ async def escalate_overdue_actions(node: ServiceNode) -> int:
 async def have_other_services_events_arrived(node: ServiceNode, grace: timedelta) -> bool:
     """Return True if all events that other services recorded until `grace` ago (system time) have arrived."""
     sources = [source for source, readers in READERS.items() if node.service.name in readers]
-    current_count = await node.store.pool.fetchval(COUNT_CURRENT_WATERMARKS_SQL, sources, datetime.now(UTC) - grace)
+    current_count = await node.store.pool.fetchval(COUNT_UP_TO_DATE_SERVICES_SQL, sources, datetime.now(UTC) - grace)
     return bool(current_count == len(sources))
 
 
@@ -88,7 +88,7 @@ async def escalate_cases(node: ServiceNode, applications: Sequence[str]) -> int:
 
 async def _escalate_in_one_commit(node: ServiceNode, applications: Sequence[str]) -> int:
     work = await node.begin_unit_of_work()
-    await work.prefetch(applications)
+    await work.prefetch_events(applications)
     for application in applications:
         await _escalate_case(work, application)
     await work.commit()
@@ -106,7 +106,7 @@ async def _escalate_case(work: UnitOfWork, application: str) -> None:
         log_failure("escalation-failed", error, application=application)
         return
     for event in new_escalations:
-        work.record(application, event)
+        work.record_integration_event(application, event)
 
 
 async def update_overdue_steps_metric(node: ServiceNode) -> None:

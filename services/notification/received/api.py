@@ -7,14 +7,14 @@ from fastapi import APIRouter, Depends, Request
 from services.notification.cabinet.access import ApplicantCaller
 from services.notification.received import projections
 from services.notification.received.schemas import (
-    Received,
+    ReceivedBenefitResponse,
     build_benefit_from_own_application,
     build_benefit_from_recipient_list,
 )
 from shared.case.loading import load_case
 from shared.case.payment_status import get_granted_benefit
 from shared.case.refusals import UnknownApplication
-from shared.kernel.subscriptions.subscription import DependencyMissing
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
@@ -28,13 +28,17 @@ router = APIRouter(prefix="/api/cabinet/v1", tags=["cabinet"])
     summary="My benefits, from beneficiary lists and my own applications, newest first",
     dependencies=[Depends(ReadYourWrites("received"))],
 )
-async def list_my_benefits(request: Request, caller: ApplicantCaller, language: RequestLanguage) -> list[Received]:
+async def list_my_benefits(
+    request: Request, caller: ApplicantCaller, language: RequestLanguage
+) -> list[ReceivedBenefitResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     rows = await projections.fetch_benefits_of_person(work.store, caller.account)
-    await work.prefetch({str(row["application"]) for row in rows})
+    await work.prefetch_events({str(row["application"]) for row in rows})
     benefits = []
     for row in rows:
-        with suppress(UnknownApplication, DependencyMissing):  # The application's registration has not arrived yet.
+        with suppress(
+            UnknownApplication, EventDependencyMissing
+        ):  # The application's registration has not arrived yet.
             case = await load_case(work, row["application"])
             if row["gives"]:
                 benefits.append(build_benefit_from_recipient_list(case, row, language))

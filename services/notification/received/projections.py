@@ -11,7 +11,7 @@ from shared.contracts.money import ShareChanged
 from shared.contracts.people import PeopleGranted, PeopleListed
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
-from shared.kernel.subscriptions.subscription import DependencyMissing
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
 
 CREATE_TABLE_SQL = """
 create table {table}(
@@ -52,7 +52,7 @@ def _build_rows_for_recipient_batch(subject: str, rows: list[EventRow], context:
     up.
     """
     if not any(row.type == PeopleListed.name() for row in rows):
-        raise DependencyMissing(subject)
+        raise EventDependencyMissing(subject)
     granted_parts = [PeopleGranted.model_validate_json(row.data) for row in rows if row.type == PeopleGranted.name()]
     share_by_person = {
         person: share.model_dump(mode="json") for person, share in get_latest_changes_by_list_recipient(rows).items()

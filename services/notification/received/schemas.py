@@ -18,12 +18,14 @@ from shared.case.payment_status import (
 from shared.contracts.commission import ApplicationDetermined, Giving, PaymentMade, PaymentSentBack
 from shared.contracts.money import ShareChanged, Standing
 from shared.contracts.people import ListPaid
+from shared.contracts.schema_names import published_as
 from shared.kernel.store.event_store import EventRow
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 
 
-class Received(BaseModel):
+@published_as("Received")
+class ReceivedBenefitResponse(BaseModel):
     """A benefit that the caller receives.
 
     `application` is set for the caller's own application, and `day` for a beneficiary list. `goods` describes goods
@@ -56,7 +58,7 @@ class Received(BaseModel):
     owed: str
 
 
-def build_benefit_from_recipient_list(case: Case, row: EventRow, language: Language) -> Received:
+def build_benefit_from_recipient_list(case: Case, row: EventRow, language: Language) -> ReceivedBenefitResponse:
     gives, paid = Giving.model_validate_json(row["gives"]), case.get_latest_event(ListPaid)
     status, paid_at = Standing(due=() if paid else (gives.first,), owed=ZERO_TENGE), paid.happened_at if paid else None
     is_returned = False
@@ -75,7 +77,7 @@ def build_benefit_from_recipient_list(case: Case, row: EventRow, language: Langu
     )
 
 
-def build_benefit_from_own_application(case: Case, gives: Giving, language: Language) -> Received:
+def build_benefit_from_own_application(case: Case, gives: Giving, language: Language) -> ReceivedBenefitResponse:
     status, paid, returned_payment = (
         calculate_payment_status(case, gives),
         case.get_latest_event(PaymentMade),
@@ -91,10 +93,10 @@ def build_benefit_from_own_application(case: Case, gives: Giving, language: Lang
 
 def _build_received_benefit_response(
     case: Case, gives: Giving, status: Standing, paid_at: datetime | None, language: Language, **extra_fields: Any
-) -> Received:
+) -> ReceivedBenefitResponse:
     texts, determined = describe_benefit(case.procedure, gives), case.get_latest_event(ApplicationDetermined)
     benefit = get_benefit_definition(case.procedure, gives)
-    return Received(
+    return ReceivedBenefitResponse(
         number=case.registered.number,
         provider=getattr(get_display_names(case.edition).provider, language),
         what=texts["what"][language],

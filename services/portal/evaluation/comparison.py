@@ -10,7 +10,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import ApiError
 from services.portal.evaluation.evaluations import SCORING_API_PATH, fetch_evaluation_sheet_titles, paginate
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 MAX_YEARS_COMPARED = 5
 """How many of the latest years are compared."""
@@ -29,7 +29,7 @@ class ScoreComparisonRow(NamedTuple):
     place: int | None = None
 
 
-async def evaluation_comparison_page(visit: PortalVisit) -> Response:
+async def evaluation_comparison_page(visit: PortalRequestContext) -> Response:
     query, parts = visit.request.query_params, await fetch_evaluation_sheet_titles(visit)
     part = query["part"] if query.get("part") in parts else next(iter(parts))
     body = query.get("body")

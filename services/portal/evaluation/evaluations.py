@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 from starlette.responses import Response
 
 from services.portal.api_client import ApiError, none_if_forbidden_or_not_found
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 from shared.texts.texts import load_display_names
 
 SCORING_API_PATH = "/api/scoring/v1"
@@ -21,26 +21,26 @@ MAX_INCOMPLETE_ORGANISATIONS_SHOWN = 4
 """How many organisations with missing data are named on the evaluation's page."""
 
 
-async def fetch_evaluation_sheet_titles(visit: PortalVisit) -> dict[str, Any]:
+async def fetch_evaluation_sheet_titles(visit: PortalRequestContext) -> dict[str, Any]:
     """Fetch the official and the short titles of the evaluation sheet's parts and rows."""
     return {part["const"]: part for part in await visit.api.get(f"{SCORING_API_PATH}/parts")}
 
 
-def paginate(visit: PortalVisit, items: list[ItemT], size: int) -> tuple[list[ItemT], str | None]:
+def paginate(visit: PortalRequestContext, items: list[ItemT], size: int) -> tuple[list[ItemT], str | None]:
     """Return the requested page of items and the offset of the next page, if there is one."""
     offsets = {str(offset): offset for offset in range(0, len(items), size)}
     first = offsets.get(visit.request.query_params.get("from", ""), 0)
     return items[first : first + size], str(first + size) if first + size < len(items) else None
 
 
-async def fetch_required_facts(visit: PortalVisit, path: str) -> dict[str, Any]:
+async def fetch_data_required_for_evaluation(visit: PortalRequestContext, path: str) -> dict[str, Any]:
     """Fetch the list of data items (facts) that every organisation in this evaluation must report, each with its
     source.
     """
     return {required_fact["fact"]: required_fact for required_fact in await visit.api.get(f"{path}/facts")}
 
 
-async def evaluations_page(visit: PortalVisit) -> Response:
+async def evaluations_page(visit: PortalRequestContext) -> Response:
     """List one year's evaluations by state body, each with what it is waiting for. The default is the latest year."""
     bodies = await visit.api.get(f"{SCORING_API_PATH}/bodies", fresh=bool(visit.flash_message))
     all_evaluations, commands, parts = await asyncio.gather(
@@ -88,7 +88,7 @@ def group_evaluations_by_state_body(
     return [(body, by_body_id.get(body["id"], {})) for body in ordered if body["id"] in by_body_id or not awaits]
 
 
-async def evaluation_page(visit: PortalVisit) -> Response:
+async def evaluation_page(visit: PortalRequestContext) -> Response:
     """Show one evaluation of a state body.
 
     Users who only report data do not see the sections that they may not read.
@@ -105,7 +105,7 @@ async def evaluation_page(visit: PortalVisit) -> Response:
         visit.api.get(f"{path}/commands"),
         none_if_forbidden_or_not_found(visit.api.get(f"{path}/sheet")),
         fetch_evaluation_sheet_titles(visit),
-        fetch_required_facts(visit, path),
+        fetch_data_required_for_evaluation(visit, path),
     )
     return visit.render_page(
         "evaluation/evaluation.html",
@@ -119,7 +119,7 @@ async def evaluation_page(visit: PortalVisit) -> Response:
     )
 
 
-async def download_evaluation_sheet(visit: PortalVisit) -> Response:
+async def download_evaluation_sheet(visit: PortalRequestContext) -> Response:
     """Return an evaluation sheet as PDF or XLSX.
 
     It can be the current sheet, an approved version, or one file with all parts for that state body and year.
@@ -129,6 +129,6 @@ async def download_evaluation_sheet(visit: PortalVisit) -> Response:
         raise ApiError(404, {})
     query = f"?lang={visit.language}" + (f"&number={number}" if number.isdecimal() else "")
     file_name = "whole-sheet" if "whole" in visit.request.query_params else "sheet"
-    return await visit.proxy_file(
+    return await visit.proxy_file_download(
         f"{SCORING_API_PATH}/evaluations/{params['evaluation']}/{file_name}.{params['kind']}{query}"
     )

@@ -8,14 +8,18 @@ from urllib.parse import quote
 
 from starlette.responses import Response
 
-from services.portal.evaluation.evaluations import SCORING_API_PATH, fetch_evaluation_sheet_titles, fetch_required_facts
-from services.portal.visit import PortalVisit
+from services.portal.evaluation.evaluations import (
+    SCORING_API_PATH,
+    fetch_data_required_for_evaluation,
+    fetch_evaluation_sheet_titles,
+)
+from services.portal.visit import PortalRequestContext
 
 PAGE_SIZE_BY_ORGANISATION_FILTER = {None: 30, "against": 30, "missing": 8}
 """Rows per page for each filter. Organisations with missing data get fewer, because every missing fact is listed."""
 
 
-async def organisations_page(visit: PortalVisit) -> Response:
+async def organisations_page(visit: PortalRequestContext) -> Response:
     """List the organisations in an evaluation: all of them, those with missing data, or those that lower the score.
 
     The list can be limited to one row of the evaluation sheet.
@@ -32,7 +36,7 @@ async def organisations_page(visit: PortalVisit) -> Response:
             limit=PAGE_SIZE_BY_ORGANISATION_FILTER[standing],
             cursor=query.get("from"),
         ),
-        fetch_required_facts(visit, path),
+        fetch_data_required_for_evaluation(visit, path),
         fetch_evaluation_sheet_titles(visit),
     )
     return visit.render_page(
@@ -45,7 +49,7 @@ async def organisations_page(visit: PortalVisit) -> Response:
     )
 
 
-async def organisation_page(visit: PortalVisit) -> Response:
+async def organisation_page(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
     path = f"{SCORING_API_PATH}/evaluations/{params['evaluation']}"
     organisation_path = f"{path}/organisations/{quote(params['bin'])}"
@@ -53,7 +57,7 @@ async def organisation_page(visit: PortalVisit) -> Response:
         visit.api.get(path),
         visit.api.get(organisation_path),
         visit.api.get(f"{organisation_path}/commands"),
-        fetch_required_facts(visit, path),
+        fetch_data_required_for_evaluation(visit, path),
     )
     return visit.render_page(
         "evaluation/organisation.html",

@@ -8,14 +8,14 @@ import asyncio
 
 from starlette.responses import Response
 
-from services.portal.visit import PageRoute, PortalVisit
+from services.portal.visit import PageRoute, PortalRequestContext
 
 PAYMENTS_PATH = "/api/commission/v1/payments"
 ENTITLEMENTS_PATH = "/api/commission/v1/entitlements"
 ROWS_PER_PAGE = 25
 
 
-async def payments_page(visit: PortalVisit) -> Response:
+async def payments_page(visit: PortalRequestContext) -> Response:
     query, path = visit.request.query_params, f"{PAYMENTS_PATH}/{visit.request.path_params['provider']}"
     part, after = query.get("part", ""), query.get("after")
     details, rows, commands = await asyncio.gather(
@@ -28,12 +28,12 @@ async def payments_page(visit: PortalVisit) -> Response:
     )
 
 
-async def download_payment_list(visit: PortalVisit) -> Response:
+async def download_payment_list(visit: PortalRequestContext) -> Response:
     params = visit.request.path_params
-    return await visit.proxy_file(f"{PAYMENTS_PATH}/{params['provider']}/pay-lists/{params['number']}")
+    return await visit.proxy_file_download(f"{PAYMENTS_PATH}/{params['provider']}/pay-lists/{params['number']}")
 
 
-async def benefit_entitlement_page(visit: PortalVisit) -> Response:
+async def benefit_entitlement_page(visit: PortalRequestContext) -> Response:
     path = f"{ENTITLEMENTS_PATH}/{visit.request.path_params['entitlement']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
     return visit.render_page("money/entitlement.html", found=details, commands=commands)

@@ -9,12 +9,12 @@ from starlette.datastructures import UploadFile
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
-ACTS_PATH = f"{INTAKE_API_PATH}/acts"
+LEGAL_ACTS_API_PATH = f"{INTAKE_API_PATH}/acts"
 
 
-async def legal_acts_page(visit: PortalVisit) -> Response:
+async def legal_acts_page(visit: PortalRequestContext) -> Response:
     """List the legal acts, and handle the form that publishes an act from an uploaded archive file.
 
     The `check` button only validates the archive.
@@ -26,9 +26,9 @@ async def legal_acts_page(visit: PortalVisit) -> Response:
         file = {"file": (upload.filename, await upload.read())} if isinstance(upload, UploadFile) else None
     try:
         if only_check:
-            checked = await visit.api.send_request("POST", f"{ACTS_PATH}/checks", files=file)
+            checked = await visit.api.send_request("POST", f"{LEGAL_ACTS_API_PATH}/checks", files=file)
             return await _render_legal_acts_page(visit, checked=checked.json())
-        result = await visit.api.send_command("POST", ACTS_PATH, key, files=file)
+        result = await visit.api.send_command("POST", LEGAL_ACTS_API_PATH, key, files=file)
     except ApiError as problem:
         if problem.status == 401:
             raise
@@ -36,13 +36,15 @@ async def legal_acts_page(visit: PortalVisit) -> Response:
     return visit.redirect_with_message(visit.translate("publish-act"), f"/acts/{result['act']}")
 
 
-async def _render_legal_acts_page(visit: PortalVisit, status: int = 200, **values: Any) -> Response:
-    return visit.render_page("operator/acts.html", status, acts=await visit.api.get(ACTS_PATH), **values)
+async def _render_legal_acts_page(visit: PortalRequestContext, status: int = 200, **values: Any) -> Response:
+    return visit.render_page("operator/acts.html", status, acts=await visit.api.get(LEGAL_ACTS_API_PATH), **values)
 
 
-async def legal_act_page(visit: PortalVisit) -> Response:
+async def legal_act_page(visit: PortalRequestContext) -> Response:
     code = visit.request.path_params["act"]
-    act_data = next((candidate for candidate in await visit.api.get(ACTS_PATH) if candidate["code"] == code), None)
+    act_data = next(
+        (candidate for candidate in await visit.api.get(LEGAL_ACTS_API_PATH) if candidate["code"] == code), None
+    )
     if act_data is None:
         raise ApiError(404, {})
     paths = [f"{INTAKE_API_PATH}/procedures/{procedure['code']}/commands" for procedure in act_data["procedures"]]
@@ -52,5 +54,5 @@ async def legal_act_page(visit: PortalVisit) -> Response:
     )
 
 
-async def download_act_archive(visit: PortalVisit) -> Response:
-    return await visit.proxy_file(f"{ACTS_PATH}/{visit.request.path_params['act']}/archive")
+async def download_legal_act_archive(visit: PortalRequestContext) -> Response:
+    return await visit.proxy_file_download(f"{LEGAL_ACTS_API_PATH}/{visit.request.path_params['act']}/archive")

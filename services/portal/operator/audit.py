@@ -9,18 +9,18 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, none_if_forbidden_or_not_found
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 ACCESS_LOG_BATCH_SIZE = 100
 """How many ids (of applications or accounts) go into one access log request, and how many rows are shown per page."""
 
 
-async def audit_page(visit: PortalVisit) -> Response:
+async def audit_page(visit: PortalRequestContext) -> Response:
     """Show the auditor's start page, with a search for a case or a person."""
     return visit.render_page("operator/audit.html")
 
 
-async def case_history_page(visit: PortalVisit) -> Response:
+async def case_history_page(visit: PortalRequestContext) -> Response:
     """Show every event of a case with its actor, legal paragraph, deadline, and whether it is still in effect."""
     application = visit.request.path_params["application"]
     api = "/api/notification/v1"
@@ -39,7 +39,7 @@ async def case_history_page(visit: PortalVisit) -> Response:
     )
 
 
-async def case_access_log_page(visit: PortalVisit) -> Response:
+async def case_access_log_page(visit: PortalRequestContext) -> Response:
     """Show who opened this application or the applicant's account."""
     application = visit.request.path_params["application"]
     details = await visit.api.get(f"{INTAKE_API_PATH}/applications/{application}")
@@ -47,7 +47,7 @@ async def case_access_log_page(visit: PortalVisit) -> Response:
     return await _render_access_log(visit, f"/cases/{application}", details["number"], subjects)
 
 
-async def person_access_log_page(visit: PortalVisit) -> Response:
+async def person_access_log_page(visit: PortalRequestContext) -> Response:
     """Show who opened this person's account, their applications, or other cases and lists that name them."""
     account = visit.request.path_params["account"]
     details = await visit.api.get(f"{INTAKE_API_PATH}/accounts/{account}")
@@ -58,7 +58,9 @@ async def person_access_log_page(visit: PortalVisit) -> Response:
     return await _render_access_log(visit, f"/people/{account}", details["name"], subjects)
 
 
-async def _render_access_log(visit: PortalVisit, back: str, title: str | None, subjects: Mapping[str, str]) -> Response:
+async def _render_access_log(
+    visit: PortalRequestContext, back: str, title: str | None, subjects: Mapping[str, str]
+) -> Response:
     """Render the access log of some applications, accounts or lists (`subjects`).
 
     By default, list the accounts that opened them. With `?by=`, list the accesses of one account by minute, newest

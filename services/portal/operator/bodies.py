@@ -7,15 +7,15 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
-DECIDING_BODIES_API_PATH = "/api/commission/v1/bodies"
+COMMISSIONS_AND_COUNCILS_API_PATH = "/api/commission/v1/bodies"
 COMMISSION_SEATS = ("chair", "deputy", "secretary", "member")
 
 
-async def commissions_and_councils_page(visit: PortalVisit) -> Response:
+async def commissions_and_councils_page(visit: PortalRequestContext) -> Response:
     all_bodies, commands = await asyncio.gather(
-        visit.api.get(DECIDING_BODIES_API_PATH), visit.api.get(f"{DECIDING_BODIES_API_PATH}/commands")
+        visit.api.get(COMMISSIONS_AND_COUNCILS_API_PATH), visit.api.get(f"{COMMISSIONS_AND_COUNCILS_API_PATH}/commands")
     )
     incomplete_ids = [body["id"] for body in find_understaffed_commissions(all_bodies)]
     return visit.render_page("operator/bodies.html", bodies=all_bodies, commands=commands, lacking=incomplete_ids)
@@ -28,11 +28,11 @@ def find_understaffed_commissions(all_bodies: list[dict[str, Any]]) -> list[dict
     return [b for b in all_bodies if not (b["today"]["chair"] and b["today"]["secretary"] and b["today"]["members"])]
 
 
-async def commission_or_council_page(visit: PortalVisit) -> Response:
+async def commission_or_council_page(visit: PortalRequestContext) -> Response:
     """Show the positions in a commission or council, with their current and former holders and the available
     commands.
     """
-    path = f"{DECIDING_BODIES_API_PATH}/{visit.request.path_params['body']}"
+    path = f"{COMMISSIONS_AND_COUNCILS_API_PATH}/{visit.request.path_params['body']}"
     details, commands = await asyncio.gather(visit.api.get(path), visit.api.get(f"{path}/commands"))
     current_seats = [seat for seat in details["seats"] if not seat["until"]]
     former_seats = [seat for seat in details["seats"] if seat["until"] not in (None, seat["since"])]

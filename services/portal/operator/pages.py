@@ -1,9 +1,9 @@
 """The routes of the pages for operators and auditors."""
 
-from services.portal.operator.acts import download_act_archive, legal_act_page, legal_acts_page
+from services.portal.operator.acts import download_legal_act_archive, legal_act_page, legal_acts_page
 from services.portal.operator.audit import audit_page, case_access_log_page, case_history_page, person_access_log_page
 from services.portal.operator.bodies import commission_or_council_page, commissions_and_councils_page
-from services.portal.operator.people import people_page, person_page
+from services.portal.operator.people import user_account_details_page, user_accounts_page
 from services.portal.operator.system import system_status_page
 from services.portal.operator.trace import trace_page, trace_search_page
 from services.portal.visit import GET_AND_POST, PageRoute
@@ -17,10 +17,10 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/traces", trace_search_page, ()),
     ("/traces/{subject}", trace_page, ()),
     ("/acts", legal_acts_page, GET_AND_POST),
-    ("/acts/{act}.zip", download_act_archive, ()),
+    ("/acts/{act}.zip", download_legal_act_archive, ()),
     ("/acts/{act}", legal_act_page, ()),
-    ("/people", people_page, GET_AND_POST),
-    ("/people/{account:uuid}", person_page, ()),
+    ("/people", user_accounts_page, GET_AND_POST),
+    ("/people/{account:uuid}", user_account_details_page, ()),
     ("/bodies", commissions_and_councils_page, ()),
     ("/bodies/{body:uuid}", commission_or_council_page, ()),
 )

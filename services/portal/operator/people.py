@@ -9,12 +9,12 @@ from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.forms import encode_form_value
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
 
 
-async def people_page(visit: PortalVisit) -> Response:
+async def user_accounts_page(visit: PortalRequestContext) -> Response:
     """List officials by name, or search for a person by name or identification number.
 
     The search text is sent by POST, so it never appears in a URL.
@@ -30,14 +30,14 @@ async def people_page(visit: PortalVisit) -> Response:
     except ApiError as problem:
         if problem.status != 422:
             raise
-        return await _render_people(visit, {"items": []}, search_text, problem)
+        return await _render_user_accounts_page(visit, {"items": []}, search_text, problem)
     if search_text and len(accounts["items"]) == 1:
         return visit.redirect(f"/people/{accounts['items'][0]['account']}")
-    return await _render_people(visit, accounts, search_text)
+    return await _render_user_accounts_page(visit, accounts, search_text)
 
 
-async def _render_people(
-    visit: PortalVisit, accounts: dict[str, Any], search_text: str, problem: ApiError | None = None
+async def _render_user_accounts_page(
+    visit: PortalRequestContext, accounts: dict[str, Any], search_text: str, problem: ApiError | None = None
 ) -> Response:
     posts, commands = await asyncio.gather(
         visit.api.get(f"{INTAKE_API_PATH}/posts"), visit.api.get(f"{ACCOUNTS_PATH}/commands")
@@ -46,14 +46,14 @@ async def _render_people(
     values = {
         "found": accounts,
         "who": search_text,
-        "vacant": find_unfilled_roles(posts),
+        "vacant": find_roles_with_no_user(posts),
         "commands": commands,
         "problem": details,
     }
     return visit.render_page("operator/people.html", status, **values)
 
 
-def find_unfilled_roles(posts: list[dict[str, Any]]) -> list[tuple[str, dict[str, str]]]:
+def find_roles_with_no_user(posts: list[dict[str, Any]]) -> list[tuple[str, dict[str, str]]]:
     """Return the roles that nobody holds at each workplace.
 
     Each comes with the value to submit in the form that grants the role.
@@ -69,7 +69,7 @@ def _encode_role_grant_for_form(post: dict[str, Any]) -> str:
     return str(encode_form_value({"role": post["role"], "provider": post["provider"]}))
 
 
-async def person_page(visit: PortalVisit) -> Response:
+async def user_account_details_page(visit: PortalRequestContext) -> Response:
     path = f"{ACCOUNTS_PATH}/{visit.request.path_params['account']}"
     account_data, commands, bodies = await asyncio.gather(
         visit.api.get(path),

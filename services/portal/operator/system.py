@@ -11,23 +11,23 @@ from starlette.responses import Response
 
 from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH
 from services.portal.formatting import PageFormatter
-from services.portal.operator.bodies import DECIDING_BODIES_API_PATH, find_understaffed_commissions
+from services.portal.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH, find_understaffed_commissions
 from services.portal.operator.outages import none_if_service_down
-from services.portal.operator.people import find_unfilled_roles
-from services.portal.visit import PortalVisit
+from services.portal.operator.people import find_roles_with_no_user
+from services.portal.visit import PortalRequestContext
 
 ServiceStatus = dict[str, Any]
 
 
-async def system_status_page(visit: PortalVisit) -> Response:
+async def system_status_page(visit: PortalRequestContext) -> Response:
     if visit.request.method == "POST":
         await _retry_dead_letter(visit, await visit.read_form())
         return visit.redirect("/system")
     paths = (
         f"{INTAKE_API_PATH}/acts",
         f"{INTAKE_API_PATH}/posts",
-        DECIDING_BODIES_API_PATH,
-        f"{DECIDING_BODIES_API_PATH}/commands",
+        COMMISSIONS_AND_COUNCILS_API_PATH,
+        f"{COMMISSIONS_AND_COUNCILS_API_PATH}/commands",
     )
     services, lists = await asyncio.gather(
         asyncio.gather(*(_fetch_service_status(visit, name) for name in ALL_SERVICES)),
@@ -39,7 +39,7 @@ async def system_status_page(visit: PortalVisit) -> Response:
     current = [p for act in acts for p in act["procedures"] if p["in_force"] or formatter.is_not_yet_in_force(p)]
     missing_setup = {
         "figures": [(act, figure) for act in acts for figure in act["figures"] if figure["lacking_from"]],
-        "vacant": find_unfilled_roles(posts),
+        "vacant": find_roles_with_no_user(posts),
         "to_form": to_form,
         "incomplete": find_understaffed_commissions(bodies),
     }
@@ -47,7 +47,7 @@ async def system_status_page(visit: PortalVisit) -> Response:
     return visit.render_page("operator/system.html", 200, known=bool(acts), **values)
 
 
-async def _retry_dead_letter(visit: PortalVisit, form: Mapping[str, str]) -> None:
+async def _retry_dead_letter(visit: PortalRequestContext, form: Mapping[str, str]) -> None:
     """Retry the dead-lettered events of one subject (such as an application), or a Kafka record that could not be
     stored.
     """
@@ -59,7 +59,7 @@ async def _retry_dead_letter(visit: PortalVisit, form: Mapping[str, str]) -> Non
     await visit.api.send_command("POST", path, form.get("key", ""))
 
 
-async def _fetch_service_status(visit: PortalVisit, name: str) -> ServiceStatus:
+async def _fetch_service_status(visit: PortalRequestContext, name: str) -> ServiceStatus:
     """Fetch a service's readiness and its stuck work: dead letters, deferred events and reported processing delays."""
     api = f"/api/{name}/v1"
     api_calls = (visit.api.get(f"{api}/{path}") for path in ("parked?waiting=true", "records/parked", "checks/late"))
@@ -77,7 +77,7 @@ async def _fetch_service_status(visit: PortalVisit, name: str) -> ServiceStatus:
     return {"name": name, **ready, "standing": [{**item, "service": name} for item in stuck]}
 
 
-async def _fetch_readiness(visit: PortalVisit, api: str) -> ServiceStatus:
+async def _fetch_readiness(visit: PortalRequestContext, api: str) -> ServiceStatus:
     """Fetch a service's readiness.
 
     An unready service returns 503 with the failing checks; no valid answer means not ready.

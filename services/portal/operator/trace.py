@@ -12,7 +12,7 @@ from starlette.responses import Response
 from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, ApiError
 from services.portal.operator.causes import EventJson, EventsByParentEventId, extract_trace_id, group_events_by_cause
 from services.portal.operator.outages import none_if_service_down
-from services.portal.visit import PortalVisit
+from services.portal.visit import PortalRequestContext
 
 TRACE_ID_PATTERN = re.compile(
     r"(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
@@ -22,7 +22,7 @@ EVENT_DELIVERY_GRACE_PERIOD = timedelta(seconds=5)
 """An event younger than this may not have reached every service yet."""
 
 
-async def trace_search_page(visit: PortalVisit) -> Response:
+async def trace_search_page(visit: PortalRequestContext) -> Response:
     """Find the events to trace, by case number or by an id copied from a log line, an error or a tracing span."""
     search_text = visit.request.query_params.get("of", "").strip()
     subjects, id_match = [], TRACE_ID_PATTERN.fullmatch(search_text.lower())
@@ -47,7 +47,7 @@ async def trace_search_page(visit: PortalVisit) -> Response:
     )
 
 
-async def trace_page(visit: PortalVisit) -> Response:
+async def trace_page(visit: PortalRequestContext) -> Response:
     subject = visit.request.path_params["subject"]
 
     async def fetch_trace_from_service(service: str) -> tuple[list[EventJson], list[dict[str, Any]]]:

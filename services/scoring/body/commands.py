@@ -5,13 +5,14 @@ from typing import Annotated
 
 from pydantic import AfterValidator, Field
 
-from services.scoring.body.domain import BodyKind
-from services.scoring.refusals import CantBePrinted
+from services.scoring.body.domain import StateBodyKind
+from services.scoring.refusals import TextHasUnprintableCharacters
 from services.scoring.sheet.facts import ShortText
+from shared.contracts.schema_names import published_as
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_bin
 from shared.web.commands import Command
 
-Bin = Annotated[
+BusinessIdNumber = Annotated[
     str,
     AfterValidator(parse_bin),
     Field(json_schema_extra={"pattern": TWELVE_DIGITS_PATTERN}, examples=["990140000384"]),
@@ -26,14 +27,15 @@ def validate_printable_text(name: str) -> str:
     A state body's name is signed and printed on its evaluation sheet.
     """
     if not PRINTABLE_TEXT_PATTERN.fullmatch(name):
-        raise CantBePrinted
+        raise TextHasUnprintableCharacters
     return name
 
 
 PrintableText = Annotated[ShortText, AfterValidator(validate_printable_text)]
 
 
-class GivenNames(Command):
+@published_as("GivenNames")
+class StateBodyNameTranslations(Command):
     """A state body's official name in Kazakh, Russian and English, each on one line."""
 
     kk: PrintableText
@@ -41,10 +43,11 @@ class GivenNames(Command):
     en: PrintableText
 
 
-class RegisterBody(Command):
+@published_as("RegisterBody")
+class RegisterStateBody(Command):
     """Request to register a state body for evaluation, or to update its name and kind."""
 
-    bin: Bin
-    name: GivenNames
-    kind: BodyKind
+    bin: BusinessIdNumber
+    name: StateBodyNameTranslations
+    kind: StateBodyKind
     must_be_new: bool = Field(False, description="Refuse instead of renaming a body that has this BIN")

@@ -8,14 +8,16 @@ from uuid import UUID, uuid5
 
 from eventsourcing.domain import event
 
+from shared.contracts.schema_names import published_as
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 
 ID_NAMESPACE = UUID("6f0b1c58-2a64-5d3e-9d0c-47b1f2022047")
 """UUID namespace for deterministic ids, so that the same state body or evaluation always gets the same id."""
 
 
-class BodyKind(StrEnum):
+@published_as("BodyKind")
+class StateBodyKind(StrEnum):
     """Kinds of evaluated state body, as named in the heading of the evaluation sheet (order 47, annex 2)."""
 
     SECTOR_BODY = "sector-body"
@@ -28,16 +30,16 @@ class StateBody(Aggregate):
     office.
     """
 
-    class Registered(Aggregate.Created):
+    class StateBodyRegistered(Aggregate.Created):
         body: UUID
         bin: str
-        name: Names
-        kind: BodyKind
+        name: TrilingualName
+        kind: StateBodyKind
         at: datetime
 
-    class Renamed(Aggregate.Event):
-        name: Names
-        kind: BodyKind
+    class StateBodyRenamed(Aggregate.Event):
+        name: TrilingualName
+        kind: StateBodyKind
         at: datetime
 
     @staticmethod
@@ -48,21 +50,21 @@ class StateBody(Aggregate):
     def create_id(body: UUID) -> str:
         return f"state-body:{body}"
 
-    @event(Registered)
-    def __init__(self, body: UUID, bin: str, name: Names, kind: BodyKind, at: datetime) -> None:
+    @event(StateBodyRegistered)
+    def __init__(self, body: UUID, bin: str, name: TrilingualName, kind: StateBodyKind, at: datetime) -> None:
         self.body, self.bin, self.name, self.kind = body, bin, name, kind
 
-    def rename(self, name: Names, kind: BodyKind, at: datetime) -> None:
+    def rename(self, name: TrilingualName, kind: StateBodyKind, at: datetime) -> None:
         """Change the state body's name and kind. Record no event if they are unchanged."""
         if (name, kind) != (self.name, self.kind):
             self._apply_renamed(name, kind, at)
 
-    @event(Renamed)
-    def _apply_renamed(self, name: Names, kind: BodyKind, at: datetime) -> None:
+    @event(StateBodyRenamed)
+    def _apply_renamed(self, name: TrilingualName, kind: StateBodyKind, at: datetime) -> None:
         self.name, self.kind = name, kind
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
-    "state-body.registered": StateBody.Registered,
-    "state-body.renamed": StateBody.Renamed,
+    "state-body.registered": StateBody.StateBodyRegistered,
+    "state-body.renamed": StateBody.StateBodyRenamed,
 }

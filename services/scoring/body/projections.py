@@ -5,11 +5,12 @@ from uuid import UUID
 from pydantic import BaseModel
 
 from services.scoring.aggregates import accept_every_event, load_empty_projection_context, replay_aggregate
-from services.scoring.body.domain import BodyKind, StateBody
+from services.scoring.body.domain import StateBody, StateBodyKind
+from shared.contracts.schema_names import published_as
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 
 CREATE_TABLE_SQL = """create table {table}(
   subject text primary key, id uuid not null, bin text not null, name jsonb not null, kind text not null
@@ -19,19 +20,20 @@ LIST_STATE_BODIES_SQL = (
 )
 
 
-class BodyShown(BaseModel):
+@published_as("BodyShown")
+class StateBodyResponse(BaseModel):
     """A registered state body. Role grants refer to it by `id`."""
 
     id: UUID
     bin: str
-    name: Names
-    kind: BodyKind
+    name: TrilingualName
+    kind: StateBodyKind
 
 
-async def list_state_bodies(pool: DbPool, body_ids: list[UUID] | None) -> list[BodyShown]:
+async def list_state_bodies(pool: DbPool, body_ids: list[UUID] | None) -> list[StateBodyResponse]:
     """Return the state bodies with these ids (all of them if None), ordered by business id (BIN)."""
     rows = await pool.fetch(LIST_STATE_BODIES_SQL, body_ids)
-    return [BodyShown(**{**r, "name": Names.model_validate_json(r["name"])}) for r in rows]
+    return [StateBodyResponse(**{**r, "name": TrilingualName.model_validate_json(r["name"])}) for r in rows]
 
 
 def build_state_body_read_model_row(subject: str, rows: list[EventRow], _: None) -> ReadModelRows:

@@ -6,14 +6,14 @@ from datetime import datetime
 
 from eventsourcing.domain import event
 
-from services.scoring.sheet.edition import ScoringRulesEdition, parse_edition
+from services.scoring.sheet.edition import ScoringRulesEdition, parse_scoring_rules_edition
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
-class AdoptedEdition(Aggregate):
+class AdoptedScoringRulesEdition(Aggregate):
     """An edition of the scoring rules as first used by this installation, identified by its digest."""
 
-    class Adopted(Aggregate.Created):
+    class ScoringRulesAdopted(Aggregate.Created):
         digest: str
         text: str
         at: datetime
@@ -22,13 +22,15 @@ class AdoptedEdition(Aggregate):
     def create_id(digest: str) -> str:
         return f"scale:{digest}"
 
-    @event(Adopted)
+    @event(ScoringRulesAdopted)
     def __init__(self, digest: str, text: str, at: datetime) -> None:
         self.text = text
 
     @property
     def edition(self) -> ScoringRulesEdition:
-        return parse_edition(self.text)
+        return parse_scoring_rules_edition(self.text)
 
 
-EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {"scale.adopted": AdoptedEdition.Adopted}
+EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
+    "scale.adopted": AdoptedScoringRulesEdition.ScoringRulesAdopted
+}

@@ -5,9 +5,10 @@ from uuid import UUID
 
 from pydantic import Field, StringConstraints
 
+from shared.contracts.schema_names import published_as
 from shared.web.commands import Command, NonEmptyInputText, Sha256HexDigest
 
-Reason = Annotated[
+ReasonText = Annotated[
     NonEmptyInputText,
     StringConstraints(max_length=1000),
     Field(description="The reason. Do not name people: after approval it is public and permanent"),
@@ -20,7 +21,8 @@ class OpenEvaluation(Command):
     part: str = Field(max_length=64, examples=["state-enterprises"])
 
 
-class OpenEvaluations(Command):
+@published_as("OpenEvaluations")
+class OpenEvaluationsInBulk(Command):
     """Request to open an evaluation for every combination of the given state bodies and evaluation sheet parts."""
 
     period: int = Field(ge=1992, le=9998, examples=[2022])
@@ -28,13 +30,15 @@ class OpenEvaluations(Command):
     parts: tuple[str, ...] = Field(min_length=1, max_length=20, examples=[["state-enterprises"]])
 
 
-class GiveReason(Command):
+@published_as("GiveReason")
+class CommandWithReason(Command):
     """Request body of a command that needs only a reason."""
 
-    reason: Reason
+    reason: ReasonText
 
 
-class Object(Command):
+@published_as("Object")
+class FileEvaluationObjection(Command):
     """Request to file an objection to the evaluation sheet, optionally about one row or one organisation."""
 
     ground: str = Field(max_length=64, examples=["fact-wrong"])
@@ -48,5 +52,6 @@ class AnswerObjection(Command):
     words: NonEmptyInputText = Field(description="Reasons for the answer. Do not name people")
 
 
-class Approve(Command):
+@published_as("Approve")
+class ApproveEvaluationSheet(Command):
     digest: Sha256HexDigest

@@ -11,16 +11,21 @@ from dataclasses import dataclass
 from typing import Any
 
 from services.scoring.evaluation.domain import Evaluation
-from services.scoring.evaluation.figures import Figures, SignedRow
-from services.scoring.evaluation.refusals import FactsMissing
+from services.scoring.evaluation.figures import ComputedEvaluationScores, SignedEvaluationSheetRow
+from services.scoring.evaluation.refusals import RequiredScoringDataMissing
 from services.scoring.organisation import projections, standings
-from services.scoring.sheet.compute import build_sheet
+from services.scoring.sheet.compute import build_evaluation_sheet
 from services.scoring.sheet.edition import ScoredRowDefinition, ScoringRulesEdition
-from services.scoring.sheet.result import Sheet
-from services.scoring.sheet.rules import decide_row_outcome, needs_last_year_facts
-from services.scoring.sheet.tally import CriterionResult, RowResultCounts, SheetRowOutcome, UnusableFact
+from services.scoring.sheet.result import ComputedSheetPart
+from services.scoring.sheet.rules import decide_row_outcome, needs_last_year_data
+from services.scoring.sheet.tally import (
+    CriterionResult,
+    MissingOrConflictingReportedFact,
+    RowResultCounts,
+    SheetRowOutcome,
+)
 from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
-from shared.kernel.postgres.pool import DbConnection, DbPool, Queryable
+from shared.kernel.postgres.pool import DbConnection, DbPool, DbPoolOrConnection
 
 MAX_LISTED_ORGANISATIONS = 100
 """How many organisations the API lists per row of an evaluation sheet. The full list has its own paginated route."""
@@ -36,19 +41,19 @@ class SheetWithOrganisationCounts:
     is 1 if there are no organisations at all.
     """
 
-    sheet: Sheet
+    sheet: ComputedSheetPart
     organisations: int
     missing_counts: dict[str, int]
 
-    def to_signable_scores(self, facts_digest: str) -> Figures:
+    def to_signable_scores(self, facts_digest: str) -> ComputedEvaluationScores:
         """Return the scores to store and sign.
 
         Raises FactsMissing if required data is missing, because an incomplete evaluation must never be scored silently.
         """
         if self.sheet.total is None:
-            raise FactsMissing(rows=sorted(self.missing_counts), facts=sum(self.missing_counts.values()))
-        rows = tuple(SignedRow.model_validate(row, from_attributes=True) for row in self.sheet.rows)
-        return Figures(
+            raise RequiredScoringDataMissing(rows=sorted(self.missing_counts), facts=sum(self.missing_counts.values()))
+        rows = tuple(SignedEvaluationSheetRow.model_validate(row, from_attributes=True) for row in self.sheet.rows)
+        return ComputedEvaluationScores(
             rows=rows, total=self.sheet.total, max=self.sheet.max, organisations=self.organisations, facts=facts_digest
         )
 
@@ -62,7 +67,7 @@ async def open_read_snapshot(pool: DbPool) -> AsyncIterator[DbConnection]:
 
 
 async def compute_sheet_from_read_model(
-    connection: Queryable,
+    connection: DbPoolOrConnection,
     edition: ScoringRulesEdition,
     evaluation: Evaluation,
     max_listed: int = MAX_LISTED_ORGANISATIONS,
@@ -88,15 +93,20 @@ async def compute_sheet_from_read_model(
         if row_outcome is None:
             missing_counts[row.number] = max(1, sum(group.organisations for group in listed_groups))
 
-    def list_organisations_behind_outcome(row: ScoredRowDefinition, _: SheetRowOutcome) -> Iterator[str]:
+    def list_organisations_causing_outcome(row: ScoredRowDefinition, _: SheetRowOutcome) -> Iterator[str]:
         return (r["bin"] for r in listed_by_row[row.number])
 
-    def list_missing_facts(row: ScoredRowDefinition) -> Iterator[tuple[str, UnusableFact]]:
+    def list_missing_reported_facts(row: ScoredRowDefinition) -> Iterator[tuple[str, MissingOrConflictingReportedFact]]:
         gaps = ((r["bin"], gap) for r in listed_by_row[row.number] for gap in json.loads(r["lacks"]))
-        return ((bin, UnusableFact(*gap)) for bin, (number, *gap) in gaps if number == row.number)
+        return ((bin, MissingOrConflictingReportedFact(*gap)) for bin, (number, *gap) in gaps if number == row.number)
 
-    sheet = build_sheet(
-        edition, evaluation.part, evaluation.period, tallies, list_organisations_behind_outcome, list_missing_facts
+    sheet = build_evaluation_sheet(
+        edition,
+        evaluation.part,
+        evaluation.period,
+        tallies,
+        list_organisations_causing_outcome,
+        list_missing_reported_facts,
     )
     return SheetWithOrganisationCounts(sheet, next(iter(tallies.values())).organisations, missing_counts)
 
@@ -110,6 +120,6 @@ def _choose_listed_organisations_filter(
     facts.
     """
     if row_outcome:
-        return row_outcome.is_caused_by_results
-    last_year_too = needs_last_year_facts(tally)
+        return row_outcome.is_caused_by_organisation_results
+    last_year_too = needs_last_year_data(tally)
     return lambda now, before: now == "missing" or (last_year_too and before == "missing")

@@ -18,30 +18,30 @@ from eventsourcing.domain import event
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from services.scoring.body.domain import ID_NAMESPACE
-from services.scoring.evaluation.figures import Approval, Figures, SignedSheet
-from services.scoring.evaluation.objections import Answer, Objection
+from services.scoring.evaluation.figures import ApprovedSheetVersion, ComputedEvaluationScores, SignedEvaluationSheet
+from services.scoring.evaluation.objections import AnswerToObjection, Objection
 from services.scoring.evaluation.refusals import (
-    AnsweredAlready,
-    EvaluationIsApproved,
-    FiguresChanged,
+    AnotherImportInProgress,
+    DataReportingClosed,
+    DataReportingStillOpen,
+    DisputedScoresNotCorrected,
+    EvaluationAlreadyApproved,
+    EvaluationSheetAlreadySent,
+    EvaluationSheetNotSentYet,
     NoSuchObjection,
-    NotComputed,
-    NotSent,
-    ObjectionsMayCome,
-    ObjectionsOver,
+    ObjectionAlreadyAnswered,
+    ObjectionPeriodEnded,
+    ObjectionPeriodStillOpen,
     ObjectionsUnanswered,
-    ObjectionUpheld,
-    OtherImportUnderWay,
-    ReportingClosed,
-    SentAlready,
-    StillOpen,
+    ScoresChangedBeforeApproval,
+    ScoresNotComputedYet,
 )
 from services.scoring.organisation.reported_facts import ReportingParty
 from services.scoring.sheet.facts import OrganisationKind
 from shared.contracts.canonical import digest_of
 from shared.contracts.schema_names import published_as
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 
 
 @published_as("services__scoring__evaluation__collecting__Stage")
@@ -55,7 +55,7 @@ class Stage(StrEnum):
     APPROVED = "approved"
 
 
-class FileTaken(BaseModel):
+class ImportedFileSummary(BaseModel):
     """Summary of an imported file: its digest and how many rows, organisations and facts it held."""
 
     model_config = ConfigDict(frozen=True)
@@ -75,7 +75,7 @@ class Evaluation(Aggregate):
 
     is_lockable = True
 
-    class Opened(Aggregate.Created):
+    class EvaluationOpened(Aggregate.Created):
         evaluation: UUID
         body: UUID
         bin: str
@@ -91,7 +91,7 @@ class Evaluation(Aggregate):
         at: datetime
 
     class ImportCompleted(Aggregate.Event):
-        taken: FileTaken
+        taken: ImportedFileSummary
         by: ReportingParty
         at: datetime
 
@@ -100,20 +100,20 @@ class Evaluation(Aggregate):
         reason: str
         at: datetime
 
-    class ReportingEnded(Aggregate.Event):
+    class DataReportingEnded(Aggregate.Event):
         at: datetime
 
     class ScoresComputed(Aggregate.Event):
-        name: Names
-        figures: Figures
+        name: TrilingualName
+        figures: ComputedEvaluationScores
         at: datetime
 
-    class SentForObjections(Aggregate.Event):
+    class SheetSentForObjections(Aggregate.Event):
         due: datetime
         zone: str
         at: datetime
 
-    class StateBodyAgreed(Aggregate.Event):
+    class StateBodyAgreedToScores(Aggregate.Event):
         by: UUID
         at: datetime
 
@@ -122,9 +122,9 @@ class Evaluation(Aggregate):
 
     class ObjectionAnswered(Aggregate.Event):
         number: int
-        answer: Answer
+        answer: AnswerToObjection
 
-    class Approved(Aggregate.Event):
+    class EvaluationSheetApproved(Aggregate.Event):
         """The evaluation sheet was approved.
 
         `text` stores exactly what was signed, since a later release might serialise it differently.
@@ -141,7 +141,7 @@ class Evaluation(Aggregate):
                 raise ValueError("the text isn't the one that the digest was taken of")
             return self
 
-    class Reopened(Aggregate.Event):
+    class EvaluationReopened(Aggregate.Event):
         by: UUID
         reason: str
         at: datetime
@@ -154,7 +154,7 @@ class Evaluation(Aggregate):
     def create_id(evaluation: UUID) -> str:
         return f"evaluation:{evaluation}"
 
-    @event(Opened)
+    @event(EvaluationOpened)
     def __init__(
         self,
         evaluation: UUID,
@@ -170,21 +170,21 @@ class Evaluation(Aggregate):
         self.period, self.part, self.kind, self.edition = period, part, kind, edition
         self.stage, self.since = Stage.OPEN, at
         self.importing: str | None = None
-        self.imported_files: dict[tuple[ReportingParty, str], FileTaken] = {}
-        self.name: Names | None = None
-        self.figures: Figures | None = None
+        self.imported_files: dict[tuple[ReportingParty, str], ImportedFileSummary] = {}
+        self.name: TrilingualName | None = None
+        self.figures: ComputedEvaluationScores | None = None
         self.due: datetime | None = None
         self.agreed = False
         self.objections: list[Objection] = []
-        self.figures_by_objection: dict[int, Figures] = {}
-        self.approvals: list[Approval] = []
+        self.figures_by_objection: dict[int, ComputedEvaluationScores] = {}
+        self.approvals: list[ApprovedSheetVersion] = []
         self.correction_reason: str | None = None
 
     # -- rules: collecting facts
 
     def require_open_for_reporting(self) -> None:
         if self.stage is not Stage.OPEN:
-            raise ReportingClosed(stage=self.stage)
+            raise DataReportingClosed(stage=self.stage)
 
     def begin_import(self, file: str, rows: int, at: datetime) -> None:
         """Record that the import of a file has started.
@@ -198,9 +198,9 @@ class Evaluation(Aggregate):
 
     def require_no_other_import(self, file: str) -> None:
         if self.importing not in (None, file):
-            raise OtherImportUnderWay(file=self.importing)
+            raise AnotherImportInProgress(file=self.importing)
 
-    def complete_import(self, taken: FileTaken, by: ReportingParty, at: datetime) -> FileTaken:
+    def complete_import(self, taken: ImportedFileSummary, by: ReportingParty, at: datetime) -> ImportedFileSummary:
         """Record that a file was fully imported, and return the summary of its first import.
 
         If the same party (the evaluating authority or the evaluated state body) sends the file again, nothing changes.
@@ -215,25 +215,25 @@ class Evaluation(Aggregate):
         if self.importing:
             self._apply_import_abandoned(self.importing, reason, at)
 
-    def close_reporting(self, at: datetime) -> None:
+    def close_data_reporting(self, at: datetime) -> None:
         """Close the evaluation to new reported facts.
 
         Do nothing if it is already closed. Raises OtherImportUnderWay during a file import.
         """
         if self.stage is Stage.OPEN:
             if self.importing:
-                raise OtherImportUnderWay(file=self.importing)
+                raise AnotherImportInProgress(file=self.importing)
             self._apply_reporting_ended(at)
 
     # -- rules: computing, sending and objecting
 
-    def record_computed_scores(self, name: Names, figures: Figures, at: datetime) -> None:
+    def record_computed_scores(self, name: TrilingualName, figures: ComputedEvaluationScores, at: datetime) -> None:
         """Record the computed scores. Recording the same scores again changes nothing."""
         if self.stage is Stage.OPEN:
-            raise StillOpen
+            raise DataReportingStillOpen
         if (self.name, self.figures) != (name, figures):
             if self.stage not in (Stage.CLOSED, Stage.COMPUTED):
-                raise SentAlready
+                raise EvaluationSheetAlreadySent
             self._apply_scores_computed(name, figures, at)
 
     def send_for_objections(self, due: datetime, zone: str, at: datetime) -> None:
@@ -242,9 +242,9 @@ class Evaluation(Aggregate):
         `zone` is the legal act's time zone, in which the deadline is shown.
         """
         if self.stage in (Stage.OPEN, Stage.CLOSED):
-            raise NotComputed
+            raise ScoresNotComputedYet
         if self.stage is Stage.COMPUTED:
-            self._require_objections_corrected()
+            self._require_disputed_scores_corrected()
             self._apply_sent_for_objections(due, zone, at)
 
     def record_state_body_agreement(self, by: UUID, at: datetime) -> None:
@@ -262,10 +262,10 @@ class Evaluation(Aggregate):
         if any(objection.is_duplicate_of(existing) for existing in self.objections):
             return
         if self.is_objection_period_over(objection.at):
-            raise ObjectionsOver(due=self.due)
+            raise ObjectionPeriodEnded(due=self.due)
         self._apply_objection_filed(objection)
 
-    def answer_objection(self, number: int, answer: Answer) -> None:
+    def answer_objection(self, number: int, answer: AnswerToObjection) -> None:
         """Record the answer to an objection. It is allowed at any stage before approval, also after a reopening."""
         self._require_not_approved()
         objection = next((o for o in self.objections if o.number == number), None)
@@ -274,7 +274,7 @@ class Evaluation(Aggregate):
         if objection.answer is None:
             self._apply_objection_answered(number, answer)
         elif (objection.answer.upheld, objection.answer.words) != (answer.upheld, answer.words):
-            raise AnsweredAlready
+            raise ObjectionAlreadyAnswered
 
     # -- rules: approving and reopening
 
@@ -297,11 +297,11 @@ class Evaluation(Aggregate):
         self.require_sheet_sent()
         text = self.signed_sheet.text
         if digest != digest_of(text):
-            raise FiguresChanged(expected=digest_of(text))
+            raise ScoresChangedBeforeApproval(expected=digest_of(text))
         self._require_objections_answered()
-        self._require_objections_corrected()
+        self._require_disputed_scores_corrected()
         if not self.is_objection_period_over(at):
-            raise ObjectionsMayCome(due=self.due)
+            raise ObjectionPeriodStillOpen(due=self.due)
         self._apply_sheet_approved(by, text, digest, at)
 
     # -- reading
@@ -317,7 +317,7 @@ class Evaluation(Aggregate):
         return [o.number for o in self.objections if o.answer is None]
 
     @property
-    def uncorrected_objections(self) -> list[int]:
+    def accepted_objections_awaiting_correction(self) -> list[int]:
         """Numbers of the objections that were upheld (accepted), but whose disputed scores have not been corrected
         yet.
         """
@@ -329,12 +329,12 @@ class Evaluation(Aggregate):
         return len(self.approvals) + (self.stage is not Stage.APPROVED)
 
     @property
-    def approval(self) -> Approval | None:
+    def approval(self) -> ApprovedSheetVersion | None:
         """The current approval, or None if the evaluation is not approved or has been reopened."""
         return self.approvals[-1] if self.stage is Stage.APPROVED else None
 
     @property
-    def signed_sheet(self) -> SignedSheet:
+    def signed_sheet(self) -> SignedEvaluationSheet:
         """The evaluation sheet that was signed or is ready to be signed.
 
         Raises NotComputed if there are no scores yet.
@@ -342,8 +342,8 @@ class Evaluation(Aggregate):
         if self.approval:
             return self.approval.signed_sheet
         if self.figures is None or self.name is None:
-            raise NotComputed
-        return SignedSheet(
+            raise ScoresNotComputedYet
+        return SignedEvaluationSheet(
             evaluation=self.evaluation,
             body=self.bin,
             name=self.name,
@@ -361,19 +361,19 @@ class Evaluation(Aggregate):
     def require_sheet_sent(self) -> None:
         self._require_not_approved()
         if self.stage is not Stage.SENT:
-            raise NotSent
+            raise EvaluationSheetNotSentYet
 
     def _require_not_approved(self) -> None:
         if self.stage is Stage.APPROVED:
-            raise EvaluationIsApproved
+            raise EvaluationAlreadyApproved
 
     def _require_objections_answered(self) -> None:
         if self.unanswered_objections:
             raise ObjectionsUnanswered(numbers=self.unanswered_objections)
 
-    def _require_objections_corrected(self) -> None:
-        if self.uncorrected_objections:
-            raise ObjectionUpheld(numbers=self.uncorrected_objections)
+    def _require_disputed_scores_corrected(self) -> None:
+        if self.accepted_objections_awaiting_correction:
+            raise DisputedScoresNotCorrected(numbers=self.accepted_objections_awaiting_correction)
 
     # -- state
 
@@ -382,7 +382,7 @@ class Evaluation(Aggregate):
         self.importing = file
 
     @event(ImportCompleted)
-    def _apply_import_completed(self, taken: FileTaken, by: ReportingParty, at: datetime) -> None:
+    def _apply_import_completed(self, taken: ImportedFileSummary, by: ReportingParty, at: datetime) -> None:
         self.imported_files[by, taken.file] = taken
         if self.importing == taken.file:
             self.importing = None
@@ -391,19 +391,19 @@ class Evaluation(Aggregate):
     def _apply_import_abandoned(self, file: str, reason: str, at: datetime) -> None:
         self.importing = None
 
-    @event(ReportingEnded)
+    @event(DataReportingEnded)
     def _apply_reporting_ended(self, at: datetime) -> None:
         self.stage, self.since = Stage.CLOSED, at
 
     @event(ScoresComputed)
-    def _apply_scores_computed(self, name: Names, figures: Figures, at: datetime) -> None:
+    def _apply_scores_computed(self, name: TrilingualName, figures: ComputedEvaluationScores, at: datetime) -> None:
         self.stage, self.since, self.name, self.figures = Stage.COMPUTED, at, name, figures
 
-    @event(SentForObjections)
+    @event(SheetSentForObjections)
     def _apply_sent_for_objections(self, due: datetime, zone: str, at: datetime) -> None:
         self.stage, self.since, self.due = Stage.SENT, at, due.astimezone(ZoneInfo(zone))
 
-    @event(StateBodyAgreed)
+    @event(StateBodyAgreedToScores)
     def _apply_state_body_agreed(self, by: UUID, at: datetime) -> None:
         self.agreed = True
 
@@ -414,17 +414,17 @@ class Evaluation(Aggregate):
         self.figures_by_objection[objection.number] = self.figures
 
     @event(ObjectionAnswered)
-    def _apply_objection_answered(self, number: int, answer: Answer) -> None:
+    def _apply_objection_answered(self, number: int, answer: AnswerToObjection) -> None:
         self.objections = [
             o.model_copy(update={"answer": answer}) if o.number == number else o for o in self.objections
         ]
 
-    @event(Approved)
+    @event(EvaluationSheetApproved)
     def _apply_sheet_approved(self, by: UUID, text: str, digest: str, at: datetime) -> None:
-        self.approvals.append(Approval(self.version_number, text, digest, by, at))
+        self.approvals.append(ApprovedSheetVersion(self.version_number, text, digest, by, at))
         self.stage, self.since = Stage.APPROVED, at
 
-    @event(Reopened)
+    @event(EvaluationReopened)
     def _apply_evaluation_reopened(self, by: UUID, reason: str, at: datetime) -> None:
         if self.stage is Stage.APPROVED:
             self.correction_reason = reason
@@ -433,16 +433,16 @@ class Evaluation(Aggregate):
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
-    "evaluation.opened": Evaluation.Opened,
+    "evaluation.opened": Evaluation.EvaluationOpened,
     "evaluation.import-begun": Evaluation.ImportStarted,
     "evaluation.import-completed": Evaluation.ImportCompleted,
     "evaluation.import-abandoned": Evaluation.ImportAbandoned,
-    "evaluation.closed": Evaluation.ReportingEnded,
+    "evaluation.closed": Evaluation.DataReportingEnded,
     "evaluation.computed": Evaluation.ScoresComputed,
-    "evaluation.sent-for-objections": Evaluation.SentForObjections,
-    "evaluation.agreed": Evaluation.StateBodyAgreed,
+    "evaluation.sent-for-objections": Evaluation.SheetSentForObjections,
+    "evaluation.agreed": Evaluation.StateBodyAgreedToScores,
     "evaluation.objected": Evaluation.ObjectionFiled,
     "evaluation.objection-answered": Evaluation.ObjectionAnswered,
-    "evaluation.approved": Evaluation.Approved,
-    "evaluation.taken-up-again": Evaluation.Reopened,
+    "evaluation.approved": Evaluation.EvaluationSheetApproved,
+    "evaluation.taken-up-again": Evaluation.EvaluationReopened,
 }

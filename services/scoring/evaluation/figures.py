@@ -8,14 +8,16 @@ from uuid import UUID
 from pydantic import BaseModel, ConfigDict
 
 from shared.contracts.canonical import canonical, digest_of
-from shared.procedure.basics import Names
+from shared.contracts.schema_names import published_as
+from shared.procedure.basics import TrilingualName
 
 
 class FrozenModel(BaseModel):
     model_config = ConfigDict(frozen=True)
 
 
-class Scored(FrozenModel):
+@published_as("Scored")
+class ScoredSheetRow(FrozenModel):
     """A row of the evaluation sheet with its points.
 
     `organisations` is the number of organisations that determined the row's outcome. `assumed` is the number of
@@ -23,17 +25,17 @@ class Scored(FrozenModel):
     """
 
     number: str
-    criterion: Names
+    criterion: TrilingualName
     outcome: str
     points: int
     max: int
     paragraph: str
-    because: Names
+    because: TrilingualName
     organisations: int
     assumed: int
 
 
-class SignedRow(Scored):
+class SignedEvaluationSheetRow(ScoredSheetRow):
     """A scored row of the evaluation sheet, as signed.
 
     `named` holds the business ids (BINs) of the first few organisations that determined the row's outcome.
@@ -42,20 +44,20 @@ class SignedRow(Scored):
     named: tuple[str, ...]
 
 
-class Figures(FrozenModel):
+class ComputedEvaluationScores(FrozenModel):
     """The computed scores of an evaluation sheet.
 
     `facts` is one hash over the hashes of each organisation's reported facts, ordered by business id (BIN).
     """
 
-    rows: tuple[SignedRow, ...]
+    rows: tuple[SignedEvaluationSheetRow, ...]
     total: int
     max: int
     organisations: int
     facts: str
 
 
-class SignedSheet(FrozenModel):
+class SignedEvaluationSheet(FrozenModel):
     """The signed content of an evaluation sheet: state body, period, edition of the scoring rules, and scores.
 
     A corrected sheet also names the version that it corrects and the reason. `body` is the state body's business id
@@ -64,12 +66,12 @@ class SignedSheet(FrozenModel):
 
     evaluation: UUID
     body: str
-    name: Names
+    name: TrilingualName
     period: int
     part: str
     edition: str
     number: int
-    figures: Figures
+    figures: ComputedEvaluationScores
     corrects: str | None = None
     reason: str | None = None
 
@@ -84,7 +86,7 @@ class SignedSheet(FrozenModel):
 
 
 @dataclass(frozen=True)
-class Approval:
+class ApprovedSheetVersion:
     """An approved, immutable version of the evaluation sheet. `text` is exactly what was signed."""
 
     number: int
@@ -94,6 +96,6 @@ class Approval:
     at: datetime
 
     @cached_property
-    def signed_sheet(self) -> SignedSheet:
+    def signed_sheet(self) -> SignedEvaluationSheet:
         """The evaluation sheet, parsed from its signed JSON text with the current pydantic model."""
-        return SignedSheet.model_validate_json(self.text)
+        return SignedEvaluationSheet.model_validate_json(self.text)

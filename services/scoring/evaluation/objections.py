@@ -13,10 +13,11 @@ import yaml
 from pydantic import BaseModel, ConfigDict
 
 from shared.calendar.calendar import get_calendar
-from shared.calendar.deadline import Due, compute_deadline
+from shared.calendar.deadline import CalculatedDeadline, compute_deadline
 from shared.calendar.term import Term
-from shared.procedure.act import Act
-from shared.procedure.basics import Names
+from shared.contracts.schema_names import published_as
+from shared.procedure.act import LegalAct
+from shared.procedure.basics import TrilingualName
 
 
 class ObjectionRules(BaseModel):
@@ -29,9 +30,9 @@ class ObjectionRules(BaseModel):
 
     assumed: Literal[True]
     working_days: int
-    grounds: dict[str, Names]
+    grounds: dict[str, TrilingualName]
 
-    def calculate_deadline(self, sent: datetime, act: Act) -> Due:
+    def calculate_deadline(self, sent: datetime, act: LegalAct) -> CalculatedDeadline:
         """Return the deadline for objecting to an evaluation sheet that was sent at this time."""
         return compute_deadline(sent, Term(working_days=self.working_days), get_calendar(act.zone, act.calendar))
 
@@ -41,7 +42,8 @@ def load_objection_rules() -> ObjectionRules:
     return ObjectionRules.model_validate(yaml.safe_load((Path(__file__).parent / "objections.yaml").read_text()))
 
 
-class Answer(BaseModel):
+@published_as("Answer")
+class AnswerToObjection(BaseModel):
     """The evaluating authority's answer to an objection.
 
     If the objection is upheld (accepted), the scores must change before approval.
@@ -68,12 +70,12 @@ class Objection(BaseModel):
     by: UUID
     against: str
     ground: str
-    title: Names
+    title: TrilingualName
     row: str | None
     organisation: str | None
     words: str
     at: datetime
-    answer: Answer | None = None
+    answer: AnswerToObjection | None = None
 
     @property
     def upheld(self) -> bool:

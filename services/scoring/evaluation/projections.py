@@ -8,13 +8,14 @@ from pydantic import AwareDatetime, BaseModel, Field, TypeAdapter
 
 from services.scoring.aggregates import accept_every_event, load_empty_projection_context, replay_aggregate
 from services.scoring.evaluation.domain import Evaluation, Stage
-from services.scoring.evaluation.figures import Scored
-from services.scoring.organisation.projections import check_for_missing_facts
+from services.scoring.evaluation.figures import ScoredSheetRow
+from services.scoring.organisation.projections import check_for_missing_reported_data
+from shared.contracts.schema_names import published_as
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow
 from shared.pagination import Page, decode_cursor, encode_cursor
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 
 CREATE_TABLE_SQL = """create table {table}(
   subject text primary key, id uuid not null, body uuid not null, bin text not null, period int not null, part text not null,
@@ -37,15 +38,15 @@ LIST_EVALUATIONS_SQL = (
 RANKING_SQL = f"""select *, rank() over (partition by period order by total desc) as place \
 from ({SELECT_EVALUATION_WITH_BODY_NAME_SQL}) named
   where ($1::int is null or period = $1) and part = $2 and total is not null order by period desc, total desc, bin"""
-APPROVED_PERIODS_SQL = (
+APPROVED_YEARLY_RESULTS_SQL = (
     f"{SELECT_EVALUATION_WITH_BODY_NAME_SQL}"
     " where e.body = $1 and e.part = $2 and e.total is not null order by e.period"
 )
-SCORED_ROWS_ADAPTER = TypeAdapter(list[Scored])
-NextStep = Literal[
+SCORED_ROWS_ADAPTER = TypeAdapter(list[ScoredSheetRow])
+NextEvaluationStep = Literal[
     "facts", "missing-facts", "closing", "computation", "sending", "body", "answer", "correction", "approval", "nothing"
 ]
-NEXT_STEP_BY_STAGE: dict[Stage, NextStep] = {
+NEXT_STEP_BY_STAGE: dict[Stage, NextEvaluationStep] = {
     Stage.OPEN: "closing",
     Stage.CLOSED: "computation",
     Stage.COMPUTED: "sending",
@@ -56,7 +57,8 @@ STEPS_NEEDING_COMPLETE_DATA = ("closing", "computation")
 """Evaluation steps that are shown as the next step only after all required facts have been reported."""
 
 
-class Line(BaseModel):
+@published_as("Line")
+class EvaluationListItem(BaseModel):
     """One item in the list of evaluations.
 
     `computed` is the current total score. `total` and `max` are the total and the maximum score of the latest approved
@@ -66,7 +68,7 @@ class Line(BaseModel):
     id: UUID
     body: UUID
     bin: str
-    name: Names
+    name: TrilingualName
     period: int = Field(examples=[2022])
     part: str = Field(examples=["state-enterprises"])
     stage: Stage
@@ -76,14 +78,15 @@ class Line(BaseModel):
     computed: int | None
     total: int | None
     max: int | None
-    awaits: NextStep | None = Field(
+    awaits: NextEvaluationStep | None = Field(
         None,
         description="The next step. `facts`: no organisation is reported yet; `body`: the body may object; `answer`: to an "
         "objection; `correction`: after an upheld objection. Hidden from reporters",
     )
 
 
-class Ranked(BaseModel):
+@published_as("Ranked")
+class StateBodyRankingItem(BaseModel):
     """A state body's rank among all approved evaluations of one year and one part of the evaluation sheet.
 
     Equal total scores share a rank.
@@ -92,21 +95,22 @@ class Ranked(BaseModel):
     place: int
     body: UUID
     bin: str
-    name: Names
+    name: TrilingualName
     evaluation: UUID
     total: int
     max: int
     period: int
 
 
-class Period(BaseModel):
+@published_as("Period")
+class YearlyEvaluationResult(BaseModel):
     """A state body's approved evaluation result for one year, with the points of each row."""
 
     period: int
     evaluation: UUID
     total: int
     max: int
-    rows: list[Scored]
+    rows: list[ScoredSheetRow]
 
 
 async def list_evaluations(
@@ -118,15 +122,17 @@ async def list_evaluations(
     cursor: str | None,
     limit: int,
     now: datetime,
-) -> Page[Line]:
+) -> Page[EvaluationListItem]:
     """Return one page of the evaluations of these state bodies (None for all), newest period first."""
     after = decode_cursor(cursor, tuple[int, UUID]) if cursor else (None, None)
     rows = await pool.fetch(LIST_EVALUATIONS_SQL, bodies, period, part, stage, *after, limit + 1)
     items = [
-        Line(**{**_parse_state_body_name(r), **{n: r[n] for n in Line.model_fields if n != "name"}})
+        EvaluationListItem(
+            **{**_parse_state_body_name(r), **{n: r[n] for n in EvaluationListItem.model_fields if n != "name"}}
+        )
         for r in rows[:limit]
     ]
-    has_missing_facts = await check_for_missing_facts(
+    has_missing_facts = await check_for_missing_reported_data(
         pool, [line.id for line in items if line.awaits in STEPS_NEEDING_COMPLETE_DATA]
     )
     for line in items:
@@ -140,10 +146,10 @@ async def list_existing_evaluation_keys(pool: DbPool) -> set[tuple[int, UUID, st
     return {tuple(r) for r in await pool.fetch("select period, body, part from views.evaluations")}
 
 
-async def rank_state_bodies(pool: DbPool, period: int | None, part: str) -> list[Ranked]:
+async def rank_state_bodies(pool: DbPool, period: int | None, part: str) -> list[StateBodyRankingItem]:
     records = await pool.fetch(RANKING_SQL, period, part)
     return [
-        Ranked(
+        StateBodyRankingItem(
             place=r["place"],
             body=r["body"],
             bin=r["bin"],
@@ -157,11 +163,11 @@ async def rank_state_bodies(pool: DbPool, period: int | None, part: str) -> list
     ]
 
 
-async def list_approved_periods(pool: DbPool, body: UUID, part: str) -> list[Period]:
+async def list_approved_yearly_results(pool: DbPool, body: UUID, part: str) -> list[YearlyEvaluationResult]:
     """Return a state body's approved results in one part of the evaluation sheet, oldest year first."""
-    records = await pool.fetch(APPROVED_PERIODS_SQL, body, part)
+    records = await pool.fetch(APPROVED_YEARLY_RESULTS_SQL, body, part)
     return [
-        Period(
+        YearlyEvaluationResult(
             period=r["period"],
             evaluation=r["id"],
             total=r["total"],
@@ -173,20 +179,20 @@ async def list_approved_periods(pool: DbPool, body: UUID, part: str) -> list[Per
 
 
 def _parse_state_body_name(record: Any) -> dict[str, Any]:
-    return {"name": Names.model_validate_json(record["name"])}
+    return {"name": TrilingualName.model_validate_json(record["name"])}
 
 
-def _derive_next_evaluation_step(evaluation: Evaluation) -> NextStep:
+def _derive_next_evaluation_step(evaluation: Evaluation) -> NextEvaluationStep:
     if evaluation.unanswered_objections:
         return "answer"
-    if evaluation.uncorrected_objections:
+    if evaluation.accepted_objections_awaiting_correction:
         return "correction"
     return "approval" if evaluation.stage is Stage.SENT and evaluation.agreed else NEXT_STEP_BY_STAGE[evaluation.stage]
 
 
 def _adjust_next_step_for_data_and_deadline(
-    line: Line, has_missing_facts: bool | None, now: datetime
-) -> NextStep | None:
+    line: EvaluationListItem, has_missing_facts: bool | None, now: datetime
+) -> NextEvaluationStep | None:
     """Return an evaluation's next step, taking account of missing facts and a passed objection deadline.
 
     `has_missing_facts` is None if the evaluation has no organisations yet.

@@ -3,7 +3,7 @@
 from shared.refusal import NotFound, Refused
 
 
-class NoEditionThen(Refused):
+class NoScoringRulesForPeriod(Refused, code="no-edition-then"):
     """No installed edition of the scoring rules was in force at the end of this period."""
 
     status = 422
@@ -11,7 +11,7 @@ class NoEditionThen(Refused):
     param_names = ("period",)
 
 
-class PeriodNotOver(Refused):
+class EvaluationPeriodNotEnded(Refused, code="period-not-over"):
     """The period cannot be evaluated until its last day has passed."""
 
     status = 422
@@ -19,7 +19,7 @@ class PeriodNotOver(Refused):
     param_names = ("period",)
 
 
-class UnknownPart(Refused):
+class UnknownEvaluationSheetPart(Refused, code="unknown-part"):
     """The evaluation sheet has no part with this code."""
 
     status = 422
@@ -27,24 +27,24 @@ class UnknownPart(Refused):
     param_names = ("parts",)
 
 
-class ReportingClosed(Refused):
+class DataReportingClosed(Refused, code="reporting-closed"):
     """Facts cannot be reported at the evaluation's current stage."""
 
     param_names = ("stage",)
 
 
-class StillOpen(Refused):
+class DataReportingStillOpen(Refused, code="still-open"):
     """Scores cannot be computed while the evaluation is still open for reporting facts."""
 
 
-class OtherImportUnderWay(Refused):
+class AnotherImportInProgress(Refused, code="other-import-under-way"):
     """The import of a file has started and is not complete."""
 
     param_names = ("file",)
     is_temporary = True
 
 
-class FactsMissing(Refused):
+class RequiredScoringDataMissing(Refused, code="facts-missing"):
     """Some rows of the evaluation sheet cannot be scored because reported facts are missing or contradictory.
 
     No default score is ever assumed.
@@ -54,28 +54,28 @@ class FactsMissing(Refused):
     is_temporary = True
 
 
-class NotComputed(Refused):
+class ScoresNotComputedYet(Refused, code="not-computed"):
     """The evaluation's scores have not been computed yet."""
 
 
-class NotSent(Refused):
+class EvaluationSheetNotSentYet(Refused, code="not-sent"):
     """The evaluation sheet has not been sent to the evaluated state body yet."""
 
 
-class SentAlready(Refused):
+class EvaluationSheetAlreadySent(Refused, code="sent-already"):
     """The evaluation sheet was already sent to the state body.
 
     To change the scores, reopen the evaluation with a reason.
     """
 
 
-class ObjectionsOver(Refused):
+class ObjectionPeriodEnded(Refused, code="objections-over"):
     """Objections are no longer accepted: the deadline has passed, or the state body has agreed to its evaluation."""
 
     param_names = ("due",)
 
 
-class GroundNotListed(Refused):
+class ObjectionReasonNotAllowed(Refused, code="ground-not-listed"):
     """The reason (ground) given for the objection is not in the configured list of allowed reasons."""
 
     status = 422
@@ -87,7 +87,7 @@ class NoSuchObjection(NotFound):
     """The evaluation has no objection with this number."""
 
 
-class AnsweredAlready(Refused):
+class ObjectionAlreadyAnswered(Refused, code="answered-already"):
     """The objection already has a different answer."""
 
 
@@ -98,29 +98,29 @@ class ObjectionsUnanswered(Refused):
     is_temporary = True
 
 
-class ObjectionUpheld(Refused):
+class DisputedScoresNotCorrected(Refused, code="objection-upheld"):
     """An objection was upheld (accepted), but the disputed scores have not been corrected."""
 
     param_names = ("numbers",)
     is_temporary = True
 
 
-class ObjectionsMayCome(Refused):
+class ObjectionPeriodStillOpen(Refused, code="objections-may-come"):
     """The evaluation sheet cannot be approved yet: the state body has not agreed to it and still has time to object."""
 
     param_names = ("due",)
     is_temporary = True
 
 
-class FiguresChanged(Refused):
+class ScoresChangedBeforeApproval(Refused, code="figures-changed"):
     """The digest confirmed for approval does not match the evaluation's current scores."""
 
     param_names = ("expected",)
 
 
-class EvaluationIsApproved(Refused):
+class EvaluationAlreadyApproved(Refused, code="evaluation-is-approved"):
     """An approved evaluation cannot be changed. Reopen it with a reason to create a corrected version."""
 
 
-class NoSuchVersion(NotFound):
+class ApprovedSheetVersionNotFound(NotFound, code="no-such-version"):
     """The evaluation has no approved version with this number."""

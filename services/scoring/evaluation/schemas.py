@@ -6,15 +6,17 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.scoring.evaluation.domain import Evaluation, Stage
-from services.scoring.evaluation.figures import Approval
-from services.scoring.evaluation.objections import Answer, Objection
+from services.scoring.evaluation.figures import ApprovedSheetVersion
+from services.scoring.evaluation.objections import AnswerToObjection, Objection
 from services.scoring.evaluation.stages import build_stage_progress
 from shared.case.timeline import Stop
-from shared.procedure.basics import Names
+from shared.contracts.schema_names import published_as
+from shared.procedure.basics import TrilingualName
 from shared.texts.languages import Language
 
 
-class ApprovalShown(BaseModel):
+@published_as("ApprovalShown")
+class ApprovedSheetVersionResponse(BaseModel):
     """An approved version of the evaluation sheet. `digest` is the hash of exactly this `text`."""
 
     number: int
@@ -26,7 +28,8 @@ class ApprovalShown(BaseModel):
     reason: str | None
 
 
-class ObjectionShown(BaseModel):
+@published_as("ObjectionShown")
+class EvaluationObjectionResponse(BaseModel):
     """A state body's objection to the current or an earlier version of its evaluation sheet.
 
     Objections remain when an evaluation is reopened.
@@ -41,10 +44,11 @@ class ObjectionShown(BaseModel):
     organisation: str | None
     words: str
     at: AwareDatetime
-    answer: Answer | None
+    answer: AnswerToObjection | None
 
 
-class ToSign(BaseModel):
+@published_as("ToSign")
+class SheetAwaitingApprovalResponse(BaseModel):
     """The computed evaluation sheet that awaits approval: its version number, digest and canonical text."""
 
     number: int
@@ -52,7 +56,8 @@ class ToSign(BaseModel):
     text: str
 
 
-class EvaluationShown(BaseModel):
+@published_as("EvaluationShown")
+class EvaluationResponse(BaseModel):
     """One evaluation of a state body.
 
     `version` is the value for If-Match. `importing` is the SHA-256 of a file whose import is unfinished. Users with the
@@ -62,7 +67,7 @@ class EvaluationShown(BaseModel):
     id: UUID
     body: UUID
     bin: str
-    name: Names
+    name: TrilingualName
     period: int
     part: str
     edition: str
@@ -71,20 +76,20 @@ class EvaluationShown(BaseModel):
     importing: str | None
     due: AwareDatetime | None = Field(description="Deadline for objections. It is assumed; no act states it")
     agreed: bool
-    objections: list[ObjectionShown]
-    to_sign: ToSign | None
-    approvals: list[ApprovalShown]
+    objections: list[EvaluationObjectionResponse]
+    to_sign: SheetAwaitingApprovalResponse | None
+    approvals: list[ApprovedSheetVersionResponse]
     version: int
     way: list[Stop] = []
 
 
 def build_evaluation_response(
-    evaluation: Evaluation, name: Names, now: datetime, language: Language, *, full_access: bool
-) -> EvaluationShown:
+    evaluation: Evaluation, name: TrilingualName, now: datetime, language: Language, *, full_access: bool
+) -> EvaluationResponse:
     """Build the response for one evaluation. Without `full_access`, objections and unapproved scores are left out."""
     awaits_approval = evaluation.figures is not None and evaluation.stage is not Stage.APPROVED
     pending_sheet = evaluation.signed_sheet if awaits_approval and full_access else None
-    return EvaluationShown(
+    return EvaluationResponse(
         id=evaluation.evaluation,
         body=evaluation.body,
         bin=evaluation.bin,
@@ -98,7 +103,9 @@ def build_evaluation_response(
         due=evaluation.due,
         agreed=evaluation.agreed,
         objections=[_build_objection_response(o, language) for o in evaluation.objections if full_access],
-        to_sign=ToSign(number=pending_sheet.number, digest=pending_sheet.digest, text=pending_sheet.text)
+        to_sign=SheetAwaitingApprovalResponse(
+            number=pending_sheet.number, digest=pending_sheet.digest, text=pending_sheet.text
+        )
         if pending_sheet
         else None,
         approvals=[_build_approval_response(a) for a in evaluation.approvals],
@@ -107,12 +114,12 @@ def build_evaluation_response(
     )
 
 
-def _build_objection_response(objection: Objection, language: Language) -> ObjectionShown:
-    return ObjectionShown(**{**dict(objection), "title": getattr(objection.title, language)})
+def _build_objection_response(objection: Objection, language: Language) -> EvaluationObjectionResponse:
+    return EvaluationObjectionResponse(**{**dict(objection), "title": getattr(objection.title, language)})
 
 
-def _build_approval_response(approval: Approval) -> ApprovalShown:
-    return ApprovalShown(
+def _build_approval_response(approval: ApprovedSheetVersion) -> ApprovedSheetVersionResponse:
+    return ApprovedSheetVersionResponse(
         number=approval.number,
         digest=approval.digest,
         text=approval.text,

@@ -15,25 +15,25 @@ from services.scoring.access import (
     require_visible_evaluation,
 )
 from services.scoring.aggregates import load_evaluation
-from services.scoring.edition.adopted import load_edition
+from services.scoring.edition.adopted import load_scoring_rules_edition
 from services.scoring.evaluation import projections
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.evaluation.handlers import get_sheet_part_titles as known_parts
 from services.scoring.evaluation.handlers import require_known_sheet_part
 from services.scoring.evaluation.sheet_schemas import (
-    PartOption,
-    SheetShown,
+    EvaluationSheetResponse,
+    SheetPartDropdownOption,
     build_blank_printable_sheet_part,
     build_printable_sheet,
     build_sheet_part_option,
     build_sheet_response,
 )
-from services.scoring.papers.charts import PeriodTotal, render_periods_chart, render_points_chart
+from services.scoring.papers.charts import YearlyTotalScore, render_points_chart, render_yearly_scores_chart
 from services.scoring.papers.form import PrintableSheet
 from services.scoring.papers.page import render_sheet_html_page
 from services.scoring.papers.pdf import render_pdf
 from services.scoring.papers.workbook import render_workbook
-from shared.documents.seal import add_pdf_seal
+from shared.documents.seal import add_system_signature_to_pdf
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
@@ -65,7 +65,7 @@ async def get_evaluation_sheet(
     caller: CallerWithFullEvaluationAccess,
     language: RequestLanguage,
     number: VersionQuery = None,
-) -> SheetShown:
+) -> EvaluationSheetResponse:
     work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
     return await build_sheet_response(work, aggregate, number, language)
 
@@ -106,7 +106,7 @@ async def download_sheet_part_pdf(
 ) -> Response:
     form = await _load_printable_sheet(request, caller, evaluation, number, lang)
     return _build_download_response(
-        add_pdf_seal(await asyncio.to_thread(render_pdf, form), request.app.state.secret),
+        add_system_signature_to_pdf(await asyncio.to_thread(render_pdf, form), request.app.state.secret),
         "application/pdf",
         f"sheet-{evaluation}.pdf",
     )
@@ -129,7 +129,7 @@ async def get_evaluation_sheet_html(
     form = await _load_printable_sheet(request, caller, evaluation, number, lang)
     _, aggregate = await _load_visible_evaluation(request, caller, evaluation)
     return Response(
-        render_sheet_html_page(form, await _load_period_totals(request, aggregate.body, aggregate.part)),
+        render_sheet_html_page(form, await _load_yearly_total_scores(request, aggregate.body, aggregate.part)),
         media_type="text/html; charset=utf-8",
     )
 
@@ -162,7 +162,7 @@ async def download_full_pdf(
 ) -> Response:
     forms = await _load_all_printable_sheet_parts(request, caller, evaluation, lang)
     return _build_download_response(
-        add_pdf_seal(await asyncio.to_thread(render_pdf, *forms), request.app.state.secret),
+        add_system_signature_to_pdf(await asyncio.to_thread(render_pdf, *forms), request.app.state.secret),
         "application/pdf",
         f"whole-sheet-{evaluation}.pdf",
     )
@@ -192,17 +192,17 @@ async def get_points_chart(
     summary="List the parts of the sheet as form options",
     dependencies=[REQUIRE_SCORING_READ_ROLE],
 )
-async def list_sheet_parts(language: RequestLanguage) -> list[PartOption]:
+async def list_sheet_parts(language: RequestLanguage) -> list[SheetPartDropdownOption]:
     return [build_sheet_part_option(code, language) for code in known_parts()]
 
 
 @router.get("/comparison", name="comparison", summary="List a body's approved results in one part, by period")
 async def get_score_comparison_by_year(
     body: UUID, part: str, request: Request, caller: CallerWithFullEvaluationAccess
-) -> list[projections.Period]:
+) -> list[projections.YearlyEvaluationResult]:
     require_state_body_access(caller, body)
     require_known_sheet_part(part)
-    return await projections.list_approved_periods(get_service_node(request).store.pool, body, part)
+    return await projections.list_approved_yearly_results(get_service_node(request).store.pool, body, part)
 
 
 @router.get(
@@ -217,11 +217,11 @@ async def get_score_comparison_chart(
 ) -> Response:
     require_state_body_access(caller, body)
     require_known_sheet_part(part)
-    results = await _load_period_totals(request, body, part)
+    results = await _load_yearly_total_scores(request, body, part)
     if not results:
         raise NotFound
     return Response(
-        await asyncio.to_thread(render_periods_chart, results, lang or caller.language), media_type=SVG_MEDIA_TYPE
+        await asyncio.to_thread(render_yearly_scores_chart, results, lang or caller.language), media_type=SVG_MEDIA_TYPE
     )
 
 
@@ -231,7 +231,9 @@ async def get_score_comparison_chart(
     summary="Rank the bodies by approved total in one part, for one period or each",
     dependencies=[REQUIRE_FULL_EVALUATION_ACCESS],
 )
-async def get_state_body_ranking(part: str, request: Request, period: YearQuery = None) -> list[projections.Ranked]:
+async def get_state_body_ranking(
+    part: str, request: Request, period: YearQuery = None
+) -> list[projections.StateBodyRankingItem]:
     """Rank all state bodies by total score. Approved results are public, so state bodies see each other's totals."""
     require_known_sheet_part(part)
     return await projections.rank_state_bodies(get_service_node(request).store.pool, period, part)
@@ -260,9 +262,14 @@ async def _load_all_printable_sheet_parts(
     Parts for which no evaluation was opened are included, without points. Raises UnknownEvaluation.
     """
     work, aggregate = await _load_visible_evaluation(request, caller, evaluation)
-    parts, language = (await load_edition(work, aggregate.edition)).evaluation.scale.parts, lang or caller.language
+    parts, language = (
+        (await load_scoring_rules_edition(work, aggregate.edition)).evaluation.scale.parts,
+        lang or caller.language,
+    )
     evaluations_by_part = {
-        p: await work.find(Evaluation, Evaluation.create_id(Evaluation.derive_id(aggregate.body, aggregate.period, p)))
+        p: await work.find_aggregate(
+            Evaluation, Evaluation.create_id(Evaluation.derive_id(aggregate.body, aggregate.period, p))
+        )
         for p in parts
     }
     return [
@@ -275,9 +282,9 @@ async def _load_all_printable_sheet_parts(
     ]
 
 
-async def _load_period_totals(request: Request, body: UUID, part: str) -> list[PeriodTotal]:
-    results = await projections.list_approved_periods(get_service_node(request).store.pool, body, part)
-    return [PeriodTotal(p.period, p.total, p.max) for p in results]
+async def _load_yearly_total_scores(request: Request, body: UUID, part: str) -> list[YearlyTotalScore]:
+    results = await projections.list_approved_yearly_results(get_service_node(request).store.pool, body, part)
+    return [YearlyTotalScore(p.period, p.total, p.max) for p in results]
 
 
 def _build_download_response(content: bytes, media_type: str, name: str) -> Response:

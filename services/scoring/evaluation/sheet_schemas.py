@@ -9,20 +9,21 @@ from zoneinfo import ZoneInfo
 from pydantic import BaseModel, Field
 
 from services.scoring.aggregates import load_state_body
-from services.scoring.edition.adopted import load_edition
+from services.scoring.edition.adopted import load_scoring_rules_edition
 from services.scoring.evaluation.counting import (
     MAX_LISTED_ORGANISATIONS,
     compute_sheet_from_read_model,
     open_read_snapshot,
 )
 from services.scoring.evaluation.domain import Evaluation, Stage
-from services.scoring.evaluation.figures import Approval, SignedSheet
-from services.scoring.evaluation.handlers import get_installed_editions, get_sheet_part_titles
-from services.scoring.evaluation.refusals import NoSuchVersion
-from services.scoring.organisation.projections import count_unprojected_organisations
+from services.scoring.evaluation.figures import ApprovedSheetVersion, SignedEvaluationSheet
+from services.scoring.evaluation.handlers import get_installed_scoring_rules_editions, get_sheet_part_titles
+from services.scoring.evaluation.refusals import ApprovedSheetVersionNotFound
+from services.scoring.organisation.projections import count_organisations_not_in_read_model
 from services.scoring.papers.form import PrintableSheet, SheetMetadata, build_sheet_view_model
-from services.scoring.sheet.result import Sheet, SheetRow
-from services.scoring.sheet.schemas import MissingShown, RowShown
+from services.scoring.sheet.result import ComputedSheetPart, SheetRow
+from services.scoring.sheet.schemas import MissingReportedFactResponse, RowShown
+from shared.contracts.schema_names import published_as
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
@@ -34,19 +35,20 @@ MAX_ORGANISATIONS_IN_DRAFT = 5_000
 class SheetVersion(NamedTuple):
     """One stored version of an evaluation sheet's scores. `approval` is None if they are not approved yet."""
 
-    signed: SignedSheet
+    signed: SignedEvaluationSheet
     digest: str
-    approval: Approval | None
+    approval: ApprovedSheetVersion | None
 
     @property
-    def sheet(self) -> Sheet:
+    def sheet(self) -> ComputedSheetPart:
         """The evaluation sheet, rebuilt from the stored scores."""
         figures = self.signed.figures
         rows = tuple(SheetRow(**dict(row)) for row in figures.rows)
-        return Sheet(self.signed.edition, self.signed.part, self.signed.period, rows, figures.max, ())
+        return ComputedSheetPart(self.signed.edition, self.signed.part, self.signed.period, rows, figures.max, ())
 
 
-class PartOption(BaseModel):
+@published_as("PartOption")
+class SheetPartDropdownOption(BaseModel):
     """A part of the evaluation sheet as an option of a form's drop-down list."""
 
     const: str = Field(examples=["state-enterprises"])
@@ -55,7 +57,8 @@ class PartOption(BaseModel):
     criteria: dict[str, str] = Field(description="Short names of its rows, keyed by official title")
 
 
-class SheetShown(BaseModel):
+@published_as("SheetShown")
+class EvaluationSheetResponse(BaseModel):
     """An evaluation sheet.
 
     `missing` lists the first facts that are still needed. `behind` counts the organisations whose latest facts are not
@@ -71,30 +74,30 @@ class SheetShown(BaseModel):
     total: int | None
     max: int
     organisations: int
-    missing: list[MissingShown]
+    missing: list[MissingReportedFactResponse]
     behind: int
     number: int | None
     digest: str | None
 
 
-def build_sheet_part_option(part: str, language: Language) -> PartOption:
+def build_sheet_part_option(part: str, language: Language) -> SheetPartDropdownOption:
     title, short = (
         getattr(get_sheet_part_titles()[part], language),
         {c: n.render(language, {}) for c, n in load_display_names("sheet-in-short").items()},
     )
     criteria = {
         getattr(row.title, language): short[code]
-        for edition in get_installed_editions()
+        for edition in get_installed_scoring_rules_editions()
         if part in edition.evaluation.scale.parts
         for row in edition.get_scored_rows(part)
         if (code := f"{edition.evaluation.act.code}/{row.line.scored_by}") in short
     }
-    return PartOption(const=part, title=title, short=short.get(part, title), criteria=criteria)
+    return SheetPartDropdownOption(const=part, title=title, short=short.get(part, title), criteria=criteria)
 
 
 async def build_sheet_response(
     work: UnitOfWork, evaluation: Evaluation, number: int | None, language: Language
-) -> SheetShown:
+) -> EvaluationSheetResponse:
     """Return the approved version of the evaluation sheet with this number. Raises NoSuchVersion.
 
     Without a number, return the stored scores. If none are stored yet, calculate them from the facts reported so far.
@@ -103,12 +106,12 @@ async def build_sheet_response(
     if version:
         sheet, organisations, behind_count = version.sheet, version.signed.figures.organisations, 0
     else:
-        edition = await load_edition(work, evaluation.edition)
+        edition = await load_scoring_rules_edition(work, evaluation.edition)
         async with open_read_snapshot(work.store.pool) as connection:
-            behind_count = await count_unprojected_organisations(connection, evaluation.evaluation)
+            behind_count = await count_organisations_not_in_read_model(connection, evaluation.evaluation)
             counted_sheet = await compute_sheet_from_read_model(connection, edition, evaluation)
         sheet, organisations = counted_sheet.sheet, counted_sheet.organisations
-    return SheetShown(
+    return EvaluationSheetResponse(
         evaluation=evaluation.evaluation,
         stage=evaluation.stage,
         edition=evaluation.edition,
@@ -132,12 +135,12 @@ async def build_printable_sheet(
 
     The version is chosen as in `build_sheet_response`.
     """
-    edition, version = await load_edition(work, evaluation.edition), _select_version(evaluation, number)
+    edition, version = await load_scoring_rules_edition(work, evaluation.edition), _select_version(evaluation, number)
     part, zone = edition.get_sheet_part(evaluation.part), ZoneInfo(edition.evaluation.act.zone)
     if version:
         return build_sheet_view_model(version.sheet, part, _build_sheet_metadata(evaluation, version, zone), language)
     async with open_read_snapshot(work.store.pool) as connection:
-        behind_count = await count_unprojected_organisations(connection, evaluation.evaluation)
+        behind_count = await count_organisations_not_in_read_model(connection, evaluation.evaluation)
         counted_sheet = await compute_sheet_from_read_model(connection, edition, evaluation, MAX_ORGANISATIONS_IN_DRAFT)
     body = await load_state_body(work, evaluation.body)
     metadata = SheetMetadata(body=body.name, drawn=evaluation.since.astimezone(zone).date(), behind=behind_count)
@@ -151,9 +154,9 @@ async def build_blank_printable_sheet_part(
 
     `sibling` is another evaluation of the same state body and year.
     """
-    edition, body = await load_edition(work, sibling.edition), await load_state_body(work, sibling.body)
+    edition, body = await load_scoring_rules_edition(work, sibling.edition), await load_state_body(work, sibling.body)
     computed_on = sibling.since.astimezone(ZoneInfo(edition.evaluation.act.zone)).date()
-    empty = Sheet(edition.digest, part, sibling.period, (), edition.get_sheet_part(part).max, ())
+    empty = ComputedSheetPart(edition.digest, part, sibling.period, (), edition.get_sheet_part(part).max, ())
     return build_sheet_view_model(
         empty, edition.get_sheet_part(part), SheetMetadata(body=body.name, drawn=computed_on), language
     )
@@ -182,7 +185,7 @@ def _select_version(evaluation: Evaluation, number: int | None) -> SheetVersion 
     if number is not None:
         approval = next((a for a in evaluation.approvals if a.number == number), None)
         if approval is None:
-            raise NoSuchVersion
+            raise ApprovedSheetVersionNotFound
     if approval:
         return SheetVersion(approval.signed_sheet, approval.digest, approval)
     if evaluation.figures is None:

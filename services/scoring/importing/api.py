@@ -9,17 +9,17 @@ from fastapi import APIRouter, Depends, File, Request, Response, UploadFile
 from services.scoring.access import (
     API_PREFIX,
     CallerWithReadAccess,
-    FactReporterCommandRequest,
+    DataReporterCommandRequest,
     get_visible_organisations,
 )
 from services.scoring.aggregates import load_evaluation
-from services.scoring.evaluation.domain import FileTaken
-from services.scoring.importing.progress import Import, list_recent_imports
+from services.scoring.evaluation.domain import ImportedFileSummary
+from services.scoring.importing.progress import FileImportProgress, list_recent_imports
 from services.scoring.importing.template import build_import_template
-from services.scoring.importing.upload import FactFileUpload, Imported
-from services.scoring.organisation.refusals import WrongFile
+from services.scoring.importing.upload import FileImportResponse, ReportedDataFileUpload
+from services.scoring.organisation.refusals import ImportFileHasInvalidRows
 from services.scoring.reporting import handlers
-from shared.tables.check import WrongTable
+from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
 from shared.web.command_execution import get_service_node
@@ -33,7 +33,7 @@ MAX_UPLOAD_MEGABYTES = 60
 REQUEST_BODY_LIMITS_BY_PATH = {f"{API_PREFIX}/evaluations/[^/]+/imports": MAX_UPLOAD_MEGABYTES}
 IMPORT_LIMITER = ConcurrencyLimit(2, retry_after_seconds=10)
 """Limit on concurrent imports per process. Each import uses a CPU core for minutes and disk space for its file."""
-DRY_RUN_IMPORT_SUMMARY = FileTaken(file="", rows=0, organisations=0, facts=0, new=0)
+DRY_RUN_IMPORT_SUMMARY = ImportedFileSummary(file="", rows=0, organisations=0, facts=0, new=0)
 """Placeholder file summary for the dry run of an import."""
 
 router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}/imports", tags=["imports"])
@@ -45,8 +45,8 @@ router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}/imports", tags
     dependencies=[Depends(IMPORT_LIMITER)],
 )
 async def import_file(
-    evaluation: UUID, request: Request, by: FactReporterCommandRequest, file: Annotated[UploadFile, File()]
-) -> Imported:
+    evaluation: UUID, request: Request, by: DataReporterCommandRequest, file: Annotated[UploadFile, File()]
+) -> FileImportResponse:
     """Import a file of facts about organisations.
 
     If the file was already imported, nothing changes, and the first result is returned with the `again` flag set. If
@@ -55,11 +55,13 @@ async def import_file(
     if by.optional_key is None:
         await by.execute(handlers.complete_import, evaluation, DRY_RUN_IMPORT_SUMMARY)
     request.state.body = b""  # The upload holds the same bytes. Do not keep a large file in memory twice.
-    upload = FactFileUpload(get_service_node(request), by.event_actor, by.actor_context, evaluation, by.idempotency_key)
+    upload = ReportedDataFileUpload(
+        get_service_node(request), by.event_actor, by.actor_context, evaluation, by.idempotency_key
+    )
     try:
         return await upload.import_file(file)
-    except WrongTable as invalid:
-        refused = WrongFile(problems=len(invalid.checked.problems))
+    except TableHasInvalidRows as invalid:
+        refused = ImportFileHasInvalidRows(problems=len(invalid.checked.problems))
         return build_cell_errors_response(request, refused, invalid)  # type: ignore[return-value]
 
 
@@ -85,7 +87,7 @@ async def download_import_template(
 @router.get("", name="imports", summary="List recent imports and their progress; reporters see only their own")
 async def list_imports(
     evaluation: UUID, request: Request, caller: CallerWithReadAccess, language: RequestLanguage
-) -> list[Import]:
+) -> list[FileImportProgress]:
     work = await begin_unit_of_work_for_reading(request, caller)
     sees_all_imports = get_visible_organisations(caller, (await load_evaluation(work, evaluation)).body) is None
     return await list_recent_imports(

@@ -4,14 +4,14 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from services.scoring.importing.row_checks import AllowedOrganisations, DuplicateRowChecker
-from services.scoring.sheet.facts import Organisation
+from services.scoring.sheet.facts import OrganisationWithReportedData
 from services.scoring.table.rows import get_table_spec, parse_organisation_row
 from shared.tables import check as tables
 from shared.tables.check import ProgressCallback, TableValidationResult, ignore_progress
 from shared.tables.rows import TableRowReader
 
 
-def validate_fact_file(
+def validate_import_file(
     file: Path,
     period: int,
     into: Path,
@@ -27,12 +27,12 @@ def validate_fact_file(
     return checked._replace(counts={"organisations": len(rows.earlier), "facts": rows.fact_count})
 
 
-def read_validated_rows(rows_file: Path) -> Iterator[Organisation]:
+def read_validated_rows(rows_file: Path) -> Iterator[OrganisationWithReportedData]:
     """Yield the organisations that `validate_fact_file` saved, one per row.
 
     An organisation may appear several times.
     """
-    return tables.read_validated_rows(rows_file, Organisation)
+    return tables.read_validated_rows(rows_file, OrganisationWithReportedData)
 
 
 class _RowValidator:
@@ -42,7 +42,7 @@ class _RowValidator:
         self.period, self.allowed = period, allowed
         self.earlier, self.fact_count = DuplicateRowChecker(), 0
 
-    def parse_row(self, row: TableRowReader) -> Organisation | None:
+    def parse_row(self, row: TableRowReader) -> OrganisationWithReportedData | None:
         organisation = parse_organisation_row(row, self.period)
         if organisation:
             self.earlier.check_row(organisation, row)

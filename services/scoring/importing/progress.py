@@ -8,13 +8,13 @@ from uuid import UUID, uuid4
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from services.scoring.organisation.refusals import ImportUnderWay
+from services.scoring.organisation.refusals import SameFileAlreadyBeingImported
 from shared.contracts.schema_names import published_as
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.refusal import Refused
-from shared.tables.check import WrongTable
+from shared.tables.check import TableHasInvalidRows
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
@@ -56,7 +56,8 @@ class Stage(StrEnum):
     BROKEN_OFF = "broken-off"
 
 
-class Import(BaseModel):
+@published_as("Import")
+class FileImportProgress(BaseModel):
     """Progress of one file upload: about `done` of `rows` rows are processed, first by validation and then by
     import.
     """
@@ -101,14 +102,14 @@ async def track_import(pool: DbPool, evaluation: UUID, account: UUID, file: str)
     """Track a file's import while the block runs. Raises ImportUnderWay if the same file is already being imported."""
     tracker = ProgressTracker(pool)
     if await pool.fetchval(START_IMPORT_SQL, tracker.id, evaluation, account, file) is None:
-        raise ImportUnderWay(file=file)
+        raise SameFileAlreadyBeingImported(file=file)
     await pool.execute(DELETE_OLD_IMPORTS_SQL, evaluation)
     heartbeat = asyncio.create_task(tracker.send_heartbeats())
     stage = Stage.BROKEN_OFF
     try:
         yield tracker
         stage = Stage.DONE
-    except (Refused, WrongTable):
+    except (Refused, TableHasInvalidRows):
         stage = Stage.REFUSED if tracker.stage is Stage.CHECKING else stage
         raise
     finally:
@@ -116,7 +117,9 @@ async def track_import(pool: DbPool, evaluation: UUID, account: UUID, file: str)
         await tracker.report_import_ended(stage)
 
 
-async def list_recent_imports(pool: DbPool, evaluation: UUID, account: UUID | None, language: Language) -> list[Import]:
+async def list_recent_imports(
+    pool: DbPool, evaluation: UUID, account: UUID | None, language: Language
+) -> list[FileImportProgress]:
     """Return an evaluation's most recent imports by this account, or by all accounts for None."""
     records = await pool.fetch(LIST_IMPORTS_SQL, evaluation, account)
-    return [Import(**r, title=get_display_name_for_code("imports", r["stage"], language)) for r in records]
+    return [FileImportProgress(**r, title=get_display_name_for_code("imports", r["stage"], language)) for r in records]

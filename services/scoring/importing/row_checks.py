@@ -6,9 +6,9 @@ fact.
 
 from typing import NamedTuple
 
-from services.scoring.organisation.refusals import OtherKindOfOrganisation
+from services.scoring.organisation.refusals import WrongOrganisationKind
 from services.scoring.refusals import NotYourOrganisation
-from services.scoring.sheet.facts import Organisation
+from services.scoring.sheet.facts import OrganisationWithReportedData
 from services.scoring.table import refusals
 from shared.tables.rows import TableRowReader
 
@@ -22,12 +22,12 @@ class AllowedOrganisations(NamedTuple):
     kind: str
     bins: tuple[str, ...] | None = None
 
-    def check_row(self, organisation: Organisation, row: TableRowReader) -> None:
+    def check_row(self, organisation: OrganisationWithReportedData, row: TableRowReader) -> None:
         """Add an error to the row if its organisation is not allowed."""
         if self.bins is not None and organisation.bin not in self.bins:
             row.add_error("bin", NotYourOrganisation(organisation=organisation.bin))
         if organisation.kind != self.kind:
-            row.add_error("kind", OtherKindOfOrganisation(organisation=organisation.bin, kind=self.kind))
+            row.add_error("kind", WrongOrganisationKind(organisation=organisation.bin, kind=self.kind))
 
 
 class _SeenOrganisation(NamedTuple):
@@ -51,7 +51,7 @@ class DuplicateRowChecker:
     def __len__(self) -> int:
         return len(self._seen)
 
-    def check_row(self, organisation: Organisation, row: TableRowReader) -> None:
+    def check_row(self, organisation: OrganisationWithReportedData, row: TableRowReader) -> None:
         """Add an error to the row if it contradicts or repeats an earlier row of the organisation, then remember the
         row.
         """
@@ -61,9 +61,9 @@ class DuplicateRowChecker:
             organisation.bin, _SeenOrganisation(row.get_cell_address_with_sheet("bin"), description_hash, 0)
         )
         if seen.description_hash != description_hash:
-            row.add_error("bin", refusals.DescribedOtherwise(earlier=seen.first_cell))
+            row.add_error("bin", refusals.OrganisationDetailsDifferBetweenRows(earlier=seen.first_cell))
         if seen.fact_bits & fact_bits:
-            row.add_error("bin", refusals.ReportedTwice(earlier=seen.first_cell))
+            row.add_error("bin", refusals.SameDataReportedInEarlierRow(earlier=seen.first_cell))
         self._seen[organisation.bin] = seen._replace(fact_bits=seen.fact_bits | fact_bits)
 
     def _get_bit_index(self, key: str) -> int:

@@ -16,17 +16,18 @@ from pydantic import Field
 
 from services.scoring.access import get_reportable_organisations
 from services.scoring.aggregates import load_evaluation
-from services.scoring.evaluation.domain import Evaluation, FileTaken
-from services.scoring.importing.check import read_validated_rows, validate_fact_file
+from services.scoring.evaluation.domain import Evaluation, ImportedFileSummary
+from services.scoring.importing.check import read_validated_rows, validate_import_file
 from services.scoring.importing.progress import ProgressTracker, track_import
 from services.scoring.importing.row_checks import AllowedOrganisations
 from services.scoring.reporting import handlers
 from services.scoring.reporting.handlers import get_reporting_party, resolve_reporting_actor
-from services.scoring.sheet.facts import Organisation
+from services.scoring.sheet.facts import OrganisationWithReportedData
+from shared.contracts.schema_names import published_as
 from shared.kernel.commands.idempotency import IdempotencyKey, find_previous_command_result
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.kernel.node import ServiceNode
-from shared.tables.check import TableValidationResult, WrongTable, iter_batches
+from shared.tables.check import TableHasInvalidRows, TableValidationResult, iter_batches
 from shared.tables.check_process import validate_table_in_subprocess
 from shared.web.commands import ActorContext
 from shared.web.table_uploads import save_upload
@@ -35,14 +36,15 @@ ROWS_PER_BATCH = 20
 """Rows saved per command. With 50, concurrent requests waited 0.3 s (p99); with 20, 0.04 s, at the same total time."""
 
 
-class Imported(FileTaken):
+@published_as("Imported")
+class FileImportResponse(ImportedFileSummary):
     """Result of importing a file."""
 
     again: bool = Field(False, description="The file was already imported, so nothing changed")
 
 
 @dataclass(frozen=True)
-class FactFileUpload:
+class ReportedDataFileUpload:
     """One upload of a file with facts about organisations, together with its caller and idempotency key."""
 
     node: ServiceNode
@@ -51,13 +53,13 @@ class FactFileUpload:
     evaluation: UUID
     key: IdempotencyKey
 
-    async def import_file(self, uploaded: UploadFile) -> Imported:
+    async def import_file(self, uploaded: UploadFile) -> FileImportResponse:
         """Validate the file, import it in batches, and store the result under the idempotency key.
 
         Raises WrongTable, ImportUnderWay, KeyReused, Stale, CheckFailed, or any error of reporting facts.
         """
         if stored_result := await find_previous_command_result(self.node.store, self.key):
-            return Imported.model_validate_json(stored_result.result)
+            return FileImportResponse.model_validate_json(stored_result.result)
         evaluation = await load_evaluation(await self.node.begin_unit_of_work(self.actor), self.evaluation)
         reporting_side = get_reporting_party(resolve_reporting_actor(self.acting, evaluation))
         with TemporaryDirectory(prefix="reglament-import-") as folder:
@@ -65,7 +67,7 @@ class FactFileUpload:
             file_digest = await asyncio.to_thread(save_upload, uploaded.file, file)
             await uploaded.close()
             if earlier := evaluation.imported_files.get((reporting_side, file_digest)):
-                return Imported(**earlier.model_dump(), again=True)
+                return FileImportResponse(**earlier.model_dump(), again=True)
             evaluation.require_open_for_reporting()
             self.acting.require_current_version(evaluation)
             async with track_import(self.node.store.pool, self.evaluation, self.acting.account, file_digest) as tracker:
@@ -73,14 +75,14 @@ class FactFileUpload:
 
     async def _validate_and_import(
         self, evaluation: Evaluation, file: Path, file_digest: str, tracker: ProgressTracker
-    ) -> Imported:
+    ) -> FileImportResponse:
         rows = file.with_name("rows")
         validation = partial(
-            validate_fact_file, file, evaluation.period, rows, allowed=self._get_allowed_organisations(evaluation)
+            validate_import_file, file, evaluation.period, rows, allowed=self._get_allowed_organisations(evaluation)
         )
         checked = await validate_table_in_subprocess(validation, tracker.report_validation_progress)
         if checked.problems:
-            raise WrongTable(checked)
+            raise TableHasInvalidRows(checked)
         await asyncio.to_thread(file.unlink)
         new = await self._import_batches(file_digest, checked, rows, tracker)
         return await self._complete_import(file_digest, checked, new)
@@ -97,17 +99,17 @@ class FactFileUpload:
         await tracker.report_import_progress(done, checked.rows)
         for part in iter_batches(read_validated_rows(rows), ROWS_PER_BATCH):
 
-            async def command(work: UnitOfWork, part: list[Organisation] = part) -> str:
+            async def command(work: UnitOfWork, part: list[OrganisationWithReportedData] = part) -> str:
                 return await handlers.import_batch(work, self.acting, self.evaluation, file, checked.rows, part)
 
-            new.update((await self.node.execute(command, self.actor)).result.split())
+            new.update((await self.node.execute_command(command, self.actor)).result.split())
             done += len(part)
             await tracker.report_import_progress(done, checked.rows)
         return new
 
-    async def _complete_import(self, file: str, checked: TableValidationResult, new: set[str]) -> Imported:
-        taken = FileTaken(file=file, rows=checked.rows, **checked.counts, new=len(new))
-        outcome = await self.node.execute(
+    async def _complete_import(self, file: str, checked: TableValidationResult, new: set[str]) -> FileImportResponse:
+        taken = ImportedFileSummary(file=file, rows=checked.rows, **checked.counts, new=len(new))
+        outcome = await self.node.execute_command(
             lambda work: handlers.complete_import(work, self.acting, self.evaluation, taken), self.actor, self.key
         )
-        return Imported.model_validate_json(outcome.result)
+        return FileImportResponse.model_validate_json(outcome.result)

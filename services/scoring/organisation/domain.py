@@ -8,15 +8,15 @@ from uuid import UUID
 
 from eventsourcing.domain import event
 
-from services.scoring.organisation.refusals import OtherKindOfOrganisation, SaidTwice
+from services.scoring.organisation.refusals import ConflictingValuesInOneReport, WrongOrganisationKind
 from services.scoring.organisation.reported_facts import (
     ReportingParty,
-    StoredFact,
+    StoredReportedFact,
     get_fact_report_storage_key,
     is_same_report,
 )
 from services.scoring.sheet import facts as sheet
-from services.scoring.sheet.facts import Fact, OrganisationKind
+from services.scoring.sheet.facts import OrganisationKind, ReportedFact
 from shared.identity.number import Bin
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
@@ -40,22 +40,22 @@ class ManagedOrganisation(Aggregate):
         region: str
         at: datetime
 
-    class FactsReported(Aggregate.Event):
-        facts: tuple[StoredFact, ...]
+    class OrganisationDataReported(Aggregate.Event):
+        facts: tuple[StoredReportedFact, ...]
         by: ReportingParty
         at: datetime
 
-    class FactValueDecided(Aggregate.Event):
+    class FinalReportedValueChosen(Aggregate.Event):
         """The evaluating authority chose the final value of a reported fact, and gave a reason.
 
         This value overrides all earlier and later reports of that fact, until the authority chooses another value.
         """
 
-        fact: StoredFact
+        fact: StoredReportedFact
         reason: str
         at: datetime
 
-    class Excluded(Aggregate.Event):
+    class OrganisationExcluded(Aggregate.Event):
         """The evaluating authority excluded the organisation because the state body does not manage it.
 
         Its facts no longer affect the scores.
@@ -64,7 +64,7 @@ class ManagedOrganisation(Aggregate):
         reason: str
         at: datetime
 
-    class Reincluded(Aggregate.Event):
+    class OrganisationReincluded(Aggregate.Event):
         """The authority reversed a mistaken exclusion of the organisation."""
 
         reason: str
@@ -89,8 +89,8 @@ class ManagedOrganisation(Aggregate):
     ) -> None:
         self.evaluation, self.part, self.period, self.edition = evaluation, part, period, edition
         self.bin, self.name, self.kind, self.region = bin, name, kind, region
-        self.reports: dict[tuple[str, ...], Fact] = {}
-        self.settlements: dict[str, Fact] = {}
+        self.reports: dict[tuple[str, ...], ReportedFact] = {}
+        self.settlements: dict[str, ReportedFact] = {}
         self.exclusion_reason: str | None = None
 
     # -- rules
@@ -98,24 +98,24 @@ class ManagedOrganisation(Aggregate):
     def update_details(self, name: str, kind: OrganisationKind, region: str, at: datetime) -> None:
         """Update the organisation's name and region. Raises OtherKindOfOrganisation if the kind differs."""
         if kind != self.kind:
-            raise OtherKindOfOrganisation(organisation=self.bin, kind=self.kind)
+            raise WrongOrganisationKind(organisation=self.bin, kind=self.kind)
         if (name, region) != (self.name, self.region):
             self._apply_details_changed(name, region, at)
 
-    def record_reported_facts(self, facts: Iterable[Fact], by: ReportingParty, at: datetime) -> None:
+    def record_reported_facts(self, facts: Iterable[ReportedFact], by: ReportingParty, at: datetime) -> None:
         """Record the facts that differ from what was reported before. Raises SaidTwice if two of them conflict."""
-        incoming: dict[tuple[str, ...], Fact] = {}
+        incoming: dict[tuple[str, ...], ReportedFact] = {}
         for fact in facts:
             if is_same_report(incoming.setdefault(get_fact_report_storage_key(fact, by), fact), fact):
                 continue
-            raise SaidTwice(organisation=self.bin, fact=fact.fact)
+            raise ConflictingValuesInOneReport(organisation=self.bin, fact=fact.fact)
         new = [
             f for slot, f in incoming.items() if slot not in self.reports or not is_same_report(self.reports[slot], f)
         ]
         if new:
             self._apply_facts_reported(tuple(new), by, at)
 
-    def set_final_fact_value(self, fact: Fact, reason: str, at: datetime) -> None:
+    def set_final_value_of_reported_fact(self, fact: ReportedFact, reason: str, at: datetime) -> None:
         """Set the final value of a fact, which overrides all reports of it.
 
         Repeating the same value changes nothing.
@@ -135,7 +135,7 @@ class ManagedOrganisation(Aggregate):
     # -- reading
 
     @property
-    def scoring_input(self) -> sheet.Organisation:
+    def scoring_input(self) -> sheet.OrganisationWithReportedData:
         """The organisation's data as input for scoring, with its facts sorted by key.
 
         Where the evaluating authority chose a fact's final value, that value replaces the reported ones.
@@ -143,10 +143,12 @@ class ManagedOrganisation(Aggregate):
         unsettled = {slot: fact for slot, fact in self.reports.items() if fact.key not in self.settlements}
         effective = unsettled | {(key,): fact for key, fact in self.settlements.items()}
         facts = tuple(fact for _, fact in sorted(effective.items()))
-        return sheet.Organisation(bin=Bin(self.bin), name=self.name, kind=self.kind, region=self.region, facts=facts)
+        return sheet.OrganisationWithReportedData(
+            bin=Bin(self.bin), name=self.name, kind=self.kind, region=self.region, facts=facts
+        )
 
     @property
-    def overruled_facts(self) -> list[Fact]:
+    def overridden_reported_facts(self) -> list[ReportedFact]:
         """The reported facts, earlier or later, that contradict the final value chosen by the evaluating authority."""
         settled = ((self.settlements.get(fact.key), fact) for _, fact in sorted(self.reports.items()))
         return [fact for settlement, fact in settled if settlement and settlement.content != fact.content]
@@ -157,19 +159,19 @@ class ManagedOrganisation(Aggregate):
     def _apply_details_changed(self, name: str, region: str, at: datetime) -> None:
         self.name, self.region = name, region
 
-    @event(FactsReported)
-    def _apply_facts_reported(self, facts: tuple[StoredFact, ...], by: ReportingParty, at: datetime) -> None:
+    @event(OrganisationDataReported)
+    def _apply_facts_reported(self, facts: tuple[StoredReportedFact, ...], by: ReportingParty, at: datetime) -> None:
         self.reports |= {get_fact_report_storage_key(fact, by): fact for fact in facts}
 
-    @event(FactValueDecided)
-    def _apply_fact_value_decided(self, fact: StoredFact, reason: str, at: datetime) -> None:
+    @event(FinalReportedValueChosen)
+    def _apply_fact_value_decided(self, fact: StoredReportedFact, reason: str, at: datetime) -> None:
         self.settlements[fact.key] = fact
 
-    @event(Excluded)
+    @event(OrganisationExcluded)
     def _apply_organisation_excluded(self, reason: str, at: datetime) -> None:
         self.exclusion_reason = reason
 
-    @event(Reincluded)
+    @event(OrganisationReincluded)
     def _apply_organisation_reincluded(self, reason: str, at: datetime) -> None:
         self.exclusion_reason = None
 
@@ -177,8 +179,8 @@ class ManagedOrganisation(Aggregate):
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "organisation.enrolled": ManagedOrganisation.AddedToEvaluation,
     "organisation.described": ManagedOrganisation.DetailsChanged,
-    "organisation.facts-reported": ManagedOrganisation.FactsReported,
-    "organisation.fact-settled": ManagedOrganisation.FactValueDecided,
-    "organisation.left-out": ManagedOrganisation.Excluded,
-    "organisation.counted-again": ManagedOrganisation.Reincluded,
+    "organisation.facts-reported": ManagedOrganisation.OrganisationDataReported,
+    "organisation.fact-settled": ManagedOrganisation.FinalReportedValueChosen,
+    "organisation.left-out": ManagedOrganisation.OrganisationExcluded,
+    "organisation.counted-again": ManagedOrganisation.OrganisationReincluded,
 }

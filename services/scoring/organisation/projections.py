@@ -14,9 +14,9 @@ from uuid import UUID
 from pydantic import BaseModel, Field
 
 from services.scoring.aggregates import accept_every_event, replay_aggregate
-from services.scoring.edition.adopted import load_editions
+from services.scoring.edition.adopted import load_scoring_rules_editions
 from services.scoring.organisation.domain import ManagedOrganisation
-from services.scoring.organisation.required_facts import summarise_missing_facts
+from services.scoring.organisation.required_facts import summarise_missing_reported_data
 from services.scoring.organisation.standings import (
     CHAR_BY_CRITERION_RESULT,
     ENCODED_CHARS_PER_SHEET_ROW,
@@ -25,15 +25,16 @@ from services.scoring.organisation.standings import (
     build_encoded_results_regex,
     encode_criterion_results,
 )
-from services.scoring.refusals import CantBeCounted, ViewBehind
+from services.scoring.refusals import ReadModelNotUpToDate, ReportedDataProcessingFailed
 from services.scoring.sheet.edition import ScoredRowDefinition, ScoringRulesEdition
-from services.scoring.sheet.fact_resolution import resolve_facts
-from services.scoring.sheet.facts import Organisation
-from services.scoring.sheet.questions import assess_resolved_facts
+from services.scoring.sheet.fact_resolution import resolve_conflicting_reported_facts
+from services.scoring.sheet.facts import OrganisationWithReportedData
+from services.scoring.sheet.questions import assess_resolved_reported_data
 from services.scoring.sheet.rules_version import compute_rules_version
-from services.scoring.sheet.tally import UnusableFact
+from services.scoring.sheet.tally import MissingOrConflictingReportedFact
 from shared.contracts.canonical import canonical, digest_of
-from shared.kernel.postgres.pool import DbConnection, DbPool, Queryable
+from shared.contracts.schema_names import published_as
+from shared.kernel.postgres.pool import DbConnection, DbPool, DbPoolOrConnection
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
@@ -72,11 +73,11 @@ order by bin offset 0) by_bin
 FIRST_ORGANISATIONS_IN_SMALL_GROUPS_SQL = f"""with found as materialized \
 (select bin, lacks {FROM_INCLUDED_ORGANISATIONS_SQL} and standings = any($2::text[]))
   select bin, lacks from found order by bin limit $3"""
-ROWS_WITH_FAILURES_SQL = f"""select place from unnest($2::int[]) place
+ROWS_WITH_FAILING_ORGANISATIONS_SQL = f"""select place from unnest($2::int[]) place
   where exists (select {FROM_INCLUDED_ORGANISATIONS_SQL} \
 and substr(standings, {ENCODED_CHARS_PER_SHEET_ROW} * place + 1, 1) = '{CHAR_BY_CRITERION_RESULT["against"]}')"""
 FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL = "from views.organisations where evaluation = asked and left_out is null"
-HAS_MISSING_FACTS_SQL = f"""select asked, exists(
+HAS_MISSING_REPORTED_DATA_SQL = f"""select asked, exists(
     select from (
       select distinct place, substr(standings, place, 1) = '{CHAR_BY_CRITERION_RESULT["missing"]}' as now
       from (select distinct standings {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} and lacks is not null) texts,
@@ -85,17 +86,18 @@ HAS_MISSING_FACTS_SQL = f"""select asked, exists(
     where now or exists(select {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} \
 and substr(standings, place, 1) = '{CHAR_BY_CRITERION_RESULT["against"]}')) as lacks
   from unnest($1::uuid[]) asked, lateral (select {FROM_INCLUDED_ORGANISATIONS_LATERAL_SQL} limit 1) one"""
-COUNT_UNPROJECTED_ORGANISATIONS_SQL = """select count(*) from (
+COUNT_ORGANISATIONS_NOT_IN_READ_MODEL_SQL = """select count(*) from (
     select stream, max(version) as head from events where stream > $1 and stream < $2 group by stream
   ) told left join views.organisations o on o.subject = told.stream where o.version is distinct from told.head"""
-DEAD_LETTERED_ORGANISATIONS_SQL = """select split_part(subject, ':', 3) as bin from held
+ORGANISATIONS_WITH_FAILED_EVENTS_SQL = """select split_part(subject, ':', 3) as bin from held
   where reader = 'organisations' and error is not null and subject > $1 and subject < $2 order by bin limit 10"""
-FACT_DIGESTS_SQL = f"select digest {FROM_INCLUDED_ORGANISATIONS_SQL} order by bin"
-PROJECTED_VERSION_SQL = "select version from views.organisations where subject = $1"
-FACT_DIGESTS_PER_QUERY = 5000
+REPORTED_DATA_HASHES_SQL = f"select digest {FROM_INCLUDED_ORGANISATIONS_SQL} order by bin"
+VERSION_IN_READ_MODEL_SQL = "select version from views.organisations where subject = $1"
+REPORTED_DATA_HASHES_PER_QUERY = 5000
 
 
-class OrganisationLine(BaseModel):
+@published_as("OrganisationLine")
+class OrganisationListItem(BaseModel):
     """One item in the list of an evaluation's organisations.
 
     `against` lists the evaluation sheet rows whose criterion the organisation fails. `missing` lists the rows for which
@@ -136,7 +138,7 @@ async def load_scoring_editions_for_events(
 ) -> dict[str, ScoringRulesEdition]:
     """Load the editions of the scoring rules under which these organisations are evaluated, keyed by digest."""
     digests = [json.loads(row.data)["edition"] for row in rows if row.version == 1]
-    return await load_editions(store, digests)
+    return await load_scoring_rules_editions(store, digests)
 
 
 def build_organisation_read_model_row(
@@ -144,9 +146,9 @@ def build_organisation_read_model_row(
 ) -> ReadModelRows:
     organisation = replay_aggregate(ManagedOrganisation, rows)
     scoring_input, edition = organisation.scoring_input, editions[organisation.edition]
-    facts = resolve_facts(scoring_input.facts)
+    facts = resolve_conflicting_reported_facts(scoring_input.facts)
     verdicts = {
-        r.number: assess_resolved_facts(r, facts, organisation.period)
+        r.number: assess_resolved_reported_data(r, facts, organisation.period)
         for r in edition.get_scored_rows(organisation.part)
     }
     gaps = [[number, *gap] for number, v in verdicts.items() for gap in v.lacks]
@@ -163,12 +165,12 @@ def build_organisation_read_model_row(
             "standings": encode_criterion_results(verdicts.values()),
             "lacks": gaps or None,
             "left_out": organisation.exclusion_reason,
-            "set_aside": len(organisation.overruled_facts),
+            "set_aside": len(organisation.overridden_reported_facts),
         }
     ]
 
 
-def hash_organisation(scoring_input: Organisation) -> str:
+def hash_organisation(scoring_input: OrganisationWithReportedData) -> str:
     """Return the SHA-256 of an organisation's canonical JSON, including sources and reporters."""
     return digest_of(canonical(scoring_input.model_dump(mode="json")))
 
@@ -194,12 +196,15 @@ async def list_organisations(
     filters: OrganisationFilter,
     cursor: str | None,
     limit: int,
-) -> Page[OrganisationLine]:
+) -> Page[OrganisationListItem]:
     """Return one page of an evaluation's organisations, with their results in the rows of the evaluation sheet.
 
     They are ordered by business id (BIN).
     """
-    numbers, compared_rows = [row.number for row in part], await find_rows_needing_last_year(pool, evaluation, part)
+    numbers, compared_rows = (
+        [row.number for row in part],
+        await find_rows_needing_last_year_data(pool, evaluation, part),
+    )
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
     standings = build_encoded_results_regex(numbers, filters.standing, filters.row, compared_rows)
     rows = await pool.fetch(
@@ -224,16 +229,18 @@ def _build_case_insensitive_patterns(search_text: str) -> list[str]:
     return ["".join(f"[{sign}{sign.swapcase()}]" for sign in word) for word in re.findall(r"\w+", search_text)]
 
 
-async def check_for_missing_facts(connection: Queryable, evaluations: Sequence[UUID]) -> dict[UUID, bool]:
+async def check_for_missing_reported_data(
+    connection: DbPoolOrConnection, evaluations: Sequence[UUID]
+) -> dict[UUID, bool]:
     """Return, for each evaluation that has organisations, whether any required fact is missing.
 
     Last year's facts are required only in the sheet rows that `find_rows_needing_last_year` would return.
     """
-    return {r["asked"]: r["lacks"] for r in await connection.fetch(HAS_MISSING_FACTS_SQL, evaluations)}
+    return {r["asked"]: r["lacks"] for r in await connection.fetch(HAS_MISSING_REPORTED_DATA_SQL, evaluations)}
 
 
 async def count_organisations_by_result(
-    connection: Queryable, evaluation: UUID, rows: Sequence[ScoredRowDefinition], max_listed: int
+    connection: DbPoolOrConnection, evaluation: UUID, rows: Sequence[ScoredRowDefinition], max_listed: int
 ) -> dict[str, list[OrganisationGroupByResult]]:
     """Return, for each row of the evaluation sheet, how many organisations have each result (pass, fail and so on).
 
@@ -247,55 +254,63 @@ async def count_organisations_by_result(
     return groups_by_row
 
 
-async def find_rows_needing_last_year(
-    connection: Queryable, evaluation: UUID, rows: Sequence[ScoredRowDefinition]
+async def find_rows_needing_last_year_data(
+    connection: DbPoolOrConnection, evaluation: UUID, rows: Sequence[ScoredRowDefinition]
 ) -> set[str]:
     """Return the numbers of the evaluation sheet rows that also need last year's facts to be scored.
 
     It gives the same answer as `needs_last_year_facts`, but does not count the organisations.
     """
     places = [row_index for row_index, row in enumerate(rows) if row.criterion.rule == "compared-with-last-year"]
-    return {rows[r["place"]].number for r in await connection.fetch(ROWS_WITH_FAILURES_SQL, evaluation, places)}
+    return {
+        rows[r["place"]].number for r in await connection.fetch(ROWS_WITH_FAILING_ORGANISATIONS_SQL, evaluation, places)
+    }
 
 
-async def get_projected_version(connection: Queryable, organisation: str) -> int | None:
+async def get_version_in_read_model(connection: DbPoolOrConnection, organisation: str) -> int | None:
     """Return the organisation's stream version in the read model, or None if it is not projected yet."""
-    version: int | None = await connection.fetchval(PROJECTED_VERSION_SQL, organisation)
+    version: int | None = await connection.fetchval(VERSION_IN_READ_MODEL_SQL, organisation)
     return version
 
 
-async def require_read_model_up_to_date(connection: Queryable, evaluation: UUID) -> None:
+async def require_read_model_up_to_date(connection: DbPoolOrConnection, evaluation: UUID) -> None:
     """Raise ViewBehind if reported facts are not projected yet, or CantBeCounted if their events are dead-lettered."""
-    if dead_letters := await connection.fetch(DEAD_LETTERED_ORGANISATIONS_SQL, *_get_stream_range(evaluation)):
-        raise CantBeCounted(organisations=[r["bin"] for r in dead_letters])
-    if behind_count := await count_unprojected_organisations(connection, evaluation):
-        raise ViewBehind(organisations=behind_count)
+    if dead_letters := await connection.fetch(
+        ORGANISATIONS_WITH_FAILED_EVENTS_SQL, *_get_organisation_stream_name_range(evaluation)
+    ):
+        raise ReportedDataProcessingFailed(organisations=[r["bin"] for r in dead_letters])
+    if behind_count := await count_organisations_not_in_read_model(connection, evaluation):
+        raise ReadModelNotUpToDate(organisations=behind_count)
 
 
-async def count_unprojected_organisations(connection: Queryable, evaluation: UUID) -> int:
+async def count_organisations_not_in_read_model(connection: DbPoolOrConnection, evaluation: UUID) -> int:
     """Return the number of organisations with reported facts that the read model does not include yet."""
-    return int(await connection.fetchval(COUNT_UNPROJECTED_ORGANISATIONS_SQL, *_get_stream_range(evaluation)))
+    return int(
+        await connection.fetchval(
+            COUNT_ORGANISATIONS_NOT_IN_READ_MODEL_SQL, *_get_organisation_stream_name_range(evaluation)
+        )
+    )
 
 
-def _get_stream_range(evaluation: UUID) -> tuple[str, str]:
+def _get_organisation_stream_name_range(evaluation: UUID) -> tuple[str, str]:
     """Return the lower and upper bounds of the stream names of an evaluation's organisations."""
     return f"organisation:{evaluation}:", f"organisation:{evaluation};"
 
 
-async def hash_all_facts(connection: DbConnection, evaluation: UUID) -> str:
+async def hash_all_reported_data(connection: DbConnection, evaluation: UUID) -> str:
     """Return one SHA-256 over the hashes of all organisations' facts.
 
     The hashes are read page by page, ordered by business id (BIN).
     """
     hasher = hashlib.sha256()
-    digests = await connection.cursor(FACT_DIGESTS_SQL, evaluation)
-    while page := await digests.fetch(FACT_DIGESTS_PER_QUERY):
+    digests = await connection.cursor(REPORTED_DATA_HASHES_SQL, evaluation)
+    while page := await digests.fetch(REPORTED_DATA_HASHES_PER_QUERY):
         hasher.update("".join(r["digest"] for r in page).encode())
     return hasher.hexdigest()
 
 
 async def fetch_first_organisations_in_groups(
-    connection: Queryable,
+    connection: DbPoolOrConnection,
     evaluation: UUID,
     row_index: int,
     listed_groups: Sequence[OrganisationGroupByResult],
@@ -330,7 +345,7 @@ async def fetch_first_organisations_in_groups(
 
 def _build_organisation_list_item(
     record: Any, numbers: Sequence[str], compared_rows: Container[str]
-) -> OrganisationLine:
+) -> OrganisationListItem:
     signs = list(
         zip(
             numbers,
@@ -343,7 +358,8 @@ def _build_organisation_list_item(
     against = [number for number, now, _ in signs if now == CHAR_BY_CRITERION_RESULT["against"]]
     lacking = CHAR_BY_CRITERION_RESULT["missing"]
     missing = [n for n, now, before in signs if now == lacking or (before == lacking and n in compared_rows)]
-    gaps = summarise_missing_facts(
-        ((number, UnusableFact(*gap)) for number, *gap in json.loads(record["lacks"] or "[]")), compared_rows
+    gaps = summarise_missing_reported_data(
+        ((number, MissingOrConflictingReportedFact(*gap)) for number, *gap in json.loads(record["lacks"] or "[]")),
+        compared_rows,
     )
-    return OrganisationLine(**fields, against=against, missing=missing, lacks=gaps)
+    return OrganisationListItem(**fields, against=against, missing=missing, lacks=gaps)

@@ -3,21 +3,21 @@
 from shared.refusal import Forbidden, Refused
 
 
-class OtherKindOfOrganisation(Refused):
+class WrongOrganisationKind(Refused, code="other-kind-of-organisation"):
     """The organisation's kind (legal form) is not the one that this part of the evaluation sheet covers."""
 
     status = 422
     param_names = ("organisation", "kind")
 
 
-class SaidTwice(Refused):
+class ConflictingValuesInOneReport(Refused, code="said-twice"):
     """One report gives two different values for the same fact from the same source."""
 
     status = 422
     param_names = ("organisation", "fact")
 
 
-class MisplacedFact(Refused):
+class ReportedDataDoesNotMatchYear(Refused, code="misplaced-fact"):
     """The reported fact does not fit the evaluated year.
 
     Either it belongs to another year, or it says that the organisation did not exist in the evaluated year.
@@ -27,33 +27,33 @@ class MisplacedFact(Refused):
     param_names = ("organisation", "fact", "period")
 
 
-class AssumedByOthers(Forbidden):
+class OnlyEvaluatorMayAssumeValues(Forbidden, code="assumed-by-others"):
     """Only the evaluating authority may enter an assumed value for a fact that is missing or contradictory."""
 
     param_names = ("organisation", "fact")
 
 
-class LeftOutCountsNowhere(Refused):
+class OrganisationExcludedFromEvaluation(Refused, code="left-out-counts-nowhere"):
     """The organisation is excluded from the evaluation, so changing its facts cannot affect the scores."""
 
     param_names = ("organisation",)
 
 
-class ImportUnderWay(Refused):
+class SameFileAlreadyBeingImported(Refused, code="import-under-way"):
     """The same file is already being imported. Retry later to get the result of that import."""
 
     param_names = ("file",)
     default_retry_after = 10
 
 
-class WrongFile(Refused):
+class ImportFileHasInvalidRows(Refused, code="wrong-file"):
     """The file has invalid rows, so nothing was imported. Each error is listed with its cell."""
 
     status = 422
     param_names = ("problems",)
 
 
-class WrongCells(Refused):
+class OrganisationFormHasInvalidValues(Refused, code="wrong-cells"):
     """Some values entered in the form for an organisation are invalid. Each error is listed with its field."""
 
     status = 422

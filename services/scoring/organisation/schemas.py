@@ -11,14 +11,17 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.scoring.organisation.domain import ManagedOrganisation
-from services.scoring.organisation.fact_formatting import format_fact, format_source
-from services.scoring.organisation.reported_facts import parse_fact
-from services.scoring.organisation.required_facts import list_required_facts, summarise_missing_facts
+from services.scoring.organisation.fact_formatting import format_reported_fact, format_reported_fact_source
+from services.scoring.organisation.reported_facts import parse_reported_fact
+from services.scoring.organisation.required_facts import (
+    list_facts_required_for_scoring,
+    summarise_missing_reported_data,
+)
 from services.scoring.sheet.edition import ScoringRulesEdition
-from services.scoring.sheet.facts import Fact, OrganisationKind
+from services.scoring.sheet.facts import OrganisationKind, ReportedFact
 from services.scoring.sheet.questions import assess_organisation
 from services.scoring.sheet.tally import CriterionResult, OrganisationVerdict
-from services.scoring.table.columns import get_columns_by_fact_key
+from services.scoring.table.columns import get_columns_by_reported_fact_key
 from shared.contracts.schema_names import published_as
 from shared.kernel.store.event_store import EventRow
 from shared.texts.languages import Language
@@ -49,7 +52,8 @@ class FactShown(BaseModel):
     rows: list[str] = Field(description="Numbers of the rows that it decides", examples=[["3.1"]])
 
 
-class ReportShown(BaseModel):
+@published_as("ReportShown")
+class ReportedValueResponse(BaseModel):
     """One reported value of a fact about an organisation, as text in the user's language."""
 
     fact: str
@@ -59,7 +63,8 @@ class ReportShown(BaseModel):
     counts: bool = Field(description="False if a settlement overrules this report")
 
 
-class Happened(BaseModel):
+@published_as("Happened")
+class OrganisationHistoryEntry(BaseModel):
     """One entry in an organisation's history: for example, facts were reported, a final value was chosen, or it was
     excluded.
 
@@ -76,7 +81,8 @@ class Happened(BaseModel):
     told: list[str] = Field([], description="The event's facts and reason, as text")
 
 
-class OrganisationShown(BaseModel):
+@published_as("OrganisationShown")
+class OrganisationResponse(BaseModel):
     """One organisation with its facts, its result in each evaluation sheet row, and its history, including old values.
 
     `facts` are the facts used for scoring. `set_aside` are reported facts that the evaluating authority overruled.
@@ -87,13 +93,13 @@ class OrganisationShown(BaseModel):
     name: str
     kind: OrganisationKind
     region: str
-    facts: list[Fact]
-    set_aside: list[Fact]
+    facts: list[ReportedFact]
+    set_aside: list[ReportedFact]
     rows: list[RowShown]
-    history: list[Happened]
+    history: list[OrganisationHistoryEntry]
     left_out: str | None
     version: int
-    reports: list[ReportShown] = []
+    reports: list[ReportedValueResponse] = []
     lacks: dict[str, str] = Field(default={}, description="Why each needed fact is unusable, by fact key")
 
 
@@ -107,7 +113,7 @@ def build_required_facts_response(
             whom=getattr(required.supplier, language),
             rows=list(required.rows),
         )
-        for key, required in list_required_facts(edition, part, period).items()
+        for key, required in list_facts_required_for_scoring(edition, part, period).items()
     ]
 
 
@@ -117,18 +123,18 @@ def build_organisation_response(
     history: Sequence[EventRow],
     compared_rows: Container[str],
     language: Language,
-) -> OrganisationShown:
+) -> OrganisationResponse:
     """Build the response for one organisation.
 
     `compared_rows` are the evaluation sheet rows that also need last year's facts.
     """
-    scoring_input, set_aside = organisation.scoring_input, organisation.overruled_facts
+    scoring_input, set_aside = organisation.scoring_input, organisation.overridden_reported_facts
     verdicts = {
         row.number: assess_organisation(row, scoring_input, organisation.period)
         for row in edition.get_scored_rows(organisation.part)
     }
     reports = [(fact, True) for fact in scoring_input.facts] + [(fact, False) for fact in set_aside]
-    return OrganisationShown(
+    return OrganisationResponse(
         bin=organisation.bin,
         name=organisation.name,
         kind=organisation.kind,
@@ -140,7 +146,7 @@ def build_organisation_response(
         left_out=organisation.exclusion_reason,
         version=organisation.version,
         reports=[_build_report_response(fact, counts, organisation.period, language) for fact, counts in reports],
-        lacks=summarise_missing_facts(
+        lacks=summarise_missing_reported_data(
             ((number, gap) for number, row_verdict in verdicts.items() for gap in row_verdict.lacks), compared_rows
         ),
     )
@@ -157,21 +163,25 @@ def _build_row_response(number: str, row_verdict: OrganisationVerdict) -> RowSho
     )
 
 
-def _build_report_response(fact: Fact, counts: bool, period: int, language: Language) -> ReportShown:
-    description = format_fact(fact, get_columns_by_fact_key(period)[fact.key], language)
-    return ReportShown(
-        fact=fact.key, told=description, source=format_source(fact, language), date=fact.date, counts=counts
+def _build_report_response(fact: ReportedFact, counts: bool, period: int, language: Language) -> ReportedValueResponse:
+    description = format_reported_fact(fact, get_columns_by_reported_fact_key(period)[fact.key], language)
+    return ReportedValueResponse(
+        fact=fact.key,
+        told=description,
+        source=format_reported_fact_source(fact, language),
+        date=fact.date,
+        counts=counts,
     )
 
 
-def _build_history_entry(row: EventRow, period: int, language: Language) -> Happened:
+def _build_history_entry(row: EventRow, period: int, language: Language) -> OrganisationHistoryEntry:
     meta, data = json.loads(row.meta), json.loads(row.data)
-    facts = [parse_fact(f) for f in data.get("facts", [data["fact"]] if "fact" in data else [])]
-    columns = get_columns_by_fact_key(period)
+    facts = [parse_reported_fact(f) for f in data.get("facts", [data["fact"]] if "fact" in data else [])]
+    columns = get_columns_by_reported_fact_key(period)
     descriptions = [
-        f"{getattr(columns[f.key].title, language)}: {format_fact(f, columns[f.key], language)}" for f in facts
+        f"{getattr(columns[f.key].title, language)}: {format_reported_fact(f, columns[f.key], language)}" for f in facts
     ]
-    return Happened(
+    return OrganisationHistoryEntry(
         version=row.version,
         what=row.type,
         by=meta.get("account"),

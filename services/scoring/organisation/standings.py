@@ -19,8 +19,8 @@ CHAR_BY_CRITERION_RESULT: dict[CriterionResult | None, str] = {
 CRITERION_RESULT_BY_CHAR: dict[str, CriterionResult | None] = {
     sign: standing for standing, sign in CHAR_BY_CRITERION_RESULT.items()
 }
-ASSUMED_FACT_CHAR = "a"
-NO_ASSUMED_FACT_CHAR = "."
+ASSUMED_VALUE_MARKER_CHAR = "a"
+NO_ASSUMED_VALUE_MARKER_CHAR = "."
 ENCODED_CHARS_PER_SHEET_ROW = 3
 
 CriterionResultFilter = Literal["against", "missing"]
@@ -36,7 +36,7 @@ def encode_criterion_results(verdicts: Iterable[OrganisationVerdict]) -> str:
     return "".join(
         CHAR_BY_CRITERION_RESULT[v.standing]
         + CHAR_BY_CRITERION_RESULT[v.before]
-        + (ASSUMED_FACT_CHAR if v.assumed else NO_ASSUMED_FACT_CHAR)
+        + (ASSUMED_VALUE_MARKER_CHAR if v.assumed else NO_ASSUMED_VALUE_MARKER_CHAR)
         for v in verdicts
     )
 
@@ -64,7 +64,7 @@ class OrganisationGroupByResult(NamedTuple):
 
     @property
     def result_count(self) -> CriterionResultCount:
-        assumed = self.organisations if self.signs[2] == ASSUMED_FACT_CHAR else 0
+        assumed = self.organisations if self.signs[2] == ASSUMED_VALUE_MARKER_CHAR else 0
         return CriterionResultCount(self.this_year_result, self.last_year_result, self.organisations, assumed)
 
 

@@ -29,7 +29,7 @@ for _name, _value in _THEME.items():
     setattr(leather.theme, _name, _value)
 
 
-class PeriodTotal(NamedTuple):
+class YearlyTotalScore(NamedTuple):
     """A state body's total score for one year in one part of the evaluation sheet.
 
     `total` is None while facts are missing.
@@ -53,7 +53,7 @@ def render_points_chart(form: PrintableSheet) -> str:
     return _to_accessible_svg(chart, form.language, "by-criterion", _FRAME_HEIGHT_PX + _ROW_HEIGHT_PX * len(rows))
 
 
-def render_periods_chart(periods: Sequence[PeriodTotal], language: Language) -> str:
+def render_yearly_scores_chart(periods: Sequence[YearlyTotalScore], language: Language) -> str:
     """Render a column chart of each year's total score against the maximum. `periods` must be ordered and not empty."""
     chart = leather.Chart(translate_label("by-period", language))
     names = translate_label("max", language), translate_label("sum", language)

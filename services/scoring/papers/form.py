@@ -12,10 +12,10 @@ from pathlib import Path
 import yaml
 from pydantic import TypeAdapter
 
-from services.scoring.sheet.result import Sheet
-from services.scoring.sheet.scale import Part, PartLine
-from services.scoring.sheet.schemas import MissingShown, RowShown
-from shared.procedure.basics import Names
+from services.scoring.sheet.result import ComputedSheetPart
+from services.scoring.sheet.scale import EvaluationSheetLineDefinition, EvaluationSheetPartDefinition
+from services.scoring.sheet.schemas import MissingReportedFactResponse, RowShown
+from shared.procedure.basics import TrilingualName
 from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
 from shared.texts.texts import format_value_in_language
@@ -32,7 +32,7 @@ class SheetMetadata:
     sheet is approved.
     """
 
-    body: Names
+    body: TrilingualName
     drawn: date
     approved: date | None = None
     objections: date | None = None
@@ -63,13 +63,13 @@ class PrintableSheet:
     lines: tuple[PrintableSheetLine, ...]
     total: str
     max: int
-    missing: tuple[MissingShown, ...]
+    missing: tuple[MissingReportedFactResponse, ...]
     notes: tuple[tuple[str, str], ...]
 
     def label(self, code: str, **params: object) -> str:
         return translate_label(code, self.language, **params)
 
-    def format_paragraph(self, row: RowShown) -> str:
+    def format_legal_paragraph_reference(self, row: RowShown) -> str:
         return format_paragraph_reference(row.paragraph, self.language)
 
     def format_organisations(self, row: RowShown, limit: int) -> str:
@@ -85,7 +85,9 @@ class PrintableSheet:
         return row.decided - min(len(row.organisations), limit)
 
 
-def build_sheet_view_model(sheet: Sheet, part: Part, metadata: SheetMetadata, language: Language) -> PrintableSheet:
+def build_sheet_view_model(
+    sheet: ComputedSheetPart, part: EvaluationSheetPartDefinition, metadata: SheetMetadata, language: Language
+) -> PrintableSheet:
     """Build the printable view model of an evaluation sheet.
 
     `part` supplies the headings and titles from the scoring rules.
@@ -106,7 +108,7 @@ def build_sheet_view_model(sheet: Sheet, part: Part, metadata: SheetMetadata, la
     )
 
 
-def _choose_no_points_label_code(sheet: Sheet) -> str:
+def _choose_no_points_label_code(sheet: ComputedSheetPart) -> str:
     """Return the code of the label that is printed when a row has no points.
 
     The label says that this part of the evaluation was not opened, that there is no such organisation, or that facts
@@ -123,18 +125,20 @@ def translate_label(code: str, language: Language, **params: object) -> str:
 
 
 @cache
-def _load_labels() -> Mapping[str, Names]:
-    return TypeAdapter(dict[str, Names]).validate_python(yaml.safe_load(_LABELS_FILE.read_text(encoding="utf-8")))
+def _load_labels() -> Mapping[str, TrilingualName]:
+    return TypeAdapter(dict[str, TrilingualName]).validate_python(
+        yaml.safe_load(_LABELS_FILE.read_text(encoding="utf-8"))
+    )
 
 
 def _build_printable_line(
-    line: PartLine, row: RowShown | None, language: Language, placeholder: str
+    line: EvaluationSheetLineDefinition, row: RowShown | None, language: Language, placeholder: str
 ) -> PrintableSheetLine:
     points = "" if row is None else placeholder if row.points is None else str(row.points)
     return PrintableSheetLine(line.number, getattr(line.title, language), row, points)
 
 
-def _build_footnotes(sheet: Sheet, metadata: SheetMetadata, language: Language) -> list[tuple[str, str]]:
+def _build_footnotes(sheet: ComputedSheetPart, metadata: SheetMetadata, language: Language) -> list[tuple[str, str]]:
     approved = (
         format_value_in_language(metadata.approved, language)
         if metadata.approved

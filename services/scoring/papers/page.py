@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from html import escape
 
-from services.scoring.papers.charts import PeriodTotal, render_periods_chart, render_points_chart
+from services.scoring.papers.charts import YearlyTotalScore, render_points_chart, render_yearly_scores_chart
 from services.scoring.papers.form import PrintableSheet
 from shared.documents.fonts import SANS_FONT
 
@@ -16,7 +16,7 @@ th{{overflow-wrap:normal}}
 figure{{margin:1rem 0}}svg{{max-width:100%;height:auto}}"""
 
 
-def render_sheet_html_page(form: PrintableSheet, periods: Sequence[PeriodTotal]) -> str:
+def render_sheet_html_page(form: PrintableSheet, periods: Sequence[YearlyTotalScore]) -> str:
     """Render an evaluation sheet as a self-contained HTML page without scripts.
 
     `periods` are the state body's total scores by year, in order.
@@ -34,17 +34,17 @@ def render_sheet_html_page(form: PrintableSheet, periods: Sequence[PeriodTotal])
 <h2>{escape(form.label("by-criterion"))}</h2>
 <figure>{render_points_chart(form)}</figure>
 {_render_points_table(form)}
-{_render_periods_section(form, periods) if periods else ""}
-{_render_missing_facts(form)}
+{_render_yearly_scores_section(form, periods) if periods else ""}
+{_render_missing_reported_data(form)}
 <dl>{"".join(f"<dt>{escape(name)}</dt><dd>{escape(value)}</dd>" for name, value in form.notes)}</dl>
 </main></body>
 </html>
 """
 
 
-def _render_periods_section(form: PrintableSheet, periods: Sequence[PeriodTotal]) -> str:
-    figure = f"<figure>{render_periods_chart(periods, form.language)}</figure>"
-    return f"<h2>{escape(form.label('by-period'))}</h2>\n{figure}\n{_render_periods_table(form, periods)}"
+def _render_yearly_scores_section(form: PrintableSheet, periods: Sequence[YearlyTotalScore]) -> str:
+    figure = f"<figure>{render_yearly_scores_chart(periods, form.language)}</figure>"
+    return f"<h2>{escape(form.label('by-period'))}</h2>\n{figure}\n{_render_yearly_scores_table(form, periods)}"
 
 
 def _render_sheet_table(form: PrintableSheet) -> str:
@@ -60,7 +60,7 @@ def _render_points_table(form: PrintableSheet) -> str:
             line.number,
             line.points,
             str(row.max),
-            form.format_paragraph(row),
+            form.format_legal_paragraph_reference(row),
             row.because,
             form.format_organisations(row, MAX_LISTED_ORGANISATIONS),
         )
@@ -71,12 +71,12 @@ def _render_points_table(form: PrintableSheet) -> str:
     return _render_table(form, form.label("by-criterion"), heading_codes, rows)
 
 
-def _render_periods_table(form: PrintableSheet, periods: Sequence[PeriodTotal]) -> str:
+def _render_yearly_scores_table(form: PrintableSheet, periods: Sequence[YearlyTotalScore]) -> str:
     rows = [(str(p.period), form.label("unknown") if p.total is None else str(p.total), str(p.max)) for p in periods]
     return _render_table(form, form.label("by-period"), ("of-period", "sum", "max"), rows)
 
 
-def _render_missing_facts(form: PrintableSheet) -> str:
+def _render_missing_reported_data(form: PrintableSheet) -> str:
     if not form.missing:
         return ""
     rows = [(gap.row, gap.organisation or "", gap.what, gap.whom) for gap in form.missing[:MAX_LISTED_MISSING_FACTS]]

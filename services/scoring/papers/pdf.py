@@ -71,7 +71,7 @@ def _build_score_explanation_data(form: PrintableSheet, line: PrintableSheetLine
     return {
         "number": line.number,
         "points": f"{line.points} / {row.max}",
-        "paragraph": form.format_paragraph(row),
+        "paragraph": form.format_legal_paragraph_reference(row),
         "because": row.because,
         "organisations": form.format_organisations(row, MAX_LISTED_ORGANISATIONS),
     }

@@ -99,7 +99,13 @@ def _add_table_worksheet(
 def _build_score_explanation_rows(form: PrintableSheet) -> Iterator[RowValues]:
     for line in form.lines:
         if row := line.scored:
-            yield line.number, _to_number_cell(line.points), row.max, form.format_paragraph(row), row.because
+            yield (
+                line.number,
+                _to_number_cell(line.points),
+                row.max,
+                form.format_legal_paragraph_reference(row),
+                row.because,
+            )
 
 
 def _build_organisation_rows(form: PrintableSheet) -> Iterator[RowValues]:

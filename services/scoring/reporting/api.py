@@ -9,32 +9,32 @@ from pydantic import AfterValidator
 from services.scoring.access import (
     API_PREFIX,
     CallerWithReadAccess,
+    DataReporterCommandRequest,
     EvaluatorCommandRequest,
-    FactReporterCommandRequest,
     get_visible_organisations,
     require_organisation_access,
     require_visible_evaluation,
 )
 from services.scoring.aggregates import load_evaluation, load_organisation
-from services.scoring.edition.adopted import load_edition, require_scored_sheet_row
-from services.scoring.evaluation.commands import GiveReason
+from services.scoring.edition.adopted import load_scoring_rules_edition, require_scored_sheet_row
+from services.scoring.evaluation.commands import CommandWithReason
 from services.scoring.fresh import WAIT_FOR_PROJECTIONS_IF_REQUESTED
 from services.scoring.organisation import projections
 from services.scoring.organisation.domain import ManagedOrganisation
-from services.scoring.organisation.refusals import WrongCells
+from services.scoring.organisation.refusals import OrganisationFormHasInvalidValues
 from services.scoring.organisation.schemas import (
     FactShown,
-    OrganisationShown,
+    OrganisationResponse,
     build_organisation_response,
     build_required_facts_response,
 )
 from services.scoring.organisation.standings import CriterionResultFilter
 from services.scoring.reporting import commands, handlers
-from services.scoring.reporting.effects import Changed, simulate_fact_change
+from services.scoring.reporting.effects import SimulatedRowChangeResponse, simulate_reported_data_change
 from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_bin
 from shared.pagination import Cursor, Page, PageSize
-from shared.tables.check import WrongTable
-from shared.web.command_execution import Accepted
+from shared.tables.check import TableHasInvalidRows
+from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.commands import STORABLE_TEXT_PATTERN
 from shared.web.etag import format_etag
@@ -57,10 +57,10 @@ router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}", tags=["organ
     name="report",
     summary="Report facts of an organisation; they replace your side's earlier report from the same source",
 )
-async def report_organisation_facts(
-    evaluation: UUID, bin: BusinessIdPathParam, by: FactReporterCommandRequest, command: commands.ReportFacts
-) -> Accepted:
-    return await by.execute(handlers.report_facts, evaluation, bin, command)
+async def report_organisation_data(
+    evaluation: UUID, bin: BusinessIdPathParam, by: DataReporterCommandRequest, command: commands.ReportOrganisationData
+) -> CommandAcceptedResponse:
+    return await by.execute(handlers.report_organisation_data, evaluation, bin, command)
 
 
 @router.post(
@@ -69,13 +69,16 @@ async def report_organisation_facts(
     status_code=201,
     summary="Report an organisation as one row of the import table",
 )
-async def report_facts_as_table_row(
-    evaluation: UUID, request: Request, by: FactReporterCommandRequest, command: commands.ReportRow
-) -> Accepted:
+async def report_organisation_data_as_table_row(
+    evaluation: UUID,
+    request: Request,
+    by: DataReporterCommandRequest,
+    command: commands.ReportOrganisationDataAsTableRow,
+) -> CommandAcceptedResponse:
     try:
-        return await by.execute(handlers.report_facts_as_table_row, evaluation, command)
-    except WrongTable as invalid:
-        return build_cell_errors_response(request, WrongCells(), invalid, "cells")  # type: ignore[return-value]
+        return await by.execute(handlers.report_organisation_data_as_table_row, evaluation, command)
+    except TableHasInvalidRows as invalid:
+        return build_cell_errors_response(request, OrganisationFormHasInvalidValues(), invalid, "cells")  # type: ignore[return-value]
 
 
 @router.post(
@@ -83,25 +86,25 @@ async def report_facts_as_table_row(
     name="settle",
     summary="Settle a missing or contradictory fact, overruling all reports of it",
 )
-async def set_final_fact_value(
-    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: commands.SettleFact
-) -> Accepted:
-    return await by.execute(handlers.set_final_fact_value, evaluation, bin, command)
+async def set_final_value_of_reported_fact(
+    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: commands.SetFinalReportedValue
+) -> CommandAcceptedResponse:
+    return await by.execute(handlers.set_final_value_of_reported_fact, evaluation, bin, command)
 
 
 @router.post(
     f"{ORGANISATION_PATH}/exclusion", name="leave_out", summary="Exclude an organisation that the body does not manage"
 )
 async def exclude_organisation(
-    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: GiveReason
-) -> Accepted:
+    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: CommandWithReason
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.exclude_organisation, evaluation, bin, command)
 
 
 @router.post(f"{ORGANISATION_PATH}/inclusion", name="count_again", summary="Include an excluded organisation again")
 async def reinclude_organisation(
-    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: GiveReason
-) -> Accepted:
+    evaluation: UUID, bin: BusinessIdPathParam, by: EvaluatorCommandRequest, command: CommandWithReason
+) -> CommandAcceptedResponse:
     return await by.execute(handlers.reinclude_organisation, evaluation, bin, command)
 
 
@@ -123,11 +126,11 @@ async def list_organisations(
     named: Annotated[
         str, Query(max_length=200, pattern=STORABLE_TEXT_PATTERN, description="A part of the name or BIN")
     ] = "",
-) -> Page[projections.OrganisationLine]:
+) -> Page[projections.OrganisationListItem]:
     work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await load_evaluation(work, evaluation)
     own_bins = get_visible_organisations(caller, aggregate.body)
-    pool, edition = work.store.pool, await load_edition(work, aggregate.edition)
+    pool, edition = work.store.pool, await load_scoring_rules_edition(work, aggregate.edition)
     require_scored_sheet_row(edition, aggregate.part, row)
     filters = projections.OrganisationFilter(own_bins, standing, row, set_aside, named)
     return await projections.list_organisations(
@@ -136,14 +139,14 @@ async def list_organisations(
 
 
 @router.get("/facts", name="facts", summary="List the facts required of every organisation, and who supplies them")
-async def list_required_facts(
+async def list_data_required_for_scoring(
     evaluation: UUID, request: Request, caller: CallerWithReadAccess, language: RequestLanguage
 ) -> list[FactShown]:
     work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await load_evaluation(work, evaluation)
     get_visible_organisations(caller, aggregate.body)
     return build_required_facts_response(
-        await load_edition(work, aggregate.edition), aggregate.part, aggregate.period, language
+        await load_scoring_rules_edition(work, aggregate.edition), aggregate.part, aggregate.period, language
     )
 
 
@@ -157,15 +160,15 @@ async def get_organisation(
     response: Response,
     caller: CallerWithReadAccess,
     language: RequestLanguage,
-) -> OrganisationShown:
+) -> OrganisationResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await load_evaluation(work, evaluation)
     require_organisation_access(caller, aggregate.body, bin)
     organisation = await load_organisation(work, evaluation, bin)
     history = await work.store.read_stream(ManagedOrganisation.create_id(evaluation, bin))
     response.headers["ETag"] = format_etag(organisation.version)
-    edition = await load_edition(work, aggregate.edition)
-    compared_rows = await projections.find_rows_needing_last_year(
+    edition = await load_scoring_rules_edition(work, aggregate.edition)
+    compared_rows = await projections.find_rows_needing_last_year_data(
         work.store.pool, evaluation, edition.get_scored_rows(aggregate.part)
     )
     return build_organisation_response(organisation, edition, history, compared_rows, language)
@@ -182,8 +185,8 @@ async def preview_score_change(
     bin: BusinessIdPathParam,
     request: Request,
     caller: CallerWithReadAccess,
-    command: commands.Supposed,
-) -> list[Changed]:
+    command: commands.SimulateReportedDataChange,
+) -> list[SimulatedRowChangeResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     require_visible_evaluation(caller, (await load_evaluation(work, evaluation)).body)
-    return await simulate_fact_change(work, evaluation, bin, command)
+    return await simulate_reported_data_change(work, evaluation, bin, command)

@@ -10,15 +10,19 @@ from typing import Any
 
 from services.scoring.evaluation.domain import Evaluation
 from services.scoring.organisation.domain import ManagedOrganisation
-from services.scoring.organisation.fact_formatting import format_fact, format_fact_columns, format_source
-from services.scoring.organisation.required_facts import list_required_facts
+from services.scoring.organisation.fact_formatting import (
+    format_reported_fact,
+    format_reported_fact_columns,
+    format_reported_fact_source,
+)
+from services.scoring.organisation.required_facts import list_facts_required_for_scoring
 from services.scoring.reporting import api
 from services.scoring.sheet.edition import ScoringRulesEdition
-from services.scoring.sheet.facts import Fact
-from services.scoring.table.columns import Column, get_columns_by_fact_key, load_table_format
+from services.scoring.sheet.facts import ReportedFact
+from services.scoring.table.columns import ImportTableColumn, get_columns_by_reported_fact_key, load_table_format
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 EXAMPLE_BUSINESS_ID = "010140000004"
 """A valid business identification number (BIN) that belongs to no real organisation."""
@@ -47,19 +51,19 @@ def build_add_organisation_command(
     own_bins: Sequence[str] | None,
     today: date,
     language: Language,
-) -> Offer:
+) -> CandidateCommand:
     """Return the available command for adding a new organisation and its facts to an evaluation.
 
     `own_bins` are the business ids (BINs) that the caller may report for, or None for any.
     """
     fixed_bin = {"bin": own_bins[0]} if own_bins and len(own_bins) == 1 else {}
-    return Offer(
+    return CandidateCommand(
         "enter-organisation",
-        api.report_facts_as_table_row,
+        api.report_organisation_data_as_table_row,
         {"evaluation": evaluation.evaluation},
         preset_fields=fixed_bin,
         choices={"bin": dict(zip(own_bins, own_bins, strict=True))} if own_bins else {},
-        schema=_build_facts_form_schema(evaluation, edition, {}, today, language),
+        schema=_build_reported_data_form_schema(evaluation, edition, {}, today, language),
         example={"bin": own_bins[0] if own_bins else EXAMPLE_BUSINESS_ID},
         summary_values=fixed_bin,
     )
@@ -71,44 +75,44 @@ def list_organisation_commands(
     organisation: ManagedOrganisation,
     today: date,
     language: Language,
-) -> Iterator[Offer]:
+) -> Iterator[CandidateCommand]:
     path_params = {"evaluation": evaluation.evaluation, "bin": organisation.bin}
     current_facts = {fact.key: fact for fact in organisation.scoring_input.facts}
     detail_fields = {name: {"type": "string", "default": getattr(organisation, name)} for name in ("name", "region")}
-    yield Offer(
+    yield CandidateCommand(
         "report-facts",
-        api.report_facts_as_table_row,
+        api.report_organisation_data_as_table_row,
         {"evaluation": evaluation.evaluation},
         preset_fields={"bin": organisation.bin},
-        schema=detail_fields | _build_facts_form_schema(evaluation, edition, current_facts, today, language),
+        schema=detail_fields | _build_reported_data_form_schema(evaluation, edition, current_facts, today, language),
     )
-    yield from _list_resolve_fact_conflict_commands(organisation, path_params, language)
-    yield Offer("leave-out", api.exclude_organisation, path_params)
-    yield Offer("count-again", api.reinclude_organisation, path_params)
+    yield from _list_commands_to_resolve_data_conflicts(organisation, path_params, language)
+    yield CandidateCommand("leave-out", api.exclude_organisation, path_params)
+    yield CandidateCommand("count-again", api.reinclude_organisation, path_params)
 
 
-def _list_resolve_fact_conflict_commands(
+def _list_commands_to_resolve_data_conflicts(
     organisation: ManagedOrganisation, path_params: Mapping[str, object], language: Language
-) -> Iterator[Offer]:
+) -> Iterator[CandidateCommand]:
     """Yield a command for each fact that has conflicting reported values. The evaluator uses it to choose one value."""
-    columns = get_columns_by_fact_key(organisation.period)
-    reports_by_key: dict[str, dict[str, Fact]] = {}
+    columns = get_columns_by_reported_fact_key(organisation.period)
+    reports_by_key: dict[str, dict[str, ReportedFact]] = {}
     # The version that currently counts is listed last.
-    for fact in (*organisation.overruled_facts, *organisation.scoring_input.facts):
+    for fact in (*organisation.overridden_reported_facts, *organisation.scoring_input.facts):
         reports_by_key.setdefault(fact.key, {}).setdefault(fact.content, fact)
     for key, reports in reports_by_key.items():
         options = [
             {
                 "const": fact.model_dump(mode="json"),
-                "title": f"{format_fact(fact, columns[key], language)} ({format_source(fact, language)})",
+                "title": f"{format_reported_fact(fact, columns[key], language)} ({format_reported_fact_source(fact, language)})",
             }
             for fact in reports.values()
         ]
         if len(options) > 1:
             chosen = {"type": "object", "oneOf": options}
-            yield Offer(
+            yield CandidateCommand(
                 "settle-fact",
-                api.set_final_fact_value,
+                api.set_final_value_of_reported_fact,
                 path_params,
                 schema={"fact": chosen},
                 item=key,
@@ -116,10 +120,10 @@ def _list_resolve_fact_conflict_commands(
             )
 
 
-def _build_facts_form_schema(
+def _build_reported_data_form_schema(
     evaluation: Evaluation,
     edition: ScoringRulesEdition,
-    current_facts: Mapping[str, Fact],
+    current_facts: Mapping[str, ReportedFact],
     today: date,
     language: Language,
 ) -> dict[str, Any]:
@@ -128,8 +132,10 @@ def _build_facts_form_schema(
     Values in `current_facts` are shown as hints.
     """
     cells = {}
-    for key, required in list_required_facts(edition, evaluation.part, evaluation.period).items():
-        previous = format_fact_columns(current_facts[key], required.columns, language) if key in current_facts else {}
+    for key, required in list_facts_required_for_scoring(edition, evaluation.part, evaluation.period).items():
+        previous = (
+            format_reported_fact_columns(current_facts[key], required.columns, language) if key in current_facts else {}
+        )
         for column in required.columns.columns:
             cells[column.code] = _build_field_schema(column, previous.get(column.code), language)
     return {
@@ -138,7 +144,7 @@ def _build_facts_form_schema(
     }
 
 
-def _build_field_schema(column: Column, previous: str | None, language: Language) -> dict[str, Any]:
+def _build_field_schema(column: ImportTableColumn, previous: str | None, language: Language) -> dict[str, Any]:
     hint: str = getattr(column.hint, language)
     if previous:
         hint = f"{hint}. {load_display_names('reported')['known'].render(language, {'said': previous})}"
@@ -146,7 +152,7 @@ def _build_field_schema(column: Column, previous: str | None, language: Language
     if column.reads == "yes_or_no":
         shape = {
             "oneOf": [
-                {"const": word, "title": load_table_format().get_preferred_words(word)[language]}
+                {"const": word, "title": load_table_format().get_preferred_spellings(word)[language]}
                 for word in ("yes", "no")
             ]
         }

@@ -4,18 +4,26 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
-from services.scoring.access import find_reporting_grant
+from services.scoring.access import find_role_grant_for_reporting
 from services.scoring.aggregates import load_evaluation, load_organisation
-from services.scoring.evaluation.commands import GiveReason
-from services.scoring.evaluation.domain import Evaluation, FileTaken
+from services.scoring.evaluation.commands import CommandWithReason
+from services.scoring.evaluation.domain import Evaluation, ImportedFileSummary
 from services.scoring.organisation.domain import ManagedOrganisation
-from services.scoring.organisation.refusals import AssumedByOthers, MisplacedFact, OtherKindOfOrganisation
+from services.scoring.organisation.refusals import (
+    OnlyEvaluatorMayAssumeValues,
+    ReportedDataDoesNotMatchYear,
+    WrongOrganisationKind,
+)
 from services.scoring.organisation.reported_facts import ReportingParty
-from services.scoring.reporting.commands import ReportFacts, ReportRow, SettleFact
+from services.scoring.reporting.commands import (
+    ReportOrganisationData,
+    ReportOrganisationDataAsTableRow,
+    SetFinalReportedValue,
+)
 from services.scoring.sheet import facts as sheet
 from services.scoring.sheet.compute import merge_organisations_by_business_id
-from services.scoring.sheet.fact_validation import find_fact_period_error
-from services.scoring.sheet.facts import Fact
+from services.scoring.sheet.fact_validation import find_reported_fact_period_error
+from services.scoring.sheet.facts import ReportedFact
 from services.scoring.table.form_row import parse_organisation_form
 from shared.identity.number import Bin
 from shared.identity.roles import Role
@@ -24,17 +32,19 @@ from shared.web.commands import ActorContext
 from shared.web.etag import require_expected_version
 
 
-async def report_facts(work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: ReportFacts) -> str:
+async def report_organisation_data(
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: ReportOrganisationData
+) -> str:
     """Record an organisation's details and facts, and return its BIN."""
     aggregate = await _load_evaluation_for_reporting(work, acting, evaluation, bin)
-    reported = sheet.Organisation(
+    reported = sheet.OrganisationWithReportedData(
         bin=Bin(bin), name=command.name, kind=command.kind, region=command.region, facts=command.facts
     )
     return await _report_single_organisation(work, acting, aggregate, reported)
 
 
-async def report_facts_as_table_row(
-    work: UnitOfWork, acting: ActorContext, evaluation: UUID, command: ReportRow
+async def report_organisation_data_as_table_row(
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, command: ReportOrganisationDataAsTableRow
 ) -> str:
     """Record an organisation from values in the import table's format, and return its BIN. Raises WrongTable."""
     aggregate = await _load_evaluation_for_reporting(work, acting, evaluation, command.bin)
@@ -47,27 +57,31 @@ async def report_facts_as_table_row(
 
 
 async def _report_single_organisation(
-    work: UnitOfWork, acting: ActorContext, evaluation: Evaluation, reported: sheet.Organisation
+    work: UnitOfWork, acting: ActorContext, evaluation: Evaluation, reported: sheet.OrganisationWithReportedData
 ) -> str:
-    existing = await work.find(ManagedOrganisation, ManagedOrganisation.create_id(evaluation.evaluation, reported.bin))
+    existing = await work.find_aggregate(
+        ManagedOrganisation, ManagedOrganisation.create_id(evaluation.evaluation, reported.bin)
+    )
     require_expected_version(acting.expected_versions, existing.version if existing else 0)
     return _save_if_changed(
-        work, acting, evaluation, await _record_organisation_facts(work, acting, evaluation, reported)
+        work, acting, evaluation, await _record_reported_organisation_data(work, acting, evaluation, reported)
     )
 
 
-async def set_final_fact_value(
-    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: SettleFact
+async def set_final_value_of_reported_fact(
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: SetFinalReportedValue
 ) -> str:
     """Set the final value of a fact. It overrides all reported values, which resolves any conflict between them."""
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
     _require_fact_may_be_reported(get_reporting_party(work.actor), aggregate, bin, command.fact)
-    organisation.set_final_fact_value(_with_caller_as_reporter(acting, command.fact), command.reason, work.now)
+    organisation.set_final_value_of_reported_fact(
+        _with_caller_as_reporter(acting, command.fact), command.reason, work.now
+    )
     return _save_if_changed(work, acting, aggregate, organisation)
 
 
 async def exclude_organisation(
-    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: GiveReason
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: CommandWithReason
 ) -> str:
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
     organisation.exclude_from_evaluation(command.reason, work.now)
@@ -75,7 +89,7 @@ async def exclude_organisation(
 
 
 async def reinclude_organisation(
-    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: GiveReason
+    work: UnitOfWork, acting: ActorContext, evaluation: UUID, bin: str, command: CommandWithReason
 ) -> str:
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
     organisation.reinclude_in_evaluation(command.reason, work.now)
@@ -83,7 +97,12 @@ async def reinclude_organisation(
 
 
 async def import_batch(
-    work: UnitOfWork, acting: ActorContext, evaluation: UUID, file: str, rows: int, batch: Sequence[sheet.Organisation]
+    work: UnitOfWork,
+    acting: ActorContext,
+    evaluation: UUID,
+    file: str,
+    rows: int,
+    batch: Sequence[sheet.OrganisationWithReportedData],
 ) -> str:
     """Import one batch of organisations from a file. `rows` is the number of rows in the whole file.
 
@@ -91,13 +110,13 @@ async def import_batch(
     fully imported changes nothing.
     """
     streams = [ManagedOrganisation.create_id(evaluation, o.bin) for o in batch]
-    await work.prefetch([], [Evaluation.create_id(evaluation), *streams])
+    await work.prefetch_events([], [Evaluation.create_id(evaluation), *streams])
     aggregate = await _load_evaluation_for_reporting(work, acting, evaluation, *[o.bin for o in batch])
     if (get_reporting_party(work.actor), file) in aggregate.imported_files:
         return ""
     aggregate.require_no_other_import(file)
     updated = [
-        await _record_organisation_facts(work, acting, aggregate, reported)
+        await _record_reported_organisation_data(work, acting, aggregate, reported)
         for reported in merge_organisations_by_business_id(batch)
     ]
     new = [organisation for organisation in updated if organisation.pending_events]
@@ -105,17 +124,17 @@ async def import_batch(
         aggregate.begin_import(file, rows, work.now)
     for organisation in new:
         _save_if_changed(work, acting, aggregate, organisation)
-    work.lock_version(aggregate)
+    work.lock_aggregate_version(aggregate)
     work.actor = resolve_reporting_actor(acting, aggregate)
-    work.save(aggregate)
+    work.save_aggregate(aggregate)
     return " ".join(organisation.bin for organisation in new)
 
 
-async def complete_import(work: UnitOfWork, acting: ActorContext, evaluation: UUID, taken: FileTaken) -> str:
+async def complete_import(work: UnitOfWork, acting: ActorContext, evaluation: UUID, taken: ImportedFileSummary) -> str:
     """Mark a file as fully imported, and return the summary of its first import as JSON."""
     aggregate = await _load_evaluation_for_reporting(work, acting, evaluation)
     first = aggregate.complete_import(taken, get_reporting_party(work.actor), work.now)
-    work.save(aggregate)
+    work.save_aggregate(aggregate)
     return first.model_dump_json()
 
 
@@ -125,7 +144,7 @@ async def _load_evaluation_for_reporting(
     """Load an evaluation, checking that it is open and that the caller may report these organisations."""
     aggregate = await load_evaluation(work, evaluation)
     for bin in bins:
-        find_reporting_grant(acting.caller, aggregate.body, bin)
+        find_role_grant_for_reporting(acting.caller, aggregate.body, bin)
     aggregate.require_open_for_reporting()
     work.actor = resolve_reporting_actor(acting, aggregate)
     return aggregate
@@ -141,14 +160,14 @@ async def _load_existing_organisation(
     return aggregate, organisation
 
 
-async def _record_organisation_facts(
-    work: UnitOfWork, acting: ActorContext, evaluation: Evaluation, reported: sheet.Organisation
+async def _record_reported_organisation_data(
+    work: UnitOfWork, acting: ActorContext, evaluation: Evaluation, reported: sheet.OrganisationWithReportedData
 ) -> ManagedOrganisation:
     by = get_reporting_party(resolve_reporting_actor(acting, evaluation, reported.bin))
     for fact in reported.facts:
         _require_fact_may_be_reported(by, evaluation, reported.bin, fact)
     stream = ManagedOrganisation.create_id(evaluation.evaluation, reported.bin)
-    organisation = await work.find(ManagedOrganisation, stream) or _add_organisation_to_evaluation(
+    organisation = await work.find_aggregate(ManagedOrganisation, stream) or _add_organisation_to_evaluation(
         evaluation, reported, work.now
     )
     organisation.update_details(reported.name, reported.kind, reported.region, work.now)
@@ -158,14 +177,14 @@ async def _record_organisation_facts(
     return organisation
 
 
-def _require_matching_organisation_kind(reported: sheet.Organisation, evaluation: Evaluation) -> None:
+def _require_matching_organisation_kind(reported: sheet.OrganisationWithReportedData, evaluation: Evaluation) -> None:
     """Raise OtherKindOfOrganisation unless the organisation is of the kind that the evaluation covers."""
     if reported.kind != evaluation.kind:
-        raise OtherKindOfOrganisation(organisation=reported.bin, kind=evaluation.kind)
+        raise WrongOrganisationKind(organisation=reported.bin, kind=evaluation.kind)
 
 
 def _add_organisation_to_evaluation(
-    evaluation: Evaluation, reported: sheet.Organisation, at: datetime
+    evaluation: Evaluation, reported: sheet.OrganisationWithReportedData, at: datetime
 ) -> ManagedOrganisation:
     _require_matching_organisation_kind(reported, evaluation)
     e = evaluation
@@ -174,21 +193,21 @@ def _add_organisation_to_evaluation(
     )
 
 
-def require_fact_in_period(evaluation: Evaluation, bin: str, fact: Fact) -> None:
+def require_reported_fact_in_period(evaluation: Evaluation, bin: str, fact: ReportedFact) -> None:
     """Raise MisplacedFact unless the fact belongs to the evaluation's period."""
-    if find_fact_period_error(fact, evaluation.period):
-        raise MisplacedFact(organisation=bin, fact=fact.fact, period=evaluation.period)
+    if find_reported_fact_period_error(fact, evaluation.period):
+        raise ReportedDataDoesNotMatchYear(organisation=bin, fact=fact.fact, period=evaluation.period)
 
 
-def _require_fact_may_be_reported(by: ReportingParty, evaluation: Evaluation, bin: str, fact: Fact) -> None:
+def _require_fact_may_be_reported(by: ReportingParty, evaluation: Evaluation, bin: str, fact: ReportedFact) -> None:
     """Check that this fact may be reported.
 
     Raises MisplacedFact if it belongs to another year. Raises AssumedByOthers if it is an assumed value and does not
     come from the evaluating authority.
     """
-    require_fact_in_period(evaluation, bin, fact)
+    require_reported_fact_in_period(evaluation, bin, fact)
     if fact.assumed and by != "authority":
-        raise AssumedByOthers(organisation=bin, fact=fact.fact)
+        raise OnlyEvaluatorMayAssumeValues(organisation=bin, fact=fact.fact)
 
 
 def get_reporting_party(actor: EventActor) -> ReportingParty:
@@ -197,11 +216,11 @@ def get_reporting_party(actor: EventActor) -> ReportingParty:
 
 def resolve_reporting_actor(acting: ActorContext, evaluation: Evaluation, bin: str | None = None) -> EventActor:
     """Return the caller as an actor in the role that lets them report for this evaluation or organisation."""
-    grant = find_reporting_grant(acting.caller, evaluation.body, bin)
+    grant = find_role_grant_for_reporting(acting.caller, evaluation.body, bin)
     return EventActor(acting.account, grant.role, grant.provider)
 
 
-def _with_caller_as_reporter(acting: ActorContext, fact: Fact) -> Fact:
+def _with_caller_as_reporter(acting: ActorContext, fact: ReportedFact) -> ReportedFact:
     """Return the fact with the caller's account id as reporter, so that no name from a form or file is stored."""
     return fact.model_copy(update={"reporter": str(acting.account)})
 
@@ -210,7 +229,7 @@ def _save_if_changed(
     work: UnitOfWork, acting: ActorContext, evaluation: Evaluation, organisation: ManagedOrganisation
 ) -> str:
     if organisation.pending_events:
-        work.lock_version(evaluation)
+        work.lock_aggregate_version(evaluation)
         work.actor = resolve_reporting_actor(acting, evaluation, organisation.bin)
-        work.save(organisation)
+        work.save_aggregate(organisation)
     return organisation.bin

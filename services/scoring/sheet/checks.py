@@ -5,25 +5,27 @@ from collections.abc import Iterable, Iterator
 from typing import get_args
 
 from services.scoring.sheet.scale import (
-    ALLOWED_INTERPRETATIONS,
+    ALLOWED_LEGAL_INTERPRETATIONS,
     SCORE_EXPLANATION_PLACEHOLDERS,
-    FactKind,
-    Heading,
-    Part,
-    Scale,
+    EvaluationScoringScale,
+    EvaluationSheetPartDefinition,
+    NumberedScoringLine,
+    ReportedFactKind,
     ScoringRule,
 )
 from shared.procedure.checks import RegulationFault
 
 
-def validate_scoring_scale(scale: Scale, parts: Iterable[Part]) -> Iterator[RegulationFault]:
+def validate_scoring_scale(
+    scale: EvaluationScoringScale, parts: Iterable[EvaluationSheetPartDefinition]
+) -> Iterator[RegulationFault]:
     yield from _check_numbering("criteria", (*scale.headings, *scale.criteria), len(scale.headings))
-    yield from _check_interpretation_choices(scale)
-    yield from _check_contradiction_interpretations(
+    yield from _check_legal_interpretation_choices(scale)
+    yield from _check_legal_contradictions_are_resolved(
         scale, (*scale.criteria, *(line for part in parts for line in part.rows))
     )
     for name, present, required in (
-        ("facts", set(scale.facts), {*get_args(FactKind), "organisation"}),
+        ("facts", set(scale.facts), {*get_args(ReportedFactKind), "organisation"}),
         ("reasons", set(scale.reasons), {*get_args(ScoringRule), "not-enough-data"}),
     ):
         for missing in sorted(required - present):
@@ -35,7 +37,9 @@ def validate_scoring_scale(scale: Scale, parts: Iterable[Part]) -> Iterator[Regu
         )
 
 
-def validate_sheet_part(part: Part, scale: Scale) -> Iterator[RegulationFault]:
+def validate_sheet_part(
+    part: EvaluationSheetPartDefinition, scale: EvaluationScoringScale
+) -> Iterator[RegulationFault]:
     yield from _check_numbering("rows", part.rows, 0)
     criteria = {criterion.number: criterion for criterion in scale.criteria}
     for i, line in enumerate(part.rows):
@@ -46,7 +50,9 @@ def validate_sheet_part(part: Part, scale: Scale) -> Iterator[RegulationFault]:
         yield RegulationFault(("max",), f"the rows' maximum points add up to {total}")
 
 
-def _check_numbering(name: str, entries: Iterable[Heading], heading_count: int) -> Iterator[RegulationFault]:
+def _check_numbering(
+    name: str, entries: Iterable[NumberedScoringLine], heading_count: int
+) -> Iterator[RegulationFault]:
     """Check that each row number is unique, matches its paragraph in the act, and has a parent (row 3.1 needs a row
     3).
     """
@@ -64,19 +70,21 @@ def _check_numbering(name: str, entries: Iterable[Heading], heading_count: int) 
             yield RegulationFault((*location, "number"), f"{entry.number} has no heading above it")
 
 
-def _check_interpretation_choices(scale: Scale) -> Iterator[RegulationFault]:
-    for code in sorted(set(ALLOWED_INTERPRETATIONS) - set(scale.selected_interpretations)):
+def _check_legal_interpretation_choices(scale: EvaluationScoringScale) -> Iterator[RegulationFault]:
+    for code in sorted(set(ALLOWED_LEGAL_INTERPRETATIONS) - set(scale.selected_interpretations)):
         yield RegulationFault(("choices",), f"{code} is missing: the calculation needs this choice")
     for i, choice in enumerate(scale.choices):
-        if choice.in_use not in ALLOWED_INTERPRETATIONS.get(choice.code, ()):
+        if choice.in_use not in ALLOWED_LEGAL_INTERPRETATIONS.get(choice.code, ()):
             answers = (
-                ", ".join(sorted(ALLOWED_INTERPRETATIONS.get(choice.code, ())))
+                ", ".join(sorted(ALLOWED_LEGAL_INTERPRETATIONS.get(choice.code, ())))
                 or "none, because the calculation does not use this choice"
             )
             yield RegulationFault(("choices", i, "in_use"), f"supported values: {answers}")
 
 
-def _check_contradiction_interpretations(scale: Scale, headings: Iterable[Heading]) -> Iterator[RegulationFault]:
+def _check_legal_contradictions_are_resolved(
+    scale: EvaluationScoringScale, headings: Iterable[NumberedScoringLine]
+) -> Iterator[RegulationFault]:
     """Check that the criteria and sheet rows follow the selected interpretation of each contradiction in the legal
     text.
     """

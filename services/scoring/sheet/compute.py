@@ -5,26 +5,26 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Literal
 
 from services.scoring.sheet.edition import ScoredRowDefinition, ScoringRulesEdition
-from services.scoring.sheet.fact_resolution import resolve_facts
-from services.scoring.sheet.facts import Facts, Organisation
-from services.scoring.sheet.questions import assess_resolved_facts
-from services.scoring.sheet.result import MissingFact, Sheet, SheetRow
-from services.scoring.sheet.rules import decide_row_outcome, needs_last_year_facts
-from services.scoring.sheet.scale import FactKind, Scale, ScaleOutcome
+from services.scoring.sheet.fact_resolution import resolve_conflicting_reported_facts
+from services.scoring.sheet.facts import OrganisationWithReportedData, StateBodyReportedData
+from services.scoring.sheet.questions import assess_resolved_reported_data
+from services.scoring.sheet.result import ComputedSheetPart, MissingReportedFact, SheetRow
+from services.scoring.sheet.rules import decide_row_outcome, needs_last_year_data
+from services.scoring.sheet.scale import EvaluationScoringScale, ReportedFactKind, ScoringCriterionOutcome
 from services.scoring.sheet.tally import (
     CriterionResultCount,
+    MissingOrConflictingReportedFact,
     OrganisationVerdict,
     RowResultCounts,
     SheetRowOutcome,
-    UnusableFact,
 )
-from shared.procedure.basics import Names
+from shared.procedure.basics import TrilingualName
 from shared.texts.languages import LANGUAGES, Language
 from shared.texts.paragraphs import format_paragraph_reference
 
-OrganisationsBehindOutcomeLookup = Callable[[ScoredRowDefinition, SheetRowOutcome], Iterable[str]]
+OrganisationsCausingOutcomeLookup = Callable[[ScoredRowDefinition, SheetRowOutcome], Iterable[str]]
 """Function that returns, in order, the business ids (BINs) of the organisations that determined a row's score."""
-MissingFactsLookup = Callable[[ScoredRowDefinition], Iterable[tuple[str, UnusableFact]]]
+MissingReportedFactsLookup = Callable[[ScoredRowDefinition], Iterable[tuple[str, MissingOrConflictingReportedFact]]]
 """Function that returns, in order, the facts that an evaluation sheet row lacks, each with its organisation's id
 (BIN).
 """
@@ -32,30 +32,30 @@ VerdictsByRowAndOrganisation = Mapping[str, Mapping[str, OrganisationVerdict]]
 """Each organisation's result, by evaluation sheet row number and then by business id (BIN)."""
 
 
-def score_sheet_part(edition: ScoringRulesEdition, part: str, facts: Facts) -> Sheet:
+def score_sheet_part(edition: ScoringRulesEdition, part: str, facts: StateBodyReportedData) -> ComputedSheetPart:
     """Compute one part of the evaluation sheet from organisations in memory.
 
     Organisations of a kind that this part does not cover are ignored. Raises PartNotFound.
     """
     verdicts_by_row = assess_organisations(edition, part, facts)
 
-    def list_organisations_behind_outcome(row: ScoredRowDefinition, row_outcome: SheetRowOutcome) -> Iterator[str]:
+    def list_organisations_causing_outcome(row: ScoredRowDefinition, row_outcome: SheetRowOutcome) -> Iterator[str]:
         return (
             bin_
             for bin_, v in verdicts_by_row[row.number].items()
-            if row_outcome.is_caused_by_results(v.standing, v.before)
+            if row_outcome.is_caused_by_organisation_results(v.standing, v.before)
         )
 
-    def list_missing_facts(row: ScoredRowDefinition) -> Iterator[tuple[str, UnusableFact]]:
+    def list_missing_reported_facts(row: ScoredRowDefinition) -> Iterator[tuple[str, MissingOrConflictingReportedFact]]:
         return ((bin_, gap) for bin_, v in verdicts_by_row[row.number].items() for gap in v.lacks)
 
-    return build_sheet(
+    return build_evaluation_sheet(
         edition,
         part,
         facts.period,
         count_verdicts_by_row(verdicts_by_row),
-        list_organisations_behind_outcome,
-        list_missing_facts,
+        list_organisations_causing_outcome,
+        list_missing_reported_facts,
     )
 
 
@@ -64,7 +64,9 @@ def count_verdicts_by_row(verdicts_by_row: VerdictsByRowAndOrganisation) -> dict
     return {number: _count_row_verdicts(verdicts.values()) for number, verdicts in verdicts_by_row.items()}
 
 
-def assess_organisations(edition: ScoringRulesEdition, part: str, facts: Facts) -> VerdictsByRowAndOrganisation:
+def assess_organisations(
+    edition: ScoringRulesEdition, part: str, facts: StateBodyReportedData
+) -> VerdictsByRowAndOrganisation:
     """Assess the organisations against each row's criterion in one part of the evaluation sheet.
 
     Only organisations of the kind that the part covers are assessed. Results are ordered by business id (BIN). Raises
@@ -74,17 +76,19 @@ def assess_organisations(edition: ScoringRulesEdition, part: str, facts: Facts) 
     verdicts_by_row: dict[str, dict[str, OrganisationVerdict]] = {row.number: {} for row in rows}
     for organisation in sorted(merge_organisations_by_business_id(facts.organisations), key=lambda o: o.bin):
         if organisation.kind == kind:
-            effective_facts = resolve_facts(organisation.facts)
+            effective_facts = resolve_conflicting_reported_facts(organisation.facts)
             for row in rows:
-                verdicts_by_row[row.number][organisation.bin] = assess_resolved_facts(
+                verdicts_by_row[row.number][organisation.bin] = assess_resolved_reported_data(
                     row, effective_facts, facts.period
                 )
     return verdicts_by_row
 
 
-def merge_organisations_by_business_id(organisations: Iterable[Organisation]) -> list[Organisation]:
+def merge_organisations_by_business_id(
+    organisations: Iterable[OrganisationWithReportedData],
+) -> list[OrganisationWithReportedData]:
     """Merge entries with the same BIN into one organisation that has all their facts."""
-    by_bin: dict[str, Organisation] = {}
+    by_bin: dict[str, OrganisationWithReportedData] = {}
     for organisation in organisations:
         earlier = by_bin.get(organisation.bin)
         facts = (*earlier.facts, *organisation.facts) if earlier else organisation.facts
@@ -92,32 +96,34 @@ def merge_organisations_by_business_id(organisations: Iterable[Organisation]) ->
     return list(by_bin.values())
 
 
-def build_sheet(
+def build_evaluation_sheet(
     edition: ScoringRulesEdition,
     part: str,
     period: int,
     tallies: Mapping[str, RowResultCounts],
-    get_deciding_bins: OrganisationsBehindOutcomeLookup,
-    get_missing_facts: MissingFactsLookup,
-) -> Sheet:
+    get_deciding_bins: OrganisationsCausingOutcomeLookup,
+    get_missing_facts: MissingReportedFactsLookup,
+) -> ComputedSheetPart:
     """Build one part of the evaluation sheet from `tallies`, the counts of organisations' results by row number.
 
     A row without counts is treated as having no organisations. Raises PartNotFound.
     """
     scale = edition.evaluation.scale
     rows: list[SheetRow] = []
-    missing: list[MissingFact] = []
+    missing: list[MissingReportedFact] = []
     for row in edition.get_scored_rows(part):
         tally = tallies.get(row.number, RowResultCounts({}))
         row_outcome = decide_row_outcome(row, tally)
         if row_outcome is None:
-            missing += _list_missing_facts(row, tally, get_missing_facts, scale)
+            missing += _list_missing_reported_facts(row, tally, get_missing_facts, scale)
         rows.append(
             _build_row(
                 row, tally, row_outcome, tuple(get_deciding_bins(row, row_outcome)) if row_outcome else (), scale
             )
         )
-    return Sheet(edition.digest, part, period, tuple(rows), edition.get_sheet_part(part).max, tuple(missing))
+    return ComputedSheetPart(
+        edition.digest, part, period, tuple(rows), edition.get_sheet_part(part).max, tuple(missing)
+    )
 
 
 def _count_row_verdicts(verdicts: Iterable[OrganisationVerdict]) -> RowResultCounts:
@@ -132,7 +138,7 @@ def _build_row(
     tally: RowResultCounts,
     row_outcome: SheetRowOutcome | None,
     organisations: Sequence[str],
-    scale: Scale,
+    scale: EvaluationScoringScale,
 ) -> SheetRow:
     criterion = row.criterion
     scored = criterion.get_outcome(row_outcome.code) if row_outcome else None
@@ -144,22 +150,25 @@ def _build_row(
         max=criterion.max,
         paragraph=criterion.paragraph,
         because=_explain_row_score(row, tally, scored, scale),
-        organisations=row_outcome.count_organisations_behind_outcome(tally) if row_outcome else 0,
+        organisations=row_outcome.count_organisations_causing_outcome(tally) if row_outcome else 0,
         named=tuple(organisations),
         assumed=tally.assumed,
     )
 
 
 def _explain_row_score(
-    row: ScoredRowDefinition, tally: RowResultCounts, scored: ScaleOutcome | None, scale: Scale
-) -> Names:
+    row: ScoredRowDefinition,
+    tally: RowResultCounts,
+    scored: ScoringCriterionOutcome | None,
+    scale: EvaluationScoringScale,
+) -> TrilingualName:
     template = scale.reasons[row.criterion.rule if scored else "not-enough-data"]
     numbers = {
-        "against": tally.count_this_year("against"),
-        "kept": tally.count_this_year("for"),
-        "apart": tally.count_this_year("apart"),
-        "missing": tally.count_organisations_missing_facts(needs_last_year_facts(tally)),
-        "before": "–" if tally.count_last_year("missing") else tally.count_last_year("against"),
+        "against": tally.count_results_this_year("against"),
+        "kept": tally.count_results_this_year("for"),
+        "apart": tally.count_results_this_year("apart"),
+        "missing": tally.count_organisations_with_missing_data(needs_last_year_data(tally)),
+        "before": "–" if tally.count_results_last_year("missing") else tally.count_results_last_year("against"),
         "all": tally.organisations,
     }
     outcome_texts = (scored.read_as or scored.says).model_dump() if scored else dict.fromkeys(LANGUAGES, "")
@@ -172,22 +181,25 @@ def _explain_row_score(
         pattern: str = getattr(template, language)
         return pattern.format(**words, **numbers)
 
-    return Names(**{language: format_reason(language) for language in LANGUAGES})
+    return TrilingualName(**{language: format_reason(language) for language in LANGUAGES})
 
 
-def _list_missing_facts(
-    row: ScoredRowDefinition, tally: RowResultCounts, get_missing_facts: MissingFactsLookup, scale: Scale
-) -> Iterator[MissingFact]:
+def _list_missing_reported_facts(
+    row: ScoredRowDefinition,
+    tally: RowResultCounts,
+    get_missing_facts: MissingReportedFactsLookup,
+    scale: EvaluationScoringScale,
+) -> Iterator[MissingReportedFact]:
     """Yield the facts that must still be reported before a row of the evaluation sheet can be scored.
 
     If there are no organisations, or the row applies to none of them, yield one entry without an organisation.
     """
     asks = row.criterion.question.asks
-    if not tally.count_organisations_missing_facts(needs_last_year_facts(tally)):
-        fact_name: Literal["organisation"] | FactKind = asks if tally.organisations else "organisation"
+    if not tally.count_organisations_with_missing_data(needs_last_year_data(tally)):
+        fact_name: Literal["organisation"] | ReportedFactKind = asks if tally.organisations else "organisation"
         wording = scale.facts[fact_name]
-        yield MissingFact(row.number, None, fact_name, "not-reported", wording.what, wording.whom)
+        yield MissingReportedFact(row.number, None, fact_name, "not-reported", wording.what, wording.whom)
     wording = scale.facts[asks]
     for organisation, gap in get_missing_facts(row):
-        if not gap.before or needs_last_year_facts(tally):
-            yield MissingFact(row.number, organisation, gap.fact, gap.why, wording.what, wording.whom)
+        if not gap.before or needs_last_year_data(tally):
+            yield MissingReportedFact(row.number, organisation, gap.fact, gap.why, wording.what, wording.whom)

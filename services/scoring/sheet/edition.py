@@ -11,20 +11,30 @@ from functools import cached_property, lru_cache
 from pathlib import Path
 
 from services.scoring.sheet.checks import validate_scoring_scale, validate_sheet_part
-from services.scoring.sheet.scale import Criterion, Part, PartLine, Scale
+from services.scoring.sheet.scale import (
+    EvaluationScoringScale,
+    EvaluationSheetLineDefinition,
+    EvaluationSheetPartDefinition,
+    ScoringCriterion,
+)
 from shared.contracts.canonical import canonical, digest_of
-from shared.procedure.act import Act
-from shared.procedure.basics import Names, RegulationModel
+from shared.procedure.act import LegalAct
+from shared.procedure.basics import RegulationModel, TrilingualName
 from shared.procedure.checks import RegulationFault
-from shared.procedure.editions import InvalidRegulation, RegulationFileFault, find_all_act_folders, read_regulation_file
+from shared.procedure.editions import (
+    InvalidRegulation,
+    RegulationFileFault,
+    find_all_legal_act_folders,
+    read_regulation_file,
+)
 from shared.texts import strict_yaml
 
 
-class EditionNotFound(LookupError):
+class ScoringRulesEditionNotFound(LookupError):
     """No installed edition of the scoring rules was in force at the end of the period."""
 
 
-class PartNotFound(LookupError):
+class SheetPartNotFound(LookupError):
     """The evaluation sheet has no part with this code."""
 
 
@@ -33,9 +43,9 @@ class EvaluationRules(RegulationModel):
     parts.
     """
 
-    act: Act
-    scale: Scale
-    parts: tuple[Part, ...]
+    act: LegalAct
+    scale: EvaluationScoringScale
+    parts: tuple[EvaluationSheetPartDefinition, ...]
 
 
 @dataclass(frozen=True)
@@ -45,8 +55,8 @@ class ScoredRowDefinition:
     It holds the row's criterion and the selected interpretations of the legal text.
     """
 
-    line: PartLine
-    criterion: Criterion
+    line: EvaluationSheetLineDefinition
+    criterion: ScoringCriterion
     choices: Mapping[str, str]
 
     @property
@@ -54,7 +64,7 @@ class ScoredRowDefinition:
         return self.line.number
 
     @property
-    def title(self) -> Names:
+    def title(self) -> TrilingualName:
         return self.line.title
 
 
@@ -66,11 +76,11 @@ class ScoringRulesEdition:
     text: str
     evaluation: EvaluationRules
 
-    def get_sheet_part(self, code: str) -> Part:
+    def get_sheet_part(self, code: str) -> EvaluationSheetPartDefinition:
         """Return the part of the evaluation sheet with this code. Raises PartNotFound."""
         found = next((part for part in self.evaluation.parts if part.code == code), None)
         if found is None:
-            raise PartNotFound(
+            raise SheetPartNotFound(
                 f"there is no part {code}; there are: {', '.join(p.code for p in self.evaluation.parts)}"
             )
         return found
@@ -92,29 +102,33 @@ class ScoringRulesEdition:
         }
 
 
-def create_edition(evaluation: EvaluationRules) -> ScoringRulesEdition:
+def create_scoring_rules_edition(evaluation: EvaluationRules) -> ScoringRulesEdition:
     """Create an edition of the scoring rules.
 
     Its text is canonical JSON, with sorted keys and without unset defaults.
     """
     data = evaluation.model_dump(mode="json", exclude_unset=True)
-    return parse_edition(canonical(data))
+    return parse_scoring_rules_edition(canonical(data))
 
 
 @lru_cache(maxsize=16)
-def parse_edition(text: str) -> ScoringRulesEdition:
+def parse_scoring_rules_edition(text: str) -> ScoringRulesEdition:
     """Parse an edition of the scoring rules from its canonical JSON. The digest is the hash of this text, not of the
     model.
     """
     return ScoringRulesEdition(digest_of(text), text, EvaluationRules.model_validate_json(text))
 
 
-def load_installed_editions() -> list[ScoringRulesEdition]:
+def load_installed_scoring_rules_editions() -> list[ScoringRulesEdition]:
     """Load the scoring rules of every installed legal act that defines an evaluation. Raises InvalidRegulation."""
-    return [load_edition_from_folder(folder) for folder in find_all_act_folders() if get_scale_path(folder).is_file()]
+    return [
+        load_scoring_rules_from_folder(folder)
+        for folder in find_all_legal_act_folders()
+        if get_scoring_scale_path(folder).is_file()
+    ]
 
 
-def find_edition_for_period(
+def find_scoring_rules_for_period(
     period: int, candidates: Iterable[ScoringRulesEdition] | None = None
 ) -> ScoringRulesEdition:
     """Return the edition of the scoring rules that is in force on the last day of the evaluated year.
@@ -125,36 +139,38 @@ def find_edition_for_period(
     last = date(period, 12, 31)
     found = [
         e
-        for e in (load_installed_editions() if candidates is None else candidates)
+        for e in (load_installed_scoring_rules_editions() if candidates is None else candidates)
         if e.evaluation.act.in_force.includes_day(last)
     ]
     if not found:
-        raise EditionNotFound(f"no installed evaluation act was in force on {last}")
+        raise ScoringRulesEditionNotFound(f"no installed evaluation act was in force on {last}")
     return max(found, key=lambda e: e.evaluation.act.in_force.since)
 
 
-def get_scale_path(folder: Path) -> Path:
+def get_scoring_scale_path(folder: Path) -> Path:
     """Return the path of scale.yaml in a legal act's folder. Only acts that define an evaluation have this file."""
     return folder / "evaluation" / "scale.yaml"
 
 
-def load_edition_from_folder(folder: Path) -> ScoringRulesEdition:
+def load_scoring_rules_from_folder(folder: Path) -> ScoringRulesEdition:
     """Load and validate the scoring rules in an act's folder. Raises InvalidRegulation."""
-    scale = read_regulation_file(get_scale_path(folder), Scale)
-    files = {code: get_scale_path(folder).parent / "parts" / f"{code}.yaml" for code in scale.parts}
-    parts = {code: read_regulation_file(path, Part) for code, path in files.items()}
-    _raise_on_faults(get_scale_path(folder), list(validate_scoring_scale(scale, parts.values())))
+    scale = read_regulation_file(get_scoring_scale_path(folder), EvaluationScoringScale)
+    files = {code: get_scoring_scale_path(folder).parent / "parts" / f"{code}.yaml" for code in scale.parts}
+    parts = {code: read_regulation_file(path, EvaluationSheetPartDefinition) for code, path in files.items()}
+    _raise_on_validation_errors(get_scoring_scale_path(folder), list(validate_scoring_scale(scale, parts.values())))
     for code, part in parts.items():
         name_faults = (
             [] if part.code == code else [RegulationFault(("code",), f"the code must match the file name, {code}.yaml")]
         )
-        _raise_on_faults(files[code], [*name_faults, *validate_sheet_part(part, scale)])
-    return create_edition(
-        EvaluationRules(act=read_regulation_file(folder / "act.yaml", Act), scale=scale, parts=tuple(parts.values()))
+        _raise_on_validation_errors(files[code], [*name_faults, *validate_sheet_part(part, scale)])
+    return create_scoring_rules_edition(
+        EvaluationRules(
+            act=read_regulation_file(folder / "act.yaml", LegalAct), scale=scale, parts=tuple(parts.values())
+        )
     )
 
 
-def _raise_on_faults(path: Path, faults: list[RegulationFault]) -> None:
+def _raise_on_validation_errors(path: Path, faults: list[RegulationFault]) -> None:
     if faults:
         text = path.read_text()
         found = [

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
 from services.scoring.sheet.edition import ScoredRowDefinition, ScoringRulesEdition
-from services.scoring.sheet.facts import Fact, Organisation
+from services.scoring.sheet.facts import OrganisationWithReportedData, ReportedFact
 from services.scoring.sheet.questions import assess_organisation
 from services.scoring.sheet.rules import decide_row_outcome
 from services.scoring.sheet.tally import RowResultCounts
@@ -14,7 +14,7 @@ RowScore = tuple[str | None, int | None]
 
 
 @dataclass(frozen=True, slots=True)
-class RowChange:
+class SimulatedRowScoreChange:
     """An evaluation sheet row whose outcome or points would change in a what-if simulation."""
 
     row: str
@@ -22,7 +22,9 @@ class RowChange:
     after: RowScore
 
 
-def replace_fact(organisation: Organisation, fact: Fact) -> Organisation:
+def replace_reported_fact(
+    organisation: OrganisationWithReportedData, fact: ReportedFact
+) -> OrganisationWithReportedData:
     """Return a copy of the organisation in which this fact replaces all reported values with the same fact key."""
     other_facts = tuple(existing for existing in organisation.facts if existing.key != fact.key)
     return organisation.model_copy(update={"facts": (*other_facts, fact)})
@@ -33,19 +35,19 @@ def find_row_changes(
     part: str,
     period: int,
     tallies: Mapping[str, RowResultCounts],
-    old: Organisation,
-    new: Organisation,
-) -> tuple[RowChange, ...]:
+    old: OrganisationWithReportedData,
+    new: OrganisationWithReportedData,
+) -> tuple[SimulatedRowScoreChange, ...]:
     """Return the evaluation sheet rows whose score changes if an organisation's data changes from `old` to `new`.
 
     The counts in `tallies` must include `old`. Raises PartNotFound.
     """
 
-    def iter_changes() -> Iterator[RowChange]:
+    def iter_changes() -> Iterator[SimulatedRowScoreChange]:
         for row in edition.get_scored_rows(part):
             tally = tallies[row.number]
             moved = tally.replace_verdict(assess_organisation(row, old, period), assess_organisation(row, new, period))
-            change = RowChange(row.number, _score_row(row, tally), _score_row(row, moved))
+            change = SimulatedRowScoreChange(row.number, _score_row(row, tally), _score_row(row, moved))
             if change.before != change.after:
                 yield change
 

@@ -4,11 +4,20 @@ from collections.abc import Iterable, Iterator
 from datetime import date
 from typing import Literal, NamedTuple
 
-from services.scoring.sheet.facts import Audits, Fact, Facts, NetResult, Organisation, Plans, Reports, Transfer
+from services.scoring.sheet.facts import (
+    DevelopmentPlanSubmissions,
+    DevelopmentReportSubmissions,
+    IncomeTransferToBudget,
+    NetFinancialResult,
+    OrganisationWithReportedData,
+    ReportedFact,
+    ResourceLimitAudits,
+    StateBodyReportedData,
+)
 from shared.procedure.checks import RegulationFault
 
-FactPeriodErrorReason = Literal["other-year", "without-result", "outside-period", "after-its-date"]
-MESSAGE_BY_REASON: dict[FactPeriodErrorReason, str] = {
+ReportedFactPeriodErrorReason = Literal["other-year", "without-result", "outside-period", "after-its-date"]
+MESSAGE_BY_REASON: dict[ReportedFactPeriodErrorReason, str] = {
     "other-year": "a net result must be for the reporting year or the year before; correct `year`, or remove the fact",
     "without-result": "give the amount, or remove the organisation if it didn't exist in the period",
     "outside-period": "audit dates and deadlines must be in the period; correct the date, or remove the entry",
@@ -16,33 +25,33 @@ MESSAGE_BY_REASON: dict[FactPeriodErrorReason, str] = {
 }
 
 
-class FactPeriodError(NamedTuple):
+class ReportedFactPeriodError(NamedTuple):
     """The reason why a reported fact does not fit the evaluated year, and the field that is wrong."""
 
-    reason: FactPeriodErrorReason
+    reason: ReportedFactPeriodErrorReason
     field: str
 
 
-def find_fact_period_error(fact: Fact, period: int) -> FactPeriodError | None:
+def find_reported_fact_period_error(fact: ReportedFact, period: int) -> ReportedFactPeriodError | None:
     """Return the reason why a fact cannot belong to this period, or None if it can."""
-    if isinstance(fact, NetResult) and fact.year not in (period, period - 1):
-        return FactPeriodError("other-year", "year")
-    if isinstance(fact, NetResult) and fact.year == period and fact.amount is None:
-        return FactPeriodError("without-result", "amount")
+    if isinstance(fact, NetFinancialResult) and fact.year not in (period, period - 1):
+        return ReportedFactPeriodError("other-year", "year")
+    if isinstance(fact, NetFinancialResult) and fact.year == period and fact.amount is None:
+        return ReportedFactPeriodError("without-result", "amount")
     for field, days in _list_dates_required_within_period(fact):
         if any(day.year != period for day in days):
-            return FactPeriodError("outside-period", field)
+            return ReportedFactPeriodError("outside-period", field)
     for field, days in _list_dates_of_completed_actions(fact):
         if any(day > fact.date for day in days):
-            return FactPeriodError("after-its-date", field)
+            return ReportedFactPeriodError("after-its-date", field)
     return None
 
 
-def validate_facts(facts: Facts) -> Iterator[RegulationFault]:
+def validate_reported_facts(facts: StateBodyReportedData) -> Iterator[RegulationFault]:
     """Yield an error for each fact outside the evaluated year, and for each organisation listed twice with different
     details.
     """
-    first: dict[str, Organisation] = {}
+    first: dict[str, OrganisationWithReportedData] = {}
     for i, organisation in enumerate(facts.organisations):
         earlier = first.setdefault(organisation.bin, organisation)
         for field in ("name", "kind", "region"):
@@ -50,35 +59,35 @@ def validate_facts(facts: Facts) -> Iterator[RegulationFault]:
                 message = f"{organisation.bin} is already listed with another {field}; use the same in both entries"
                 yield RegulationFault(("organisations", i, field), message)
         for j, fact in enumerate(organisation.facts):
-            yield from validate_fact(fact, facts.period, "organisations", i, "facts", j)
+            yield from validate_reported_fact(fact, facts.period, "organisations", i, "facts", j)
 
 
-def validate_fact(fact: Fact, period: int, *location: str | int) -> Iterator[RegulationFault]:
-    misplacement = find_fact_period_error(fact, period)
+def validate_reported_fact(fact: ReportedFact, period: int, *location: str | int) -> Iterator[RegulationFault]:
+    misplacement = find_reported_fact_period_error(fact, period)
     if misplacement is not None:
         yield RegulationFault((*location, misplacement.field), MESSAGE_BY_REASON[misplacement.reason])
 
 
-def _list_dates_required_within_period(fact: Fact) -> Iterable[tuple[str, list[date]]]:
+def _list_dates_required_within_period(fact: ReportedFact) -> Iterable[tuple[str, list[date]]]:
     """Yield, by field, the dates that must lie within the period: audit dates and deadlines."""
     match fact:
-        case Audits():
+        case ResourceLimitAudits():
             yield "audits", [audit.on for audit in fact.audits]
-        case Transfer() if fact.due_by:
+        case IncomeTransferToBudget() if fact.due_by:
             yield "due_by", [fact.due_by]
-        case Plans() | Reports():
+        case DevelopmentPlanSubmissions() | DevelopmentReportSubmissions():
             yield "submissions", [submission.due_by for submission in fact.submissions]
 
 
-def _list_dates_of_completed_actions(fact: Fact) -> Iterable[tuple[str, list[date]]]:
+def _list_dates_of_completed_actions(fact: ReportedFact) -> Iterable[tuple[str, list[date]]]:
     """Yield, by field, the dates of completed actions in a fact, such as a payment.
 
     None of them may be later than the date as of which the fact is reported.
     """
     match fact:
-        case Audits():
+        case ResourceLimitAudits():
             yield "audits", [audit.on for audit in fact.audits]
-        case Transfer():
+        case IncomeTransferToBudget():
             yield "payments", [payment.on for payment in fact.payments]
-        case Plans() | Reports():
+        case DevelopmentPlanSubmissions() | DevelopmentReportSubmissions():
             yield "submissions", [submission.given_on for submission in fact.submissions if submission.given_on]

@@ -24,11 +24,12 @@ from pydantic import (
 from pydantic_core import PydanticCustomError
 
 from services.scoring.sheet.numbers import format_decimal_canonically, make_decimal_parser
+from shared.contracts.schema_names import published_as
 from shared.identity.number import TWELVE_DIGITS_PATTERN, Bin, parse_bin
 
 OrganisationKind = Literal["state-institution", "state-enterprise", "joint-stock-company", "llp"]
 """Legal form: state institution or enterprise, or a state-controlled joint-stock company or partnership (LLP)."""
-AuditedResourceNorm = Literal["areas", "cars", "telephones-furniture", "special-vehicles"]
+AuditedResourceLimitKind = Literal["areas", "cars", "telephones-furniture", "special-vehicles"]
 """A legal limit on resources, such as office space or cars, that the state financial control bodies audit.
 
 The legal act that defines the limit depends on the organisation's kind.
@@ -77,18 +78,19 @@ def _require_field_schema(name: str, kind: str) -> dict[str, Any]:
     return {"required": [name], "properties": {name: {"type": kind}}}
 
 
-class StrictData(BaseModel):
+class StrictReportedDataModel(BaseModel):
     model_config = ConfigDict(strict=True, frozen=True, extra="forbid")
 
 
-class Source(StrictData):
+@published_as("Source")
+class ReportedDataSource(StrictReportedDataModel):
     """The source of a fact: a document, register or audit, with its number or location."""
 
     kind: Literal["document", "register", "audit"]
     reference: ShortText
 
 
-class Reported(StrictData):
+class ReportedFactBase(StrictReportedDataModel):
     """Fields common to all reported facts: source, date and reporter (an account or position, never a person's name).
 
     `assumed` is set if the value is an assumption that replaces missing or contradictory data; it holds the reason.
@@ -103,7 +105,7 @@ class Reported(StrictData):
 
     date: date
     reporter: ShortText
-    source: Source | None = None
+    source: ReportedDataSource | None = None
     assumed: ShortText | None = None
 
     @model_validator(mode="after")
@@ -120,10 +122,11 @@ class Reported(StrictData):
     @property
     def content(self) -> str:
         """The fact's values as JSON, without source, date and reporter. Reports with equal content agree."""
-        return self.model_dump_json(exclude=set(Reported.model_fields))
+        return self.model_dump_json(exclude=set(ReportedFactBase.model_fields))
 
 
-class NetResult(Reported):
+@published_as("NetResult")
+class NetFinancialResult(ReportedFactBase):
     """The net financial result of a year in tenge, negative for a loss.
 
     Null is allowed only for the previous year, and means that the organisation did not exist then.
@@ -138,14 +141,15 @@ class NetResult(Reported):
         return f"{self.fact}:{self.year}"
 
 
-class Payment(StrictData):
+class Payment(StrictReportedDataModel):
     """One payment into the state budget."""
 
     on: date
     amount: NonNegativeTenge
 
 
-class Transfer(Reported):
+@published_as("Transfer")
+class IncomeTransferToBudget(ReportedFactBase):
     """The share of net income, or the dividends on the state's stake, that was due to the budget in the period.
 
     `due` is in tenge, and 0 if nothing was due. `due_by` is the deadline, within the period. `payments` may be in any
@@ -164,7 +168,7 @@ class Transfer(Reported):
         return self
 
 
-class Audit(StrictData):
+class Audit(StrictReportedDataModel):
     """One audit by a state financial control body: its date and how many violations of the audited limit (norm) it
     found.
     """
@@ -173,14 +177,15 @@ class Audit(StrictData):
     violations: Count
 
 
-class Audits(Reported):
+@published_as("Audits")
+class ResourceLimitAudits(ReportedFactBase):
     """All audits of one resource limit (norm), such as cars, in the period.
 
     An empty list means that there was no audit.
     """
 
     fact: Literal["audits"]
-    norm: AuditedResourceNorm
+    norm: AuditedResourceLimitKind
     audits: Annotated[tuple[Audit, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
     @property
@@ -188,7 +193,8 @@ class Audits(Reported):
         return f"{self.fact}:{self.norm}"
 
 
-class Objects(Reported):
+@published_as("Objects")
+class AssetRecordKeepingBacklog(ReportedFactBase):
     """Numbers of assets that still needed an inventory, a technical passport or a revaluation at the end of the
     period.
     """
@@ -199,7 +205,8 @@ class Objects(Reported):
     revaluation: Count
 
 
-class Submission(StrictData):
+@published_as("Submission")
+class PlanOrReportSubmission(StrictReportedDataModel):
     """A plan or report that must be submitted to the state property register.
 
     It holds the deadline and the submission date, which is null if it was never submitted.
@@ -209,27 +216,30 @@ class Submission(StrictData):
     given_on: date | None
 
 
-class Plans(Reported):
+@published_as("Plans")
+class DevelopmentPlanSubmissions(ReportedFactBase):
     """The approved or amended development plans that had to be submitted to the state property register in the period.
 
     An empty list means that none was due.
     """
 
     fact: Literal["plans"]
-    submissions: Annotated[tuple[Submission, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
+    submissions: Annotated[tuple[PlanOrReportSubmission, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
 
-class Reports(Reported):
+@published_as("Reports")
+class DevelopmentReportSubmissions(ReportedFactBase):
     """The reports on development plans that had to be submitted to the state property register in the period.
 
     They report how the plans were carried out. An empty list means that none was due.
     """
 
     fact: Literal["reports"]
-    submissions: Annotated[tuple[Submission, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
+    submissions: Annotated[tuple[PlanOrReportSubmission, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
 
-class PlanQuality(Reported):
+@published_as("PlanQuality")
+class DevelopmentPlanQuality(ReportedFactBase):
     """Whether the key indicators of the organisation's approved development plan are measurable and linked to strategy.
 
     `tied` means linked to the state body's strategic or territorial plan. Without an approved plan, both values are
@@ -241,7 +251,8 @@ class PlanQuality(Reported):
     tied: bool
 
 
-class Indicator(StrictData):
+@published_as("Indicator")
+class KeyPerformanceIndicator(StrictReportedDataModel):
     """One key indicator of the development plan, with its planned and reached values.
 
     `better` says whether more or less is better. It has no default, so that it is never guessed.
@@ -253,7 +264,8 @@ class Indicator(StrictData):
     better: Literal["more", "less"]
 
 
-class Indicators(Reported):
+@published_as("Indicators")
+class KeyPerformanceIndicators(ReportedFactBase):
     """The key performance indicators of the organisation's development plan for the period.
 
     An empty list means that the plan has no indicators. They then cannot be reported as measurable or linked to
@@ -261,25 +273,34 @@ class Indicators(Reported):
     """
 
     fact: Literal["indicators"]
-    indicators: Annotated[tuple[Indicator, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
+    indicators: Annotated[tuple[KeyPerformanceIndicator, ...], AfterValidator(_sort_canonically)] = Field(strict=False)
 
 
-class Solvency(Reported):
+@published_as("Solvency")
+class OrganisationSolvency(ReportedFactBase):
     """Whether the organisation could meet its payments at the period's end."""
 
     fact: Literal["solvency"]
     solvent: bool
 
 
-Fact = Annotated[
-    NetResult | Transfer | Audits | Objects | Plans | Reports | PlanQuality | Indicators | Solvency,
+ReportedFact = Annotated[
+    NetFinancialResult
+    | IncomeTransferToBudget
+    | ResourceLimitAudits
+    | AssetRecordKeepingBacklog
+    | DevelopmentPlanSubmissions
+    | DevelopmentReportSubmissions
+    | DevelopmentPlanQuality
+    | KeyPerformanceIndicators
+    | OrganisationSolvency,
     Field(discriminator="fact"),
 ]
 """Any fact that can be reported about an organisation."""
-FACT_ADAPTER: TypeAdapter[Fact] = TypeAdapter(Fact)
+REPORTED_FACT_ADAPTER: TypeAdapter[ReportedFact] = TypeAdapter(ReportedFact)
 
 
-class Organisation(StrictData):
+class OrganisationWithReportedData(StrictReportedDataModel):
     """A managed organisation with all its facts for one period.
 
     `name` is its official name and `region` a region code.
@@ -289,11 +310,11 @@ class Organisation(StrictData):
     name: ShortText
     kind: OrganisationKind
     region: ShortText
-    facts: tuple[Fact, ...] = Field(default=(), strict=False)
+    facts: tuple[ReportedFact, ...] = Field(default=(), strict=False)
 
 
-class Facts(StrictData):
+class StateBodyReportedData(StrictReportedDataModel):
     """The organisations of one state body in one reporting period, a calendar year."""
 
     period: int = Field(ge=1992, le=9998)
-    organisations: tuple[Organisation, ...] = Field(strict=False)
+    organisations: tuple[OrganisationWithReportedData, ...] = Field(strict=False)

@@ -3,13 +3,13 @@
 from dataclasses import dataclass
 from typing import Literal
 
-from services.scoring.sheet.schemas import MissingShown, RowShown
-from shared.procedure.basics import Names
+from services.scoring.sheet.schemas import MissingReportedFactResponse, RowShown
+from shared.procedure.basics import TrilingualName
 from shared.texts.languages import Language
 
 
 @dataclass(frozen=True, slots=True)
-class MissingFact:
+class MissingReportedFact:
     """A fact that must be reported, or whose conflict must be resolved, before an evaluation sheet row can be scored.
 
     `organisation` is a business id (BIN), or None if there is no organisation at all. `fact` is the fact's key, and
@@ -20,12 +20,12 @@ class MissingFact:
     organisation: str | None
     fact: str
     why: Literal["not-reported", "contradictory"]
-    what: Names
-    whom: Names
+    what: TrilingualName
+    whom: TrilingualName
 
-    def to_response(self, language: Language) -> MissingShown:
+    def to_response(self, language: Language) -> MissingReportedFactResponse:
         what, whom = getattr(self.what, language), getattr(self.whom, language)
-        return MissingShown(
+        return MissingReportedFactResponse(
             row=self.row, organisation=self.organisation, fact=self.fact, why=self.why, what=what, whom=whom
         )
 
@@ -40,12 +40,12 @@ class SheetRow:
     """
 
     number: str
-    criterion: Names
+    criterion: TrilingualName
     outcome: str | None
     points: int | None
     max: int
     paragraph: str
-    because: Names
+    because: TrilingualName
     organisations: int
     named: tuple[str, ...]
     assumed: int
@@ -70,7 +70,7 @@ class SheetRow:
 
 
 @dataclass(frozen=True, slots=True)
-class Sheet:
+class ComputedSheetPart:
     """One part of the evaluation sheet for one year.
 
     `edition` is the digest of the scoring rules used. `total` is None while facts are missing.
@@ -81,7 +81,7 @@ class Sheet:
     period: int
     rows: tuple[SheetRow, ...]
     max: int
-    missing: tuple[MissingFact, ...]
+    missing: tuple[MissingReportedFact, ...]
 
     @property
     def total(self) -> int | None:

@@ -24,7 +24,7 @@ def score_by_share_of_failing_organisations(row: ScoredRowDefinition, tally: Row
     """
     if _is_unscorable_because_nothing_was_due(row, tally):
         return None
-    failed, passed = tally.count_this_year("against"), tally.count_this_year("for")
+    failed, passed = tally.count_results_this_year("against"), tally.count_results_this_year("for")
     share = Fraction(failed, failed + passed) if failed else Fraction(0)
     code = next(s.code for s in row.criterion.outcomes if s.at_most is not None and share <= Fraction(s.at_most))
     return SheetRowOutcome(code, FAILING_RESULTS if failed else NON_FAILING_RESULTS)
@@ -35,7 +35,7 @@ def score_all_or_nothing(row: ScoredRowDefinition, tally: RowResultCounts) -> Sh
         return None
     return (
         SheetRowOutcome("not-all", FAILING_RESULTS)
-        if tally.count_this_year("against")
+        if tally.count_results_this_year("against")
         else SheetRowOutcome("all", NON_FAILING_RESULTS)
     )
 
@@ -46,31 +46,31 @@ def _is_unscorable_because_nothing_was_due(row: ScoredRowDefinition, tally: RowR
 
     This happens when no payment or submission was due.
     """
-    applies_to_none = 0 < tally.organisations == tally.count_this_year("apart")
+    applies_to_none = 0 < tally.organisations == tally.count_results_this_year("apart")
     return applies_to_none and row.choices["nothing-due"] == "not-enough-data"
 
 
-def score_against_last_year(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
+def score_by_comparison_with_last_year(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
     """Score a row by comparing the number of failing organisations with last year's.
 
     The outcome is "none" (no failures), "fewer" or "not-fewer". If there are failures and last year's facts are
     missing, return None.
     """
-    failed = tally.count_this_year("against")
+    failed = tally.count_results_this_year("against")
     if not failed:
         return SheetRowOutcome("none", NON_FAILING_RESULTS)
-    if tally.count_last_year("missing"):
+    if tally.count_results_last_year("missing"):
         return None
-    before = tally.count_last_year("against")
+    before = tally.count_results_last_year("against")
     fewer = failed < before or (failed == before and row.choices["equal-counts"] == "fewer")
     return SheetRowOutcome("fewer" if fewer else "not-fewer", FAILING_RESULTS, FAILING_RESULTS)
 
 
 def score_audit_findings(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome:
-    if tally.count_this_year("against"):
+    if tally.count_results_this_year("against"):
         return SheetRowOutcome("violated", FAILING_RESULTS)
-    unaudited = tally.count_this_year("apart")
-    if not tally.count_this_year("for") or (unaudited and row.choices["some-audited"] == "not-audited"):
+    unaudited = tally.count_results_this_year("apart")
+    if not tally.count_results_this_year("for") or (unaudited and row.choices["some-audited"] == "not-audited"):
         return SheetRowOutcome("not-audited", NOT_APPLICABLE_RESULTS)
     return SheetRowOutcome("none", frozenset({"for"}))
 
@@ -80,7 +80,7 @@ SCORING_FUNCTION_BY_RULE: dict[
 ] = {
     "share-of-organisations": score_by_share_of_failing_organisations,
     "all-or-nothing": score_all_or_nothing,
-    "compared-with-last-year": score_against_last_year,
+    "compared-with-last-year": score_by_comparison_with_last_year,
     "violated-none-or-not-audited": score_audit_findings,
 }
 
@@ -90,13 +90,13 @@ def decide_row_outcome(row: ScoredRowDefinition, tally: RowResultCounts) -> Shee
 
     The row cannot be scored if even one organisation lacks a required fact.
     """
-    if tally.count_this_year("missing") or (
+    if tally.count_results_this_year("missing") or (
         not tally.organisations and row.choices["no-organisation"] == "not-enough-data"
     ):
         return None
     return SCORING_FUNCTION_BY_RULE[row.criterion.rule](row, tally)
 
 
-def needs_last_year_facts(tally: RowResultCounts) -> bool:
+def needs_last_year_data(tally: RowResultCounts) -> bool:
     """Return True if last year's facts are needed, which is only when an organisation fails this year."""
-    return tally.count_this_year("against") > 0
+    return tally.count_results_this_year("against") > 0

@@ -7,11 +7,12 @@ from typing import Annotated, Literal, Self
 
 from pydantic import Field, StringConstraints, model_validator
 
-from services.scoring.sheet.facts import AuditedResourceNorm, OrganisationKind
-from shared.procedure.basics import Code, Names, Paragraph, RegulationModel
-from shared.procedure.format import Contradiction
+from services.scoring.sheet.facts import AuditedResourceLimitKind, OrganisationKind
+from shared.contracts.schema_names import published_as
+from shared.procedure.basics import Code, Paragraph, RegulationModel, TrilingualName
+from shared.procedure.format import LegalTextContradiction
 
-FactKind = Literal[
+ReportedFactKind = Literal[
     "net-result", "transfer", "audits", "objects", "plans", "reports", "plan-quality", "indicators", "solvency"
 ]
 """The kind of fact that a criterion requires of each organisation."""
@@ -30,7 +31,7 @@ OUTCOMES_BY_RULE: dict[ScoringRule, tuple[str, ...]] = {
 
 The rule "share-of-organisations" takes its outcomes from the scoring scale's file instead.
 """
-ALLOWED_INTERPRETATIONS: dict[str, frozenset[str]] = {
+ALLOWED_LEGAL_INTERPRETATIONS: dict[str, frozenset[str]] = {
     "no-organisation": frozenset({"not-enough-data", "as-counted"}),
     "last-year-unknown": frozenset({"not-enough-data", "as-not-negative"}),
     "some-audited": frozenset({"none", "not-audited"}),
@@ -47,18 +48,18 @@ SCORE_EXPLANATION_PLACEHOLDERS = ("outcome", "paragraph", "against", "kept", "ap
 """Placeholders allowed in the text that explains a row's score."""
 
 
-class Question(RegulationModel):
-    asks: FactKind
-    norm: AuditedResourceNorm | None = None
+class CriterionDataRequirement(RegulationModel):
+    asks: ReportedFactKind
+    norm: AuditedResourceLimitKind | None = None
 
     @model_validator(mode="after")
-    def check_norm_only_for_audits(self) -> Self:
+    def check_resource_limit_only_for_audits(self) -> Self:
         if (self.norm is not None) != (self.asks == "audits"):
             raise ValueError("a norm is required for audits and not allowed for other facts")
         return self
 
 
-class ScaleOutcome(RegulationModel):
+class ScoringCriterionOutcome(RegulationModel):
     """A possible outcome of a criterion, with its points, as printed in the legal act.
 
     `read_as` is the intended meaning if the printed text is evidently wrong. `at_most` is the highest share of failing
@@ -68,11 +69,11 @@ class ScaleOutcome(RegulationModel):
     code: Code
     points: int = Field(ge=0, le=100)
     at_most: Decimal | None = Field(default=None, ge=0, le=1)
-    says: Names
-    read_as: Names | None = None
+    says: TrilingualName
+    read_as: TrilingualName | None = None
 
 
-class Heading(RegulationModel):
+class NumberedScoringLine(RegulationModel):
     """A numbered line of the scoring scale or of the evaluation sheet.
 
     `follows` names, for each contradiction in the legal text that affects this line, the interpretation that the line
@@ -81,26 +82,27 @@ class Heading(RegulationModel):
 
     number: RowNumber
     paragraph: Paragraph
-    title: Names
+    title: TrilingualName
     follows: dict[Code, str] = Field(default_factory=dict)
 
 
-class Criterion(Heading):
+@published_as("Criterion")
+class ScoringCriterion(NumberedScoringLine):
     """A scoring criterion (annex 1): the fact that it asks for, its scoring rule, and its outcomes, best first.
 
     `cites` is the legal provision behind it.
     """
 
-    cites: Names | None = None
-    question: Question
+    cites: TrilingualName | None = None
+    question: CriterionDataRequirement
     rule: ScoringRule
-    outcomes: tuple[ScaleOutcome, ...] = Field(min_length=2)
+    outcomes: tuple[ScoringCriterionOutcome, ...] = Field(min_length=2)
 
     @property
     def max(self) -> int:
         return max(scored.points for scored in self.outcomes)
 
-    def get_outcome(self, code: str) -> ScaleOutcome:
+    def get_outcome(self, code: str) -> ScoringCriterionOutcome:
         return next(scored for scored in self.outcomes if scored.code == code)
 
     @model_validator(mode="after")
@@ -114,7 +116,7 @@ class Criterion(Heading):
         return self
 
     @model_validator(mode="after")
-    def check_share_limits(self) -> Self:
+    def check_outcome_share_thresholds(self) -> Self:
         bounds = [scored.at_most for scored in self.outcomes]
         if self.rule != "share-of-organisations":
             if any(bound is not None for bound in bounds):
@@ -130,14 +132,14 @@ class Criterion(Heading):
         return self
 
 
-class FactWords(RegulationModel):
+class ReportedFactDescription(RegulationModel):
     """The name of a kind of fact (`what`) and who can supply it (`whom`)."""
 
-    what: Names
-    whom: Names
+    what: TrilingualName
+    whom: TrilingualName
 
 
-class Scale(RegulationModel):
+class EvaluationScoringScale(RegulationModel):
     """The scoring scale (annex 1), with the interpretations selected where the legal text is unclear.
 
     `facts` describes each kind of reported fact; its `organisation` entry is used when there is no organisation at all.
@@ -146,37 +148,37 @@ class Scale(RegulationModel):
     """
 
     parts: tuple[Code, ...] = Field(min_length=1)
-    facts: dict[FactKind | Literal["organisation"], FactWords]
-    reasons: dict[ScoringRule | Literal["not-enough-data"], Names]
-    headings: tuple[Heading, ...] = ()
-    criteria: tuple[Criterion, ...] = Field(min_length=1)
-    choices: tuple[Contradiction, ...]
-    contradictions: tuple[Contradiction, ...] = ()
+    facts: dict[ReportedFactKind | Literal["organisation"], ReportedFactDescription]
+    reasons: dict[ScoringRule | Literal["not-enough-data"], TrilingualName]
+    headings: tuple[NumberedScoringLine, ...] = ()
+    criteria: tuple[ScoringCriterion, ...] = Field(min_length=1)
+    choices: tuple[LegalTextContradiction, ...]
+    contradictions: tuple[LegalTextContradiction, ...] = ()
 
     @property
     def selected_interpretations(self) -> dict[str, str]:
         """The selected interpretation of each ambiguous point in the legal text, by the point's code."""
         return {choice.code: choice.in_use for choice in self.choices}
 
-    def get_criterion(self, number: str) -> Criterion:
+    def get_criterion(self, number: str) -> ScoringCriterion:
         return next(c for c in self.criteria if c.number == number)
 
 
-class PartLine(Heading):
+class EvaluationSheetLineDefinition(NumberedScoringLine):
     """A row of the evaluation sheet.
 
     `scored_by` is the number of the criterion that awards its points, or None for a heading.
     """
 
     scored_by: RowNumber | None = None
-    cites: Names | None = None
+    cites: TrilingualName | None = None
 
 
-class Part(RegulationModel):
+class EvaluationSheetPartDefinition(RegulationModel):
     """A part of the evaluation sheet, covering one kind of organisation. `max` is the highest possible total score."""
 
     code: Code
     kind: OrganisationKind
-    title: Names
+    title: TrilingualName
     max: int = Field(ge=1)
-    rows: tuple[PartLine, ...] = Field(min_length=1)
+    rows: tuple[EvaluationSheetLineDefinition, ...] = Field(min_length=1)

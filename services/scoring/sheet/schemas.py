@@ -25,7 +25,8 @@ class RowShown(BaseModel):
     assumed: int = Field(description="Number of organisations with an assumed fact in this row")
 
 
-class MissingShown(BaseModel):
+@published_as("MissingShown")
+class MissingReportedFactResponse(BaseModel):
     """A fact that must still be reported to score an evaluation sheet row, with its organisation and who can supply
     it.
     """

@@ -17,7 +17,7 @@ CriterionResult = Literal["for", "against", "apart", "missing"]
 OrganisationCountsByResult = Mapping[tuple[CriterionResult, CriterionResult | None], int]
 
 
-class UnusableFact(NamedTuple):
+class MissingOrConflictingReportedFact(NamedTuple):
     """A required fact that cannot be used for scoring, because it was not reported or its reports conflict.
 
     `before` is True for last year's fact, which is required only when two years are compared.
@@ -37,7 +37,7 @@ class OrganisationVerdict(NamedTuple):
 
     standing: CriterionResult
     before: CriterionResult | None = None
-    lacks: tuple[UnusableFact, ...] = ()
+    lacks: tuple[MissingOrConflictingReportedFact, ...] = ()
     assumed: tuple[str, ...] = ()
 
 
@@ -80,13 +80,13 @@ class RowResultCounts:
     def organisations(self) -> int:
         return sum(self.counts.values())
 
-    def count_this_year(self, standing: CriterionResult) -> int:
+    def count_results_this_year(self, standing: CriterionResult) -> int:
         return sum(n for (now, _), n in self.counts.items() if now == standing)
 
-    def count_last_year(self, standing: CriterionResult) -> int:
+    def count_results_last_year(self, standing: CriterionResult) -> int:
         return sum(n for (_, before), n in self.counts.items() if before == standing)
 
-    def count_organisations_missing_facts(self, last_year_too: bool) -> int:
+    def count_organisations_with_missing_data(self, last_year_too: bool) -> int:
         """Return how many organisations lack this year's fact.
 
         With `last_year_too`, also count those that lack last year's.
@@ -107,12 +107,14 @@ class SheetRowOutcome:
     now: frozenset[CriterionResult]
     before: frozenset[CriterionResult] = frozenset()
 
-    def is_caused_by_results(self, standing: CriterionResult, before: CriterionResult | None) -> bool:
+    def is_caused_by_organisation_results(self, standing: CriterionResult, before: CriterionResult | None) -> bool:
         """Return True if an organisation with these results (this year's and last year's) contributed to the row's
         outcome.
         """
         return standing in self.now or before in self.before
 
-    def count_organisations_behind_outcome(self, tally: RowResultCounts) -> int:
+    def count_organisations_causing_outcome(self, tally: RowResultCounts) -> int:
         """Return how many of the counted organisations contributed to this outcome of an evaluation sheet row."""
-        return sum(n for (now, before), n in tally.counts.items() if self.is_caused_by_results(now, before))
+        return sum(
+            n for (now, before), n in tally.counts.items() if self.is_caused_by_organisation_results(now, before)
+        )

@@ -16,7 +16,7 @@ from shared.identity.number import Bin, parse_bin
 from shared.tables import cells
 from shared.tables.cells import CellValue, count, day, parse_date_text, parse_decimal, tenge, text
 from shared.tables.columns import normalize_heading
-from shared.tables.refusals import NotAnAmount
+from shared.tables.refusals import CellIsNotMoneyAmount
 
 PARSED_CELL_CACHE_SIZE = 4096
 MAX_CACHED_CELL_LENGTH = 100
@@ -55,7 +55,7 @@ def tenge_due(cell: CellValue) -> Decimal:
     """Read an amount in tenge that must not be negative."""
     amount_due = tenge(cell)
     if amount_due < 0:
-        raise NotAnAmount
+        raise CellIsNotMoneyAmount
     return amount_due
 
 
@@ -63,7 +63,7 @@ def source(cell: CellValue) -> dict[str, str]:
     """Read a source written as `kind: reference`, such as `document: No. 5 of 2022-12-31`."""
     name, colon, reference = text(cell).partition(":")
     if not colon or not reference.strip():
-        raise refusals.UnclearSource
+        raise refusals.InvalidDataSourceFormat
     return {"kind": parse_keyword(name, ("document", "register", "audit")), "reference": reference.strip()}
 
 
@@ -108,8 +108,8 @@ def parse_keyword(cell: CellValue, codes: tuple[str, ...]) -> str:
     for code in codes:
         if normalised in get_accepted_spellings(code):
             return code
-    expected = "; ".join(" / ".join(load_table_format().get_preferred_words(code).values()) for code in codes)
-    raise refusals.UnknownWord(expected=expected)
+    expected = "; ".join(" / ".join(load_table_format().get_preferred_spellings(code).values()) for code in codes)
+    raise refusals.UnknownKeywordInCell(expected=expected)
 
 
 def is_none_keyword(cell: CellValue) -> bool:
@@ -136,7 +136,7 @@ def _split_cell_into_items(cell: CellValue) -> list[list[str]]:
     if is_none_keyword(cell):
         return []
     if not isinstance(cell, str):
-        raise refusals.NotInParts
+        raise refusals.ListItemMissingRequiredParts
     items = [item for item in re.split(r"[;\r\n]", cell) if item.strip()]
     return [[part.strip() for part in item.split(":")] for item in items]
 
@@ -144,23 +144,23 @@ def _split_cell_into_items(cell: CellValue) -> list[list[str]]:
 def _split_cell_into_pairs(cell: CellValue) -> list[list[str]]:
     items = _split_cell_into_items(cell)
     if any(len(item) != 2 for item in items):
-        raise refusals.NotInParts
+        raise refusals.ListItemMissingRequiredParts
     return items
 
 
 def _parse_indicator(parts: list[str]) -> dict[str, Any]:
     if len(parts) < 3:
-        raise refusals.NotInParts
+        raise refusals.ListItemMissingRequiredParts
     better = parse_keyword(parts[-1], ("more", "less"))
     *name, planned, reached = parts[:-1]
     if not any(name):
-        raise refusals.NotInParts
+        raise refusals.ListItemMissingRequiredParts
     # With values such as 8:1 or 2:30, it is unclear which numbers belong together.
     if any(_NUMBER_PATTERN.fullmatch(part) for part in name[1:]):
-        raise refusals.NoMeasure
+        raise refusals.IndicatorValueNotANumber
     return {
         "name": ": ".join(name),
-        "planned": parse_decimal(planned, 6, refusals.NoMeasure),
-        "reached": parse_decimal(reached, 6, refusals.NoMeasure),
+        "planned": parse_decimal(planned, 6, refusals.IndicatorValueNotANumber),
+        "reached": parse_decimal(reached, 6, refusals.IndicatorValueNotANumber),
         "better": better,
     }

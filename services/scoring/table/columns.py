@@ -8,8 +8,8 @@ from typing import Any, NamedTuple, cast
 import yaml
 from pydantic import Field
 
-from services.scoring.sheet.scale import FactKind
-from shared.procedure.basics import Names, RegulationModel
+from services.scoring.sheet.scale import ReportedFactKind
+from shared.procedure.basics import RegulationModel, TrilingualName
 from shared.tables import columns as tables
 from shared.tables.columns import normalize_heading
 from shared.texts.languages import LANGUAGES, Language
@@ -17,7 +17,7 @@ from shared.texts.languages import LANGUAGES, Language
 _COLUMNS_FILE = Path(__file__).with_name("columns.yaml")
 
 
-class Column(tables.ColumnDefinition):
+class ImportTableColumn(tables.ColumnDefinition):
     """One column of the table for importing facts about organisations.
 
     The column fills the field `field` of a fact; `makes` holds that fact's constant fields. `optional` allows the cell
@@ -29,30 +29,30 @@ class Column(tables.ColumnDefinition):
     optional: bool = False
 
 
-class ColumnGroup(RegulationModel):
+class ImportTableColumnGroup(RegulationModel):
     """A group of import table columns that share one column for the source (such as a document) of their data."""
 
-    title: Names
-    columns: tuple[Column, ...]
+    title: TrilingualName
+    columns: tuple[ImportTableColumn, ...]
 
 
-class TableFormat(RegulationModel):
+class ImportTableFormat(RegulationModel):
     """The import table's format: the words accepted for each value, and the columns in template order."""
 
     words: dict[str, dict[Language, tuple[str, ...]]]
-    organisation: tuple[Column, ...]
-    report: tuple[Column, ...]
-    groups: tuple[ColumnGroup, ...]
+    organisation: tuple[ImportTableColumn, ...]
+    report: tuple[ImportTableColumn, ...]
+    groups: tuple[ImportTableColumnGroup, ...]
 
     @property
-    def default_source_column(self) -> Column:
+    def default_source_column(self) -> ImportTableColumn:
         """The import table's default "source" column.
 
         It applies to each fact in a row whose own source cell is empty.
         """
         return next(column for column in self.report if column.reads == "source")
 
-    def build_source_column(self, group: ColumnGroup) -> Column:
+    def build_source_column(self, group: ImportTableColumnGroup) -> ImportTableColumn:
         """Return the column that names the source (such as a document) for a group of columns.
 
         Its heading is derived from the group's title.
@@ -63,24 +63,24 @@ class TableFormat(RegulationModel):
             for language in LANGUAGES
         }
         code = f"{group.columns[0].code}-source"
-        return common.model_copy(update={"code": code, "field": "source", "heading": Names(**headings)})
+        return common.model_copy(update={"code": code, "field": "source", "heading": TrilingualName(**headings)})
 
-    def get_preferred_words(self, code: str) -> Mapping[Language, str]:
+    def get_preferred_spellings(self, code: str) -> Mapping[Language, str]:
         """Return the word that the template shows for a value, by language."""
         return {language: words[0] for language, words in self.words[code].items()}
 
 
-class FactColumns(NamedTuple):
+class ReportedFactColumns(NamedTuple):
     """The import table columns that together describe one fact, with the fact's title and the column for its source."""
 
-    columns: tuple[Column, ...]
-    source: Column
-    title: Names
+    columns: tuple[ImportTableColumn, ...]
+    source: ImportTableColumn
+    title: TrilingualName
 
     @property
-    def fact(self) -> FactKind:
+    def fact(self) -> ReportedFactKind:
         """The kind of reported fact that these columns describe, such as `solvency`."""
-        return cast("FactKind", self.columns[0].makes["fact"])
+        return cast("ReportedFactKind", self.columns[0].makes["fact"])
 
     def key(self, period: int) -> str:
         """Return the key, such as `net-result:2022`, of the fact that these columns describe for the given year.
@@ -92,13 +92,13 @@ class FactColumns(NamedTuple):
 
 
 @cache
-def load_table_format() -> TableFormat:
+def load_table_format() -> ImportTableFormat:
     """Load the import table's format from columns.yaml."""
-    return TableFormat.model_validate(yaml.safe_load(_COLUMNS_FILE.read_text(encoding="utf-8")))
+    return ImportTableFormat.model_validate(yaml.safe_load(_COLUMNS_FILE.read_text(encoding="utf-8")))
 
 
 @cache
-def list_columns() -> tuple[Column, ...]:
+def list_columns() -> tuple[ImportTableColumn, ...]:
     """Return all columns in template order."""
     table_format = load_table_format()
     grouped = (
@@ -108,23 +108,25 @@ def list_columns() -> tuple[Column, ...]:
 
 
 @cache
-def list_fact_columns() -> tuple[FactColumns, ...]:
+def list_reported_fact_columns() -> tuple[ReportedFactColumns, ...]:
     """Return the columns of every fact that a table row can hold."""
-    facts: dict[tuple[Any, ...], FactColumns] = {}
+    facts: dict[tuple[Any, ...], ReportedFactColumns] = {}
     for group in load_table_format().groups:
         source = load_table_format().build_source_column(group)
         for column in group.columns:
             fact_identity = (*column.makes.items(), column.year)
             several = fact_identity in facts
             before = facts[fact_identity].columns if several else ()
-            facts[fact_identity] = FactColumns((*before, column), source, group.title if several else column.heading)
+            facts[fact_identity] = ReportedFactColumns(
+                (*before, column), source, group.title if several else column.heading
+            )
     return tuple(facts.values())
 
 
 @cache
-def get_columns_by_fact_key(period: int) -> Mapping[str, FactColumns]:
+def get_columns_by_reported_fact_key(period: int) -> Mapping[str, ReportedFactColumns]:
     """Return the import table columns of each fact for this year, keyed by fact key, in table order."""
-    return {fact_columns.key(period): fact_columns for fact_columns in list_fact_columns()}
+    return {fact_columns.key(period): fact_columns for fact_columns in list_reported_fact_columns()}
 
 
 @cache
@@ -136,6 +138,6 @@ def get_accepted_spellings(code: str) -> frozenset[str]:
     )
 
 
-def _lowercase_heading(column: Column, language: Language) -> str:
+def _lowercase_heading(column: ImportTableColumn, language: Language) -> str:
     heading: str = getattr(column.heading, language)
     return heading[:1].lower() + heading[1:]

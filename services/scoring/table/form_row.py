@@ -2,9 +2,9 @@
 
 from collections.abc import Mapping
 
-from services.scoring.sheet.facts import Organisation
+from services.scoring.sheet.facts import OrganisationWithReportedData
 from services.scoring.table.rows import get_table_spec, parse_organisation_row
-from shared.tables.check import TableProblem, TableValidationResult, WrongTable
+from shared.tables.check import TableErrorWithLocation, TableHasInvalidRows, TableValidationResult
 from shared.tables.columns import ColumnDefinition
 from shared.tables.headings import SheetHeadings, match_headings
 from shared.tables.refusals import UnknownHeading
@@ -27,7 +27,7 @@ class _FormRow(TableRowReader):
         return code
 
 
-def parse_organisation_form(cells: Mapping[str, str], period: int) -> Organisation:
+def parse_organisation_form(cells: Mapping[str, str], period: int) -> OrganisationWithReportedData:
     """Parse form values into an organisation. Raises WrongTable, with column codes in place of cell addresses."""
     row = _FormRow(cells)
     for code in cells:
@@ -35,5 +35,7 @@ def parse_organisation_form(cells: Mapping[str, str], period: int) -> Organisati
             row.add_error(code, UnknownHeading())
     organisation = parse_organisation_row(row, period)
     if organisation is None:
-        raise WrongTable(TableValidationResult(1, tuple(TableProblem(None, *error) for error in row.errors)))
+        raise TableHasInvalidRows(
+            TableValidationResult(1, tuple(TableErrorWithLocation(None, *error) for error in row.errors))
+        )
     return organisation

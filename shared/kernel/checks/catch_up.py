@@ -9,7 +9,7 @@ CATCH_UP_TIMEOUT_SECONDS = 10.0
 POLL_INTERVAL_SECONDS = 0.05
 
 
-async def wait_until_caught_up(
+async def wait_until_subscriptions_caught_up(
     store: EventStore,
     subscription: str,
     event_filter: str = INTEGRATION_EVENTS_FILTER,

@@ -11,19 +11,20 @@ from typing import Annotated
 
 from pydantic import Field
 
+from shared.contracts.schema_names import published_as
 from shared.contracts.topics import READERS
 from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
 from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, START_POSITION, EventStore
 from shared.kernel.store.restore_guard import COUNT_MISSING_EVENTS_SQL
 from shared.kernel.subscriptions.subscription import find_checkpoint
 
-DELAY_THRESHOLD = timedelta(seconds=5)
+EVENT_PROCESSING_DELAY_THRESHOLD = timedelta(seconds=5)
 """A service's delay that is shorter than this is normal and is not reported to the operator."""
 SELECT_NEXT_EVENT_TIME_SQL = (
     "select at from events where (tx, position) > ($1, $2) and tx < pg_snapshot_xmin(pg_current_snapshot())"
     f" and {INTEGRATION_EVENTS_FILTER} order by tx, position limit 1"
 )
-SELECT_WATERMARKS_SQL = "select source, at from watermarks"
+SELECT_SOURCE_SERVICE_WATERMARKS_SQL = "select source, at from watermarks"
 SELECT_STREAM_VERSION_GAPS_SQL = """select stream, version, before, at, subject from (
     select stream, version, subject, at, lag(version, 1, 0) over (partition by stream order by version) as before
     from events where origin is not null
@@ -34,8 +35,9 @@ SELECT_OLDEST_TRANSACTION_SQL = """select pid, usename as role, application_name
   order by age(backend_xid) desc limit 1"""
 
 
+@published_as("Late")
 @dataclass(frozen=True, slots=True)
-class Late:
+class EventProcessingDelay:
     """A delay in the delivery or processing of a service's events.
 
     `kind` is one of four values. `source`: another service has stopped sending. `reader`: a subscription lags. `gap`: a
@@ -49,8 +51,9 @@ class Late:
     since: Annotated[datetime | None, Field(description="Start of the delay; null if nothing was ever received")]
 
 
+@published_as("Transaction")
 @dataclass(frozen=True, slots=True)
-class Transaction:
+class OldestOpenTransaction:
     """The oldest open writing transaction in the PostgreSQL cluster. Subscriptions cannot see events newer than it."""
 
     pid: int
@@ -60,9 +63,9 @@ class Transaction:
     state: str | None
 
 
-async def find_delays(store: EventStore, subscriptions: Iterable[str]) -> list[Late]:
+async def find_event_processing_delays(store: EventStore, subscriptions: Iterable[str]) -> list[EventProcessingDelay]:
     """Return every delay that is longer than DELAY_THRESHOLD."""
-    limit = datetime.now(UTC) - DELAY_THRESHOLD
+    limit = datetime.now(UTC) - EVENT_PROCESSING_DELAY_THRESHOLD
     delays = [
         *await _find_events_lost_by_restore(store),
         *await _list_source_service_delays(store),
@@ -72,39 +75,41 @@ async def find_delays(store: EventStore, subscriptions: Iterable[str]) -> list[L
     return [entry for entry in delays if entry and (entry.since is None or entry.since < limit)]
 
 
-async def find_oldest_transaction(store: EventStore) -> Transaction | None:
+async def find_oldest_transaction(store: EventStore) -> OldestOpenTransaction | None:
     """Return the oldest open writing transaction, if any.
 
     `since` and `state` are known only for the service's own sessions, unless its role may read other sessions'
     statistics.
     """
     row = await store.pool.fetchrow(SELECT_OLDEST_TRANSACTION_SQL)
-    return Transaction(row["pid"], row["role"], row["application"], row["since"], row["state"]) if row else None
+    return (
+        OldestOpenTransaction(row["pid"], row["role"], row["application"], row["since"], row["state"]) if row else None
+    )
 
 
-async def _find_events_lost_by_restore(store: EventStore) -> list[Late]:
+async def _find_events_lost_by_restore(store: EventStore) -> list[EventProcessingDelay]:
     """Report how many of the service's own events exist only as copies in other services."""
     missing = await store.pool.fetchval(COUNT_MISSING_EVENTS_SQL)
-    return [Late("log", str(missing), None, None)] if missing else []
+    return [EventProcessingDelay("log", str(missing), None, None)] if missing else []
 
 
-async def _list_source_service_delays(store: EventStore) -> list[Late]:
-    watermarks = {r["source"]: r["at"] for r in await store.pool.fetch(SELECT_WATERMARKS_SQL)}
+async def _list_source_service_delays(store: EventStore) -> list[EventProcessingDelay]:
+    watermarks = {r["source"]: r["at"] for r in await store.pool.fetch(SELECT_SOURCE_SERVICE_WATERMARKS_SQL)}
     return [
-        Late("source", source, None, watermarks.get(source))
+        EventProcessingDelay("source", source, None, watermarks.get(source))
         for source, readers in READERS.items()
         if store.service in readers
     ]
 
 
-async def _find_subscription_delay(store: EventStore, name: str) -> Late | None:
+async def _find_subscription_delay(store: EventStore, name: str) -> EventProcessingDelay | None:
     """Return the subscription's delay, measured by the first event that it has not read."""
     row = await store.pool.fetchrow(SELECT_NEXT_EVENT_TIME_SQL, *(await find_checkpoint(store, name) or START_POSITION))
-    return Late("reader", name, None, row["at"]) if row else None
+    return EventProcessingDelay("reader", name, None, row["at"]) if row else None
 
 
-async def _find_stream_version_gaps(store: EventStore, before: datetime) -> list[Late]:
+async def _find_stream_version_gaps(store: EventStore, before: datetime) -> list[EventProcessingDelay]:
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(ALLOW_SEQSCAN_SQL)
         rows = await connection.fetch(SELECT_STREAM_VERSION_GAPS_SQL, before)
-    return [Late("gap", f"{r['stream']}@{r['before'] + 1}", r["subject"], r["at"]) for r in rows]
+    return [EventProcessingDelay("gap", f"{r['stream']}@{r['before'] + 1}", r["subject"], r["at"]) for r in rows]

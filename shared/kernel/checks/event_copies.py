@@ -4,6 +4,7 @@ import hashlib
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from shared.contracts.schema_names import published_as
 from shared.kernel.store.event_store import EventStore
 
 # Hashes every column that a receiving service stores for an event.
@@ -28,7 +29,8 @@ class StreamVersion(NamedTuple):
     version: int = 0
 
 
-class Fact(NamedTuple):
+@published_as("Fact")
+class StoredEventDigest(NamedTuple):
     """The id, stream and version of a stored event, with a hash of its content.
 
     Used to compare copies between services.
@@ -47,7 +49,7 @@ class EventRange:
     If `until` is None, the range runs to the last event.
     """
 
-    events: list[Fact]
+    events: list[StoredEventDigest]
     until: StreamVersion | None
 
     @property
@@ -65,6 +67,6 @@ async def read_event_range(
     begin, end = after if after.stream else StreamVersion(f"{source}:"), until or StreamVersion(f"{source};")
     origin = None if source == store.service else source
     rows = await store.pool.fetch(SELECT_EVENT_DIGESTS_PAGE_SQL, *begin, *end, None if until else limit, origin)
-    events = [Fact(r["stream"], r["version"], str(r["id"]), r["digest"]) for r in rows if r["counts"]]
+    events = [StoredEventDigest(r["stream"], r["version"], str(r["id"]), r["digest"]) for r in rows if r["counts"]]
     has_more = until is None and len(rows) == limit
     return EventRange(events, StreamVersion(rows[-1]["stream"], rows[-1]["version"]) if has_more else until)

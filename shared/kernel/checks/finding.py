@@ -5,12 +5,15 @@ from typing import Annotated
 
 from pydantic import Field
 
+from shared.contracts.schema_names import published_as
+
 CONSISTENCY_CHECK_TIMEOUT_SECONDS = 600.0
 """How long a data consistency check may take to respond. Some checks scan the whole event store."""
 
 
+@published_as("Wrong")
 @dataclass(frozen=True, slots=True)
-class Wrong:
+class ConsistencyProblem:
     """A problem that a data consistency check found: the check's name, the affected event or record, and a
     description.
     """

@@ -6,18 +6,18 @@ from contextlib import asynccontextmanager
 
 import asyncpg
 
-from shared.kernel.checks.catch_up import wait_until_caught_up
-from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS, Wrong
+from shared.kernel.checks.catch_up import wait_until_subscriptions_caught_up
+from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS, ConsistencyProblem
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.kernel.postgres.connections import ALLOW_SEQSCAN_SQL
-from shared.kernel.projections.projection import SELECT_SUBJECTS_PAGE_SQL
+from shared.kernel.projections.projection import SELECT_EVENT_SUBJECT_IDS_PAGE_SQL
 from shared.kernel.store.event_store import START_POSITION, EventRow, EventStore
 from shared.kernel.subscriptions import held_events
-from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, DependencyMissing, find_checkpoint
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing, find_checkpoint
 
 # A reaction writes all of its events in one transaction.
-SELECT_DUPLICATE_EFFECTS_SQL = """select cause, count(distinct tx) as times from (
+SELECT_EVENTS_HANDLED_TWICE_SQL = """select cause, count(distinct tx) as times from (
     select tx, meta::jsonb ->> 'cause' as cause from events where origin is null and meta like '%"cause"%'
   ) written group by cause having count(distinct tx) > 1 order by cause limit 1000"""
 DISABLE_TRANSACTION_TIMEOUT_SQL = "set local transaction_timeout = 0"
@@ -25,7 +25,7 @@ RECHECK_ATTEMPTS = 3
 RECHECK_DELAY_SECONDS = 0.5
 
 
-async def find_duplicate_reaction_effects(store: EventStore) -> list[Wrong]:
+async def find_events_handled_twice(store: EventStore) -> list[ConsistencyProblem]:
     """Report the events whose event handler (reaction) wrote its results more than once.
 
     The check compares transaction ids, which a restore from backup does not keep. Duplicates from before a restore are
@@ -34,71 +34,75 @@ async def find_duplicate_reaction_effects(store: EventStore) -> list[Wrong]:
     async with store.pool.acquire() as connection, connection.transaction():
         await connection.execute(DISABLE_TRANSACTION_TIMEOUT_SQL)
         await connection.execute(ALLOW_SEQSCAN_SQL)
-        rows = await connection.fetch(SELECT_DUPLICATE_EFFECTS_SQL, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS)
-    return [Wrong("effect", r["cause"], f"the event was reacted to {r['times']} times") for r in rows]
+        rows = await connection.fetch(SELECT_EVENTS_HANDLED_TWICE_SQL, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS)
+    return [ConsistencyProblem("effect", r["cause"], f"the event was reacted to {r['times']} times") for r in rows]
 
 
-async def find_missing_reaction_effects(node: ServiceNode, after: str, limit: int) -> tuple[list[Wrong], str | None]:
+async def find_missing_event_handler_results(
+    node: ServiceNode, after: str, limit: int
+) -> tuple[list[ConsistencyProblem], str | None]:
     """Report event handlers (reactions) whose results are missing, for one page of subjects such as applications.
 
     Each handler runs again on a read-only event store. If it tries to write an event, that result was missing. Also
     return the cursor of the next page, or None after the last page.
     """
-    reactor = node.reactor.name
+    reactor = node.event_handler_runner.name
     subjects = (
-        [r["subject"] for r in await node.store.pool.fetch(SELECT_SUBJECTS_PAGE_SQL, after, limit)]
+        [r["subject"] for r in await node.store.pool.fetch(SELECT_EVENT_SUBJECT_IDS_PAGE_SQL, after, limit)]
         if node.reactions
         else []
     )
     last = subjects[-1] if len(subjects) == limit else None
-    if subjects and not await wait_until_caught_up(node.store, reactor):
-        return [Wrong("effect", reactor, "the subscription lags behind the event store")], None
+    if subjects and not await wait_until_subscriptions_caught_up(node.store, reactor):
+        return [ConsistencyProblem("effect", reactor, "the subscription lags behind the event store")], None
     held_subjects = {
         h.subject
         for h in await held_events.list_held_back_events(node.store, include_deferred=True)
         if h.subscription == reactor
     }
     async with _open_read_only_store(node) as read_only_store:
-        problems = await _find_missing_effects_by_subject(
+        problems = await _find_missing_handler_results_by_subject(
             node, read_only_store, [s for s in subjects if s not in held_subjects]
         )
         for _ in range(RECHECK_ATTEMPTS):
             if problems:
                 await asyncio.sleep(RECHECK_DELAY_SECONDS)  # the reaction may be just about to run
-                problems = await _find_missing_effects_by_subject(node, read_only_store, sorted(problems))
+                problems = await _find_missing_handler_results_by_subject(node, read_only_store, sorted(problems))
     return [*await _report_dead_letters(node, subjects), *(d for wrong in problems.values() for d in wrong)], last
 
 
-async def _report_dead_letters(node: ServiceNode, subjects: Sequence[str]) -> list[Wrong]:
+async def _report_dead_letters(node: ServiceNode, subjects: Sequence[str]) -> list[ConsistencyProblem]:
     dead_letters = [
         h
         for h in await held_events.list_held_back_events(node.store)
-        if h.subscription == node.reactor.name and h.subject in set(subjects)
+        if h.subscription == node.event_handler_runner.name and h.subject in set(subjects)
     ]
-    return [Wrong("effect", str(h.event_id), f"its reaction is parked: {h.error}") for h in dead_letters]
+    return [ConsistencyProblem("effect", str(h.event_id), f"its reaction is parked: {h.error}") for h in dead_letters]
 
 
-async def _find_missing_effects_by_subject(
+async def _find_missing_handler_results_by_subject(
     node: ServiceNode, store: EventStore, subjects: Iterable[str]
-) -> dict[str, list[Wrong]]:
-    problems_by_subject = {subject: await _rerun_reactions(node, store, subject) for subject in subjects}
+) -> dict[str, list[ConsistencyProblem]]:
+    problems_by_subject = {subject: await _rerun_event_handlers(node, store, subject) for subject in subjects}
     return {subject: wrong for subject, wrong in problems_by_subject.items() if wrong}
 
 
-async def _rerun_reactions(node: ServiceNode, store: EventStore, subject: str) -> list[Wrong]:
+async def _rerun_event_handlers(node: ServiceNode, store: EventStore, subject: str) -> list[ConsistencyProblem]:
     """Run each event handler (reaction) again for one subject, such as an application, and report missing results.
 
     Each handler gets only the last event that it handles, because its result depends on the current state of the case.
     """
-    rows = sorted(await store.read_integration_events_about([subject]), key=lambda r: r.global_position)
-    if rows and rows[-1].global_position > (await find_checkpoint(store, node.reactor.name) or START_POSITION):
+    rows = sorted(await store.read_integration_events_for_subjects([subject]), key=lambda r: r.global_position)
+    if rows and rows[-1].global_position > (
+        await find_checkpoint(store, node.event_handler_runner.name) or START_POSITION
+    ):
         return []
     last = {node.reactions[row.type]: row for row in rows if row.type in node.reactions}
-    results = [(row, await _describe_missing_reaction_effect(node, store, row)) for row in last.values()]
-    return [Wrong("effect", str(row.id), f"{row.type}: {message}") for row, message in results if message]
+    results = [(row, await _describe_missing_event_handler_result(node, store, row)) for row in last.values()]
+    return [ConsistencyProblem("effect", str(row.id), f"{row.type}: {message}") for row, message in results if message]
 
 
-async def _describe_missing_reaction_effect(node: ServiceNode, store: EventStore, row: EventRow) -> str:
+async def _describe_missing_event_handler_result(node: ServiceNode, store: EventStore, row: EventRow) -> str:
     work = UnitOfWork(store, node.service, node.vault, await node.clock.now(), cause=row.id)
     try:
         await node.reactions[row.type](work, row)
@@ -106,7 +110,7 @@ async def _describe_missing_reaction_effect(node: ServiceNode, store: EventStore
         return ""  # the reaction deletes documents, so it cannot run without writing
     except TRANSIENT_ERRORS:
         raise
-    except DependencyMissing:
+    except EventDependencyMissing:
         return ""
     except Exception as error:
         return f"its reaction fails: {held_events.describe_error(error)}"

@@ -1,6 +1,6 @@
 """Check that the file of every signed document exists, unless the document's owner was erased."""
 
-from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS, Wrong
+from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS, ConsistencyProblem
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.vault import KeyVault
 
@@ -13,7 +13,7 @@ SELECT_MISSING_FILES_SQL = """select place, owner from (
 
 async def find_missing_documents(
     store: EventStore, vault: KeyVault, after: str, limit: int
-) -> tuple[list[Wrong], str | None]:
+) -> tuple[list[ConsistencyProblem], str | None]:
     """Report the next page of documents whose file is missing.
 
     Also return the next cursor, or None after the last page.
@@ -21,5 +21,9 @@ async def find_missing_documents(
     async with store.pool.acquire() as connection:
         rows = await connection.fetch(SELECT_MISSING_FILES_SQL, after, limit, timeout=CONSISTENCY_CHECK_TIMEOUT_SECONDS)
     owner_keys = await vault.load_keys(row["owner"] for row in rows)
-    problems = [Wrong("paper", row["place"], "its file is missing") for row in rows if owner_keys.has_key(row["owner"])]
+    problems = [
+        ConsistencyProblem("paper", row["place"], "its file is missing")
+        for row in rows
+        if owner_keys.has_key(row["owner"])
+    ]
     return problems, rows[-1]["place"] if len(rows) == limit else None

@@ -8,9 +8,9 @@ import json
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from shared.kernel.checks.finding import Wrong
+from shared.kernel.checks.finding import ConsistencyProblem
 from shared.kernel.store.append_sql import EVENT_COLUMNS
-from shared.kernel.store.event_store import EventRow, EventStore, GlobalPosition
+from shared.kernel.store.event_store import EventRow, EventStore, EventStorePosition
 from shared.kernel.store.hash_chain import GENESIS_HASH, compute_event_hash
 
 SELECT_EVENTS_PAGE_SQL = (
@@ -35,25 +35,27 @@ class HashChainLink(NamedTuple):
 
 async def check_stream_integrity(
     store: EventStore, after: HashChainLink, limit: int
-) -> tuple[list[Wrong], HashChainLink | None]:
+) -> tuple[list[ConsistencyProblem], HashChainLink | None]:
     """Check one page of events for version gaps, wrong order and broken hash chains.
 
     Events are sorted by stream and version. Return the problems found and the cursor of the next page, or None after
     the last page.
     """
     rows = await store.pool.fetch(SELECT_EVENTS_PAGE_SQL, after.stream, after.version, limit)
-    problems = list(find_stream_problems(rows, after))
+    problems = list(find_event_stream_integrity_problems(rows, after))
     return problems, _build_hash_chain_link(rows[-1]) if len(rows) == limit else None
 
 
-def find_stream_problems(rows: Iterable[EventRow], last: HashChainLink | None = None) -> Iterator[Wrong]:
+def find_event_stream_integrity_problems(
+    rows: Iterable[EventRow], last: HashChainLink | None = None
+) -> Iterator[ConsistencyProblem]:
     """Yield the problems in events that are sorted by stream and version. `last` is the event before the first row."""
     last = last or HashChainLink()
     for row in rows:
         before = last if last.stream == row.stream else HashChainLink(row.stream)
         last = _build_hash_chain_link(row)
         for message in _describe_event_integrity_problems(row, before):
-            yield Wrong("stream", f"{row.stream}@{row.version}", message)
+            yield ConsistencyProblem("stream", f"{row.stream}@{row.version}", message)
 
 
 def _describe_event_integrity_problems(row: EventRow, before: HashChainLink) -> Iterator[str]:
@@ -62,7 +64,7 @@ def _describe_event_integrity_problems(row: EventRow, before: HashChainLink) -> 
         yield f"versions are missing after version {before.version}"
     if follows and not _has_valid_hash(row, before.hash):
         yield "the event does not match its hash"
-    if row.origin is None and row.global_position <= GlobalPosition(before.tx, before.position):
+    if row.origin is None and row.global_position <= EventStorePosition(before.tx, before.position):
         yield "the event is stored before an earlier version of its stream"
 
 

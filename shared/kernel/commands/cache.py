@@ -47,7 +47,7 @@ _current_cache_generation = dict[UUID | str, Any]()
 _previous_cache_generation = dict[UUID | str, Any]()
 
 
-def get_or_validate_event(row: EventRow, keys: KeyRing | None, validate: Callable[[], EventT]) -> EventT:
+def get_cached_or_parse_event(row: EventRow, keys: KeyRing | None, validate: Callable[[], EventT]) -> EventT:
     """Return the row's event from the cache, or build it with `validate`. The event is shared, so do not modify it."""
     if BYPASS_CACHE.get():
         return validate()
@@ -57,7 +57,7 @@ def get_or_validate_event(row: EventRow, keys: KeyRing | None, validate: Callabl
         if not all(map(caller_keys.has_key, person_ids)):
             evict_from_cache(row.id)
             return event
-        cached = _CachedEvent(caller_keys.subset(person_ids), event)
+        cached = _CachedEvent(caller_keys.select_keys_for_persons(person_ids), event)
     _put_cache_entry(row.id, cached)
     return cast("EventT", cached.event)
 
@@ -67,7 +67,7 @@ def find_person_ids(rows: Iterable[EventRow]) -> set[UUID]:
     person_ids, texts = set[UUID](), []
     for row in rows:
         if cached := _get_cached_event(row):
-            person_ids |= cached.keys.persons
+            person_ids |= cached.keys.person_ids
         else:
             texts.append(row.data)
     return person_ids | extract_person_ids(texts)
@@ -99,7 +99,7 @@ def build_aggregate(
             cast("AggregateT", replay_events(cls, map(parse_event, newer), before)),
             rows[-1].id,
             person_ids,
-            keys.subset(person_ids),
+            keys.select_keys_for_persons(person_ids),
         )
     _put_cache_entry(rows[0].stream, snapshot)
     return cast("AggregateT", snapshot.copy())
@@ -112,7 +112,9 @@ def cache_committed_aggregate(aggregate: Aggregate, rows: Sequence[NewEventRow],
         person_ids |= snapshot.persons
     elif rows[0].version > 1:
         return
-    _put_cache_entry(aggregate.id, AggregateSnapshot(aggregate, rows[-1].id, person_ids, keys.subset(person_ids)))
+    _put_cache_entry(
+        aggregate.id, AggregateSnapshot(aggregate, rows[-1].id, person_ids, keys.select_keys_for_persons(person_ids))
+    )
 
 
 def evict_from_cache(cache_key: UUID | str) -> None:

@@ -4,8 +4,8 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from shared.kernel.store.event_store import EventRow, EventStore, IdempotencyRecord, ReadRequest
-from shared.refusal import KeyReused
+from shared.kernel.store.event_store import EventRow, EventStore, EventStoreReadRequest, IdempotencyRecord
+from shared.refusal import IdempotencyKeyReused
 
 SELECT_IDEMPOTENCY_RECORD_SQL = "select body, result from answers where scope = $1 and key = $2"
 DELETE_EXPIRED_RECORDS_SQL = "delete from answers where at < now() - interval '1 day'"
@@ -51,7 +51,9 @@ async def read_events_unless_duplicate_command(
 
     Raises DuplicateCommand if the command has already run, or KeyReused if the key came with a different request body.
     """
-    rows, record = await store.read_for_command(ReadRequest(subjects, streams, (key.scope, key.key) if key else None))
+    rows, record = await store.read_events_for_command(
+        EventStoreReadRequest(subjects, streams, (key.scope, key.key) if key else None)
+    )
     if key and record:
         raise DuplicateCommand(_parse_stored_result(key, record.body_digest, record.result))
     return rows
@@ -65,7 +67,7 @@ async def find_previous_command_result(store: EventStore, key: IdempotencyKey) -
 
 def _parse_stored_result(key: IdempotencyKey, body_digest: str, result: str) -> CommandResult:
     if body_digest != key.body_digest:
-        raise KeyReused
+        raise IdempotencyKeyReused
     return CommandResult(**json.loads(result))
 
 

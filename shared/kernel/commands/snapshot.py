@@ -29,7 +29,9 @@ class AggregateSnapshot(NamedTuple):
         It cannot be used if a person's data has since been erased. It also cannot if the event store was restored to a
         point before the snapshot's last event.
         """
-        return bool(rows) and rows[0].id == self.last_event_id and keys.subset(self.persons) == self.keys
+        return (
+            bool(rows) and rows[0].id == self.last_event_id and keys.select_keys_for_persons(self.persons) == self.keys
+        )
 
     def copy(self) -> Aggregate:
         """Return a copy of the aggregate that a command may modify without affecting the snapshot."""

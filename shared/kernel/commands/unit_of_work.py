@@ -22,7 +22,7 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent, EventRegist
 from shared.kernel.commands.idempotency import IdempotencyKey, read_events_unless_duplicate_command
 from shared.kernel.commands.snapshot import AggregateSnapshot
 from shared.kernel.store import documents
-from shared.kernel.store.event_store import AppendBatch, EventRow, EventStore, IdempotencyRecord, NewEventRow
+from shared.kernel.store.event_store import EventAppendBatch, EventRow, EventStore, IdempotencyRecord, NewEventRow
 from shared.kernel.store.hash_chain import StreamHead, compute_event_hash, get_stream_head
 from shared.kernel.store.prefetch import PrefetchHint
 from shared.kernel.store.size_limit import check_event_size
@@ -51,7 +51,7 @@ class EventActor:
 SYSTEM_ACTOR = EventActor(None, Role.SYSTEM)
 
 
-class SubjectNotRead(Exception):
+class ExistingEventsNotReadBeforeWrite(Exception):
     """Code added an event about an existing subject (such as an application) without first reading that subject's
     events.
     """
@@ -112,13 +112,13 @@ class UnitOfWork:
 
     # -- reading
 
-    async def find(self, cls: type[AggregateT], stream: str) -> AggregateT | None:
+    async def find_aggregate(self, cls: type[AggregateT], stream: str) -> AggregateT | None:
         """Return the aggregate of this stream, or None if the stream has no events."""
         if stream in self._aggregates:
             return cast("AggregateT | None", self._aggregates[stream])
         if stream not in self._prefetched:
-            hint = self._take_prefetch_hint(stream)
-            await self.prefetch(hint.subjects, [stream, *hint.streams])
+            hint = self._take_event_prefetch_hint(stream)
+            await self.prefetch_events(hint.subjects, [stream, *hint.streams])
         self._prefetch_hint.streams.append(stream)
         rows = self._prefetched.pop(stream)
         self._remember_stream_head(stream, rows)
@@ -128,13 +128,13 @@ class UnitOfWork:
         self._aggregates[stream] = aggregate
         return aggregate
 
-    async def load(self, cls: type[AggregateT], stream: str) -> AggregateT:
+    async def load_aggregate(self, cls: type[AggregateT], stream: str) -> AggregateT:
         """Return the aggregate of this stream. Raises NotFound if the stream has no events."""
-        if (aggregate := await self.find(cls, stream)) is None:
+        if (aggregate := await self.find_aggregate(cls, stream)) is None:
             raise NotFound
         return aggregate
 
-    async def prefetch(self, subjects: Iterable[str], streams: Iterable[str] = ()) -> None:
+    async def prefetch_events(self, subjects: Iterable[str], streams: Iterable[str] = ()) -> None:
         """Read in one query the events of these streams and subjects (such as applications).
 
         Later loads reuse the result.
@@ -188,7 +188,7 @@ class UnitOfWork:
 
     def parse_event(self, cls: type[IntegrationEventT], row: EventRow) -> IntegrationEventT:
         """Parse an integration event, and decrypt its personal fields if the vault has the keys."""
-        return cache.get_or_validate_event(
+        return cache.get_cached_or_parse_event(
             row, self._keys, lambda: cls.model_validate_json(row.data, context=self._keys)
         )
 
@@ -203,7 +203,7 @@ class UnitOfWork:
 
         Call this before writing about a person whose data has not been read here.
         """
-        if unknown := set(persons).difference(self._keys.persons):
+        if unknown := set(persons).difference(self._keys.person_ids):
             self._keys = self._keys.merge(await self.vault.load_keys(unknown))
 
     async def create_person_key(self, person: UUID) -> None:
@@ -211,19 +211,19 @@ class UnitOfWork:
         self._keys = self._keys.merge(await self.vault.create_key(person))
 
     @property
-    def keys(self) -> KeyRing:
+    def key_ring(self) -> KeyRing:
         return self._keys
 
     # -- writing
 
-    def lock_version(self, aggregate: Aggregate) -> None:
+    def lock_aggregate_version(self, aggregate: Aggregate) -> None:
         """Make the commit succeed only if this aggregate is still at the version that was read.
 
         The aggregate's class must set `is_lockable`, so that its writers wait for the lock.
         """
         self._stream_locks.add(StreamLock(aggregate.id, self._stream_heads[aggregate.id].version))
 
-    def save(self, aggregate: Aggregate) -> None:
+    def save_aggregate(self, aggregate: Aggregate) -> None:
         """Queue the aggregate's new domain events, and the integration events that they translate to."""
         self._aggregates[aggregate.id] = aggregate
         if aggregate.is_lockable and aggregate.pending_events:
@@ -231,9 +231,9 @@ class UnitOfWork:
         for event in cast("Sequence[DomainEvent]", aggregate.collect_events()):
             self._queue_event_row(aggregate.id, None, *self._serialize_domain_event(event))
             for subject, stored_event in self.service.publish(event, aggregate, self):
-                self.record(subject, stored_event)
+                self.record_integration_event(subject, stored_event)
 
-    def record(self, subject: str, event: PublicFact) -> UUID:
+    def record_integration_event(self, subject: str, event: PublicFact) -> UUID:
         """Queue an integration event for the commit, and return the event's id.
 
         `subject` is what the event is about, such as an application. If it already has events, they must be read first.
@@ -270,7 +270,7 @@ class UnitOfWork:
         for stream in filter(
             None, (self._first_stream, *(a.id for a in cacheable if a.id not in self._prefetch_hint.streams))
         ):
-            self.store.prefetch_hints.remember_hint(stream, self._prefetch_hint)
+            self.store.prefetch_hints.remember_prefetch_hint(stream, self._prefetch_hint)
         if self.pending_rows or idempotency_record:
             await self.store.append(self.build_append_batch(idempotency_record))
         for aggregate in cacheable:
@@ -279,7 +279,7 @@ class UnitOfWork:
             ):
                 cache.cache_committed_aggregate(aggregate, rows, self._keys)
 
-    async def require_existing_events_read(self) -> None:
+    async def require_events_loaded_before_write(self) -> None:
         """Raise SubjectNotRead if an event was recorded for an existing subject (such as an application) as if it were
         new.
 
@@ -288,7 +288,7 @@ class UnitOfWork:
         if self._assumed_new_streams and (
             existing_stream := await self.store.find_existing_stream(self._assumed_new_streams)
         ):
-            raise SubjectNotRead(
+            raise ExistingEventsNotReadBeforeWrite(
                 f"{existing_stream} isn't new: `await work.prepare_to_record_events(subject)` before recording"
             )
 
@@ -300,8 +300,8 @@ class UnitOfWork:
             a.pending_events for a in self._aggregates.values() if a
         )
 
-    def build_append_batch(self, idempotency_record: IdempotencyRecord | None = None) -> AppendBatch:
-        return AppendBatch(
+    def build_append_batch(self, idempotency_record: IdempotencyRecord | None = None) -> EventAppendBatch:
+        return EventAppendBatch(
             tuple(self.pending_rows),
             (idempotency_record,) if idempotency_record else (),
             tuple(sorted(self._stream_locks, key=str)),
@@ -316,7 +316,7 @@ class UnitOfWork:
 
     # -- internals
 
-    def _take_prefetch_hint(self, stream: str) -> PrefetchHint:
+    def _take_event_prefetch_hint(self, stream: str) -> PrefetchHint:
         """Return what to load in advance together with this stream.
 
         Only the first stream that a unit of work reads gets such a hint. Later streams get an empty one.
@@ -324,13 +324,13 @@ class UnitOfWork:
         if self._first_stream:
             return PrefetchHint()
         self._first_stream = stream
-        return self.store.prefetch_hints.get_hint(stream)
+        return self.store.prefetch_hints.get_prefetch_hint(stream)
 
     def _get_integration_event_stream(self, subject: str) -> str:
         return f"{self.service.name}:{subject}"
 
     def _get_domain_event(self, cls: type[Aggregate], row: EventRow) -> DomainEvent:
-        return cache.get_or_validate_event(row, self._keys, lambda: self._parse_domain_event(cls, row))
+        return cache.get_cached_or_parse_event(row, self._keys, lambda: self._parse_domain_event(cls, row))
 
     def _parse_domain_event(self, cls: type[Aggregate], row: EventRow) -> DomainEvent:
         envelope_fields = build_event_envelope(cls, row.stream, row.version, row.at)

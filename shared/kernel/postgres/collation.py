@@ -3,7 +3,7 @@
 New databases are created with that collation. In databases created by older releases, each column is altered.
 """
 
-from shared.kernel.postgres.pool import Queryable
+from shared.kernel.postgres.pool import DbPoolOrConnection
 
 SELECT_COLLATION_FIXES_SQL = """select format('alter table %s %s', attrelid::regclass, string_agg(
     format('alter %I type %s collate "C"', attname, format_type(atttypid, atttypmod)), ', ')) as statement
@@ -15,7 +15,7 @@ SELECT_COLLATION_FIXES_SQL = """select format('alter table %s %s', attrelid::reg
   group by attrelid"""
 
 
-async def enforce_code_point_collation(connection: Queryable, schema: str, table: str | None = None) -> bool:
+async def enforce_code_point_collation(connection: DbPoolOrConnection, schema: str, table: str | None = None) -> bool:
     """Switch one table, or all tables of the schema, to code point order. Return True if any had to change.
 
     Only the tables' owner may do this.

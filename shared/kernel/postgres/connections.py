@@ -9,7 +9,7 @@ from typing import TypeVar
 
 import asyncpg
 
-from shared.kernel.postgres.pool import Pool
+from shared.kernel.postgres.pool import DatabaseConnectionPool
 
 RecordT = TypeVar("RecordT", bound=asyncpg.Record)
 
@@ -35,7 +35,9 @@ ALLOW_SEQSCAN_SQL = "set local enable_seqscan = on"
 """Allows sequential scans in the current transaction, for queries that read a whole table."""
 
 
-async def open_pool(dsn: str, size: int, record_class: type[RecordT], **settings: str) -> Pool[RecordT]:
+async def open_pool(
+    dsn: str, size: int, record_class: type[RecordT], **settings: str
+) -> DatabaseConnectionPool[RecordT]:
     """Open a connection pool. The first connection is made at once, so an unreachable server raises here."""
 
     async def open_connection() -> "asyncpg.Connection[RecordT]":
@@ -46,7 +48,7 @@ async def open_pool(dsn: str, size: int, record_class: type[RecordT], **settings
             server_settings={**SESSION_SETTINGS, **settings},
         )
 
-    pool = Pool(size, open_connection)
+    pool = DatabaseConnectionPool(size, open_connection)
     async with pool.acquire():
         return pool
 

@@ -18,7 +18,7 @@ MAX_IDLE_SECONDS = 300.0
 CLOSE_TIMEOUT_SECONDS = 10.0
 
 
-class Pool(Generic[RecordT]):
+class DatabaseConnectionPool(Generic[RecordT]):
     """A pool of up to `size` connections, opened on demand.
 
     A connection is closed if it was lost or its user was interrupted.
@@ -89,7 +89,7 @@ class Pool(Generic[RecordT]):
         self._in_use.add(connection)
         return connection
 
-    def release(self, connection: "asyncpg.Connection[RecordT]", error: BaseException | None) -> None:
+    def release_connection(self, connection: "asyncpg.Connection[RecordT]", error: BaseException | None) -> None:
         """Return a connection to the pool. This never awaits, so a cancellation cannot interrupt it."""
         self._in_use.discard(connection)
         if isinstance(error, TimeoutError) or (isinstance(error, Exception) and connection.is_closed()):
@@ -128,11 +128,11 @@ class Pool(Generic[RecordT]):
         close_task.add_done_callback(self._close_tasks.discard)
 
 
-DbPool: TypeAlias = Pool[Any]
+DbPool: TypeAlias = DatabaseConnectionPool[Any]
 """A connection pool with any record class."""
 DbConnection: TypeAlias = "asyncpg.Connection[Any]"
 """One connection with any record class. Use it where statements must share a transaction."""
-Queryable: TypeAlias = "DbPool | DbConnection"
+DbPoolOrConnection: TypeAlias = "DbPool | DbConnection"
 """A pool or a connection, for a function that only runs single statements."""
 
 
@@ -141,7 +141,7 @@ class _ConnectionLease(Generic[RecordT]):
 
     __slots__ = ("connection", "pool")
 
-    def __init__(self, pool: Pool[RecordT]) -> None:
+    def __init__(self, pool: DatabaseConnectionPool[RecordT]) -> None:
         self.pool = pool
 
     async def __aenter__(self) -> "asyncpg.Connection[RecordT]":
@@ -149,7 +149,7 @@ class _ConnectionLease(Generic[RecordT]):
         return self.connection
 
     async def __aexit__(self, _: object, error: BaseException | None, __: TracebackType | None) -> None:
-        self.pool.release(self.connection, error)
+        self.pool.release_connection(self.connection, error)
 
 
 def _is_connection_reusable_after(error: BaseException | None) -> bool:

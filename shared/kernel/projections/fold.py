@@ -18,8 +18,8 @@ from pydantic_core import to_json
 from shared.kernel.commands.cache import BYPASS_CACHE
 from shared.kernel.store.event_store import START_POSITION, EventRow, NewEventRow
 from shared.kernel.subscriptions import held_events
-from shared.kernel.subscriptions.held_events import HoldRequest
-from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, DependencyMissing
+from shared.kernel.subscriptions.held_events import EventHoldBackRequest
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS, EventDependencyMissing
 
 ESCAPED_NUL = "\\u0000"
 WORKER_GC_THRESHOLD = 500_000
@@ -30,7 +30,7 @@ and took a seventh of the time.
 """
 
 JsonRows = list[str]
-FoldFunction = Callable[[str, list[EventRow], Any], list[dict[str, Any]]]
+EventsToRowsFunction = Callable[[str, list[EventRow], Any], list[dict[str, Any]]]
 
 
 class PicklableEventRow(namedtuple("Carried", ("tx", "position", *NewEventRow._fields))):  # type: ignore[misc]
@@ -38,24 +38,24 @@ class PicklableEventRow(namedtuple("Carried", ("tx", "position", *NewEventRow._f
 
     __slots__ = ()
     global_position = EventRow.global_position
-    source = EventRow.source
+    source = EventRow.source_service
 
 
-def fold_events_into_rows(
-    fold: FoldFunction, subject: str, rows: Sequence[EventRow], context: Any
-) -> tuple[JsonRows, HoldRequest | None]:
+def compute_read_model_rows_from_events(
+    fold: EventsToRowsFunction, subject: str, rows: Sequence[EventRow], context: Any
+) -> tuple[JsonRows, EventHoldBackRequest | None]:
     """Compute the read model rows of one subject (such as an application) from its events, and return them as JSON.
 
     If they cannot be computed, return a HoldRequest with the reason instead.
     """
     try:
         return _serialize_rows(fold(subject, sorted(rows, key=lambda r: (r.stream, r.version)), context)), None
-    except DependencyMissing as waiting:
-        return [], HoldRequest(subject, START_POSITION, rows[-1].id, awaits=waiting.awaits)
+    except EventDependencyMissing as waiting:
+        return [], EventHoldBackRequest(subject, START_POSITION, rows[-1].id, awaits=waiting.awaits)
     except TRANSIENT_ERRORS:
         raise
     except Exception as error:
-        return [], HoldRequest(subject, START_POSITION, rows[-1].id, error=held_events.describe_error(error))
+        return [], EventHoldBackRequest(subject, START_POSITION, rows[-1].id, error=held_events.describe_error(error))
 
 
 def _serialize_rows(rows: Sequence[dict[str, Any]]) -> JsonRows:
@@ -79,16 +79,16 @@ def to_picklable_events(events_by_subject: Mapping[str, Sequence[EventRow]]) -> 
 
 
 def compute_rows_in_worker(
-    fold: FoldFunction, events_by_subject: Mapping[str, Sequence[tuple[Any, ...]]], context: Any
-) -> tuple[JsonRows, list[HoldRequest]]:
+    fold: EventsToRowsFunction, events_by_subject: Mapping[str, Sequence[tuple[Any, ...]]], context: Any
+) -> tuple[JsonRows, list[EventHoldBackRequest]]:
     """Compute the read model rows of several subjects (such as applications) inside a worker process.
 
     Return the rows as JSON, and a HoldRequest for each subject that failed.
     """
     json_rows: JsonRows = []
-    holds: list[HoldRequest] = []
+    holds: list[EventHoldBackRequest] = []
     for subject, rows in events_by_subject.items():
-        subject_rows, hold = fold_events_into_rows(
+        subject_rows, hold = compute_read_model_rows_from_events(
             fold, subject, cast("list[EventRow]", [PicklableEventRow(*row) for row in rows]), context
         )
         json_rows += subject_rows

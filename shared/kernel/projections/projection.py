@@ -13,11 +13,11 @@ from typing import Any
 
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.postgres.pool import DbConnection
-from shared.kernel.projections.fold import FoldFunction, JsonRows, fold_events_into_rows
+from shared.kernel.projections.fold import EventsToRowsFunction, JsonRows, compute_read_model_rows_from_events
 from shared.kernel.store.event_store import INTEGRATION_EVENTS_FILTER, EventRow, EventStore
 from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions import held_events
-from shared.kernel.subscriptions.held_events import HoldRequest
+from shared.kernel.subscriptions.held_events import EventHoldBackRequest
 
 DOMAIN_EVENTS_SQL_FILTER = "subject is null"
 SELECT_VALID_UUIDS_SQL = "select person::uuid from unnest($1::text[]) person where pg_input_is_valid(person, 'uuid')"
@@ -27,7 +27,7 @@ SELECT_STREAMS_PAGE_SQL = """with recursive s as (
   select (select stream from events where stream > s.stream and stream < $3 order by stream limit 1) from s
   where s.stream is not null
 ) select stream as subject from s where stream is not null limit $2"""
-SELECT_SUBJECTS_PAGE_SQL = """with recursive s as (
+SELECT_EVENT_SUBJECT_IDS_PAGE_SQL = """with recursive s as (
   (select subject from events where subject > $1 order by subject limit 1)
   union all
   select (select subject from events where subject > s.subject order by subject limit 1) from s
@@ -36,12 +36,12 @@ SELECT_SUBJECTS_PAGE_SQL = """with recursive s as (
 INSERT_ROWS_SQL = "insert into {table} select * from json_populate_recordset(null::{table}, {rows}::json)"
 
 ReadModelRows = list[dict[str, Any]]
-EventsBySubject = dict[str, list[EventRow]]
+EventsBySubjectId = dict[str, list[EventRow]]
 
 ProjectionContextLoader = Callable[[EventStore, KeyVault, Sequence[EventRow]], Awaitable[Any]]
 
 
-async def load_no_projection_context(_log: EventStore, _vault: KeyVault, _rows: Sequence[EventRow]) -> None:
+async def load_empty_projection_context(_log: EventStore, _vault: KeyVault, _rows: Sequence[EventRow]) -> None:
     """Load nothing. Use this as the `prepare` function of a projection that needs only events to compute its rows."""
 
 
@@ -66,7 +66,7 @@ class Projection:
     table_ddl: str
     is_relevant: Callable[[EventRow], bool]
     prepare: ProjectionContextLoader
-    fold: FoldFunction
+    fold: EventsToRowsFunction
     person_column: str | None = None
     fold_version: int = 1
     inputs_version: Callable[[], str] | None = None
@@ -81,7 +81,7 @@ class Projection:
         """
         return DOMAIN_EVENTS_SQL_FILTER if self.stream_kind else INTEGRATION_EVENTS_FILTER
 
-    def get_subject(self, row: EventRow) -> str:
+    def get_event_subject_id(self, row: EventRow) -> str:
         """Return the id of the subject (such as an application) whose read model rows this event affects.
 
         Return an empty string if the event does not belong to this projection.
@@ -91,7 +91,7 @@ class Projection:
         return row.stream if row.subject is None and row.stream.startswith(f"{self.stream_kind}:") else ""
 
     @property
-    def fingerprint(self) -> str:
+    def definition_fingerprint(self) -> str:
         """A hash of the projection's definition. Rows that were built with another fingerprint are not served."""
         inputs_version = f"\n{self.inputs_version()}" if self.inputs_version else ""
         return hashlib.sha256(f"{self.fold_version}\n{self.table_ddl}{inputs_version}".encode()).hexdigest()
@@ -103,7 +103,7 @@ class ProjectionInput:
     `prepare`.
     """
 
-    events_by_subject: EventsBySubject
+    events_by_subject: EventsBySubjectId
     context: Any
 
 
@@ -115,7 +115,7 @@ class Projector:
     store: EventStore
     vault: KeyVault
 
-    async def write_rows(self, table: str, json_rows: JsonRows, holds: list[HoldRequest]) -> None:
+    async def write_rows(self, table: str, json_rows: JsonRows, holds: list[EventHoldBackRequest]) -> None:
         """Insert read model rows into the table, and record the subjects (such as applications) whose rows could not be
         computed.
         """
@@ -123,16 +123,18 @@ class Projector:
             await _insert_rows(connection, table, json_rows)
             await held_events.save_held_back_events(connection, table, holds)
 
-    async def list_subjects(self, after: str, limit: int) -> list[str]:
+    async def list_event_subject_ids(self, after: str, limit: int) -> list[str]:
         """Return the next page of subject ids (such as application ids) that have events in the event store, in sorted
         order.
         """
         if (kind := self.projection.stream_kind) is None:
-            return [r["subject"] for r in await self.store.pool.fetch(SELECT_SUBJECTS_PAGE_SQL, after, limit)]
+            return [r["subject"] for r in await self.store.pool.fetch(SELECT_EVENT_SUBJECT_IDS_PAGE_SQL, after, limit)]
         rows = await self.store.pool.fetch(SELECT_STREAMS_PAGE_SQL, max(after, f"{kind}:"), limit, f"{kind};")
         return [r["subject"] for r in rows]
 
-    async def read_events_and_compute_rows(self, subjects: Iterable[str]) -> tuple[JsonRows, list[HoldRequest]]:
+    async def read_events_and_compute_rows(
+        self, subjects: Iterable[str]
+    ) -> tuple[JsonRows, list[EventHoldBackRequest]]:
         """Compute the read model rows of these subjects (such as applications) from all their current events.
 
         Return the rows as JSON, and a HoldRequest for each subject that failed.
@@ -140,41 +142,43 @@ class Projector:
         return await self.compute_read_model_rows(await self.load_projection_input(subjects))
 
     async def load_projection_input(self, subjects: Iterable[str]) -> ProjectionInput:
-        events_by_subject = self.filter_relevant_subjects(await self.load_events(subjects))
+        events_by_subject = self.filter_subject_ids_with_relevant_events(await self.load_events(subjects))
         return ProjectionInput(
             events_by_subject, await self.load_projection_context(events_by_subject, self.projection.prepare)
         )
 
-    async def load_events(self, subjects: Iterable[str]) -> EventsBySubject:
+    async def load_events(self, subjects: Iterable[str]) -> EventsBySubjectId:
         """Load all events about the given subjects, such as applications or accounts."""
-        events_by_subject: EventsBySubject = {}
+        events_by_subject: EventsBySubjectId = {}
         for row in await (
             self.store.read_streams(subjects)
             if self.projection.stream_kind
-            else self.store.read_integration_events_about(subjects)
+            else self.store.read_integration_events_for_subjects(subjects)
         ):
             events_by_subject.setdefault(row.subject or row.stream, []).append(row)
         return events_by_subject
 
-    def filter_relevant_subjects(self, stored_events: EventsBySubject) -> EventsBySubject:
+    def filter_subject_ids_with_relevant_events(self, stored_events: EventsBySubjectId) -> EventsBySubjectId:
         """Keep only the subjects (such as applications) that have at least one event that this projection uses."""
         return {
             s: rows
             for s, rows in stored_events.items()
-            if any(self.projection.get_subject(r) and self.projection.is_relevant(r) for r in rows)
+            if any(self.projection.get_event_subject_id(r) and self.projection.is_relevant(r) for r in rows)
         }
 
     async def load_projection_context(
-        self, events_by_subject: EventsBySubject, prepare: ProjectionContextLoader
+        self, events_by_subject: EventsBySubjectId, prepare: ProjectionContextLoader
     ) -> Any:
         return await prepare(self.store, self.vault, [r for rows in events_by_subject.values() for r in rows])
 
-    async def compute_read_model_rows(self, fold_input: ProjectionInput) -> tuple[JsonRows, list[HoldRequest]]:
+    async def compute_read_model_rows(self, fold_input: ProjectionInput) -> tuple[JsonRows, list[EventHoldBackRequest]]:
         json_rows: JsonRows = []
-        holds: list[HoldRequest] = []
+        holds: list[EventHoldBackRequest] = []
         for subject, rows in sorted(fold_input.events_by_subject.items()):
             await asyncio.sleep(0)  # folding many subjects takes seconds, so let other tasks run
-            subject_rows, hold = fold_events_into_rows(self.projection.fold, subject, rows, fold_input.context)
+            subject_rows, hold = compute_read_model_rows_from_events(
+                self.projection.fold, subject, rows, fold_input.context
+            )
             json_rows += subject_rows
             holds += [hold] if hold else []
         return json_rows, holds

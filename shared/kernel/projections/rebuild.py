@@ -40,7 +40,7 @@ Fewer rows are computed faster than the workers can start.
 
 async def ensure_read_model_built(projector: Projector) -> None:
     """Build the read model if its table is missing or its fingerprint has changed. Concurrent calls take turns."""
-    async with _rebuild_lock(projector):
+    async with _hold_read_model_rebuild_lock(projector):
         if not await is_read_model_built(projector):
             await _build_and_swap_read_model(projector)
 
@@ -49,13 +49,13 @@ async def is_read_model_built(projector: Projector) -> bool:
     """Return True if the live table exists and was built with the projection's current fingerprint."""
     return bool(
         await projector.store.pool.fetchval(SELECT_PROJECTION_FINGERPRINT_SQL, projector.projection.name)
-        == projector.projection.fingerprint
+        == projector.projection.definition_fingerprint
     )
 
 
 async def rebuild_read_model(projector: Projector) -> int:
     """Rebuild the read model in a shadow table and swap it in. Return the number of rows."""
-    async with _rebuild_lock(projector):
+    async with _hold_read_model_rebuild_lock(projector):
         return await _build_and_swap_read_model(projector)
 
 
@@ -81,7 +81,7 @@ async def _build_and_swap_read_model(projector: Projector) -> int:
         await connection.execute(f"alter table {shadow_table} set schema views")
         await connection.execute(DELETE_HELD_BACK_EVENTS_SQL, name)
         await connection.execute(REASSIGN_HELD_BACK_EVENTS_SQL, name, shadow_table)
-        await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, name, projection.fingerprint)
+        await connection.execute(SAVE_PROJECTION_FINGERPRINT_SQL, name, projection.definition_fingerprint)
         await connection.execute(SET_CHECKPOINT_SQL, name, *head)
     store.notify_commit(has_new_events=False)
     return count
@@ -96,9 +96,11 @@ async def _fill_shadow_table(projector: Projector, shadow_table: str) -> int:
     query_slots, tasks = asyncio.Semaphore(MAX_CONCURRENT_QUERIES), deque[asyncio.Task[int]]()
     workers: ProcessPoolExecutor | None = None
     try:
-        while subjects := await projector.list_subjects(last, REBUILD_CHUNK_SIZE):
+        while subjects := await projector.list_event_subject_ids(last, REBUILD_CHUNK_SIZE):
             last = subjects[-1]
-            tasks.append(asyncio.create_task(_rebuild_chunk(projector, shadow_table, subjects, query_slots, workers)))
+            tasks.append(
+                asyncio.create_task(_rebuild_read_model_chunk(projector, shadow_table, subjects, query_slots, workers))
+            )
             if len(tasks) > (cores + 1 if workers else 2):
                 count += await tasks.popleft()
             if count > MIN_ROWS_FOR_WORKER_PROCESSES and cores > 1 and not workers:
@@ -112,7 +114,7 @@ async def _fill_shadow_table(projector: Projector, shadow_table: str) -> int:
     return count
 
 
-async def _rebuild_chunk(
+async def _rebuild_read_model_chunk(
     projector: Projector,
     shadow_table: str,
     subjects: list[str],
@@ -143,7 +145,7 @@ async def _rebuild_chunk(
 
 
 @asynccontextmanager
-async def _rebuild_lock(projector: Projector) -> AsyncIterator[None]:
+async def _hold_read_model_rebuild_lock(projector: Projector) -> AsyncIterator[None]:
     """Hold the lock that prevents concurrent builds of this read model.
 
     It is released when its own connection closes.

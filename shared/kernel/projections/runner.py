@@ -16,7 +16,7 @@ from shared.kernel.commands import cache as cache_module
 from shared.kernel.projections.fold import JsonRows
 from shared.kernel.projections.projection import (
     INSERT_ROWS_SQL,
-    EventsBySubject,
+    EventsBySubjectId,
     ProjectionContextLoader,
     ProjectionInput,
     Projector,
@@ -25,10 +25,10 @@ from shared.kernel.projections.rebuild import ensure_read_model_built
 from shared.kernel.runtime import failpoints
 from shared.kernel.store.event_store import PERSON_ERASED_NOTIFY_PAYLOAD, EventRow, EventStore
 from shared.kernel.subscriptions import held_events
-from shared.kernel.subscriptions.held_events import HeldEvent, HoldRequest
-from shared.kernel.subscriptions.reactions import ReactionRunner
+from shared.kernel.subscriptions.held_events import EventHoldBackRequest, HeldBackEvent
+from shared.kernel.subscriptions.reactions import EventHandlerRunner
 from shared.kernel.subscriptions.subscription import (
-    CheckpointMoved,
+    CheckpointMovedByAnotherWorker,
     SubscriptionBatch,
     commit_batch,
     get_or_create_checkpoint,
@@ -70,10 +70,10 @@ class _ReadModelChange:
     deleted_subjects: list[str]
     json_rows: JsonRows
     folded_subjects: list[str]
-    holds: list[HoldRequest]
+    holds: list[EventHoldBackRequest]
 
 
-async def run_projections(projectors: Sequence[Projector], reactor: ReactionRunner | None = None) -> None:
+async def run_projections(projectors: Sequence[Projector], reactor: EventHandlerRunner | None = None) -> None:
     """Keep the read models up to date, and run the event handlers (reactions) after each batch of events.
 
     An error in any of them stops all. All projections must use the same event filter.
@@ -85,7 +85,7 @@ async def run_projections(projectors: Sequence[Projector], reactor: ReactionRunn
     async def process_batch(batch: SubscriptionBatch) -> None:
         held_back = (
             await held_events.find_held_back_events_to_recheck(
-                store, batch.names, held_events.get_dependency_keys(batch.rows)
+                store, batch.names, held_events.get_event_dependency_keys(batch.rows)
             )
             if batch.has_held_events
             else []
@@ -108,7 +108,7 @@ async def run_projections(projectors: Sequence[Projector], reactor: ReactionRunn
 
 
 async def _apply_batch_to_read_models(
-    store: EventStore, projectors: Sequence[Projector], batch: SubscriptionBatch, held_back: Sequence[HeldEvent]
+    store: EventStore, projectors: Sequence[Projector], batch: SubscriptionBatch, held_back: Sequence[HeldBackEvent]
 ) -> None:
     """Update these read models with a batch of events.
 
@@ -138,7 +138,7 @@ async def recompute_read_model_rows(projector: Projector, subject: str) -> None:
 
 
 async def _compute_read_model_changes(
-    projectors: Sequence[Projector], rows: Sequence[EventRow], held_back: Sequence[HeldEvent]
+    projectors: Sequence[Projector], rows: Sequence[EventRow], held_back: Sequence[HeldBackEvent]
 ) -> list[_ReadModelChange]:
     subjects_by_projection, erased_by_projection = dict[str, set[str]](), dict[str, set[str]]()
     for projector in projectors:
@@ -148,7 +148,7 @@ async def _compute_read_model_changes(
             h.subject for h in held_back if h.subscription == view.name
         }
         subjects_by_projection[view.name] |= {
-            subject for r in rows if (subject := view.get_subject(r)) and view.is_relevant(r)
+            subject for r in rows if (subject := view.get_event_subject_id(r)) and view.is_relevant(r)
         }
     return await _compute_rows_per_projection(
         [p for p in projectors if subjects_by_projection[p.projection.name]],
@@ -170,7 +170,7 @@ async def _compute_rows_per_projection(
         return []
     stored_events = await projectors[0].load_events(set().union(*subjects_by_projection.values()))
     events_per_projector = [
-        p.filter_relevant_subjects(
+        p.filter_subject_ids_with_relevant_events(
             {s: stored_events[s] for s in subjects_by_projection[p.projection.name] if s in stored_events}
         )
         for p in projectors
@@ -192,13 +192,13 @@ async def _compute_rows_per_projection(
 
 
 async def _load_projection_contexts(
-    projectors: Sequence[Projector], events_per_projector: Iterable[EventsBySubject]
+    projectors: Sequence[Projector], events_per_projector: Iterable[EventsBySubjectId]
 ) -> dict[ProjectionContextLoader, Any]:
     """Load the extra data that projections need besides events, such as encryption keys.
 
     Projections that share a `prepare` function share one load.
     """
-    subjects = dict[ProjectionContextLoader, EventsBySubject]()
+    subjects = dict[ProjectionContextLoader, EventsBySubjectId]()
     for projector, events_by_subject in zip(projectors, events_per_projector, strict=True):
         subjects.setdefault(projector.projection.prepare, {}).update(events_by_subject)
     return {
@@ -215,16 +215,16 @@ async def _commit_read_model_changes(
     subscriptions, subjects = [r[0] for r in released], [r[1] for r in released]
     rows = [part for c in changes for part in (c.deleted_subjects, f"[{','.join(c.json_rows)}]")]
     statement, has_holds = _build_commit_sql(tuple(c.projection_name for c in changes)), any(c.holds for c in changes)
-    failpoints.hit_failpoint("follower: before effect")
+    failpoints.trigger_test_failpoint("follower: before effect")
     async with store.pool.acquire() as connection, connection.transaction() if has_holds else nullcontext():
         if not await connection.fetchval(
             statement, batch.names, *batch.after, *batch.last, subscriptions, subjects, *rows
         ):
-            raise CheckpointMoved
+            raise CheckpointMovedByAnotherWorker
         for change in changes:
             await held_events.save_held_back_events(connection, change.projection_name, change.holds)
-        failpoints.hit_failpoint("follower: before commit")
-    failpoints.hit_failpoint("follower: committed")
+        failpoints.trigger_test_failpoint("follower: before commit")
+    failpoints.trigger_test_failpoint("follower: committed")
 
 
 @functools.cache

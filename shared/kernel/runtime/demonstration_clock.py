@@ -5,7 +5,7 @@ from time import monotonic
 
 import asyncpg
 
-from shared.kernel.postgres.pool import Pool
+from shared.kernel.postgres.pool import DatabaseConnectionPool
 
 
 class DemonstrationClock:
@@ -33,7 +33,7 @@ class DemonstrationClock:
     HEARTBEAT_INTERVAL_SECONDS = 20.0
     MAX_TIME_AFTER_HEARTBEAT = timedelta(minutes=1)
 
-    def __init__(self, pool: Pool[asyncpg.Record]) -> None:
+    def __init__(self, pool: DatabaseConnectionPool[asyncpg.Record]) -> None:
         self.pool = pool
         self._next_heartbeat_at = 0.0
 
@@ -53,7 +53,7 @@ class DemonstrationClock:
         offset: timedelta = await self.pool.fetchval(self.SELECT_OFFSET_SQL)
         return datetime.now(UTC) + offset
 
-    async def set_to(self, moment: datetime) -> None:
+    async def set_time(self, moment: datetime) -> None:
         """Move the demo clock forwards or backwards to the given time. System time does not change.
 
         Raises ValueError if `moment` has no UTC offset.

@@ -7,6 +7,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
+from shared.contracts.schema_names import published_as
 from shared.kernel.postgres.pool import DbPool
 from shared.pagination import Page, decode_cursor, encode_cursor
 
@@ -19,7 +20,8 @@ LIST_ACCESS_LOG_ENTRIES_SQL = (
 AccessLogPosition = Annotated[int, Field(ge=0, lt=2**63)]
 
 
-class Opening(BaseModel):
+@published_as("Opening")
+class PersonalDataAccessEntry(BaseModel):
     """An access log entry: who read whose data, when (system time) and through which route."""
 
     at: datetime
@@ -38,7 +40,7 @@ async def record_personal_data_access(pool: DbPool, account: UUID, subjects: Ite
 
 async def list_access_log_entries(
     pool: DbPool, subjects: Iterable[UUID] | None, cursor: str | None, limit: int
-) -> Page[Opening]:
+) -> Page[PersonalDataAccessEntry]:
     """Return a page of the access log, oldest first.
 
     If `subjects` is given, return only the entries about those applications or accounts.
@@ -46,5 +48,8 @@ async def list_access_log_entries(
     after = decode_cursor(cursor, tuple[AccessLogPosition])[0] if cursor else 0
     subject_ids = None if subjects is None else [*map(str, subjects)]
     rows = await pool.fetch(LIST_ACCESS_LOG_ENTRIES_SQL, after, subject_ids, limit + 1)
-    items = [Opening(at=r["at"], account=r["account"], subject=r["subject"], route=r["route"]) for r in rows[:limit]]
+    items = [
+        PersonalDataAccessEntry(at=r["at"], account=r["account"], subject=r["subject"], route=r["route"])
+        for r in rows[:limit]
+    ]
     return Page(items=items, next=encode_cursor(rows[limit - 1]["position"]) if len(rows) > limit else None)

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.store.vault import KeyRing
-from shared.refusal import NotFound, Refused, TooLarge
+from shared.refusal import NotFound, Refused, RequestBodyTooLarge
 
 INSERT_DOCUMENT_SQL = (
     "insert into documents(person, digest, media_type, size, sealed) values($1, $2, $3, $4, $5) on conflict do nothing"
@@ -34,7 +34,7 @@ PDF readers accept a header anywhere in the first 1024 bytes, for example after 
 """
 
 
-class UnknownFormat(Refused):
+class UnsupportedDocumentFormat(Refused, code="unknown-format"):
     """The content is not a PDF, JPEG or PNG file, whatever the file name says."""
 
     status = 422
@@ -57,11 +57,11 @@ class DocumentContent(NamedTuple):
 def detect_media_type(content: bytes) -> str:
     """Detect the media type from the first bytes. Raises UnknownFormat, or TooLarge for more than 20 MB."""
     if len(content) > MAX_DOCUMENT_MEGABYTES * 1_000_000:
-        raise TooLarge(megabytes=MAX_DOCUMENT_MEGABYTES)
+        raise RequestBodyTooLarge(megabytes=MAX_DOCUMENT_MEGABYTES)
     for signature, media_type in MEDIA_TYPE_BY_MAGIC_BYTES.items():
         if re.match(signature, content):
             return media_type
-    raise UnknownFormat
+    raise UnsupportedDocumentFormat
 
 
 async def store_document(pool: DbPool, keys: KeyRing, person: UUID, content: bytes) -> StoredDocument:

@@ -16,7 +16,7 @@ from uuid import UUID
 import asyncpg
 
 from shared.kernel.postgres.connections import open_pool
-from shared.kernel.postgres.pool import Queryable
+from shared.kernel.postgres.pool import DbPoolOrConnection
 from shared.kernel.runtime import failpoints
 from shared.kernel.store.append_sql import build_append_query
 from shared.kernel.store.group_commit import GroupCommit
@@ -73,14 +73,14 @@ CONNECTION_ERRORS = (
 )
 
 
-class GlobalPosition(NamedTuple):
+class EventStorePosition(NamedTuple):
     """The position of an event in this service's event store. It leaves the service only inside opaque cursors."""
 
     tx: int
     position: int
 
 
-START_POSITION = GlobalPosition(0, 0)
+START_POSITION = EventStorePosition(0, 0)
 
 
 def _column_property(name: str) -> Any:
@@ -107,11 +107,11 @@ class EventRow(asyncpg.Record):
     origin: str | None = _column_property("origin")
 
     @property
-    def global_position(self) -> GlobalPosition:
-        return GlobalPosition(self.tx, self.position)
+    def global_position(self) -> EventStorePosition:
+        return EventStorePosition(self.tx, self.position)
 
     @property
-    def source(self) -> str:
+    def source_service(self) -> str:
         """The service that published this integration event, taken from the event's stream name,
         `<service>:<subject>`.
         """
@@ -142,7 +142,7 @@ class IdempotencyRecord(NamedTuple):
     result: str
 
 
-class ReadRequest(NamedTuple):
+class EventStoreReadRequest(NamedTuple):
     """Everything that a command reads from the event store in one query.
 
     `subjects` lists ids, such as application ids, whose integration events are all read. `streams` maps aggregate
@@ -155,7 +155,7 @@ class ReadRequest(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class AppendBatch:
+class EventAppendBatch:
     """Everything that one command writes atomically.
 
     It also lists the streams that must be locked, because the command's decision depends on them.
@@ -166,7 +166,7 @@ class AppendBatch:
     stream_locks: tuple[StreamLock, ...] = ()
 
 
-async def append_batches(connection: Queryable, batches: Sequence[AppendBatch]) -> None:
+async def append_event_batches(connection: DbPoolOrConnection, batches: Sequence[EventAppendBatch]) -> None:
     """Append the batches in one statement. Raises Conflict.
 
     Rows are sorted so that concurrent writers cannot deadlock. If a batch has stream locks, call this inside a
@@ -235,7 +235,7 @@ class EventStore:
         for wakeup in subscription_wakeups | self.reader_wakeups:
             wakeup.set()
 
-    async def append(self, batch: AppendBatch) -> None:
+    async def append(self, batch: EventAppendBatch) -> None:
         """Commit one command's events, in one transaction with those of concurrent commands.
 
         Raises Conflict, or OutcomeUnknown if the connection was lost during the commit.
@@ -243,7 +243,7 @@ class EventStore:
         with start_child_span("append"), self._append_timer.time():
             await self.group_commit.write(batch)
 
-    async def _commit_batch_group(self, group: list[AppendBatch]) -> list[Exception | None]:
+    async def _commit_batch_group(self, group: list[EventAppendBatch]) -> list[Exception | None]:
         """Commit the event batches of several commands together.
 
         If several batches write the same stream version, the first wins and the others get a conflict.
@@ -253,30 +253,30 @@ class EventStore:
             versions = [(row.stream, row.version) for row in batch.rows]
             is_winner.append(claimed_versions.isdisjoint(versions))
             claimed_versions.update(versions if is_winner[-1] else ())
-        errors = iter(await self._commit_batches_or_retry_halves([*compress(group, is_winner)]))
+        errors = iter(await self._commit_batches_splitting_on_failure([*compress(group, is_winner)]))
         self.notify_commit()
         return [next(errors) if tried else Conflict() for tried in is_winner]
 
-    async def _commit_batches_or_retry_halves(self, batches: list[AppendBatch]) -> list[Exception | None]:
+    async def _commit_batches_splitting_on_failure(self, batches: list[EventAppendBatch]) -> list[Exception | None]:
         """Commit all batches in one statement.
 
         If that definitely failed, retry each half, so one bad batch blocks no other.
         """
         error, half = await self._commit(batches), len(batches) // 2
         if error and half and not isinstance(error, OutcomeUnknown):
-            return await self._commit_batches_or_retry_halves(
+            return await self._commit_batches_splitting_on_failure(
                 batches[:half]
-            ) + await self._commit_batches_or_retry_halves(batches[half:])
+            ) + await self._commit_batches_splitting_on_failure(batches[half:])
         return [error] * len(batches)
 
-    async def _commit(self, batches: list[AppendBatch]) -> Exception | None:
+    async def _commit(self, batches: list[EventAppendBatch]) -> Exception | None:
         try:
-            failpoints.hit_failpoint("append: before commit")
+            failpoints.trigger_test_failpoint("append: before commit")
             async with open_transaction_if_locking(
                 self.pool, [g for b in batches for g in b.stream_locks]
             ) as connection:
-                await append_batches(connection, batches)
-            failpoints.hit_failpoint("append: committed")
+                await append_event_batches(connection, batches)
+            failpoints.trigger_test_failpoint("append: committed")
         except CONNECTION_ERRORS as lost:
             return OutcomeUnknown(type(lost).__name__)
         except Exception as error:
@@ -284,7 +284,7 @@ class EventStore:
         return None
 
     async def read_events_after(
-        self, after: GlobalPosition, event_filter: str = ALL_EVENTS_FILTER, limit: int = 500
+        self, after: EventStorePosition, event_filter: str = ALL_EVENTS_FILTER, limit: int = 500
     ) -> list[EventRow]:
         return await self.pool.fetch(READ_AFTER_POSITION_SQL % event_filter, *after, limit)
 
@@ -294,14 +294,14 @@ class EventStore:
     async def read_streams(self, streams: Iterable[str]) -> list[EventRow]:
         return await self.pool.fetch(READ_STREAMS_SQL, list(streams))
 
-    async def read_integration_events_about(self, subjects: Iterable[str]) -> list[EventRow]:
+    async def read_integration_events_for_subjects(self, subjects: Iterable[str]) -> list[EventRow]:
         """Return all of this service's integration events about these subjects (such as applications), in no particular
         order.
         """
         return await self.pool.fetch(READ_EVENTS_BY_SUBJECT_SQL, list(subjects))
 
-    async def read_for_command(
-        self, read_request: ReadRequest
+    async def read_events_for_command(
+        self, read_request: EventStoreReadRequest
     ) -> tuple[dict[str, list[EventRow]], IdempotencyRecord | None]:
         """Read in one query everything that a command needs.
 
@@ -315,7 +315,7 @@ class EventStore:
         return rows, idempotency_records.get(read_request.key) if read_request.key else None
 
     async def _fetch_read_requests(
-        self, read_requests: Sequence[ReadRequest]
+        self, read_requests: Sequence[EventStoreReadRequest]
     ) -> tuple[dict[str, list[EventRow]], dict[tuple[str, str], IdempotencyRecord]]:
         subjects: set[str] = set()
         since: dict[str, int] = {}
@@ -342,13 +342,13 @@ class EventStore:
         existing_stream: str | None = await self.pool.fetchval(FIND_EXISTING_STREAM_SQL, list(streams))
         return existing_stream
 
-    async def read_events_at_positions(self, positions: Sequence[GlobalPosition]) -> list[EventRow]:
+    async def read_events_at_positions(self, positions: Sequence[EventStorePosition]) -> list[EventRow]:
         return (
             await self.pool.fetch(READ_AT_POSITIONS_SQL, [p.tx for p in positions], [p.position for p in positions])
             if positions
             else []
         )
 
-    async def get_head_position(self, event_filter: str = ALL_EVENTS_FILTER) -> GlobalPosition:
+    async def get_head_position(self, event_filter: str = ALL_EVENTS_FILTER) -> EventStorePosition:
         row = await self.pool.fetchrow(SELECT_HEAD_POSITION_SQL % event_filter)
         return row.global_position if row else START_POSITION

@@ -15,7 +15,7 @@ WriteItemT = TypeVar("WriteItemT")
 
 MAX_WRITES_PER_COMMIT = 200
 """The maximum number of writes in one commit."""
-MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT = 4
+MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT = 4
 """A commit waits for other commands only if at least this many are running."""
 MAX_WAIT_SECONDS = 0.01
 """The longest time that a commit waits for other commands."""
@@ -67,11 +67,11 @@ class GroupCommit(Generic[WriteItemT]):
 
     async def _wait_for_running_commands(self) -> None:
         deadline = monotonic() + MAX_WAIT_SECONDS
-        while len(self._running_commands) >= MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT and (now := monotonic()) < deadline:
+        while len(self._running_commands) >= MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT and (now := monotonic()) < deadline:
             recent_count = sum(
                 now - started_at < SLOW_COMMAND_SECONDS for started_at in self._running_commands.values()
             )
-            if recent_count < MIN_RUNNING_COMMANDS_TO_DELAY_COMMIT or len(self._queue) >= min(
+            if recent_count < MIN_ACTIVE_COMMANDS_FOR_GROUP_COMMIT or len(self._queue) >= min(
                 recent_count, MAX_WRITES_PER_COMMIT
             ):
                 return

@@ -32,10 +32,10 @@ class PrefetchHints:
     def __init__(self) -> None:
         self._hints: dict[str, PrefetchHint] = {}
 
-    def get_hint(self, stream: str) -> PrefetchHint:
+    def get_prefetch_hint(self, stream: str) -> PrefetchHint:
         return self._hints.get(stream) or PrefetchHint()
 
-    def remember_hint(self, stream: str, hint: PrefetchHint) -> None:
+    def remember_prefetch_hint(self, stream: str, hint: PrefetchHint) -> None:
         self._hints.pop(stream, None)
         if len(hint.subjects) + len(hint.streams) <= MAX_ENTRIES_PER_PREFETCH_HINT:
             self._hints[stream] = hint

@@ -1,6 +1,6 @@
 """The size limit for integration events."""
 
-from shared.refusal import TooLarge
+from shared.refusal import RequestBodyTooLarge
 
 MAX_EVENT_BYTES = 256 * 1024
 """A size that every Kafka broker accepts."""
@@ -9,4 +9,4 @@ MAX_EVENT_BYTES = 256 * 1024
 def check_event_size(data: str) -> None:
     """Raise TooLarge if the event's body is so large that receiving services would reject it."""
     if len(data.encode()) > MAX_EVENT_BYTES:
-        raise TooLarge(megabytes=MAX_EVENT_BYTES / 2**20)
+        raise RequestBodyTooLarge(megabytes=MAX_EVENT_BYTES / 2**20)

@@ -15,7 +15,7 @@ from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from shared.contracts.personal import NoKeys
-from shared.kernel.postgres.pool import Pool
+from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.store.read_batching import ReadBatcher
 
 ENCRYPTED_VALUE_PATTERN = re.compile(r'"person":\s*"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})",\s*"sealed"')
@@ -31,7 +31,7 @@ NONCE_BYTES = 12
 PROVIDER_KEY_UUID_NAMESPACE = UUID("0d7f3c55-6f0e-4c1b-8d0c-5f6a0c1f4e2b")
 
 
-def derive_provider_key_id(provider: str) -> UUID:
+def derive_provider_encryption_key_id(provider: str) -> UUID:
     """Return the id of the encryption key of a service provider (government office).
 
     The key encrypts the office's documents that are not about any applicant. It is never deleted, because the record of
@@ -93,10 +93,10 @@ class KeyRing:
         return person in self._keys
 
     @property
-    def persons(self) -> Set[UUID]:
+    def person_ids(self) -> Set[UUID]:
         return self._keys.keys()
 
-    def subset(self, persons: Iterable[UUID]) -> "KeyRing":
+    def select_keys_for_persons(self, persons: Iterable[UUID]) -> "KeyRing":
         """Return a new key ring with only these persons' encryption keys.
 
         Persons whose key is not in this ring are skipped.
@@ -117,19 +117,23 @@ class KeyVault:
     Database permissions allow only the intake service to create and delete them.
     """
 
-    def __init__(self, pool: Pool[asyncpg.Record]) -> None:
+    def __init__(self, pool: DatabaseConnectionPool[asyncpg.Record]) -> None:
         self.pool = pool
-        self._read_batcher = ReadBatcher(self._fetch_keys_for_requests)
+        self._read_batcher = ReadBatcher(self._fetch_encryption_keys_in_batch)
 
     async def load_keys(self, persons: Iterable[UUID]) -> KeyRing:
         person_ids = set(persons)
-        return (await self._read_batcher.read(person_ids)).subset(person_ids) if person_ids else KeyRing({})
+        return (
+            (await self._read_batcher.read(person_ids)).select_keys_for_persons(person_ids)
+            if person_ids
+            else KeyRing({})
+        )
 
-    async def _fetch_keys_for_requests(self, requests: Sequence[Set[UUID]]) -> KeyRing:
+    async def _fetch_encryption_keys_in_batch(self, requests: Sequence[Set[UUID]]) -> KeyRing:
         rows = await self.pool.fetch(SELECT_KEYS_SQL, [*set[UUID]().union(*requests)])
         return KeyRing({r["person"]: r["key"] for r in rows})
 
-    async def load_keys_for_texts(self, texts: Iterable[str]) -> KeyRing:
+    async def load_keys_to_decrypt_texts(self, texts: Iterable[str]) -> KeyRing:
         """Load the keys of all persons whose encrypted values appear in these JSON texts."""
         return await self.load_keys(extract_person_ids(texts))
 

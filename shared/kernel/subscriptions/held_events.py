@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from uuid import UUID
 
 from shared.kernel.postgres.pool import DbConnection
-from shared.kernel.store.event_store import EventRow, EventStore, GlobalPosition
+from shared.kernel.store.event_store import EventRow, EventStore, EventStorePosition
 from shared.refusal import Refused
 
 SELECT_HELD_BACK_EVENTS_TO_RECHECK_SQL = (
@@ -40,7 +40,7 @@ LIST_HELD_BACK_EVENTS_SQL = (
 )
 
 
-class HoldRequest(NamedTuple):
+class EventHoldBackRequest(NamedTuple):
     """A request to postpone the processing of an event.
 
     The event waits until one of the dependencies in `awaits` arrives. If `error` is set, it waits until an operator
@@ -48,14 +48,14 @@ class HoldRequest(NamedTuple):
     """
 
     subject: str
-    global_position: GlobalPosition
+    global_position: EventStorePosition
     event_id: UUID
     awaits: tuple[str, ...] = ()
     error: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class HeldEvent:
+class HeldBackEvent:
     """An event whose processing a subscription has postponed, and the reason.
 
     If `awaits` and `error` are both empty, the event only waits behind an earlier postponed event about the same
@@ -64,14 +64,14 @@ class HeldEvent:
 
     subscription: str
     subject: str
-    global_position: GlobalPosition
+    global_position: EventStorePosition
     event_id: UUID
     awaits: tuple[str, ...]
     error: str | None
     since: datetime
 
 
-def get_dependency_keys(rows: Iterable[EventRow]) -> set[str]:
+def get_event_dependency_keys(rows: Iterable[EventRow]) -> set[str]:
     """Return the ids of these new events and of their subjects (such as applications).
 
     Deferred events name what they wait for by these ids.
@@ -81,33 +81,35 @@ def get_dependency_keys(rows: Iterable[EventRow]) -> set[str]:
 
 async def find_held_back_events_to_recheck(
     store: EventStore, subscriptions: Sequence[str], arrived_keys: Iterable[str]
-) -> list[HeldEvent]:
+) -> list[HeldBackEvent]:
     """Return the held-back events that these subscriptions should look at again because new events have arrived.
 
     These are the held-back events of every subject (such as an application) that is in `arrived_keys` or waits for one
     of them.
     """
     return [
-        _parse_held_event(r)
+        _parse_held_back_event(r)
         for r in await store.pool.fetch(
             SELECT_HELD_BACK_EVENTS_TO_RECHECK_SQL, subscriptions, sorted(set(arrived_keys))
         )
     ]
 
 
-async def list_held_back_events(store: EventStore, include_deferred: bool = False) -> list[HeldEvent]:
+async def list_held_back_events(store: EventStore, include_deferred: bool = False) -> list[HeldBackEvent]:
     """Return the dead-lettered events, oldest first. With `include_deferred`, return all held events."""
-    return [_parse_held_event(r) for r in await store.pool.fetch(LIST_HELD_BACK_EVENTS_SQL, include_deferred)]
+    return [_parse_held_back_event(r) for r in await store.pool.fetch(LIST_HELD_BACK_EVENTS_SQL, include_deferred)]
 
 
-async def save_held_back_events(connection: DbConnection, subscription: str, holds: Iterable[HoldRequest]) -> None:
+async def save_held_back_events(
+    connection: DbConnection, subscription: str, holds: Iterable[EventHoldBackRequest]
+) -> None:
     rows = [(subscription, h.subject, *h.global_position, h.event_id, list(h.awaits), h.error) for h in holds]
     if rows:
         await connection.executemany(UPSERT_HELD_BACK_EVENTS_SQL, rows)
 
 
 async def release_held_back_events(
-    connection: DbConnection, subscription: str, positions: Sequence[GlobalPosition]
+    connection: DbConnection, subscription: str, positions: Sequence[EventStorePosition]
 ) -> bool:
     """Remove the events at these positions from the list of held-back events.
 
@@ -131,13 +133,13 @@ async def lock_dead_letters(connection: DbConnection, subscription: str, subject
 
 
 async def has_no_other_held_back_events(
-    connection: DbConnection, subscription: str, subject: str, positions: Iterable[GlobalPosition]
+    connection: DbConnection, subscription: str, subject: str, positions: Iterable[EventStorePosition]
 ) -> bool:
     """Return True if the events at these positions are the only ones held back for this subject, such as an
     application.
     """
     return {
-        GlobalPosition(r["tx"], r["position"])
+        EventStorePosition(r["tx"], r["position"])
         for r in await connection.fetch(SELECT_HELD_BACK_EVENT_POSITIONS_SQL, subscription, subject)
     } <= set(positions)
 
@@ -154,8 +156,8 @@ def describe_error(error: Exception) -> str:
     return f"{type(error).__name__}{location}"
 
 
-def _parse_held_event(row: Any) -> HeldEvent:
-    position = GlobalPosition(row["tx"], row["position"])
-    return HeldEvent(
+def _parse_held_back_event(row: Any) -> HeldBackEvent:
+    position = EventStorePosition(row["tx"], row["position"])
+    return HeldBackEvent(
         row["reader"], row["subject"], position, row["fact"], tuple(row["awaits"]), row["error"], row["since"]
     )

@@ -18,7 +18,7 @@ NOTIFY_INTERVAL_SECONDS = 0.001
 """Minimum time between two notifications. Commits made in between share the next one."""
 
 
-async def exchange_commit_notifications(store: EventStore) -> None:
+async def send_and_receive_commit_notifications(store: EventStore) -> None:
     """Notify other processes of local commits and listen for theirs, until the connection is lost.
 
     Raises ConnectionError when it is lost. Errors from connecting are passed on.

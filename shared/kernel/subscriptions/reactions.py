@@ -18,15 +18,15 @@ from shared.kernel.store.event_store import (
     Conflict,
     EventRow,
     EventStore,
-    GlobalPosition,
-    append_batches,
+    EventStorePosition,
+    append_event_batches,
 )
 from shared.kernel.subscriptions import held_events
-from shared.kernel.subscriptions.held_events import HeldEvent, HoldRequest
+from shared.kernel.subscriptions.held_events import EventHoldBackRequest, HeldBackEvent
 from shared.kernel.subscriptions.subscription import (
     TRANSIENT_ERRORS,
-    CheckpointMoved,
-    DependencyMissing,
+    CheckpointMovedByAnotherWorker,
+    EventDependencyMissing,
     HandlerResultWriter,
     run_subscription,
 )
@@ -44,7 +44,7 @@ class _EventBatchMustRestart(Exception):
 
 
 @dataclass(slots=True)
-class _ReactionBatchOutcome:
+class _EventHandlerBatchOutcome:
     """The result of running the event handlers (reactions) on a batch of events.
 
     `blocked_subjects` lists the subjects (such as applications) that already had a dead-lettered event. Their new
@@ -53,12 +53,12 @@ class _ReactionBatchOutcome:
 
     work: UnitOfWork
     blocked_subjects: frozenset[str] = frozenset()
-    holds: list[HoldRequest] = field(default_factory=list)
-    released: list[GlobalPosition] = field(default_factory=list)
+    holds: list[EventHoldBackRequest] = field(default_factory=list)
+    released: list[EventStorePosition] = field(default_factory=list)
 
 
 @dataclass(frozen=True, slots=True)
-class ReactionRunner:
+class EventHandlerRunner:
     """Runs all of one service's event handlers (reactions) under one checkpoint.
 
     `reactions` maps event names to handlers.
@@ -77,15 +77,15 @@ class ReactionRunner:
         them.
         """
         held_back = await held_events.find_held_back_events_to_recheck(
-            self.store, [self.name], held_events.get_dependency_keys(rows)
+            self.store, [self.name], held_events.get_event_dependency_keys(rows)
         )
         return await self.react_to_events(rows, held_back) if self.has_events_to_handle(rows, held_back) else None
 
-    def has_events_to_handle(self, rows: Iterable[EventRow], held_back: Iterable[HeldEvent]) -> bool:
+    def has_events_to_handle(self, rows: Iterable[EventRow], held_back: Iterable[HeldBackEvent]) -> bool:
         return any(r.type in self.reactions for r in rows) or any(h.subscription == self.name for h in held_back)
 
     async def react_to_events(
-        self, rows: Iterable[EventRow], held_back: Iterable[HeldEvent]
+        self, rows: Iterable[EventRow], held_back: Iterable[HeldBackEvent]
     ) -> HandlerResultWriter | None:
         """Run the event handlers (reactions) for the new events and for this subscription's held-back events.
 
@@ -95,10 +95,10 @@ class ReactionRunner:
             [r for r in rows if r.type in self.reactions],
             [h for h in held_back if h.subscription == self.name],
         )
-        outcome = await self._react_to_batch(new_rows, own_held, frozenset(h.subject for h in own_held if h.error))
+        outcome = await self._handle_event_batch(new_rows, own_held, frozenset(h.subject for h in own_held if h.error))
         if not (outcome.work.pending_rows or outcome.blocked_subjects or outcome.holds or outcome.released):
             return None  # moving only the checkpoint takes one statement and wakes no subscriber
-        return lambda connection: self._write_reaction_results(connection, outcome)
+        return lambda connection: self._write_event_handler_results(connection, outcome)
 
     async def retry_held_back_events(self, subject: str, discard_event_id: UUID | None = None) -> None:
         """Retry, in order, the deferred or failed events about one subject, such as an application.
@@ -111,43 +111,45 @@ class ReactionRunner:
             for h in await held_events.find_held_back_events_to_recheck(self.store, [self.name], [subject])
             if h.subject == subject
         ]
-        outcome = await self._react_to_batch([], [h for h in held_back if h.event_id != discard_event_id], frozenset())
+        outcome = await self._handle_event_batch(
+            [], [h for h in held_back if h.event_id != discard_event_id], frozenset()
+        )
         outcome.released += [h.global_position for h in held_back if h.event_id == discard_event_id]
         async with self.store.pool.acquire() as connection, connection.transaction():
-            await self._write_reaction_results(connection, outcome)
+            await self._write_event_handler_results(connection, outcome)
             if not await held_events.has_no_other_held_back_events(
                 connection, self.name, subject, [h.global_position for h in held_back]
             ):
-                raise CheckpointMoved
+                raise CheckpointMovedByAnotherWorker
         self.store.notify_commit()
 
-    async def _react_to_batch(
-        self, new_rows: Sequence[EventRow], held_back: Sequence[HeldEvent], dead_subjects: frozenset[str]
-    ) -> _ReactionBatchOutcome:
+    async def _handle_event_batch(
+        self, new_rows: Sequence[EventRow], held_back: Sequence[HeldBackEvent], dead_subjects: frozenset[str]
+    ) -> _EventHandlerBatchOutcome:
         pending_rows = sorted(
             [*await self.store.read_events_at_positions([h.global_position for h in held_back]), *new_rows],
             key=lambda r: r.global_position,
         )
         held_positions = {h.global_position for h in held_back}
-        failures: dict[UUID, HoldRequest | None] = {}
+        failures: dict[UUID, EventHoldBackRequest | None] = {}
         while True:
             with suppress(_EventBatchMustRestart):
-                return await self._try_reacting_to_batch(pending_rows, held_positions, dead_subjects, failures)
+                return await self._try_handling_event_batch(pending_rows, held_positions, dead_subjects, failures)
 
-    async def _try_reacting_to_batch(
+    async def _try_handling_event_batch(
         self,
         pending_rows: Sequence[EventRow],
-        held_positions: set[GlobalPosition],
+        held_positions: set[EventStorePosition],
         dead_subjects: frozenset[str],
-        failures: dict[UUID, HoldRequest | None],
-    ) -> _ReactionBatchOutcome:
-        outcome, blocked = _ReactionBatchOutcome(await self.begin_work()), set(dead_subjects)
-        await outcome.work.prefetch({row.subject for row in pending_rows if row.subject} - blocked)
+        failures: dict[UUID, EventHoldBackRequest | None],
+    ) -> _EventHandlerBatchOutcome:
+        outcome, blocked = _EventHandlerBatchOutcome(await self.begin_work()), set(dead_subjects)
+        await outcome.work.prefetch_events({row.subject for row in pending_rows if row.subject} - blocked)
         for row in pending_rows:
             subject = row.subject or ""
             if subject in blocked:
                 if row.global_position not in held_positions:
-                    outcome.holds.append(HoldRequest(subject, row.global_position, row.id))
+                    outcome.holds.append(EventHoldBackRequest(subject, row.global_position, row.id))
             elif hold := failures.get(row.id) or await self._react_to_event(outcome.work, row, failures):
                 outcome.holds.append(hold)
                 blocked.add(subject)
@@ -157,8 +159,8 @@ class ReactionRunner:
         return outcome
 
     async def _react_to_event(
-        self, work: UnitOfWork, row: EventRow, failures: dict[UUID, HoldRequest | None]
-    ) -> HoldRequest | None:
+        self, work: UnitOfWork, row: EventRow, failures: dict[UUID, EventHoldBackRequest | None]
+    ) -> EventHoldBackRequest | None:
         """Run the event handler (reaction) for one event, and return None on success.
 
         On failure, return a request to hold the event back, and also record it in `failures`.
@@ -168,9 +170,9 @@ class ReactionRunner:
         try:
             with continue_event_trace(row), start_span(f"reaction {row.type}", get_event_attributes(row)):
                 await self.reactions[row.type](work, row)
-                await work.require_existing_events_read()
-        except DependencyMissing as waiting:
-            hold = HoldRequest(row.subject or "", row.global_position, row.id, awaits=waiting.awaits)
+                await work.require_events_loaded_before_write()
+        except EventDependencyMissing as waiting:
+            hold = EventHoldBackRequest(row.subject or "", row.global_position, row.id, awaits=waiting.awaits)
         except (*TRANSIENT_ERRORS, Conflict):
             raise
         except Exception as error:
@@ -178,7 +180,9 @@ class ReactionRunner:
             if row.id not in failures:
                 failures[row.id] = None
                 raise _EventBatchMustRestart from error
-            hold = HoldRequest(row.subject or "", row.global_position, row.id, error=held_events.describe_error(error))
+            hold = EventHoldBackRequest(
+                row.subject or "", row.global_position, row.id, error=held_events.describe_error(error)
+            )
         else:
             return None
         failures[row.id] = hold
@@ -186,11 +190,11 @@ class ReactionRunner:
             raise _EventBatchMustRestart
         return hold
 
-    async def _write_reaction_results(self, connection: DbConnection, outcome: _ReactionBatchOutcome) -> None:
+    async def _write_event_handler_results(self, connection: DbConnection, outcome: _EventHandlerBatchOutcome) -> None:
         if outcome.work.pending_rows:
-            await append_batches(connection, [outcome.work.build_append_batch()])
+            await append_event_batches(connection, [outcome.work.build_append_batch()])
         if not await held_events.lock_dead_letters(connection, self.name, outcome.blocked_subjects):
-            raise CheckpointMoved
+            raise CheckpointMovedByAnotherWorker
         await held_events.save_held_back_events(connection, self.name, outcome.holds)
         if outcome.released and not await held_events.release_held_back_events(connection, self.name, outcome.released):
-            raise CheckpointMoved
+            raise CheckpointMovedByAnotherWorker

@@ -29,7 +29,7 @@ from shared.kernel.store.event_store import (
     Conflict,
     EventRow,
     EventStore,
-    GlobalPosition,
+    EventStorePosition,
     OutcomeUnknown,
 )
 from shared.kernel.subscriptions.notify import wait_for_wakeup
@@ -38,13 +38,13 @@ from shared.telemetry.spans import trace_each_event
 INSERT_CHECKPOINTS_SQL = "insert into cursors(name) select unnest($1::text[]) on conflict do nothing"
 SELECT_CHECKPOINTS_SQL = "select name, tx, position from cursors where name = any($1::text[])"
 MOVE_CHECKPOINT_SQL = "update cursors set tx = $4, position = $5 where name = $1 and tx = $2 and position = $3"
-HAS_NOT_YET_READABLE_EVENTS_SQL = (
+HAS_EVENTS_BEHIND_OPEN_TRANSACTION_SQL = (
     "select exists(select from events where tx >= pg_snapshot_xmin(pg_current_snapshot())) as hidden"
 )
 """Tests for committed events that cannot be read yet, because an older transaction is still open."""
 HAS_HELD_BACK_EVENTS_SQL = "select exists(select from held) as holding"
 POLL_EVENTS_SQL = (
-    f"select facts.*, hidden, holding from ({HAS_NOT_YET_READABLE_EVENTS_SQL}) h cross join ({HAS_HELD_BACK_EVENTS_SQL}) o"
+    f"select facts.*, hidden, holding from ({HAS_EVENTS_BEHIND_OPEN_TRANSACTION_SQL}) h cross join ({HAS_HELD_BACK_EVENTS_SQL}) o"
     f" left join ({READ_AFTER_POSITION_SQL}) facts on true order by tx, position"
 )
 """SQL that reads the next events, and whether any events are held back or hidden by an open transaction.
@@ -65,7 +65,7 @@ HandlerResultWriter = Callable[[DbConnection], Awaitable[object]]
 EventBatchHandler = Callable[[list[EventRow]], Awaitable[HandlerResultWriter | None]]
 
 
-class DependencyMissing(Exception):
+class EventDependencyMissing(Exception):
     """An event cannot be handled yet, because it depends on events that have not arrived.
 
     `awaits` lists the ids of the missing events or of their subjects, such as applications.
@@ -76,7 +76,7 @@ class DependencyMissing(Exception):
         self.awaits = awaits
 
 
-class CheckpointMoved(Exception):
+class CheckpointMovedByAnotherWorker(Exception):
     """Another worker moved this subscription's checkpoint first."""
 
 
@@ -92,18 +92,18 @@ TRANSIENT_ERRORS = (
 """Infrastructure errors. They are always retried and never cause an event to be dead-lettered."""
 
 
-async def find_checkpoint(store: EventStore, name: str) -> GlobalPosition | None:
+async def find_checkpoint(store: EventStore, name: str) -> EventStorePosition | None:
     """Return the subscription's checkpoint, or None if the subscription has never started."""
     row = await store.pool.fetchrow(SELECT_CHECKPOINTS_SQL, [name])
     return row.global_position if row else None
 
 
-async def get_or_create_checkpoint(store: EventStore, name: str) -> GlobalPosition:
+async def get_or_create_checkpoint(store: EventStore, name: str) -> EventStorePosition:
     """Return the subscription's checkpoint. A new subscription begins at the start of the event store."""
     return (await _get_or_create_checkpoints(store, [name]))[name]
 
 
-async def _get_or_create_checkpoints(store: EventStore, names: Sequence[str]) -> dict[str, GlobalPosition]:
+async def _get_or_create_checkpoints(store: EventStore, names: Sequence[str]) -> dict[str, EventStorePosition]:
     checkpoints = {row["name"]: row.global_position for row in await store.pool.fetch(SELECT_CHECKPOINTS_SQL, names)}
     if missing := [name for name in names if name not in checkpoints]:
         await store.pool.execute(INSERT_CHECKPOINTS_SQL, missing)
@@ -118,8 +118,8 @@ class SubscriptionBatch:
     """
 
     names: Sequence[str]
-    after: GlobalPosition
-    last: GlobalPosition
+    after: EventStorePosition
+    last: EventStorePosition
     rows: list[EventRow]
     has_held_events: bool = False
 
@@ -142,7 +142,7 @@ class _Backoff:
     conflict_count: int = 0
     checkpoints_read_at: float = 0.0
 
-    async def load_checkpoints(self, target: EventStore, names: Sequence[str]) -> dict[str, GlobalPosition]:
+    async def load_checkpoints(self, target: EventStore, names: Sequence[str]) -> dict[str, EventStorePosition]:
         """Load the checkpoints and remember when they were read."""
         self.checkpoints_read_at = monotonic()
         return await _get_or_create_checkpoints(target, names)
@@ -236,7 +236,7 @@ async def run_subscriptions(
     A subscription that lags, for example after a rebuild, takes turns with the others until it catches up.
     """
     target, wakeup, backoff = target or source, asyncio.Event(), _Backoff(limit, limit)
-    checkpoints: dict[str, GlobalPosition] = {}  # the subscription that has waited longest comes first
+    checkpoints: dict[str, EventStorePosition] = {}  # the subscription that has waited longest comes first
     _register_subscriptions(source, target, names, event_filter)
     with _register_wakeup_signal(_get_wakeup_signals(source, event_filter), wakeup):
         while True:
@@ -246,7 +246,7 @@ async def run_subscriptions(
                 checkpoints, is_idle, has_hidden_events = await _poll_and_process_batch(
                     source, checkpoints, process_batch, event_filter, backoff
                 )
-            except (CheckpointMoved, Conflict) as conflict:
+            except (CheckpointMovedByAnotherWorker, Conflict) as conflict:
                 checkpoints = {}
                 await backoff.on_conflict(conflict)
             except TRANSIENT_ERRORS:
@@ -259,11 +259,11 @@ async def run_subscriptions(
 
 async def _poll_and_process_batch(
     source: EventStore,
-    checkpoints: dict[str, GlobalPosition],
+    checkpoints: dict[str, EventStorePosition],
     process_batch: BatchProcessor,
     event_filter: str,
     backoff: _Backoff,
-) -> tuple[dict[str, GlobalPosition], bool, bool]:
+) -> tuple[dict[str, EventStorePosition], bool, bool]:
     """Read and process the next batch of the subscription that has waited longest.
 
     Return the new checkpoints, whether all subscriptions have caught up, and whether the poll found hidden events.
@@ -292,8 +292,8 @@ def _get_wakeup_signals(source: EventStore, event_filter: str) -> set[asyncio.Ev
 
 
 def _advance_checkpoints(
-    checkpoints: Mapping[str, GlobalPosition], batch: SubscriptionBatch
-) -> dict[str, GlobalPosition]:
+    checkpoints: Mapping[str, EventStorePosition], batch: SubscriptionBatch
+) -> dict[str, EventStorePosition]:
     """Return the subscriptions' checkpoints as they are after this batch of events.
 
     The subscriptions that handled the batch are moved to the end, so that the others get the next turn.
@@ -303,7 +303,10 @@ def _advance_checkpoints(
 
 
 def _build_subscription_batch(
-    checkpoints: Mapping[str, GlobalPosition], after: GlobalPosition, rows: list[EventRow], has_held_events: bool
+    checkpoints: Mapping[str, EventStorePosition],
+    after: EventStorePosition,
+    rows: list[EventRow],
+    has_held_events: bool,
 ) -> SubscriptionBatch:
     """Build the next batch of events for a subscription.
 
@@ -329,7 +332,7 @@ def _register_wakeup_signal(wakeups: set[asyncio.Event], wakeup: asyncio.Event) 
 
 
 async def _poll_events(
-    source: EventStore, after: GlobalPosition, event_filter: str, limit: int
+    source: EventStore, after: EventStorePosition, event_filter: str, limit: int
 ) -> tuple[list[EventRow], bool, bool]:
     """Return the next events and two flags.
 
@@ -344,15 +347,15 @@ async def commit_batch(
     target: EventStore, batch: SubscriptionBatch, effect: HandlerResultWriter | None, writes_events: bool = True
 ) -> None:
     """Commit the results of a subscription's event handler together with its checkpoint. Raises CheckpointMoved."""
-    failpoints.hit_failpoint("follower: before effect")
+    failpoints.trigger_test_failpoint("follower: before effect")
     async with target.pool.acquire() as connection, _transaction_if_needed(connection, effect):
         if effect:
             await effect(connection)
-        failpoints.hit_failpoint("follower: before cursor")
+        failpoints.trigger_test_failpoint("follower: before cursor")
         if await connection.execute(MOVE_CHECKPOINT_SQL, *batch.names, *batch.after, *batch.last) != "UPDATE 1":
-            raise CheckpointMoved
-        failpoints.hit_failpoint("follower: before commit")
-    failpoints.hit_failpoint("follower: committed")
+            raise CheckpointMovedByAnotherWorker
+        failpoints.trigger_test_failpoint("follower: before commit")
+    failpoints.trigger_test_failpoint("follower: committed")
     if effect:
         target.notify_commit(writes_events)
 

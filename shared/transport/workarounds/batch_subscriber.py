@@ -16,7 +16,7 @@ record that arrives during the sleep has to wait. A short timeout avoids the del
 """
 
 
-async def parse_without_headers(
+async def parse_kafka_batch_without_headers(
     records: ConsumerRecordBatch,
     default_parser: Callable[[ConsumerRecordBatch], Awaitable[StreamMessage[ConsumerRecordBatch]]],
 ) -> StreamMessage[ConsumerRecordBatch]:

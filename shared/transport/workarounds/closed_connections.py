@@ -10,17 +10,17 @@ from typing import Any
 from aiokafka.conn import AIOKafkaConnection, CloseReason
 from aiokafka.errors import KafkaConnectionError
 
-original_send = AIOKafkaConnection.send
+unpatched_kafka_send = AIOKafkaConnection.send
 
 
 def detect_closed_connections() -> None:
     """Make every aiokafka client in this process raise KafkaConnectionError when it writes to a closed connection."""
-    AIOKafkaConnection.send = _send_if_open
+    AIOKafkaConnection.send = _send_if_connection_open
 
 
-def _send_if_open(connection: AIOKafkaConnection, request: Any, expect_response: bool = True) -> Any:
+def _send_if_connection_open(connection: AIOKafkaConnection, request: Any, expect_response: bool = True) -> Any:
     writer = connection._writer
     if writer is not None and writer.is_closing():
         connection.close(reason=CloseReason.CONNECTION_BROKEN)
         raise KafkaConnectionError(f"Connection at {connection.host}:{connection.port} is closed")
-    return original_send(connection, request, expect_response)
+    return unpatched_kafka_send(connection, request, expect_response)

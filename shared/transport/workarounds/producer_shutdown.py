@@ -20,10 +20,10 @@ FLUSH_TIMEOUT_SECONDS = 2.0
 
 def ensure_producer_shutdown(broker: KafkaBroker) -> None:
     """Make `broker.stop()` close the producer in every case. Call this before the broker connects."""
-    broker.config.broker_config.producer = _ClosingProducer(parser=None, decoder=None)
+    broker.config.broker_config.producer = _KafkaProducerWithCleanShutdown(parser=None, decoder=None)
 
 
-class _ClosingProducer(AioKafkaFastProducerImpl):
+class _KafkaProducerWithCleanShutdown(AioKafkaFastProducerImpl):
     _aiokafka_producer: AIOKafkaProducer | None = None
 
     async def connect(self, producer: AIOKafkaProducer, *args: Any, **kwargs: Any) -> None:

@@ -10,7 +10,7 @@ from aiokafka import ConsumerRecord
 from aiokafka.consumer.fetcher import PartitionRecords
 from aiokafka.errors import KafkaError
 
-original_next = PartitionRecords.__next__
+unpatched_next_kafka_record = PartitionRecords.__next__
 
 
 @dataclass
@@ -25,7 +25,7 @@ def replace_undecodable_records() -> None:
 
 def _next_record_or_placeholder(records: PartitionRecords) -> ConsumerRecord:
     try:
-        return original_next(records)
+        return unpatched_next_kafka_record(records)
     except (StopIteration, KafkaError):  # a bad checksum or a missing codec may be temporary, so it is not skipped
         raise
     except Exception:

@@ -18,8 +18,8 @@ from shared.refusal import Refused
 from shared.texts.languages import choose_locale
 from shared.web.available_commands.dry_run import dry_run_command
 from shared.web.available_commands.form import apply_signature_policy, build_command_form
-from shared.web.available_commands.offer import Offer
-from shared.web.available_commands.schemas import CommandShown, build_command_response
+from shared.web.available_commands.offer import CandidateCommand
+from shared.web.available_commands.schemas import AvailableCommandResponse, build_command_response
 
 HTTP_STATUSES_THAT_HIDE_COMMAND = frozenset({401, 403, 404})
 """A dry run with one of these statuses hides the command: this caller may never run it."""
@@ -31,8 +31,8 @@ The command is still available.
 
 
 async def filter_available_commands(
-    request: Request, offers: Iterable[Offer], *cases: Case, zone: ZoneInfo | None = None
-) -> list[CommandShown]:
+    request: Request, offers: Iterable[CandidateCommand], *cases: Case, zone: ZoneInfo | None = None
+) -> list[AvailableCommandResponse]:
     """Return the commands to show to the caller: those that would change something now, and those that are temporarily
     blocked.
 

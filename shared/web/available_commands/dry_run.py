@@ -10,7 +10,7 @@ from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.refusal import Refused
 from shared.web.available_commands.example import build_example_from_schema, encode_request_body
 from shared.web.available_commands.form import get_request_body_media_type
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 from shared.web.idempotency import DRY_RUN_HEADER
 
 FORWARDED_HEADERS = (b"authorization", b"accept-language")
@@ -23,7 +23,7 @@ response.
 
 
 async def dry_run_command(
-    request: Request, offer: Offer, route: Any, form: Mapping[str, Any]
+    request: Request, offer: CandidateCommand, route: Any, form: Mapping[str, Any]
 ) -> DryRunSucceeded | Refused:
     content, media_type = encode_request_body(
         {**build_example_from_schema(form), **offer.example}, form, get_request_body_media_type(offer)

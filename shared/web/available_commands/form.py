@@ -15,12 +15,12 @@ from shared.contracts.schema_names import apply_pinned_names
 from shared.eds.trust import SignaturePolicy
 from shared.texts.commands import get_choice_titles, get_command_field_texts
 from shared.texts.languages import Language
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 JsonSchemaDict = dict[str, Any]
 
 
-def build_command_form(offer: Offer, language: Language) -> JsonSchemaDict:
+def build_command_form(offer: CandidateCommand, language: Language) -> JsonSchemaDict:
     """Build the form of an available command.
 
     Preset fields become a `const`. `required` also gives the order of the fields.
@@ -51,7 +51,7 @@ def apply_signature_policy(form: JsonSchemaDict, signatures: SignaturePolicy) ->
     }
 
 
-def get_request_body_media_type(offer: Offer) -> str:
+def get_request_body_media_type(offer: CandidateCommand) -> str:
     return "multipart/form-data" if _get_multipart_fields(offer.endpoint) else "application/json"
 
 
@@ -112,7 +112,9 @@ def _simplify_schema(schema: JsonSchemaDict, root: JsonSchemaDict) -> JsonSchema
 # -- texts for users
 
 
-def _localize_field(name: str, schema: Mapping[str, Any], offer: Offer, language: Language) -> JsonSchemaDict:
+def _localize_field(
+    name: str, schema: Mapping[str, Any], offer: CandidateCommand, language: Language
+) -> JsonSchemaDict:
     if name in offer.preset_fields:
         return {"const": offer.preset_fields[name]}
     localized = {**_get_field_texts(name, schema, offer, language), **schema}
@@ -129,7 +131,9 @@ def _localize_field(name: str, schema: Mapping[str, Any], offer: Offer, language
     return {**localized, "items": choice_schema} if localized.get("type") == "array" else {**localized, **choice_schema}
 
 
-def _get_field_texts(name: str, schema: Mapping[str, Any], offer: Offer, language: Language) -> JsonSchemaDict:
+def _get_field_texts(
+    name: str, schema: Mapping[str, Any], offer: CandidateCommand, language: Language
+) -> JsonSchemaDict:
     """Return a form field's translated title and hint.
 
     Fields normally need an entry in the translations. A field that a procedure defines, such as an expert's scoring

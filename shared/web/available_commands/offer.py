@@ -12,7 +12,7 @@ APPLICANT_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
 
 
 @dataclass(frozen=True)
-class Offer:
+class CandidateCommand:
     """A command that a user might be able to run on one resource. A dry run decides whether the user sees it.
 
     `name` identifies the command for translations and frontends. `path_params` holds the parameters of the route's

@@ -8,6 +8,7 @@ from pydantic import BaseModel, ConfigDict, Field
 from pydantic.config import JsonDict
 
 from shared.case.case import Case
+from shared.contracts.schema_names import published_as
 from shared.identity.roles import Role
 from shared.refusal import Refused
 from shared.texts.commands import get_command_field_texts, get_command_text
@@ -15,9 +16,9 @@ from shared.texts.languages import Language
 from shared.texts.texts import format_value_in_language as as_read
 from shared.texts.texts import render_problem_text
 from shared.web.available_commands.form import get_request_body_media_type
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.step import StepShown, describe_open_step
-from shared.web.documents import PaperListed, build_document_link
+from shared.web.documents import PrintableDocumentListItem, build_document_link
 
 _EXAMPLE_AGENDA_ITEM_ID = "0f8fad5b-d9cb-469f-a165-70867728950e"
 _EXAMPLE_COMMAND_RESPONSE: JsonDict = {
@@ -47,7 +48,8 @@ _EXAMPLE_COMMAND_RESPONSE: JsonDict = {
 }
 
 
-class Blocked(BaseModel):
+@published_as("Blocked")
+class CommandBlockedReason(BaseModel):
     """Why a command cannot run yet, and what to do about it."""
 
     title: str
@@ -55,7 +57,8 @@ class Blocked(BaseModel):
     fix: str
 
 
-class Said(BaseModel):
+@published_as("Said")
+class CommandConfirmationValue(BaseModel):
     """A label and a value, such as an amount, that the user sees before submitting a command and agrees to by
     submitting it.
     """
@@ -65,7 +68,8 @@ class Said(BaseModel):
     format: str | None = Field(description="`money` means an amount in tenge")
 
 
-class CommandShown(BaseModel):
+@published_as("CommandShown")
+class AvailableCommandResponse(BaseModel):
     """A command that is available to the caller, with texts in the language of Accept-Language."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [_EXAMPLE_COMMAND_RESPONSE]})
@@ -87,22 +91,24 @@ class CommandShown(BaseModel):
         description="The item that the command is for, if several have it: an application in a sitting, or a seat"
     )
     step: StepShown | None
-    blocked: Blocked | None = Field(description="Why the caller cannot run it yet; null if it can run now")
-    says: list[Said] = Field(description="What the user agrees to; show it before submitting")
-    papers: list[PaperListed] = Field(description="The documents that the command signs, as they are printed")
+    blocked: CommandBlockedReason | None = Field(description="Why the caller cannot run it yet; null if it can run now")
+    says: list[CommandConfirmationValue] = Field(description="What the user agrees to; show it before submitting")
+    papers: list[PrintableDocumentListItem] = Field(
+        description="The documents that the command signs, as they are printed"
+    )
 
 
 def build_command_response(
-    offer: Offer,
+    offer: CandidateCommand,
     route: Any,
     form: dict[str, Any],
     blocker: Refused | None,
     language: Language,
     zone: ZoneInfo | None,
     cases: Sequence[Case],
-) -> CommandShown:
+) -> AvailableCommandResponse:
     texts = get_command_text(offer.name, language)
-    return CommandShown(
+    return AvailableCommandResponse(
         name=offer.name,
         title=texts.title,
         effect=texts.effect,
@@ -113,20 +119,24 @@ def build_command_response(
         zone=str(zone) if zone else None,
         item=offer.item,
         step=offer.step or describe_open_step(offer.step_kind, offer.item, cases, language),
-        blocked=Blocked(**render_problem_text(blocker.code(), language, blocker.params)._asdict()) if blocker else None,
+        blocked=CommandBlockedReason(**render_problem_text(blocker.code(), language, blocker.params)._asdict())
+        if blocker
+        else None,
         says=format_confirmation_values(offer.name, offer.summary_values, language),
         papers=[build_document_link(kind, href, language) for kind, href in offer.documents_to_sign],
     )
 
 
-def format_confirmation_values(command: str, statements: Mapping[str, object], language: Language) -> list[Said]:
+def format_confirmation_values(
+    command: str, statements: Mapping[str, object], language: Language
+) -> list[CommandConfirmationValue]:
     """Format, in the user's language, the values that the user is asked to confirm before submitting a command."""
     return [_format_confirmation_value(command, name, value, language) for name, value in statements.items()]
 
 
-def _format_confirmation_value(command: str, name: str, value: object, language: Language) -> Said:
+def _format_confirmation_value(command: str, name: str, value: object, language: Language) -> CommandConfirmationValue:
     texts, values = get_command_field_texts(command, name, language), value if isinstance(value, tuple) else (value,)
-    return Said(
+    return CommandConfirmationValue(
         title=texts["title"],
         value=", ".join(as_read(v, language, "roles" if isinstance(v, Role) else "") for v in values),
         format=texts.get("format"),

@@ -6,7 +6,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.calendar.short_explanation import shorten_deadline_explanation
 from shared.case.case import Case
-from shared.case.outcome_deadlines import ByOutcome, build_outcome_deadlines
+from shared.case.outcome_deadlines import StepOutcomeDeadline, build_outcome_deadlines
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 
@@ -19,7 +19,9 @@ class StepShown(BaseModel):
     paragraph: str | None
     due: AwareDatetime | None = Field(description="The deadline in the act's time zone; null if the step has none")
     because: list[str] = Field(description="A human-readable explanation of the deadline")
-    by_outcome: list[ByOutcome] = Field(description="Outcomes with an earlier deadline, or the only ones that have one")
+    by_outcome: list[StepOutcomeDeadline] = Field(
+        description="Outcomes with an earlier deadline, or the only ones that have one"
+    )
 
 
 def describe_open_step(

@@ -5,21 +5,23 @@ from collections.abc import Iterator
 from shared.case.case import Case
 from shared.texts.languages import Language
 from shared.web import time_limit_routes
-from shared.web.available_commands.offer import Offer
+from shared.web.available_commands.offer import CandidateCommand
 
 FAR_FUTURE_TIMESTAMP = "2098-01-01T10:00:00+05:00"
 
 
-def list_time_limit_commands(case: Case, language: Language) -> Iterator[Offer]:
+def list_time_limit_commands(case: Case, language: Language) -> Iterator[CandidateCommand]:
     """Yield the suspend, resume and extend commands that the case's procedure allows."""
     path_params, procedure = {"application": case.application}, case.procedure
     if procedure.suspension:
-        yield Offer("suspend-case", time_limit_routes.suspend, path_params, example={"until": FAR_FUTURE_TIMESTAMP})
-        yield Offer("resume-case", time_limit_routes.resume, path_params)
+        yield CandidateCommand(
+            "suspend-case", time_limit_routes.suspend, path_params, example={"until": FAR_FUTURE_TIMESTAMP}
+        )
+        yield CandidateCommand("resume-case", time_limit_routes.resume, path_params)
     for code, max_time_limit in procedure.extension.actions.items() if procedure.extension else ():
         action = next(a for a in procedure.actions if a.code == code)
         count_schema = {"type": "integer", "minimum": 1, "maximum": max_time_limit.count}
-        yield Offer(
+        yield CandidateCommand(
             "extend-term",
             time_limit_routes.extend,
             path_params,

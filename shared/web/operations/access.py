@@ -5,6 +5,7 @@ from typing import Annotated
 from fastapi import Depends
 from pydantic import BaseModel
 
+from shared.contracts.schema_names import published_as
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
@@ -17,7 +18,8 @@ REQUIRE_IDEMPOTENCY_KEY = [Depends(require_idempotency_key)]
 """Requires an Idempotency-Key but stores no record, because these operations are safe to repeat."""
 
 
-class Done(BaseModel):
+@published_as("Done")
+class OperatorActionResponse(BaseModel):
     """The response to a successful operator action. `id` identifies what the action was applied to."""
 
     id: str

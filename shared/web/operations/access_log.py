@@ -7,6 +7,7 @@ from fastapi import APIRouter, Query, Request
 from pydantic import Field
 
 from shared.case.officials import load_officials
+from shared.contracts.schema_names import published_as
 from shared.kernel.store import access_log
 from shared.pagination import Cursor, Page, PageSize
 from shared.texts.languages import Language
@@ -18,7 +19,8 @@ from shared.web.operations.access import AuditorCaller
 MAX_IDS_IN_ACCESS_LOG_FILTER = 100
 
 
-class OpeningShown(access_log.Opening):
+@published_as("OpeningShown")
+class PersonalDataAccessResponse(access_log.PersonalDataAccessEntry):
     """An access log entry for the auditor. `account` is the account that read the data."""
 
     name: str | None = Field(description="The reader's name, if they are an official", examples=["Ерлан Сағатов"])
@@ -38,12 +40,12 @@ async def _list_access_log_entries(
     ] = None,
     cursor: Cursor = None,
     limit: PageSize = 50,
-) -> Page[OpeningShown]:
+) -> Page[PersonalDataAccessResponse]:
     work = await get_service_node(request).begin_unit_of_work()
     page = await access_log.list_access_log_entries(work.store.pool, subject, cursor, limit)
     officials = await load_officials(work, {opening.account for opening in page.items})
     items = [
-        OpeningShown(**dict(o), name=officials[o.account].name, what=describe_route(o.route, language))
+        PersonalDataAccessResponse(**dict(o), name=officials[o.account].name, what=describe_route(o.route, language))
         for o in page.items
     ]
     return Page(items=items, next=page.next)

@@ -10,10 +10,15 @@ from fastapi import APIRouter, Query, Request
 from pydantic import BaseModel, Field
 
 from shared.contracts.schema_names import published_as
-from shared.kernel.checks.delays import Late, Transaction, find_delays, find_oldest_transaction
-from shared.kernel.checks.event_copies import Fact, StreamVersion, read_event_range
-from shared.kernel.checks.finding import Wrong
-from shared.kernel.checks.reaction_effects import find_duplicate_reaction_effects, find_missing_reaction_effects
+from shared.kernel.checks.delays import (
+    EventProcessingDelay,
+    OldestOpenTransaction,
+    find_event_processing_delays,
+    find_oldest_transaction,
+)
+from shared.kernel.checks.event_copies import StoredEventDigest, StreamVersion, read_event_range
+from shared.kernel.checks.finding import ConsistencyProblem
+from shared.kernel.checks.reaction_effects import find_events_handled_twice, find_missing_event_handler_results
 from shared.kernel.checks.read_models import check_read_model
 from shared.kernel.checks.signed_documents import find_missing_documents
 from shared.kernel.checks.stream_integrity import HashChainLink, check_stream_integrity
@@ -22,20 +27,21 @@ from shared.web.command_execution import get_service_node
 from shared.web.operations.access import OperatorOrAuditorCaller
 
 EVENTS_PER_PAGE = 5000
-SUBJECTS_PER_PAGE = 100
+EVENT_SUBJECT_IDS_PER_PAGE = 100
 SourceServiceQueryParam = Annotated[
     str, Query(pattern="^[a-z]{1,40}$", description="The service that published the events")
 ]
 PageLimitQueryParam = Annotated[int, Query(ge=1, le=EVENTS_PER_PAGE)]
 
 
-class Checked(BaseModel):
+@published_as("Checked")
+class ConsistencyCheckResultsPage(BaseModel):
     """One page of the results of a data consistency check.
 
     `next` is the cursor of the next page, or null after the last.
     """
 
-    differences: list[Wrong]
+    differences: list[ConsistencyProblem]
     next: str | None = None
 
 
@@ -49,16 +55,17 @@ class Section(BaseModel):
     count: int
     digest: str
     until: str | None = Field(description="Cursor of the last event; null if the range runs to the end")
-    facts: list[Fact] | None = None
+    facts: list[StoredEventDigest] | None = None
 
 
-class Lateness(BaseModel):
+@published_as("Lateness")
+class EventProcessingDelaysResponse(BaseModel):
     """The current delays in a service's event processing, and the oldest open database transaction, which may be
     causing them.
     """
 
-    late: list[Late]
-    oldest_transaction: Transaction | None
+    late: list[EventProcessingDelay]
+    oldest_transaction: OldestOpenTransaction | None
 
 
 def add_consistency_check_routes(router: APIRouter) -> None:
@@ -66,10 +73,10 @@ def add_consistency_check_routes(router: APIRouter) -> None:
         _check_stream_integrity
     )
     router.get("/checks/effects", name="_effects", summary="Find events that were reacted to twice")(
-        _check_duplicate_reaction_effects
+        _check_for_events_handled_twice
     )
     router.get("/checks/reactions", name="_reactions", summary="Find reactions whose effect is missing")(
-        _check_missing_reaction_effects
+        _check_for_missing_event_handler_results
     )
     router.get("/checks/views", name="_views", summary="Compare the read models with their events")(_check_read_models)
     router.get("/checks/papers", name="_papers", summary="Find signed documents whose file is missing")(
@@ -79,42 +86,50 @@ def add_consistency_check_routes(router: APIRouter) -> None:
         _get_event_digest
     )
     router.get("/checks/late", name="_late", summary="List silent sources, lagging subscriptions and gaps")(
-        _list_delays
+        _list_event_processing_delays
     )
 
 
-async def _check_stream_integrity(request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None) -> Checked:
+async def _check_stream_integrity(
+    request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None
+) -> ConsistencyCheckResultsPage:
     after = HashChainLink(*decode_cursor(cursor, tuple[str, int, str, int, int])) if cursor else HashChainLink()
     problems, last = await check_stream_integrity(get_service_node(request).store, after, EVENTS_PER_PAGE)
     return _build_check_results_page(problems, encode_cursor(*last) if last else None)
 
 
-async def _check_duplicate_reaction_effects(request: Request, _: OperatorOrAuditorCaller) -> Checked:
-    return _build_check_results_page(await find_duplicate_reaction_effects(get_service_node(request).store), None)
+async def _check_for_events_handled_twice(request: Request, _: OperatorOrAuditorCaller) -> ConsistencyCheckResultsPage:
+    return _build_check_results_page(await find_events_handled_twice(get_service_node(request).store), None)
 
 
-async def _check_missing_reaction_effects(
+async def _check_for_missing_event_handler_results(
     request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None
-) -> Checked:
+) -> ConsistencyCheckResultsPage:
     """Run every event handler (reaction) again without writing, and report those whose results are missing."""
     after = decode_cursor(cursor, tuple[str])[0] if cursor else ""
-    problems, last = await find_missing_reaction_effects(get_service_node(request), after, SUBJECTS_PER_PAGE)
+    problems, last = await find_missing_event_handler_results(
+        get_service_node(request), after, EVENT_SUBJECT_IDS_PER_PAGE
+    )
     return _build_check_results_page(problems, encode_cursor(last) if last else None)
 
 
-async def _check_read_models(request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None) -> Checked:
+async def _check_read_models(
+    request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None
+) -> ConsistencyCheckResultsPage:
     """Recompute the rows of each read model from its events, and compare them with the stored rows."""
-    projectors = get_service_node(request).projectors
+    projectors = get_service_node(request).read_model_projectors
     projector_index, after = decode_cursor(cursor, tuple[int, str]) if cursor else (0, "")
     if not 0 <= projector_index < len(projectors):
-        return Checked(differences=[])
-    problems, last = await check_read_model(projectors[projector_index], after, SUBJECTS_PER_PAGE)
+        return ConsistencyCheckResultsPage(differences=[])
+    problems, last = await check_read_model(projectors[projector_index], after, EVENT_SUBJECT_IDS_PER_PAGE)
     has_more = last is not None or projector_index + 1 < len(projectors)
     next_cursor = (projector_index, last) if last is not None else (projector_index + 1, "")
     return _build_check_results_page(problems, encode_cursor(*next_cursor) if has_more else None)
 
 
-async def _check_signed_documents(request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None) -> Checked:
+async def _check_signed_documents(
+    request: Request, _: OperatorOrAuditorCaller, cursor: Cursor = None
+) -> ConsistencyCheckResultsPage:
     node, after = get_service_node(request), decode_cursor(cursor, tuple[str])[0] if cursor else ""
     problems, last = await find_missing_documents(node.store, node.vault, after, EVENTS_PER_PAGE)
     return _build_check_results_page(problems, encode_cursor(last) if last else None)
@@ -146,16 +161,22 @@ async def _get_event_digest(
     return Section(count=len(event_range.events), digest=event_range.digest, until=end, facts=events)
 
 
-async def _list_delays(request: Request, _: OperatorOrAuditorCaller) -> Lateness:
+async def _list_event_processing_delays(request: Request, _: OperatorOrAuditorCaller) -> EventProcessingDelaysResponse:
     node = get_service_node(request)
-    subscriptions = [*(view.name for view in node.projections), *([node.reactor.name] if node.reactions else [])]
-    return Lateness(
-        late=await find_delays(node.store, subscriptions), oldest_transaction=await find_oldest_transaction(node.store)
+    subscriptions = [
+        *(view.name for view in node.projections),
+        *([node.event_handler_runner.name] if node.reactions else []),
+    ]
+    return EventProcessingDelaysResponse(
+        late=await find_event_processing_delays(node.store, subscriptions),
+        oldest_transaction=await find_oldest_transaction(node.store),
     )
 
 
-def _build_check_results_page(problems: Iterable[Wrong], next_cursor: str | None) -> Checked:
-    return Checked(differences=list(problems), next=next_cursor)
+def _build_check_results_page(
+    problems: Iterable[ConsistencyProblem], next_cursor: str | None
+) -> ConsistencyCheckResultsPage:
+    return ConsistencyCheckResultsPage(differences=list(problems), next=next_cursor)
 
 
 def _decode_stream_version(cursor: str | None) -> StreamVersion | None:

@@ -8,29 +8,36 @@ from uuid import UUID
 from fastapi import APIRouter, Request
 from pydantic import BaseModel, Field
 
+from shared.contracts.schema_names import published_as
 from shared.kernel.store.lookups import find_application_numbers, find_event_types
 from shared.kernel.subscriptions import held_events
 from shared.pagination import decode_cursor, encode_cursor
 from shared.refusal import NotFound, Refused
 from shared.texts.texts import get_display_name_for_code, load_display_names
 from shared.transport import dead_letters
-from shared.transport.dead_letters import DeadLetterCipher, RecordLocation
-from shared.transport.wire import InvalidRecord
+from shared.transport.dead_letters import DeadLetterCipher, KafkaRecordLocation
+from shared.transport.wire import InvalidKafkaRecord
 from shared.web.command_execution import get_service_node
 from shared.web.language import RequestLanguage
-from shared.web.operations.access import REQUIRE_IDEMPOTENCY_KEY, Done, OperatorCaller, OperatorOrAuditorCaller
+from shared.web.operations.access import (
+    REQUIRE_IDEMPOTENCY_KEY,
+    OperatorActionResponse,
+    OperatorCaller,
+    OperatorOrAuditorCaller,
+)
 
 KafkaPartitionNumber = Annotated[int, Field(ge=0, lt=2**31)]
 KafkaOffset = Annotated[int, Field(ge=0, lt=2**63)]
 
 
-class StillUnfit(Refused):
+class DeadLetterRecordStillInvalid(Refused, code="still-unfit"):
     """The operator retried a dead-lettered Kafka record, but it still cannot be stored as an event."""
 
     param_names = ("reason",)
 
 
-class HeldFact(BaseModel):
+@published_as("HeldFact")
+class HeldBackEventResponse(BaseModel):
     """An event that a subscription holds back: dead-lettered with an error, deferred, or queued behind such an
     event.
     """
@@ -45,7 +52,8 @@ class HeldFact(BaseModel):
     since: datetime
 
 
-class ParkedRecord(BaseModel):
+@published_as("ParkedRecord")
+class DeadLetterRecordResponse(BaseModel):
     """A dead-lettered Kafka record that could not be stored as an event. `kept` says whether its bytes were saved."""
 
     record: str = Field(description="Identifies the record in the other routes")
@@ -58,7 +66,8 @@ class ParkedRecord(BaseModel):
     at: datetime
 
 
-class RawRecord(BaseModel):
+@published_as("RawRecord")
+class RawKafkaRecordResponse(BaseModel):
     """A Kafka record as it was received. Bytes are base64-encoded."""
 
     topic: str
@@ -68,19 +77,19 @@ class RawRecord(BaseModel):
 
 
 def add_dead_letter_routes(router: APIRouter) -> None:
-    router.get("/parked", name="_held", summary="List the events that subscriptions hold back")(_list_held_events)
+    router.get("/parked", name="_held", summary="List the events that subscriptions hold back")(_list_held_back_events)
     router.post(
         "/parked/{reader}/{subject}/retry",
         name="_retry",
         summary="Retry a subject's held events",
         dependencies=REQUIRE_IDEMPOTENCY_KEY,
-    )(_retry_held_events)
+    )(_retry_held_back_events)
     router.delete(
         "/parked/{reader}/{subject}/{fact}",
         name="_discard",
         summary="Skip a parked event",
         dependencies=REQUIRE_IDEMPOTENCY_KEY,
-    )(_skip_held_event)
+    )(_skip_held_back_event)
     router.get("/records/parked", name="_records", summary="List dead-lettered Kafka records")(
         _list_dead_letter_records
     )
@@ -95,9 +104,9 @@ def add_dead_letter_routes(router: APIRouter) -> None:
     )
 
 
-async def _list_held_events(
+async def _list_held_back_events(
     request: Request, _: OperatorOrAuditorCaller, language: RequestLanguage, waiting: bool = False
-) -> list[HeldFact]:
+) -> list[HeldBackEventResponse]:
     """List the dead-lettered events. With `waiting`, also list the events that are only deferred."""
     store = get_service_node(request).store
     held_back = await held_events.list_held_back_events(store, waiting)
@@ -106,7 +115,7 @@ async def _list_held_events(
         await find_event_types(store, [h.event_id for h in held_back]),
     )
     return [
-        HeldFact(
+        HeldBackEventResponse(
             reader=h.subscription,
             subject=h.subject,
             number=application_numbers.get(h.subject),
@@ -122,59 +131,65 @@ async def _list_held_events(
     ]
 
 
-async def _retry_held_events(request: Request, reader: str, subject: str, _: OperatorCaller) -> Done:
+async def _retry_held_back_events(
+    request: Request, reader: str, subject: str, _: OperatorCaller
+) -> OperatorActionResponse:
     """Retry, in order, the deferred or failed events that a subscription holds back for one subject, such as an
     application.
     """
-    await get_service_node(request).retry_held_events(reader, subject)
-    return Done(id=subject)
+    await get_service_node(request).retry_held_back_events(reader, subject)
+    return OperatorActionResponse(id=subject)
 
 
-async def _skip_held_event(request: Request, reader: str, subject: str, fact: UUID, _: OperatorCaller) -> Done:
+async def _skip_held_back_event(
+    request: Request, reader: str, subject: str, fact: UUID, _: OperatorCaller
+) -> OperatorActionResponse:
     """Make a subscription skip an event and continue with those queued behind it.
 
     The event stays in the event store.
     """
-    await get_service_node(request).retry_held_events(reader, subject, discard_event_id=fact)
-    return Done(id=str(fact))
+    await get_service_node(request).retry_held_back_events(reader, subject, discard_event_id=fact)
+    return OperatorActionResponse(id=str(fact))
 
 
-async def _list_dead_letter_records(request: Request, _: OperatorOrAuditorCaller) -> list[ParkedRecord]:
+async def _list_dead_letter_records(request: Request, _: OperatorOrAuditorCaller) -> list[DeadLetterRecordResponse]:
     return [
-        ParkedRecord(
+        DeadLetterRecordResponse(
             record=encode_cursor(*p.location), **p.location._asdict(), reason=p.reason, kept=p.has_content, at=p.at
         )
         for p in await dead_letters.list_dead_letters(get_service_node(request).store)
     ]
 
 
-async def _get_dead_letter_record(request: Request, record: str, _: OperatorCaller) -> RawRecord:
+async def _get_dead_letter_record(request: Request, record: str, _: OperatorCaller) -> RawKafkaRecordResponse:
     raw = await dead_letters.load_dead_letter(
         get_service_node(request).store, _decode_record_location(record), _build_dead_letter_cipher(request)
     )
     if raw is None:
         raise NotFound
     headers = [(name, _encode_base64(value) or "") for name, value in raw.headers]
-    return RawRecord(topic=raw.topic, key=_encode_base64(raw.key), value=_encode_base64(raw.value), headers=headers)
+    return RawKafkaRecordResponse(
+        topic=raw.topic, key=_encode_base64(raw.key), value=_encode_base64(raw.value), headers=headers
+    )
 
 
-async def _retry_record(request: Request, record: str, _: OperatorCaller) -> Done:
+async def _retry_record(request: Request, record: str, _: OperatorCaller) -> OperatorActionResponse:
     try:
         await dead_letters.retry_dead_letter(
             get_service_node(request).store, _decode_record_location(record), _build_dead_letter_cipher(request)
         )
-    except InvalidRecord as error:
-        raise StillUnfit(reason=str(error)) from error
-    return Done(id=record)
+    except InvalidKafkaRecord as error:
+        raise DeadLetterRecordStillInvalid(reason=str(error)) from error
+    return OperatorActionResponse(id=record)
 
 
-async def _discard_record(request: Request, record: str, _: OperatorCaller) -> Done:
+async def _discard_record(request: Request, record: str, _: OperatorCaller) -> OperatorActionResponse:
     await dead_letters.discard_dead_letter(get_service_node(request).store, _decode_record_location(record))
-    return Done(id=record)
+    return OperatorActionResponse(id=record)
 
 
-def _decode_record_location(record: str) -> RecordLocation:
-    return RecordLocation(*decode_cursor(record, tuple[str, str, KafkaPartitionNumber, KafkaOffset]))
+def _decode_record_location(record: str) -> KafkaRecordLocation:
+    return KafkaRecordLocation(*decode_cursor(record, tuple[str, str, KafkaPartitionNumber, KafkaOffset]))
 
 
 def _build_dead_letter_cipher(request: Request) -> DeadLetterCipher:

@@ -49,13 +49,14 @@ class FactShown(BaseModel):
     meta: Json[Any]
 
 
-class UnknownView(NotFound):
+class UnknownReadModel(NotFound, code="unknown-view"):
     """The service has no read model of this name."""
 
     param_names = ("known",)
 
 
-class Rebuilt(BaseModel):
+@published_as("Rebuilt")
+class ReadModelRebuiltResponse(BaseModel):
     """The name of a rebuilt read model and its number of rows."""
 
     view: str
@@ -70,7 +71,7 @@ def _build_event_response(row: EventRow, names_by_account: Mapping[str, str], la
         subject=row.subject or "",
         type=row.type,
         title=get_display_name_for_code("events", row.type, language),
-        readers=list(READERS[row.source]),
+        readers=list(READERS[row.source_service]),
         recorded_at=row.at,
         by=names_by_account.get(_get_actor_account(row)),
         origin=row.origin,
@@ -79,9 +80,11 @@ def _build_event_response(row: EventRow, names_by_account: Mapping[str, str], la
     )
 
 
-async def list_subject_events(node: ServiceNode, subject: str, language: Language) -> list[FactShown]:
+async def list_events_by_subject_id(node: ServiceNode, subject: str, language: Language) -> list[FactShown]:
     """Return all of this service's integration events about one subject (such as an application), oldest first."""
-    return await _build_event_responses(node, await node.store.read_integration_events_about([subject]), language)
+    return await _build_event_responses(
+        node, await node.store.read_integration_events_for_subjects([subject]), language
+    )
 
 
 async def _build_event_responses(node: ServiceNode, rows: Iterable[EventRow], language: Language) -> list[FactShown]:
@@ -108,7 +111,7 @@ def add_event_routes(router: APIRouter) -> None:
     router.get("/facts/{subject}", name="_facts", summary="List the integration events about a subject")(_list_events)
 
 
-async def _rebuild(request: Request, view: str, _: OperatorCaller) -> Rebuilt:
+async def _rebuild(request: Request, view: str, _: OperatorCaller) -> ReadModelRebuiltResponse:
     return await _rebuild_read_model_by_name(get_service_node(request), view)
 
 
@@ -129,12 +132,12 @@ async def _list_correlated_events(
 async def _list_events(
     request: Request, subject: str, _: OperatorOrAuditorCaller, language: RequestLanguage
 ) -> list[FactShown]:
-    return await list_subject_events(get_service_node(request), subject, language)
+    return await list_events_by_subject_id(get_service_node(request), subject, language)
 
 
-async def _rebuild_read_model_by_name(node: ServiceNode, view: str) -> Rebuilt:
+async def _rebuild_read_model_by_name(node: ServiceNode, view: str) -> ReadModelRebuiltResponse:
     """Rebuild the named read model. Raises UnknownView if the service has none of that name."""
-    projectors_by_name = {projector.projection.name: projector for projector in node.projectors}
+    projectors_by_name = {projector.projection.name: projector for projector in node.read_model_projectors}
     if view not in projectors_by_name:
-        raise UnknownView(known=sorted(projectors_by_name))
-    return Rebuilt(view=view, rows=await rebuild_read_model(projectors_by_name[view]))
+        raise UnknownReadModel(known=sorted(projectors_by_name))
+    return ReadModelRebuiltResponse(view=view, rows=await rebuild_read_model(projectors_by_name[view]))

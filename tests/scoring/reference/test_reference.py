@@ -12,10 +12,10 @@ import pytest
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from services.scoring.sheet.compute import score_sheet_part
-from services.scoring.sheet.edition import ScoringRulesEdition, find_edition_for_period
-from services.scoring.sheet.fact_validation import validate_facts
-from services.scoring.sheet.facts import Facts
-from services.scoring.sheet.result import Sheet, SheetRow
+from services.scoring.sheet.edition import ScoringRulesEdition, find_scoring_rules_for_period
+from services.scoring.sheet.fact_validation import validate_reported_facts
+from services.scoring.sheet.facts import StateBodyReportedData
+from services.scoring.sheet.result import ComputedSheetPart, SheetRow
 from tests.scoring.builders import PERIOD
 from tests.scoring.reference.random_bodies import generate_bodies
 from tests.support.stores import create_scratch_database
@@ -69,14 +69,14 @@ def score_with_rules(edition: ScoringRulesEdition, batch: Batch) -> dict[BodyRow
     }
 
 
-def parse_valid_facts(text: str) -> Facts:
+def parse_valid_facts(text: str) -> StateBodyReportedData:
     """Parse facts and assert that they pass the validation that precedes scoring."""
-    facts = Facts.model_validate_json(text)
-    assert list(validate_facts(facts)) == []
+    facts = StateBodyReportedData.model_validate_json(text)
+    assert list(validate_reported_facts(facts)) == []
     return facts
 
 
-def to_row_result(sheet: Sheet, row: SheetRow) -> RowResult:
+def to_row_result(sheet: ComputedSheetPart, row: SheetRow) -> RowResult:
     missing_bins = {m.organisation for m in sheet.missing if m.row == row.number and m.organisation}
     return RowResult(row.points, tuple(sorted(missing_bins)), row.named)
 
@@ -89,7 +89,7 @@ async def score_with_reference(connection: Any, batch: Batch) -> dict[BodyRowKey
 
 
 async def test_rules_and_reference_agree_on_ten_thousand_bodies(connection: Any) -> None:
-    edition, seen_results = find_edition_for_period(PERIOD), set[tuple[str, str, int | None]]()
+    edition, seen_results = find_scoring_rules_for_period(PERIOD), set[tuple[str, str, int | None]]()
     generated = ((n, part, json.dumps(facts)) for n, (part, facts) in enumerate(generate_bodies(SEED, BODY_COUNT)))
     while batch := list(islice(generated, BATCH_SIZE)):
         # The rules use one core while the database uses the other.
