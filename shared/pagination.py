@@ -30,7 +30,7 @@ def encode_cursor(*sort_key: object) -> str:
 def decode_cursor(text: str, key_type: type[ItemT]) -> ItemT:
     """Decode a cursor into a sort key of a tuple type such as `tuple[datetime, UUID]`.
 
-    Raises BadCursor if it is invalid.
+    Raises InvalidPaginationCursor if it is invalid.
     """
     try:
         return TypeAdapter(key_type).validate_json(urlsafe_b64decode(text + "=" * (-len(text) % 4)))

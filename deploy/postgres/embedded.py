@@ -110,7 +110,7 @@ class EmbeddedPostgres:
         """Start the server and wait until it accepts connections. The first start creates the cluster, in about half a
         second.
 
-        Call this from the main thread, before an event loop runs. Raises AlreadyRunning or ServerStartFailed.
+        Call this from the main thread, before an event loop runs. Raises PostgresAlreadyRunning or ServerStartFailed.
         """
         if sys.platform != "linux":
             raise ServerStartFailed("Reglament runs on Linux; elsewhere start it in a container")

@@ -31,7 +31,7 @@ def choose_os_user_switch_function(*folders: Path) -> Callable[[], None] | None:
     Return None if the current user can run PostgreSQL. The first choice is a user namespace in which the current user
     is `nobody`. Files then keep their owner and permissions. If namespaces are forbidden and this process is root, the
     child really becomes `nobody` and is made the owner of `folders`. Their parent directory must then be open to all
-    users. Raises UserHasNoName if neither is possible.
+    users. Raises OsUserHasNoName if neither is possible.
     """
     if os.geteuid() != 0 and _has_user_name():
         return None

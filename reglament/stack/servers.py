@@ -50,7 +50,7 @@ class LocalServers:
     def start(self) -> None:
         """Start PostgreSQL and the brokers.
 
-        Raises AlreadyRunning, KafkaUnavailable or ServerStartFailed, or ValueError if the number of brokers has changed.
+        Raises PostgresAlreadyRunning, KafkaUnavailable or ServerStartFailed, or ValueError if the number of brokers has changed.
         """
         self.postgres.start()
         self.brokers.start()

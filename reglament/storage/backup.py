@@ -33,7 +33,7 @@ async def create_backup(home: Path, folder: Path, services: tuple[str, ...] = SE
     """Dump the services' databases and return the files. A full backup includes the vault. The installation may be
     running.
 
-    An older backup is replaced only after all files are written. Raises CannotRestore if there is nothing to back up.
+    An older backup is replaced only after all files are written. Raises BackupOrRestoreError if there is nothing to back up.
     """
     if not (home / "installation.json").exists():
         raise BackupOrRestoreError(f"{home} holds no installation")
@@ -110,7 +110,7 @@ def copy_secrets(source: Path, target: Path) -> None:
 
 
 def run_postgres_tool(program: str, dsn: str, *arguments: str) -> None:
-    """Run a PostgreSQL client program, such as pg_dump, against a database. Raises CannotRestore if it fails."""
+    """Run a PostgreSQL client program, such as pg_dump, against a database. Raises BackupOrRestoreError if it fails."""
     try:
         command, environment = build_client_command(program, dsn)
     except FileNotFoundError as missing:

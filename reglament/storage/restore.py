@@ -41,7 +41,7 @@ async def restore_full_backup(home: Path, folder: Path) -> list[str]:
     """Create a new installation in `home` from a full backup, and return the names of the restored databases.
 
     The databases go into `home`, or onto the server in POSTGRES_HOST. The folder is built under a temporary name and
-    renamed at the end, so a failure leaves nothing behind. Raises CannotRestore.
+    renamed at the end, so a failure leaves nothing behind. Raises BackupOrRestoreError.
     """
     _require_empty_data_folder(home)
     files = _find_dump_files(folder)
@@ -60,7 +60,7 @@ async def restore_full_backup(home: Path, folder: Path) -> list[str]:
 
 
 async def restore_service(home: Path, folder: Path, service: str) -> int:
-    """Restore one service's database in a stopped installation. Raises CannotRestore.
+    """Restore one service's database in a stopped installation. Raises BackupOrRestoreError.
 
     Return the number of lost events: public events of this service that are missing from the backup, although other
     services have copies. If there are any, the service refuses commands. The old database is dropped only after the new
@@ -104,7 +104,7 @@ async def _replace_database(postgres: EmbeddedPostgres, service: str, file: Path
 
 
 def _find_dump_files(folder: Path) -> dict[str, Path]:
-    """Return the dump file of each database. Raises CannotRestore if a dump or a secret is missing."""
+    """Return the dump file of each database. Raises BackupOrRestoreError if a dump or a secret is missing."""
     if not (folder / "vault" / BACKUP_TIME_FILE).exists():
         raise BackupOrRestoreError(f"{folder / 'vault'} holds no backup of the vault: back up all services together")
     files = {name: folder / "services" / f"{name}.dump" for name in SERVICES}
@@ -156,7 +156,7 @@ def _require_empty_data_folder(home: Path) -> None:
 
 
 def require_recent_backup(vault: Path, now: datetime) -> None:
-    """Raise CannotRestore if the vault's backup is too old.
+    """Raise BackupOrRestoreError if the vault's backup is too old.
 
     A demo's backup never expires, as its people are fictional.
     """

@@ -24,7 +24,7 @@ def build_new_or_repeated_step_completion(
     """Build the step data for an event that completes the step of this kind, or one part of it.
 
     If the step is already complete, the data repeats the completion with its original deadline and its current
-    dependencies. Raises StepNotOpenYet or BeforeItsGround.
+    dependencies. Raises StepNotOpenYet or StepTimeBeforePrerequisite.
     """
     step = case.get_current_step(kind).code
     previous = _find_completion_event(case, step, part)

@@ -24,7 +24,7 @@ def require_expert_examination_access(caller: Caller, case: Case) -> None:
     """Check that the caller may read a case's expert examination.
 
     Allowed are the supervising officials of the case's service provider (government office), the case's experts and the
-    auditor. Raises NotItsExpert or NotYourProvider.
+    auditor. Raises NotAnAssignedExpert or CallerLacksRoleInGovernmentOffice.
     """
     provider = case.registered.provider
     if caller.has_role(Role.AUDITOR) or any(caller.has_role(role, provider=provider) for role in SUPERVISOR_ROLES):

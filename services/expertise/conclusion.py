@@ -48,7 +48,7 @@ class ExpertConclusion(FrozenModel):
 
 
 def validate_points(points: Mapping[str, int], scales: tuple[CriterionPointRange, ...]) -> None:
-    """Raise PointsNotInScale unless every criterion of the procedure, and no other, has points within its allowed
+    """Raise CriterionPointsMissingOrOutOfRange unless every criterion of the procedure, and no other, has points within its allowed
     range.
     """
     scales_by_criterion = {s.criterion: s for s in scales}

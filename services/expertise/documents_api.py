@@ -67,7 +67,7 @@ async def download_report(request: Request, application: UUID, step: str, caller
 
 
 async def _load_case_with_read_access(request: Request, application: UUID, caller: Caller) -> tuple[UnitOfWork, Case]:
-    """Load the case for a caller with read access. Raises UnknownApplication or NotYourProvider."""
+    """Load the case for a caller with read access. Raises UnknownApplication or CallerLacksRoleInGovernmentOffice."""
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     await require_read_access(work.store, case, caller, work.now)

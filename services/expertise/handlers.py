@@ -104,7 +104,7 @@ async def correct_conclusion(
 async def load_examination(work: UnitOfWork, case: Case) -> ExpertExamination:
     """Load the expert examination that belongs to the case's current `examine` step.
 
-    Raises NoSuchStep or NotUnderExpertise.
+    Raises NoSuchStep or ApplicationNotUnderExamination.
     """
     step = case.get_current_step(EXAMINATION_STEP_KIND).code
     examination = await work.find_aggregate(ExpertExamination, ExpertExamination.create_id(case.application, step))
@@ -153,7 +153,7 @@ async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequ
     """Check that these accounts may act as experts on the case.
 
     Each account must exist (it has an encryption key). It must not belong to the applicant, a representative, or a
-    person who will vote on the case. Raises NoSuchExpert, PartyToTheCase or DecidesTheCase.
+    person who will vote on the case. Raises NoSuchExpert, ExpertIsApplicantOrRepresentative or ExpertIsMemberOfDecidingBody.
     """
     if get_applicant_and_representative_accounts(case) & set(accounts):
         raise ExpertIsApplicantOrRepresentative

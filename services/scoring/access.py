@@ -99,7 +99,7 @@ def has_state_body_access(caller: Caller, body: UUID) -> bool:
 
 
 def require_state_body_access(caller: Caller, body: UUID) -> None:
-    """Raise NotYourBody unless the caller has full access to this state body's evaluations."""
+    """Raise CallerLacksRoleInCommissionOrCouncil unless the caller has full access to this state body's evaluations."""
     if not has_state_body_access(caller, body):
         raise CallerLacksRoleInCommissionOrCouncil(role=Role.EVALUATED_BODY)
 

@@ -30,7 +30,7 @@ AggregateT = TypeVar("AggregateT", bound=Aggregate)
 
 
 async def load_state_body(work: UnitOfWork, body: UUID) -> StateBody:
-    """Load a state body. Raises UnknownBody."""
+    """Load a state body. Raises UnknownStateBody."""
     aggregate = await work.find_aggregate(StateBody, StateBody.create_id(body))
     if aggregate is None:
         raise UnknownStateBody

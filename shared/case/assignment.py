@@ -72,7 +72,7 @@ async def resolve_executor_replaced_by_deputy(
 ) -> UUID | None:
     """Return the executor for whom the account acts as deputy, or None if the account acts for itself.
 
-    Raises AssignedToAnother if the account is neither the assigned executor nor the deputy.
+    Raises CaseAssignedToAnotherExecutor if the account is neither the assigned executor nor the deputy.
     """
     if not await is_account_allowed_by_case_assignment(work, account, case, role, at):
         raise CaseAssignedToAnotherExecutor

@@ -197,7 +197,7 @@ class Case:
         self.require_step_time_not_too_early(earliest, at, action)
 
     def require_step_time_not_too_early(self, earliest: datetime, at: datetime, action: PrescribedAction) -> None:
-        """Raise BeforeItsGround if `at` is before `earliest`.
+        """Raise StepTimeBeforePrerequisite if `at` is before `earliest`.
 
         An event of a case cannot take legal effect earlier than the events that it follows.
         """
@@ -256,7 +256,7 @@ class Case:
     def build_step_undo_data(self, step: str, at: datetime) -> StepDone:
         """Build the step data for an event that undoes this step.
 
-        Raises BeforeItsGround if `at` is before the step's completion.
+        Raises StepTimeBeforePrerequisite if `at` is before the step's completion.
         """
         action, definition = self.procedure.steps[step]
         if done := self.progress.get_step_completion(step):

@@ -10,7 +10,7 @@ from shared.case.refusals import DateTooFarFromToday
 
 
 def require_plausible_date(stated: datetime, now: datetime, field: str) -> None:
-    """Raise FarFromNow for this command field if the stated date is too far in the past or the future."""
+    """Raise DateTooFarFromToday for this command field if the stated date is too far in the past or the future."""
     if abs(stated - now) > _load_max_date_offset_from_today():
         raise DateTooFarFromToday(stated=stated, now=now.astimezone(stated.tzinfo)).attach_to_field(field)
 

@@ -40,7 +40,7 @@ def build_case(
 ) -> Case:
     """Build a case from stored event rows.
 
-    Raises DependencyMissing if its registration event or its edition of the regulation has not arrived yet.
+    Raises EventDependencyMissing if its registration event or its edition of the regulation has not arrived yet.
     """
     return _build_case_from_events(service, subject, _parse_case_events(rows, keys), editions)
 
@@ -101,7 +101,7 @@ async def load_regulation_edition_contents(
 
 
 async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
-    """Load an application's case, once per unit of work. Raises UnknownApplication or DependencyMissing."""
+    """Load an application's case, once per unit of work. Raises UnknownApplication or EventDependencyMissing."""
     subject = str(application)
     if subject not in work.loaded_subjects:
         rows = await work.load_events(subject)

@@ -26,7 +26,7 @@ class ProjectionContext:
     def get_case(self, service: str, subject: str, rows: Sequence[EventRow]) -> Case:
         """Return the case built from these event rows.
 
-        Raises DependencyMissing if its registration event or its edition of the regulation has not arrived yet.
+        Raises EventDependencyMissing if its registration event or its edition of the regulation has not arrived yet.
         """
         if subject not in self._cases:
             self._cases[subject] = build_case(service, subject, rows, self.keys, self.editions)

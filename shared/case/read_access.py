@@ -31,7 +31,7 @@ APPLICATION_READER_ROLES = (
 async def require_read_access(store: EventStore, case: Case, caller: Caller, now: datetime) -> None:
     """Check that the caller may read the application.
 
-    Raises NotYourProvider for an official of another provider, and UnknownApplication for any other caller without
+    Raises CallerLacksRoleInGovernmentOffice for an official of another provider, and UnknownApplication for any other caller without
     access.
     """
     if (

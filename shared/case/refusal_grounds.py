@@ -16,7 +16,7 @@ def get_refusal_ground_titles(case: Case, language: Language) -> dict[str, str]:
 
 
 def require_applicable_refusal_ground(case: Case, code: str) -> None:
-    """Raise UnknownGround unless this legal ground for refusal applies to the case now."""
+    """Raise UnknownRefusalGround unless this legal ground for refusal applies to the case now."""
     if code not in [ground.code for ground in get_applicable_refusal_grounds(case)]:
         raise UnknownRefusalGround
 

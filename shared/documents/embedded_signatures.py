@@ -31,7 +31,7 @@ class EmbeddedSignatures(NamedTuple):
 def verify_embedded_signatures(file: bytes) -> EmbeddedSignatures:
     """Extract and verify the signatures embedded in a PDF.
 
-    Raise SignatureBroken if they cannot be read, or the verification's own error if one is invalid.
+    Raise SignatureDoesNotMatchText if they cannot be read, or the verification's own error if one is invalid.
     """
     try:
         attachments = {name: contents[0] for name, contents in PdfReader(BytesIO(file)).attachments.items()}

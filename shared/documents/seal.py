@@ -54,7 +54,7 @@ def add_system_signature_to_pdf(pdf: bytes, secret: bytes) -> bytes:
 def verify_pdf_system_signature(file: bytes) -> str:
     """Verify the PDF's seal (a digital signature) and return the public key of the installation that issued the PDF.
 
-    Raise PdfSealMissing or PdfSealBroken.
+    Raise PdfSystemSignatureMissing or PdfChangedAfterSigning.
     """
     match = next(iter(PDF_SYSTEM_SIGNATURE_PATTERN.finditer(file, max(len(file) - PDF_TRAILER_SEARCH_BYTES, 0))), None)
     if match is None:

@@ -65,7 +65,7 @@ class DigitalSignatureEvidence(BaseModel):
     def verify_at_signing_time(self, text: str) -> tuple[VerifiedSignature, datetime]:
         """Verify the signature of this text as of the day it was made. Return it with the time of the OCSP response.
 
-        Raise the refusals of `verify_cms_signature` and `require_not_revoked`.
+        Raise the refusals of `verify_cms_signature` and `require_certificate_not_revoked`.
         """
         signature, issuer, answer = (b64decode(part) for part in (self.signature, self.issuer, self.answer))
         if self.text and digest_of(text) not in self.text:

@@ -50,7 +50,7 @@ class SignatureVerifier:
     async def verify_signature(self, text: str | bytes, signature: str | bytes, at: datetime) -> VerifiedSignature:
         """Verify a signature of this text as of the time `at`, without checking revocation.
 
-        Raise SignatureNotTaken or a refusal of `verify_cms_signature`.
+        Raise DigitalSignaturesNotAccepted or a refusal of `verify_cms_signature`.
         """
         self.require_trusted_issuers()
         content = text.encode() if isinstance(text, str) else text
@@ -64,14 +64,14 @@ class SignatureVerifier:
         )
 
     def require_trusted_issuers(self) -> None:
-        """Raise SignatureNotTaken if this installation trusts no certification authority."""
+        """Raise DigitalSignaturesNotAccepted if this installation trusts no certification authority."""
         if not self.trust.issuers:
             raise DigitalSignaturesNotAccepted
 
     async def collect_signature_evidence(self, signed: VerifiedSignature, now: datetime) -> DigitalSignatureEvidence:
         """Check with the authority that the certificate is not revoked, and return the evidence to store.
 
-        Raise CertificateRevoked or RevocationUnknown.
+        Raise CertificateRevoked or CertificateRevocationStatusUnknown.
         """
         ocsp_response = await self.trust.query_ocsp(signed.ocsp_request)
         await _run_in_worker(

@@ -49,7 +49,7 @@ class VerifiedSignature(NamedTuple):
 
 
 def decode_signature(signature: str | bytes) -> bytes:
-    """Return a signature as DER, from PEM (as NCALayer returns it), bare base64 or DER. Raise SignatureBroken
+    """Return a signature as DER, from PEM (as NCALayer returns it), bare base64 or DER. Raise SignatureDoesNotMatchText
     otherwise.
     """
     try:
@@ -63,7 +63,7 @@ def verify_cms_signature(
 ) -> VerifiedSignature:
     """Verify a CMS signature of this text, and its certificate as of the time `at`.
 
-    Raise SignatureBroken, ChainUntrusted, CertificateNotYetValid, CertificateExpired or CertificateNotForSigning.
+    Raise SignatureDoesNotMatchText, CertificateIssuerNotTrusted, CertificateNotYetValid, CertificateExpired or CertificateNotForSigning.
     """
     try:
         certificate = _verify_and_get_signer_certificate(text, signature)
@@ -89,7 +89,7 @@ def require_certificate_not_revoked(
 ) -> None:
     """Require a fresh OCSP response, signed by the issuer or its responder, that says the certificate is good.
 
-    Raise CertificateRevoked or RevocationUnknown otherwise.
+    Raise CertificateRevoked or CertificateRevocationStatusUnknown otherwise.
     """
     try:
         status = _read_ocsp_certificate_status(certificate, issuer, ocsp_response, at)
@@ -124,7 +124,7 @@ def extract_signer_certificate(signature: bytes) -> Certificate:
 def _verify_and_get_signer_certificate(text: bytes, signature: bytes) -> Certificate:
     """Verify that the signature covers this text and return the signer's certificate.
 
-    Raise SignatureBroken otherwise.
+    Raise SignatureDoesNotMatchText otherwise.
     """
     certificate = extract_signer_certificate(signature)
     [info] = cms.ContentInfo.load(signature, strict=True)["content"]["signer_infos"]

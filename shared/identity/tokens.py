@@ -93,12 +93,12 @@ class Caller(BaseModel):
         )
 
     def require_service_provider_role(self, role: Role, *, provider: str) -> None:
-        """Raise NotYourProvider unless the caller has the role at this service provider (government office)."""
+        """Raise CallerLacksRoleInGovernmentOffice unless the caller has the role at this service provider (government office)."""
         if not self.has_role(role, provider=provider):
             raise CallerLacksRoleInGovernmentOffice(role=role)
 
     def require_commission_or_council_role(self, role: Role, *, body: UUID) -> None:
-        """Raise NotYourBody unless the caller has the role in this commission, council or other state body."""
+        """Raise CallerLacksRoleInCommissionOrCouncil unless the caller has the role in this commission, council or other state body."""
         if not self.has_role(role, body=body):
             raise CallerLacksRoleInCommissionOrCouncil(role=role)
 

@@ -74,7 +74,7 @@ def get_reference_amount(
 ) -> ReferenceAmount:
     """Return the value that a reference amount, such as the MCI, had on this day.
 
-    Raise MissingFigure if there is none.
+    Raise ReferenceAmountNotSet if there is none.
     """
     if (history := load_reference_amounts().get(code)) is None:
         raise ReferenceAmountNotSet(figure=code, day=day)

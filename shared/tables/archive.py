@@ -55,7 +55,7 @@ class SheetLayout(NamedTuple):
 
 @contextmanager
 def report_errors_as_damaged_file() -> Iterator[None]:
-    """Convert any unexpected exception raised while reading an untrusted file into BrokenTable."""
+    """Convert any unexpected exception raised while reading an untrusted file into TableFileDamaged."""
     try:
         yield
     except (TableImportError, MemoryError):
@@ -67,7 +67,7 @@ def report_errors_as_damaged_file() -> Iterator[None]:
 def validate_workbook_archive(file: Path) -> None:
     """Reject an archive that is not a workbook or is unsafe to unpack.
 
-    Raise NoTable, UnsafeWorkbook, StrictWorkbook or BrokenTable.
+    Raise UnsupportedTableFileFormat, UnsafeWorkbook, StrictXlsxFormatNotSupported or TableFileDamaged.
     """
     with report_errors_as_damaged_file(), ZipFile(file) as archive:
         parts = archive.infolist()
@@ -82,7 +82,7 @@ def validate_workbook_archive(file: Path) -> None:
 
 
 def scan_sheet_layout(file: Path, part: str) -> SheetLayout:
-    """Count a sheet's rows and find its merged ranges without reading its cells. Raises BrokenTable."""
+    """Count a sheet's rows and find its merged ranges without reading its cells. Raises TableFileDamaged."""
     rows, merged, hidden = 0, set[str](), set[int]()
     with report_errors_as_damaged_file():
         for text in _iter_overlapping_chunks(file, part):

@@ -23,7 +23,7 @@ _FLOAT_ARTIFACT_PATTERN = re.compile(r"-?(?=[0-9.]{17})[0-9]+\.[0-9]{3,}")
 def validate_cell(cell: CellValue) -> CellValue:
     """Return the cell's value unchanged.
 
-    Raise CellTooLong if it is too long, or ControlCharacter if it contains one.
+    Raise CellTooLong if it is too long, or ControlCharacterInCell if it contains one.
     """
     if isinstance(cell, str) and len(cell) > MAX_CELL_LENGTH:
         raise refusals.CellTooLong(characters=MAX_CELL_LENGTH)
@@ -53,7 +53,7 @@ def read_iin_or_bin_digits(cell: CellValue, dropped_zeros_pattern: re.Pattern[st
 
 
 def day(cell: CellValue) -> date:
-    """Parse a date cell, or text such as `2022-12-31` or `31.12.2022`. Raise NoDay for anything else."""
+    """Parse a date cell, or text such as `2022-12-31` or `31.12.2022`. Raise CellIsNotValidDate for anything else."""
     if isinstance(cell, datetime):
         if cell.time() != time():
             raise refusals.CellIsNotValidDate
@@ -66,7 +66,7 @@ def day(cell: CellValue) -> date:
 
 
 def parse_date_text(date_text: str) -> date:
-    """Parse text that consists only of a date, in ISO or day.month.year form. Raise NoDay otherwise."""
+    """Parse text that consists only of a date, in ISO or day.month.year form. Raise CellIsNotValidDate otherwise."""
     iso_match = re.fullmatch(r"([0-9]{4})-([0-9]{1,2})-([0-9]{1,2})", date_text)
     dotted_match = re.fullmatch(r"([0-9]{1,2})\.([0-9]{1,2})\.([0-9]{4})", date_text)
     parts = iso_match.groups() if iso_match else dotted_match.groups()[::-1] if dotted_match else None
@@ -77,7 +77,7 @@ def parse_date_text(date_text: str) -> date:
 
 
 def tenge(cell: CellValue) -> Decimal:
-    """Parse an amount in tenge with at most two decimals. Raise NotAnAmount otherwise."""
+    """Parse an amount in tenge with at most two decimals. Raise CellIsNotMoneyAmount otherwise."""
     return parse_decimal(cell, 2, refusals.CellIsNotMoneyAmount)
 
 
@@ -117,7 +117,7 @@ def _raise_invalid_date() -> date:
 def _round_to_spreadsheet_precision(exact: Decimal, places: int) -> str:
     """Round a number to the digits that a spreadsheet shows, dropping floating-point noise.
 
-    Raise DigitsLost if that changes the value at `places` decimals.
+    Raise NumberLostDigitsInSpreadsheet if that changes the value at `places` decimals.
     """
     exact = exact.normalize()
     if len(exact.as_tuple().digits) > SPREADSHEET_PRECISION_DIGITS:

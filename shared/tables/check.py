@@ -175,7 +175,7 @@ class _TableChecker(Generic[RowModelT]):
                 yield parsed
 
     def _record_table_error(self, sheet: str | None, cell: str | None, refused: refusals.TableImportError) -> None:
-        """Record one error. Raise TooManyProblems when the limit is reached."""
+        """Record one error. Raise TooManyTableErrors when the limit is reached."""
         self._record_cell_errors(sheet, (CellError.from_refusal(cell, refused),))
 
     def _record_cell_errors(

@@ -33,7 +33,7 @@ async def validate_table_in_subprocess(
 ) -> TableValidationResult:
     """Run a table check in a subprocess and return its result. `check` must have all arguments bound except `progress`.
 
-    Exceeding a limit is returned as a TooLargeToCheck problem. Raise CheckFailed if the subprocess fails.
+    Exceeding a limit is returned as a TableTooLargeToValidate problem. Raise CheckFailed if the subprocess fails.
     """
     problems, checked = list[TableErrorWithLocation](), list[TableValidationResult]()
 

@@ -41,7 +41,7 @@ _WELL_QUOTED_CELL_PATTERN = r'(?:"(?:[^"]++|"")*+"[ \t]*|(?!")[^{0}\r\n]*)(?:{0}
 
 
 def read_sheets(file: Path, table: TableDefinition) -> Iterator[TableSheet]:
-    """Yield the CSV file as a single sheet. Raise NoTable, UnknownEncoding, TwoEncodings or BrokenTable."""
+    """Yield the CSV file as a single sheet. Raise UnsupportedTableFileFormat, UnknownEncoding, MixedTextEncodings or TableFileDamaged."""
     encoding = _detect_encoding(file)
     separator = max(CSV_SEPARATORS, key=lambda candidate: _count_headings(file, encoding, candidate, table))
     yield TableSheet(None, _iter_rows(file, encoding, separator), _count_lines(file))
@@ -131,7 +131,7 @@ class _BoundedLineReader:
 
 
 def _parse_misquoted_row(row_text: str, separator: str) -> list[CellValue | UnreadableCell]:
-    """Parse a row with ambiguous quotes and mark the offending cell as unreadable. Raise BrokenTable if that fails."""
+    """Parse a row with ambiguous quotes and mark the offending cell as unreadable. Raise TableFileDamaged if that fails."""
     try:
         cells = [_cell_value(cell) for cell in next(csv.reader(StringIO(row_text, newline=""), delimiter=separator))]
     except csv.Error as error:

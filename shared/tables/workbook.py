@@ -18,7 +18,7 @@ _UNREADABLE_CELL_BY_XLSX_TYPE = {"f": UnreadableCell(FormulaInCell), "e": Unread
 
 
 def read_sheets(file: Path) -> Iterator[TableSheet]:
-    """Yield each visible sheet. Raise NoTable, UnsafeWorkbook or BrokenTable."""
+    """Yield each visible sheet. Raise UnsupportedTableFileFormat, UnsafeWorkbook or TableFileDamaged."""
     validate_workbook_archive(file)
     workbook = _open_workbook(file)
     try:

@@ -51,7 +51,7 @@ async def insert_valid_events(connection: DbConnection, rows: Sequence[NewEventR
 async def insert_event_copies(connection: DbConnection, rows: Sequence[NewEventRow]) -> None:
     """Insert other services' events unchanged, skipping duplicates.
 
-    Raises HistoryDiverged if they conflict with stored events.
+    Raises ReceivedEventConflictsWithHistory if they conflict with stored events.
     """
     columns = list(zip(*rows, strict=True))
     status = await connection.execute(INSERT_EVENT_COPIES_SQL, *columns)

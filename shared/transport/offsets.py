@@ -67,7 +67,7 @@ class ConsumerOffsets:
         )
 
     async def advance_offsets(self, connection: DbConnection, next_offsets: Mapping[TopicPartition, int]) -> None:
-        """Advance the offsets, in the transaction that stores the received events. Raises OffsetMismatch."""
+        """Advance the offsets, in the transaction that stores the received events. Raises KafkaOffsetMismatch."""
         names, current_offsets = (
             [self._build_checkpoint_name(p.topic, p.partition) for p in next_offsets],
             [self.assigned.get(p, 0) for p in next_offsets],

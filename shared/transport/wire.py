@@ -75,7 +75,7 @@ def encode_event(service: str, row: EventRow | NewEventRow) -> KafkaRecord:
 
 
 def decode_record(record: KafkaRecord, service: str) -> NewEventRow:
-    """Validate a Kafka record and return the event row that `service` stores, unchanged. Raises InvalidRecord."""
+    """Validate a Kafka record and return the event row that `service` stores, unchanged. Raises InvalidKafkaRecord."""
     topic = BY_NAME.get(record.topic)
     if topic is None:
         raise InvalidKafkaRecord("no event type has this topic")

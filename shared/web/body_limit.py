@@ -18,7 +18,7 @@ FORM_OVERHEAD_MEGABYTES = 1
 
 
 class BodyLimitMiddleware:
-    """Rejects an oversized body with TooLarge, and stores an accepted body in `request.state.body`.
+    """Rejects an oversized body with RequestBodyTooLarge, and stores an accepted body in `request.state.body`.
 
     The default limit is `megabytes`. `limits_by_path` maps path patterns, such as document uploads, to higher limits
     that apply only to authenticated callers. If the client disconnects before the body is complete, the request is
@@ -67,7 +67,7 @@ def _is_multipart_form(scope: Scope) -> bool:
 async def _read_request_body(receive: Receive, limit: int) -> bytes | None:
     """Return the whole request body, or None if it exceeds the size limit.
 
-    An oversized body is still read and discarded, up to OVERSIZED_BODY_READ_MULTIPLIER times the limit. Otherwise a
+    An oversized body is still read and discarded, up to MAX_BODY_DRAIN_AS_MULTIPLE_OF_LIMIT times the limit. Otherwise a
     client that is still sending would not see the error.
     """
     chunks: list[bytes] = []

@@ -47,7 +47,7 @@ class CommandRequest:
     def idempotency_key(self) -> IdempotencyKey:
         """The request's idempotency key, for routes that do more than call `execute`.
 
-        Such routes do not support dry runs, so this raises NotToBeTried for a dry run.
+        Such routes do not support dry runs, so this raises DryRunNotSupported for a dry run.
         """
         if self.optional_key is None:
             raise DryRunNotSupported
@@ -89,7 +89,7 @@ class CommandRequest:
     def event_actor(self) -> EventActor:
         """The actor to record with this command's events: the caller, in the first of the route's roles that they have.
 
-        Raises WrongRole.
+        Raises CallerLacksRequiredRole.
         """
         return build_event_actor(self.actor_context.caller, *self.roles)
 

@@ -75,7 +75,7 @@ class BackdatableCommand(Command):
     def resolve_action_time(self, work: UnitOfWork) -> datetime:
         """Return the time given in the command, or else the current time on the clock used for legal deadlines.
 
-        Raises InTheFuture if the given time has not come yet.
+        Raises StatedTimeInFuture if the given time has not come yet.
         """
         if self.at is not None and self.at > work.now:
             raise StatedTimeInFuture(stated=self.at.isoformat(), now=work.now.isoformat())
@@ -103,7 +103,7 @@ class ActorContext:
         """Make the caller the recorded actor of the next events, in the role that this procedure step requires.
 
         The caller may act on behalf of the absent official assigned to the case (the executor). A step that another
-        office carries out has no assigned executor. Raises AssignedToAnother.
+        office carries out has no assigned executor. Raises CaseAssignedToAnotherExecutor.
         """
         is_other_office = case.get_step_office(step) != case.registered.provider
         absent_executor = (

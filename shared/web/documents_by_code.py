@@ -25,7 +25,7 @@ from shared.web.language import RequestLanguage
 
 ANONYMOUS_ACCOUNT = UUID(int=0)
 DocumentFinder = Callable[..., Awaitable[PdfDocument]]
-"""A function that loads the current state of a document. It may raise NotFound, NotCompleteYet or Replaced.
+"""A function that loads the current state of a document. It may raise NotFound, DocumentNotYetSignedOrIssued or Replaced.
 
 Its arguments are the request, a unit of work, the document's version number, and the segments of the path that
 identifies the document. The version number is None for an old document from before files were stored; the current

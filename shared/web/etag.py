@@ -29,7 +29,7 @@ async def parse_if_match(
         ),
     ] = None,
 ) -> ETagVersions | None:
-    """Return the versions in If-Match, or None if the header is missing or `*`. Raises BadVersion."""
+    """Return the versions in If-Match, or None if the header is missing or `*`. Raises InvalidIfMatchHeader."""
     if if_match is None or if_match.strip() == "*":
         return None
     if not re.fullmatch(IF_MATCH_PATTERN, if_match):

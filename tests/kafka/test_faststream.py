@@ -97,7 +97,7 @@ class TestPolling:
     async def test_no_other_task_runs_between_the_poll_and_the_handler(
         self, commission: EventStore, link: KafkaLink, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        """OffsetSeeker relies on this: it would not notice a seek that happened in between."""
+        """KafkaStoredOffsetSeeker relies on this: it would not notice a seek that happened in between."""
         getmany, check_batch = AIOKafkaConsumer.getmany, KafkaStoredOffsetSeeker.check_batch_offsets
         steps: list[str] = []
 

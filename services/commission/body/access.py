@@ -33,7 +33,7 @@ async def load_deciding_body(work: UnitOfWork, body_id: UUID) -> DecidingBody:
 
 
 def require_deciding_body_access(caller: Caller, body: DecidingBody, *days: date) -> None:
-    """Raise NotYourBody unless the caller may see the work of this commission or council.
+    """Raise CallerLacksRoleInCommissionOrCouncil unless the caller may see the work of this commission or council.
 
     The caller must be an official of its service provider, be the auditor, or hold a seat in it on one of the given
     days.

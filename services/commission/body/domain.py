@@ -128,7 +128,7 @@ class DecidingBody(Aggregate):
     def appoint_to_seat(self, account: UUID, seat: DecidingBodySeat, since: date, name: Personal | None = None) -> None:
         """Appoint the account to a position in the commission or council, from the day `since`.
 
-        There is only one chair, one deputy and one secretary at a time. Raises SeatTaken, or AppointedAlready if the
+        There is only one chair, one deputy and one secretary at a time. Raises CommissionSeatAlreadyTaken, or PersonAlreadyAppointed if the
         account holds the position from a different day.
         """
         tenures = [t for t in self.tenures if t.seat == seat and t.is_seat_held_on_or_after(since)]
@@ -143,7 +143,7 @@ class DecidingBody(Aggregate):
     def remove_from_seat(self, account: UUID, seat: DecidingBodySeat, until: date) -> None:
         """Remove a person from a position in the commission or council. `until` is their first day without it.
 
-        Raises NotSeated or RelievedBeforeAppointed.
+        Raises PersonDoesNotHoldPosition or RemovalDateBeforeAppointment.
         """
         tenure = next((t for t in reversed(self.tenures) if (t.account, t.seat) == (account, seat)), None)
         if tenure is None or (tenure.until is not None and tenure.until != until):
@@ -154,7 +154,7 @@ class DecidingBody(Aggregate):
             self._record_person_removed_from_seat(account, seat, until)
 
     def require_matching_kind_and_provider(self, kind: str, provider: str) -> None:
-        """Raise OtherBody unless this commission or council is of the kind and service provider that the procedure
+        """Raise WrongDecidingBodyForApplication unless this commission or council is of the kind and service provider that the procedure
         requires.
         """
         if (kind, provider) != (self.kind, self.provider):

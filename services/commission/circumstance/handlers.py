@@ -34,7 +34,7 @@ async def record_reasons_to_stop_benefits(
     """Record a reason to stop benefits (such as death) for each person in `entries`, and stop their benefits.
 
     People without a benefit are recorded too, because a list of benefit recipients may name them later. Repeating the
-    command changes nothing. Raises NotArisenYet.
+    command changes nothing. Raises BenefitStopDateInFuture.
     """
     today = (await load_payer_and_check_benefit_stop_reason(work, acting, provider, ground)).today
     if any(entry.since > today for entry in entries):
@@ -63,7 +63,7 @@ async def cancel_reason_to_stop_benefits(
     """Cancel a recorded reason to stop a person's benefits. If it was a mistake, also resume the payments that it
     stopped.
 
-    Raises NotStopped, GivenBackAlready, BudgetSpent or MonthsGivenAnew.
+    Raises BenefitStopReasonNotRecorded, OverpaymentAlreadyRepaid, InsufficientBudget or MonthsAlreadyCoveredByLaterGrant.
     """
     await load_payer_and_check_benefit_stop_reason(work, acting, provider, command.ground)
     mark, mistaken = compute_person_pseudonym(secret, command.number), command.why == "mistaken"
@@ -96,8 +96,8 @@ async def load_payer_and_check_benefit_stop_reason(
 ) -> PayingProvider:
     """Return the service provider that pays the benefits.
 
-    The caller must be its executor, and `ground` must be one of its reasons to stop payments. Raises NotYourProvider,
-    NotFound or UnknownGround.
+    The caller must be its executor, and `ground` must be one of its reasons to stop payments. Raises CallerLacksRoleInGovernmentOffice,
+    NotFound or UnknownRefusalGround.
     """
     authorize_caller_as_executor(work, acting, provider)
     payer = await load_payer(work, provider)

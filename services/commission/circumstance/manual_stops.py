@@ -26,7 +26,7 @@ ONE_YEAR = timedelta(days=365)
 async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: StopPayments) -> str:
     """Stop the payments of a granted benefit for a legal reason, such as moving away.
 
-    Raises UnknownGround, NotArisenYet or BeforeApplying.
+    Raises UnknownRefusalGround, BenefitStopDateInFuture or DateTooLongBeforeApplication.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         if not (case.procedure.gives and case.procedure.gives.find_benefit_stop_reason(command.ground)):
@@ -46,7 +46,7 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
 async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: ResumePayments) -> str:
     """Resume the payments of a granted benefit that was stopped by mistake.
 
-    Raises BudgetSpent if the freed money was granted to other people, and MonthsGivenAnew if the freed months were
+    Raises InsufficientBudget if the freed money was granted to other people, and MonthsAlreadyCoveredByLaterGrant if the freed months were
     granted to the same person again.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):

@@ -87,7 +87,7 @@ def _parse_benefit_stop_table_row(
 ) -> BenefitStopTableEntry | None:
     """Parse one row of a table of people who died or moved away.
 
-    Raises OfAnotherGround if the date column's heading is about another reason to stop payments.
+    Raises TableHeadingContradictsStopReason if the date column's heading is about another reason to stop payments.
     """
     heading = normalize_heading(row.headings.get_heading_above_cell(row.get_cell_address("since")) or "")
     if any(wording in heading for wording in conflicting_headings):

@@ -33,7 +33,7 @@ async def import_benefit_stop_table(
 ) -> CommandAcceptedResponse:
     """Validate an uploaded table of people who died or moved away, and record its rows in batches.
 
-    The request's idempotency key ensures that each batch is recorded once. Raises KeyReused, WrongTable, CheckFailed,
+    The request's idempotency key ensures that each batch is recorded once. Raises IdempotencyKeyReused, TableHasInvalidRows, CheckFailed,
     or an error from recording a row.
     """
     node = get_service_node(by.request)

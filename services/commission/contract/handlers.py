@@ -142,7 +142,7 @@ async def _load_contract_and_case(
 def _is_acting_as_representative(work: UnitOfWork, acting: ActorContext, case: Case) -> bool:
     """Return whether the caller acts for the applicant under a power of attorney, and record that in the unit of work.
 
-    Raises PowerOfAttorneyOver or NotToBeSigned.
+    Raises PowerOfAttorneyExpired or RepresentativeMayNotSignContract.
     """
     applicant, representative = case.registered.applicant.account, get_representative(case)
     if acting.account == applicant or representative is None or representative.account != acting.account:
@@ -153,7 +153,7 @@ def _is_acting_as_representative(work: UnitOfWork, acting: ActorContext, case: C
 
 
 def _attribute_events_to_chancellery(work: UnitOfWork, acting: ActorContext, case: Case) -> None:
-    """Attribute the next events to the provider's chancellery, on behalf of the applicant. Raises NotYourProvider."""
+    """Attribute the next events to the provider's chancellery, on behalf of the applicant. Raises CallerLacksRoleInGovernmentOffice."""
     provider, applicant = case.registered.provider, case.registered.applicant.account
     acting.caller.require_service_provider_role(Role.CHANCELLERY, provider=provider)
     acting.set_actor_role(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
@@ -162,7 +162,7 @@ def _attribute_events_to_chancellery(work: UnitOfWork, acting: ActorContext, cas
 def _save_contract(work: UnitOfWork, contract: GrantContract, case: Case, at: datetime) -> None:
     """Save the contract's new events if the signing step is open.
 
-    Raises StepNotOpenYet, CaseEnded or BeforeItsGround.
+    Raises StepNotOpenYet, CaseEnded or StepTimeBeforePrerequisite.
     """
     if contract.pending_events:
         case.require_open_step(case.get_current_step(SIGN_CONTRACT_STEP).code, None, at, work.now)

@@ -95,7 +95,7 @@ async def download_decision(application: UUID, request: Request, caller: Decisio
 
 
 def require_involved_official(case: Case, caller: Caller) -> None:
-    """Raise NotYourProvider unless the caller works for the provider or for an office involved in the case.
+    """Raise CallerLacksRoleInGovernmentOffice unless the caller works for the provider or for an office involved in the case.
 
     An office may read the decision because it may have made it or may hand it out.
     """

@@ -26,7 +26,7 @@ def get_correctable_official_decision(case: Case, step: ProcedureStep) -> Applic
     """Return the official's latest decision on the application, if no later step relies on it yet.
 
     A decision that grants a list of recipients or sends an automatic notice takes effect at once, so it cannot be
-    corrected. Raises NothingDetermined or DeterminationStands.
+    corrected. Raises NoDecisionToCorrect or DecisionNoLongerCorrectable.
     """
     if (latest := case.get_latest_event(ApplicationDetermined)) is None:
         raise NoDecisionToCorrect

@@ -55,7 +55,7 @@ async def grant_application(
 ) -> str:
     """Grant an application and store the signed decision.
 
-    Raises FoundUnneeded, NotInKind, WhichRightIsRenewed, or an error from granting the benefit. Raises SumChanged if
+    Raises CommissionFoundNoNeedForAssistance, GoodsInsteadOfMoneyNotAllowed, BenefitToRenewNotSpecified, or an error from granting the benefit. Raises BenefitAmountChanged if
     the total differs from the one shown to the official. That check is skipped if the command is dated another day,
     because the reference amount of that day then applies.
     """
@@ -78,7 +78,7 @@ async def grant_application(
 async def refuse_application(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: RefuseApplication, issuer: DocumentIssuer
 ) -> str:
-    """Refuse an application and store the signed refusal. Raises UnknownGround."""
+    """Refuse an application and store the signed refusal. Raises UnknownRefusalGround."""
     at, case, official = await _begin_official_decision(work, acting, application, command)
     require_applicable_refusal_ground(case, command.ground)
     document = build_refusal_document(
@@ -97,8 +97,8 @@ async def _begin_official_decision(
     """Check that the caller may decide the application now. Return the decision's time, the case and the official's
     name.
 
-    A correction first revokes the benefit that was granted. Raises AlreadyDone, StepNotOpenYet, CaseEnded,
-    NotYourProvider, AssignedToAnother, NothingDetermined or DeterminationStands.
+    A correction first revokes the benefit that was granted. Raises StepAlreadyCompleted, StepNotOpenYet, CaseEnded,
+    CallerLacksRoleInGovernmentOffice, CaseAssignedToAnotherExecutor, NoDecisionToCorrect or DecisionNoLongerCorrectable.
     """
     at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(OFFICIAL_DECISION_STEP_KIND)
@@ -156,7 +156,7 @@ async def _find_non_cash_benefit_to_renew(
 ) -> RenewableNonCashBenefit | None:
     """Return the applicant's earlier non-cash benefit (right) that this grant renews, if any.
 
-    Raises WhichRightIsRenewed if the command does not identify it.
+    Raises BenefitToRenewNotSpecified if the command does not identify it.
     """
     rights = {
         right.number: right
@@ -172,7 +172,7 @@ def _resolve_benefit(case: Case, gives: BenefitRules, command: GrantApplication)
     """Return the benefit to grant.
 
     A list of recipients or a commission's conclusion may already fix it. Otherwise the official's choice applies.
-    Raises FoundUnneeded, UnknownHelp, AmountPrinted, or an error from validating the choice.
+    Raises CommissionFoundNoNeedForAssistance, UnknownBenefit, BenefitAmountFixedByLaw, or an error from validating the choice.
     """
     if not (case.procedure.people or case.procedure.body):
         return validate_benefit_proposal(gives, command.what, command.count)

@@ -54,14 +54,14 @@ class YearlyBudget(Aggregate):
         return self.amount - self.reserved
 
     def change_budget_amount(self, amount: Decimal, by: UUID, at: datetime) -> None:
-        """Change the budget's amount. Raises LessThanReserved if it would not cover the sums already reserved."""
+        """Change the budget's amount. Raises BudgetBelowReservedAmount if it would not cover the sums already reserved."""
         if amount < self.reserved:
             raise BudgetBelowReservedAmount(reserved=f"{self.reserved:.2f}")
         if amount != self.amount:
             self._record_budget_amount_changed(f"{amount:.2f}", by, at)
 
     def reserve_money(self, application: UUID, needed: Decimal) -> None:
-        """Reserve money for an application. Raises BudgetSpent if too little remains."""
+        """Reserve money for an application. Raises InsufficientBudget if too little remains."""
         if needed > self.remaining_amount:
             raise InsufficientBudget(year=self.year, left=f"{self.remaining_amount:.2f}", needed=f"{needed:.2f}")
         self._record_money_reserved(application, f"{needed:.2f}")

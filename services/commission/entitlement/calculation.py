@@ -29,7 +29,7 @@ from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_refere
 def validate_benefit_proposal(gives: BenefitRules, what: str | None, count: Decimal | None) -> Proposed:
     """Check a proposed benefit and quantity against the procedure, and return the proposal.
 
-    Raises UnknownHelp, AmountMissing, MoreThanAllowed or AmountPrinted.
+    Raises UnknownBenefit, BenefitAmountMissing, BenefitAmountAboveMaximum or BenefitAmountFixedByLaw.
     """
     definition = gives.find_benefit(what)
     if definition is None:

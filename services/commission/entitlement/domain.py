@@ -263,7 +263,7 @@ class Entitlement(Aggregate):
     # -- rules
 
     def pay_due_months(self, until: date, by: UUID, at: datetime) -> None:
-        """Record payment of all months due up to `until`. Raises NothingDue if there are none."""
+        """Record payment of all months due up to `until`. Raises NoPaymentDue if there are none."""
         if not (months := self.get_months_due_for_payment(until)):
             raise NoPaymentDue
         self._record_benefit_paid(months, by, at)
@@ -271,7 +271,7 @@ class Entitlement(Aggregate):
     def record_payment_returned_by_bank(self, month: date, reason: Personal, by: UUID, at: datetime) -> None:
         """Record that the bank sent back a month's payment.
 
-        Raises NeverPaid, or ReturnedTooMuch if the recipient has already repaid it.
+        Raises NoPaymentMadeForMonth, or RepaymentExceedsDebt if the recipient has already repaid it.
         """
         if month not in self.paid_months:
             raise NoPaymentMadeForMonth
@@ -282,7 +282,7 @@ class Entitlement(Aggregate):
     def stop_benefit(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
         """Stop the benefit for a legal reason, such as death.
 
-        Raises StoppedAlready for the same reason and day, or NothingToStop.
+        Raises BenefitAlreadyStopped for the same reason and day, or BenefitEndsBeforeStopDate.
         """
         first = self.calculate_benefit_stop_date(since, zone)
         if same := self.find_payment_stop(ground, since):
@@ -294,7 +294,7 @@ class Entitlement(Aggregate):
     def resume_benefit(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
         """Resume a benefit that was stopped by mistake.
 
-        Raises NotStopped. Raises GivenBackAlready if the recipient has already repaid money that was owed only because
+        Raises BenefitStopReasonNotRecorded. Raises OverpaymentAlreadyRepaid if the recipient has already repaid money that was owed only because
         of this stop.
         """
         if stop is None:
@@ -307,13 +307,13 @@ class Entitlement(Aggregate):
         self._record_benefit_resumed(stop, reason, by, at)
 
     def record_repayment(self, amount: Decimal, by: UUID, at: datetime) -> None:
-        """Record that the recipient repaid overpaid money. Raises ReturnedTooMuch if it is more than is owed."""
+        """Record that the recipient repaid overpaid money. Raises RepaymentExceedsDebt if it is more than is owed."""
         if amount > self.overpaid_amount:
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
         self._record_overpayment_repaid(f"{amount:.2f}", by, at)
 
     def undo_repayment(self, reason: Personal, by: UUID, at: datetime) -> None:
-        """Cancel the most recent repayment. Raises NothingReturned if there is none."""
+        """Cancel the most recent repayment. Raises NoRepaymentToCancel if there is none."""
         if not self.repayments:
             raise NoRepaymentToCancel
         self._record_repayment_cancelled(reason, by, at)

@@ -121,7 +121,7 @@ def get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> da
 
 
 async def require_no_overlapping_grant(work: UnitOfWork, case: Case, resumed: Entitlement) -> None:
-    """Raise MonthsGivenAnew if a later application was granted months that the resumed entitlement covers."""
+    """Raise MonthsAlreadyCoveredByLaterGrant if a later application was granted months that the resumed entitlement covers."""
     if not resumed.months_covered_by_benefit:
         return
     definition = get_benefit_definition(case.procedure, resumed.gives)

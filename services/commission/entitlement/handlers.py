@@ -54,8 +54,8 @@ async def grant_benefit(
     """Grant the benefit in the same commit as the official's decision, so that two concurrent grants cannot both
     succeed.
 
-    `at` is the time of the decision, which may have been made on paper last year. Raises GivenAlready, NoBudget,
-    BudgetSpent or MissingFigure.
+    `at` is the time of the decision, which may have been made on paper last year. Raises BenefitAlreadyGrantedThisYear, NoBudgetForYear,
+    InsufficientBudget or ReferenceAmountNotSet.
     """
     day, definition = case.calendar.to_local_date(at), gives.get_benefit(proposal.what)
     earlier_grants, entered = (
@@ -119,7 +119,7 @@ async def reserve_money_in_budget(
 ) -> None:
     """Reserve the benefit's total in the provider's yearly budget, if the act has one.
 
-    Raises NoBudget or BudgetSpent.
+    Raises NoBudgetForYear or InsufficientBudget.
     """
     if gives.budget is None:
         return
@@ -144,7 +144,7 @@ async def release_money_reserved_in_budget(
 def _require_benefit_not_granted_yet(
     gives: BenefitRules, benefit: Giving, earlier_grants: list[EarlierGrant], year: int
 ) -> None:
-    """Raise GivenAlready if a once-a-year benefit was granted this year under any act, or if all its months are
+    """Raise BenefitAlreadyGrantedThisYear if a once-a-year benefit was granted this year under any act, or if all its months are
     covered.
     """
     definition = gives.get_benefit(benefit.what)

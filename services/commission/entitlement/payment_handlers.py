@@ -25,7 +25,7 @@ from shared.web.commands import ActorContext
 
 
 async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: RecordPayment) -> str:
-    """Record payment of all due months. Raises NothingDue, or NotToldYet if the applicant has not been notified."""
+    """Record payment of all due months. Raises NoPaymentDue, or ApplicantNotNotifiedYet if the applicant has not been notified."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         today = case.calendar.to_local_date(work.now)
         if entitlement.get_months_due_for_payment(today) and not (case.progress.ended or entitlement.share):
@@ -35,7 +35,7 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: R
 
 
 async def set_bank_account(work: UnitOfWork, acting: ActorContext, key: UUID, command: SetBankAccount) -> str:
-    """Set the recipient's bank account. Raises NoBankAccount if the IBAN is invalid."""
+    """Set the recipient's bank account. Raises InvalidBankAccountNumber if the IBAN is invalid."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         try:
             account = people.account(command.iban)
@@ -66,7 +66,7 @@ async def record_repayment(
 
 
 async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, command: CancelLastRepayment) -> str:
-    """Cancel the most recent repayment. Raises BudgetSpent if the money that it freed has been granted to others."""
+    """Cancel the most recent repayment. Raises InsufficientBudget if the money that it freed has been granted to others."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         entitlement.undo_repayment(
             get_payee(case, entitlement).as_personal_data(command.reason), acting.account, work.now
@@ -77,7 +77,7 @@ async def undo_repayment(work: UnitOfWork, acting: ActorContext, key: UUID, comm
 def authorize_caller_as_executor(work: UnitOfWork, acting: ActorContext, provider: str) -> None:
     """Require the caller to be an executor of the provider, and attribute the events to that role.
 
-    No act says who pays, so any executor may. Raises NotYourProvider.
+    No act says who pays, so any executor may. Raises CallerLacksRoleInGovernmentOffice.
     """
     acting.caller.require_service_provider_role(Role.EXECUTOR, provider=provider)
     acting.set_actor_role(work, Role.EXECUTOR, provider=provider)
@@ -95,7 +95,7 @@ async def open_entitlement_for_update(
 ) -> AsyncIterator[tuple[Case, Entitlement]]:
     """Load an entitlement and its case for an executor to change, and save it on exit.
 
-    Raises NotYourProvider, or NotFound if it does not exist or its recipient was erased.
+    Raises CallerLacksRoleInGovernmentOffice, or NotFound if it does not exist or its recipient was erased.
     """
     case, entitlement = await load_entitlement_with_case(work, key)
     authorize_caller_as_executor(work, acting, case.registered.provider)

@@ -121,7 +121,7 @@ class BenefitRecipient(Aggregate):
     ) -> ReasonToStopBenefits:
         """Cancel the person's recorded reasons to stop benefits that have the code `ground`, and return the latest one.
 
-        If `mistaken`, only the latest is cancelled; otherwise all are. Raises NotStopped.
+        If `mistaken`, only the latest is cancelled; otherwise all are. Raises BenefitStopReasonNotRecorded.
         """
         if not (on_ground := self.list_reasons_to_stop_benefits(ground)):
             raise BenefitStopReasonNotRecorded

@@ -15,7 +15,7 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Entitlement) -> AsyncIterator[None]:
     """Save the entitlement on exit, and adjust its budget reservation to its new cost.
 
-    The entitlement's case must already be loaded. Raises BudgetSpent.
+    The entitlement's case must already be loaded. Raises InsufficientBudget.
     """
     cost_before = entitlement.cost_to_budget
     yield

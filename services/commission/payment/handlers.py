@@ -23,7 +23,7 @@ from shared.web.commands import ActorContext
 
 
 async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, command: CreateBankPayList) -> str:
-    """Pay the provider's due entitlements and return the number of the new pay list. Raises NothingDue."""
+    """Pay the provider's due entitlements and return the number of the new pay list. Raises NoPaymentDue."""
     authorize_caller_as_executor(work, acting, provider)
     register, today, lines = await load_pay_list_register(work, provider), (await load_payer(work, provider)).today, []
     for case, entitlement in await load_entitlements_with_cases(

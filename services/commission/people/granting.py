@@ -32,7 +32,7 @@ async def grant_benefit_to_recipient_list(
 ) -> Giving:
     """Calculate the benefit for a whole list of recipients and reserve the total in the budget.
 
-    Raises NobodyLeft, NoBudget or BudgetSpent.
+    Raises NobodyLeftOnRecipientList, NoBudgetForYear or InsufficientBudget.
     """
     admitted, day = case.get_latest_event(ApplicationAdmitted), get_benefit_occasion_date(case)
     if admitted is None or not admitted.people:
@@ -58,7 +58,7 @@ async def when_recipient_batch_is_granted_then_grant_next(work: UnitOfWork, row:
 async def _grant_recipient_batch(work: UnitOfWork, application: UUID, part: int, granted_so_far: int) -> None:
     """Grant the benefit to one batch of a list of recipients.
 
-    Raises DependencyMissing until that batch and all other events about the list have arrived.
+    Raises EventDependencyMissing until that batch and all other events about the list have arrived.
     """
     case = await load_case(work, application)
     determined, gives = case.get_latest_event(ApplicationDetermined), case.procedure.gives
@@ -144,7 +144,7 @@ async def _add_recipient_to_list(
 def _count_recipient_batches(case: Case, benefit: Giving) -> int:
     """Return the number of batches in the list of benefit recipients.
 
-    Raises DependencyMissing until the list and all removals from it have arrived, so that its size matches the approved
+    Raises EventDependencyMissing until the list and all removals from it have arrived, so that its size matches the approved
     one.
     """
     listed = case.get_latest_event(PeopleProposed)

@@ -32,7 +32,7 @@ async def pay_approved_recipient_list(
 ) -> str:
     """Record the payment of an approved list of benefit recipients.
 
-    Raises StillGiving, or another error if the payment step is not open for the caller.
+    Raises RecipientListStillBeingProcessed, or another error if the payment step is not open for the caller.
     """
     at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(PAYMENT_STEP_KIND)
@@ -70,7 +70,7 @@ async def record_list_payment_returned_by_bank(
 ) -> str:
     """Record that the bank sent back one person's payment, and return the key of the entitlement that is due again.
 
-    Raises NotPaidByList.
+    Raises PersonNotPaidThroughRecipientList.
     """
     provider, mark = (
         (await load_case(work, application)).registered.provider,

@@ -22,7 +22,7 @@ PayListRow = tuple[int, str, str, str, str, str]
 
 
 async def load_pay_list_rows(work: UnitOfWork, case: Case) -> list[PayListRow]:
-    """Return a row for each paid person, in list order, with erased data left empty. Raises NotPaidYet."""
+    """Return a row for each paid person, in list order, with erased data left empty. Raises RecipientListNotPaidYet."""
     listed, payment = case.get_latest_event(PeopleProposed), await load_recipient_list_payment(work, case)
     if listed is None or payment.paid_at is None:
         raise RecipientListNotPaidYet

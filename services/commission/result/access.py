@@ -34,7 +34,7 @@ ResultDocumentReaderCaller = Annotated[
 
 
 async def load_result_documents(work: UnitOfWork, application: UUID) -> ResultDocuments:
-    """Load the application's prepared result documents. Raises NoResultYet."""
+    """Load the application's prepared result documents. Raises ResultDocumentsNotReady."""
     result = await work.find_aggregate(ResultDocuments, result_stream_id(application))
     if result is None:
         raise ResultDocumentsNotReady
@@ -42,7 +42,7 @@ async def load_result_documents(work: UnitOfWork, application: UUID) -> ResultDo
 
 
 def get_latest_case_event_or_raise(case: Case, event_type: type[CaseEventBodyT]) -> CaseEventBodyT:
-    """Return the case's latest event of this type. Raises NoResultYet if there is none."""
+    """Return the case's latest event of this type. Raises ResultDocumentsNotReady if there is none."""
     latest = case.get_latest_event(event_type)
     if latest is None:
         raise ResultDocumentsNotReady
@@ -50,7 +50,7 @@ def get_latest_case_event_or_raise(case: Case, event_type: type[CaseEventBodyT])
 
 
 async def require_secretary(work: UnitOfWork, account: UUID, case: Case) -> None:
-    """Raise NotYourBody unless the account is the current secretary of the commission or council that decided the
+    """Raise CallerLacksRoleInCommissionOrCouncil unless the account is the current secretary of the commission or council that decided the
     case.
     """
     sitting = await work.load_aggregate(
@@ -64,7 +64,7 @@ async def require_secretary(work: UnitOfWork, account: UUID, case: Case) -> None
 async def require_result_document_access(work: UnitOfWork, caller: Caller, case: Case) -> None:
     """Check that the caller is an official of the provider, the secretary of the deciding body, or the auditor.
 
-    Raises UnknownApplication for another applicant, otherwise NotYourProvider or NotYourBody.
+    Raises UnknownApplication for another applicant, otherwise CallerLacksRoleInGovernmentOffice or CallerLacksRoleInCommissionOrCouncil.
     """
     provider = case.registered.provider
     require_provider_official(caller, provider, *RESULT_DOCUMENT_ROLES)

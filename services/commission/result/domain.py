@@ -91,7 +91,7 @@ class ResultDocuments(Aggregate):
         self._record_documents_prepared_again(terms, reasons, digests, at, codes)
 
     def sign_documents(self, by: UUID, digests: dict[str, str], at: datetime) -> None:
-        """Sign the documents with exactly these digests. Raises PapersChanged if the digests differ."""
+        """Sign the documents with exactly these digests. Raises ResultDocumentsChanged if the digests differ."""
         if digests != self.digests:
             raise ResultDocumentsChanged
         self._record_documents_signed(by, at)

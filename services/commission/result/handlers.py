@@ -96,7 +96,7 @@ async def _begin_result_document_step(
     """Check that the case's step of this kind is open for the caller. Return the step's time of legal effect and the
     case.
 
-    Raises StepNotOpenYet, AlreadyDone, CaseEnded, NotYourProvider, NotYourBody or AssignedToAnother.
+    Raises StepNotOpenYet, StepAlreadyCompleted, CaseEnded, CallerLacksRoleInGovernmentOffice, CallerLacksRoleInCommissionOrCouncil or CaseAssignedToAnotherExecutor.
     """
     at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(kind)
@@ -108,7 +108,7 @@ async def _begin_result_document_step(
 
 
 def _get_decision_data_and_reasons(case: Case) -> tuple[ResultDocumentData, Personal]:
-    """Return the decision of the commission or council on the application as `ResultTerms`, together with its
+    """Return the decision of the commission or council on the application as `ResultDocumentData`, together with its
     reasons.
     """
     decided, drawn = (

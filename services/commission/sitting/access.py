@@ -54,7 +54,7 @@ async def load_sittings(work: UnitOfWork, ids: Iterable[UUID]) -> list[Sitting]:
 async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Caller) -> tuple[Sitting, DecidingBody]:
     """Load a sitting and its commission or council, for a caller who has access today or had it on the sitting's day.
 
-    Raises NotFound or NotYourBody.
+    Raises NotFound or CallerLacksRoleInCommissionOrCouncil.
     """
     sitting = await work.load_aggregate(Sitting, Sitting.create_id(sitting_id))
     body = await load_deciding_body(work, sitting.body)
@@ -67,7 +67,7 @@ async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Ca
 async def load_sitting_as_convener(
     work: UnitOfWork, sitting_id: UUID, acting: ActorContext
 ) -> tuple[Sitting, DecidingBody]:
-    """Load a sitting and its commission or council, for the official who convenes sittings. Raises NotYourProvider."""
+    """Load a sitting and its commission or council, for the official who convenes sittings. Raises CallerLacksRoleInGovernmentOffice."""
     sitting = await load_sitting(work, sitting_id, acting)
     body = await load_deciding_body(work, sitting.body)
     acting.caller.require_service_provider_role(sitting.terms.convener, provider=body.provider)
@@ -76,7 +76,7 @@ async def load_sitting_as_convener(
 
 
 async def require_caller_handles_case_on_agenda(work: UnitOfWork, acting: ActorContext, sitting: Sitting) -> None:
-    """Raise AssignedToAnother unless the caller may act on at least one application on the agenda.
+    """Raise CaseAssignedToAnotherExecutor unless the caller may act on at least one application on the agenda.
 
     This stops an unrelated executor from postponing or cancelling the sitting.
     """
@@ -93,7 +93,7 @@ async def require_caller_handles_case_on_agenda(work: UnitOfWork, acting: ActorC
 async def require_may_schedule_cases(
     work: UnitOfWork, acting: ActorContext, cases: Iterable[Case], at: datetime
 ) -> None:
-    """Raise AssignedToAnother unless the caller may put each of these cases on an agenda or take it off.
+    """Raise CaseAssignedToAnotherExecutor unless the caller may put each of these cases on an agenda or take it off.
 
     The deputy of an absent executor may do so too.
     """
@@ -102,7 +102,7 @@ async def require_may_schedule_cases(
 
 
 async def require_benefit_proposal(work: UnitOfWork, sitting: Sitting, application: UUID) -> None:
-    """Raise NothingProposed if the procedure grants a benefit and none has been proposed for this item.
+    """Raise NoBenefitProposed if the procedure grants a benefit and none has been proposed for this item.
 
     Without a proposal, a positive vote could not be carried out.
     """
@@ -115,7 +115,7 @@ async def load_sitting_as_secretary(
 ) -> tuple[Sitting, DecidingBody]:
     """Load a sitting and its commission or council, for its current secretary.
 
-    Raises NotYourBody for any other caller.
+    Raises CallerLacksRoleInCommissionOrCouncil for any other caller.
     """
     sitting = await load_sitting(work, sitting_id, acting, only)
     body = await load_deciding_body(work, sitting.body)

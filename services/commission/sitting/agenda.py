@@ -165,13 +165,13 @@ class SittingAgenda(Aggregate):
     # -- reading
 
     def get_agenda_item(self, application: UUID) -> AgendaItem:
-        """Return the application's agenda item. Raises NotOnAgenda if it is not, or no longer, on the agenda."""
+        """Return the application's agenda item. Raises ApplicationNotOnAgenda if it is not, or no longer, on the agenda."""
         if application not in self.items or self.items[application].removal_reason:
             raise ApplicationNotOnAgenda
         return self.items[application]
 
     def as_personal_data(self, application: UUID, text: str) -> Personal:
-        """Wrap text about an application so that it is encrypted with the applicant's key. Raises NotOnAgenda."""
+        """Wrap text about an application so that it is encrypted with the applicant's key. Raises ApplicationNotOnAgenda."""
         return Personal(person=self.get_agenda_item(application).person, text=text)
 
     def get_agenda_item_removal_reason(self, application: UUID) -> AgendaRemovalReason | None:
@@ -247,7 +247,7 @@ class SittingAgenda(Aggregate):
 def validate_sitting_date(starts_at: datetime, composition: DecidingBodyMembership, at: datetime) -> None:
     """Check that a sitting is planned for the near future and that the commission or council has a chair on that day.
 
-    Raises SittingNotAhead, FarFromNow or BodyWithoutChair.
+    Raises SittingStartNotInFuture, DateTooFarFromToday or DecidingBodyHasNoChair.
     """
     if starts_at <= at:
         raise SittingStartNotInFuture(starts_at=starts_at)
@@ -259,7 +259,7 @@ def validate_sitting_date(starts_at: datetime, composition: DecidingBodyMembersh
 def get_common_sitting_rules(terms: list[SittingRules]) -> SittingRules:
     """Return the sitting rules (voting, signers) that all applications on one agenda share.
 
-    Raises RulesDiffer if they differ.
+    Raises VotingRulesDiffer if they differ.
     """
     if any(other != terms[0] for other in terms):
         raise VotingRulesDiffer

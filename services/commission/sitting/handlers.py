@@ -218,7 +218,7 @@ async def _check_cases_and_save(
 ) -> None:
     """Save the sitting's new events after checking the cases concerned (by default, all on the agenda).
 
-    Raises CaseEnded if a case has ended, or BeforeItsGround if `at` is before the prerequisites of the step of this
+    Raises CaseEnded if a case has ended, or StepTimeBeforePrerequisite if `at` is before the prerequisites of the step of this
     kind. Whether the step is open is checked later, when its integration event is built.
     """
     if sitting.pending_events:

@@ -51,7 +51,7 @@ class SittingWatcher:
     async def authorize(self, caller: Caller) -> None:
         """Check that the caller may watch the sitting, and remember the caller.
 
-        Raises WrongRole, NotFound or NotYourBody.
+        Raises CallerLacksRequiredRole, NotFound or CallerLacksRoleInCommissionOrCouncil.
         """
         require_any_role(caller, SITTING_VIEWER_ROLES)
         await load_sitting_for_reader(await self.node.begin_unit_of_work(), self.sitting, caller)

@@ -175,7 +175,7 @@ class SittingMeeting(SittingAgenda):
 
     @property
     def roll_call(self) -> RollCall:
-        """The result of the roll call. Raises NoRollCall if it has not been held."""
+        """The result of the roll call. Raises AttendanceNotRecordedYet if it has not been held."""
         if self.roll is None:
             raise AttendanceNotRecordedYet
         return self.roll
@@ -215,7 +215,7 @@ class SittingMeeting(SittingAgenda):
     def _sort_attendees_in_membership_order(
         self, composition: DecidingBodyMembership, present: Iterable[UUID]
     ) -> tuple[UUID, ...]:
-        """Return the present members in membership order. Raises NotMember if one of them is not a member."""
+        """Return the present members in membership order. Raises NotADecidingBodyMember if one of them is not a member."""
         present_set = set(present)
         if not present_set <= set(composition.members):
             raise NotADecidingBodyMember

@@ -43,7 +43,7 @@ class SittingInvitationResponse(BaseModel):
 
 @published_as("SittingListed")
 class SittingListItem(BaseModel):
-    """One row of the list of sittings. `state` has the same values as in SittingShown."""
+    """One row of the list of sittings. `state` has the same values as in SittingResponse."""
 
     id: UUID
     body: UUID
@@ -208,7 +208,7 @@ def build_invitation_response(sitting: Sitting, member: UUID) -> SittingInvitati
 
 
 def build_protocol_response(sitting: Sitting, body: DecidingBody) -> SittingProtocolResponse:
-    """Build the response for a sitting's protocol. Raises NoProtocol if none is drafted."""
+    """Build the response for a sitting's protocol. Raises SittingProtocolNotDrafted if none is drafted."""
     protocol = sitting.drafted_protocol
     signed_text = build_protocol_text(sitting, protocol)
     return SittingProtocolResponse(

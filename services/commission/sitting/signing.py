@@ -73,7 +73,7 @@ class ProtocolSigning(SittingMeeting):
     def prepare_protocol(self, number: str) -> SittingProtocol:
         """Return the protocol to be drafted, still without its digest. Every item must be decided or off the agenda.
 
-        Raises SittingOver, ItemsUndecided, NothingDecided or BodyWithoutChair.
+        Raises SittingDidNotTakePlace, AgendaItemsStillUndecided, NoAgendaItemDecided or DecidingBodyHasNoChair.
         """
         self._require_sitting_was_held()
         if undecided := [i for i in self.active_agenda_items if not i.vote_count]:
@@ -131,7 +131,7 @@ class ProtocolSigning(SittingMeeting):
 
     @property
     def drafted_protocol(self) -> SittingProtocol:
-        """The sitting's current protocol. Raises NoProtocol if none is drafted."""
+        """The sitting's current protocol. Raises SittingProtocolNotDrafted if none is drafted."""
         if self.protocol is None:
             raise SittingProtocolNotDrafted
         return self.protocol

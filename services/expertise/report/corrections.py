@@ -59,7 +59,7 @@ async def _get_correctable_report(
 ) -> ReportHistory:
     """Return the step's report if the caller may still correct it.
 
-    Raises NotYourProvider, CaseEnded, NothingReported or DecidedOnIt.
+    Raises CallerLacksRoleInGovernmentOffice, CaseEnded, NoReportToCorrect or ReportLockedAfterDecision.
     """
     acting.caller.require_service_provider_role(step.role, provider=case.get_step_office(step))
     case.require_case_not_ended()
@@ -88,7 +88,7 @@ async def _file_correction(
 ) -> str:
     """Store the corrected report and its signed document.
 
-    Raises OutcomeSetTheWay if the correction changes the report's outcome and later steps of the case depend on that
+    Raises ReportOutcomeAlreadyAffectedLaterSteps if the correction changes the report's outcome and later steps of the case depend on that
     outcome.
     """
     history, at = collect_reports(case)[step.code], command.resolve_action_time(work)

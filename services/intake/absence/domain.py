@@ -62,7 +62,7 @@ class ExecutorAbsences(Aggregate):
     def add_absence(self, deputy: UUID, since: date, until: date) -> None:
         """Add an absence, unless the same absence is already recorded.
 
-        Raise AwayAlready if it overlaps another absence.
+        Raise AbsencePeriodsOverlap if it overlaps another absence.
         """
         new_period = AbsencePeriod(deputy, since, until)
         if new_period in self.periods:
@@ -76,7 +76,7 @@ class ExecutorAbsences(Aggregate):
     def end_absence_early(self, day: date) -> None:
         """End the absence that covers this day. Do nothing if an absence already ends on this day.
 
-        Raise NotAway if no absence covers the day.
+        Raise ExecutorNotAbsent if no absence covers the day.
         """
         if any(period.until == day for period in self.periods):
             return
@@ -96,7 +96,7 @@ class ExecutorAbsences(Aggregate):
 
 
 def validate_absence(executor: UUID, deputy: UUID, since: date, until: date) -> None:
-    """Raise ActsForThemselves if the executor is their own deputy, or BackBeforeAway if the period has no days."""
+    """Raise ExecutorCannotBeOwnDeputy if the executor is their own deputy, or ReturnDateNotAfterAbsenceStart if the period has no days."""
     if executor == deputy:
         raise ExecutorCannotBeOwnDeputy
     if until <= since:

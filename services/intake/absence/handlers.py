@@ -17,7 +17,7 @@ from shared.web.commands import ActorContext
 async def record_absence(work: UnitOfWork, acting: ActorContext, executor: UUID, command: RecordExecutorAbsence) -> str:
     """Record an executor's absence and deputy.
 
-    Raise NotYourProvider, NotAnExecutor, or one of the refusals in `absence.refusals`.
+    Raise CallerLacksRoleInGovernmentOffice, AssigneeLacksExecutorRole, or one of the refusals in `absence.refusals`.
     """
     work.actor = build_event_actor(acting.caller, Role.HEAD, provider=command.provider)
     validate_absence(executor, command.deputy, command.since, command.until)

@@ -37,7 +37,7 @@ async def verify_signed_challenge(
 ) -> tuple[str, str]:
     """Verify a signed challenge and return the signer's IIN or BIN and name.
 
-    Raise ChallengeOver if the challenge is invalid, expired or used, or a signature refusal if the signature is
+    Raise LoginChallengeNoLongerValid if the challenge is invalid, expired or used, or a signature refusal if the signature is
     invalid.
     """
     nonce = _read_challenge_nonce(secret, command.text)
@@ -68,7 +68,7 @@ def _format_certificate_holder_name(holder: CertificateHolder, number: str) -> s
 
 
 def _read_challenge_nonce(secret: bytes, text: str) -> str:
-    """Return the challenge's nonce. Raise ChallengeOver if the challenge is malformed, forged or expired."""
+    """Return the challenge's nonce. Raise LoginChallengeNoLongerValid if the challenge is malformed, forged or expired."""
     try:
         payload: dict[str, Any] = json.loads(text)
         mac, nonce, issued_at = payload.pop("seal"), str(payload["log-in"]), datetime.fromisoformat(payload["at"])

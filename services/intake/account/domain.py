@@ -175,7 +175,7 @@ class Account(Aggregate):
     def issue_password_code(self, code: UUID, until: datetime, application: UUID | None = None) -> None:
         """Issue a one-time code that replaces any earlier code and expires when a password is set.
 
-        Raise AccountErased, or NotAtTheCounter if a clerk issues it to an official.
+        Raise AccountErased, or ClerkCannotIssueCodeToOfficial if a clerk issues it to an official.
         """
         self._require_not_erased()
         if application and self.official_roles:
@@ -185,8 +185,8 @@ class Account(Aggregate):
     def issue_password_code_to_new_applicant(self, code: UUID, until: datetime) -> None:
         """Issue a one-time password code to a person who has never applied.
 
-        The holder is not notified of this code, so the account must contain no private data. Raise NotAtTheCounter if
-        the holder is an official, or NoNewcomer if they have a case. Raise AccountInUse if they could log in before,
+        The holder is not notified of this code, so the account must contain no private data. Raise ClerkCannotIssueCodeToOfficial if
+        the holder is an official, or ApplicantAlreadyHasCase if they have a case. Raise AccountInUse if they could log in before,
         because they may have saved a draft.
         """
         if self.official_roles:
@@ -218,7 +218,7 @@ class Account(Aggregate):
             self._apply_role_revoked(grant)
 
     def require_executor_role(self, provider: str) -> None:
-        """Raise NotAnExecutor unless the account holds the executor (case handler) role at this service provider."""
+        """Raise AssigneeLacksExecutorRole unless the account holds the executor (case handler) role at this service provider."""
         if not any((grant.role, grant.provider) == (Role.EXECUTOR, provider) for grant in self.grants):
             raise AssigneeLacksExecutorRole
 
@@ -251,7 +251,7 @@ class Account(Aggregate):
     def activate_applicant_account(self, application: UUID) -> None:
         """Record that the applicant activated their cabinet (personal account page) with a one-time code.
 
-        Raise AlreadyClaimed if it is already active.
+        Raise AccountAlreadyActivated if it is already active.
         """
         self._require_not_erased()
         if self.claimed:
@@ -271,7 +271,7 @@ class Account(Aggregate):
     def mark_as_erased(self) -> None:
         """Mark the account as erased.
 
-        Raise StillInOffice if it holds an official role, because decisions name the official who made them.
+        Raise ErasureBlockedByOfficialRole if it holds an official role, because decisions name the official who made them.
         """
         if self.official_roles:
             raise ErasureBlockedByOfficialRole(roles=self.official_roles)

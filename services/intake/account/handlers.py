@@ -51,7 +51,7 @@ PASSWORD_CODE_LIFETIME = timedelta(days=7)
 async def open_account(work: UnitOfWork, _: ActorContext, secret: bytes, command: OpenAccount) -> str:
     """Open or update an account.
 
-    Raise ProviderMissing, UnknownProvider or BodyMissing for an invalid role grant. Raise AccountThere if a new account
+    Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody for an invalid role grant. Raise AccountAlreadyExists if a new account
     was requested but one exists.
     """
     for index, grant in enumerate(command.grants):
@@ -89,7 +89,7 @@ async def open_account_by_certificate(
 
 
 async def grant_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: AccountRoleGrant) -> str:
-    """Grant a role. Raise ProviderMissing, UnknownProvider or BodyMissing if the grant's scope is invalid."""
+    """Grant a role. Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody if the grant's scope is invalid."""
     await validate_role_grant_scope(work.store, grant)
     aggregate = await accounts.load_account_by_id(work, account)
     aggregate.grant_role(grant)
@@ -121,7 +121,7 @@ async def set_password(work: UnitOfWork, _: ActorContext, account: UUID, command
 
 
 async def issue_password_code(work: UnitOfWork, _: ActorContext, secret: bytes, command: IssuePasswordSetupCode) -> str:
-    """Issue a one-time code and return the id from which it is derived. Raise NoAccountYet if there is no account."""
+    """Issue a one-time code and return the id from which it is derived. Raise NoAccountForIinOrBin if there is no account."""
     account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     if account is None or account.erased:
         raise NoAccountForIinOrBin
@@ -141,7 +141,7 @@ async def issue_password_code_at_counter(
 ) -> str:
     """Issue a one-time code that is printed on the receipt. The applicant is notified who issued it and to whom.
 
-    Raise IdentityNotSeen or NotAtTheCounter. Raise UnknownAccount if the code is for a representative and the case has
+    Raise IdentityNotCheckedByClerk or ClerkCannotIssueCodeToOfficial. Raise UnknownAccount if the code is for a representative and the case has
     none.
     """
     case = await load_case(work, application)
@@ -172,7 +172,7 @@ async def issue_password_code_to_new_applicant(
 ) -> str:
     """Issue a one-time code to a new applicant and return the id from which it is derived.
 
-    Raise IdentityNotSeen, NotAtTheCounter, NoNewcomer or AccountInUse.
+    Raise IdentityNotCheckedByClerk, ClerkCannotIssueCodeToOfficial, ApplicantAlreadyHasCase or AccountInUse.
     """
     if not command.identity_seen:
         raise IdentityNotCheckedByClerk
@@ -210,7 +210,7 @@ async def create_first_operator(
 ) -> str:
     """Create the first operator with the installation code, which is valid until an operator exists.
 
-    A user who already has a password must enter it. Raise OperatorThere, InstallationCodeNotAccepted or
+    A user who already has a password must enter it. Raise FirstOperatorAlreadyExists, InstallationCodeNotAccepted or
     OldPasswordWrong.
     """
     has_operator, _ = await accounts.fetch_staffing_status(work.store.pool)
@@ -233,7 +233,7 @@ async def create_first_operator(
 
 
 async def change_password(work: UnitOfWork, acting: ActorContext, command: ChangePassword) -> str:
-    """Change the caller's password and end all their other sessions. Raise OldPasswordWrong or SessionOver.
+    """Change the caller's password and end all their other sessions. Raise OldPasswordWrong or LoginSessionNoLongerValid.
 
     An applicant who logged in by certificate may set a first password this way, for example to log in on a phone. An
     official needs a code from the operator for the first password.
@@ -261,7 +261,7 @@ async def activate_applicant_account(work: UnitOfWork, secret: bytes, command: A
     the receipt can never be used to take over an account. That code works only for the applicant, and not at all if
     another person filed the application.
 
-    Raise CodeNotAccepted if the IIN or BIN, the application number or the code is wrong. Raise AlreadyClaimed if the
+    Raise InvalidAccountActivationCode if the IIN or BIN, the application number or the code is wrong. Raise AccountAlreadyActivated if the
     cabinet is already active.
     """
     account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)

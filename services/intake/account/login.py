@@ -56,7 +56,7 @@ class Authenticator:
     async def refresh_access_token(self, work: UnitOfWork, command: RefreshAccessToken) -> SessionTokensResponse:
         """Return an access token with the account's current roles, and the next refresh token.
 
-        Raise SessionOver if the session has ended.
+        Raise LoginSessionNoLongerValid if the session has ended.
         """
         session, renewal_count = sessions.parse_refresh_token(self.key, command.renewal)
         account = await accounts.load_account_by_current_or_former_id(

@@ -68,7 +68,7 @@ def sign_refresh_token(key: Ed25519PrivateKey, session: UUID, renewal_count: int
 def parse_refresh_token(key: Ed25519PrivateKey, text: str) -> tuple[UUID, int]:
     """Return the session id and renewal count of a refresh token.
 
-    Raise SessionOver if this installation did not issue the token.
+    Raise LoginSessionNoLongerValid if this installation did not issue the token.
     """
     match = re.fullmatch(r"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})\.([0-9]{1,9})\.[\w-]+", text, re.ASCII)
     if match:
@@ -79,14 +79,14 @@ def parse_refresh_token(key: Ed25519PrivateKey, text: str) -> tuple[UUID, int]:
 
 
 async def fetch_account_id(pool: DbPool, session: UUID | None) -> UUID:
-    """Return the id of the session's account. Raise SessionOver if the session does not exist."""
+    """Return the id of the session's account. Raise LoginSessionNoLongerValid if the session does not exist."""
     if account := await pool.fetchval(SELECT_SESSION_ACCOUNT_SQL, session):
         return UUID(str(account))
     raise LoginSessionNoLongerValid
 
 
 async def renew_session(pool: DbPool, account: Account, session: UUID, renewal_count: int) -> None:
-    """Advance the session's renewal count, or end the session and raise SessionOver if the token is not valid.
+    """Advance the session's renewal count, or end the session and raise LoginSessionNoLongerValid if the token is not valid.
 
     A refresh token that was used before must have been stolen.
     """

@@ -91,7 +91,7 @@ def _decode_zip_entry_name(entry: ZipInfo) -> PurePosixPath:
 
 
 def _find_act_folder(names: Collection[PurePosixPath]) -> PurePosixPath:
-    """Return the shallowest folder that contains `act.yaml`. Raise NoActInArchive or SeveralActs."""
+    """Return the shallowest folder that contains `act.yaml`. Raise LegalActFileMissingFromArchive or ArchiveContainsSeveralLegalActs."""
     acts = sorted(
         (name.parent for name in names if name.name == ACT_FILE_NAME), key=lambda folder: (len(folder.parts), folder)
     )
@@ -108,7 +108,7 @@ def _find_act_folder(names: Collection[PurePosixPath]) -> PurePosixPath:
 
 
 def _validate_zip_entries(entries: Collection[ZipInfo]) -> None:
-    """Raise ArchiveTooLarge if the files exceed the limits, or LockedArchive if any file is encrypted."""
+    """Raise ArchiveTooLarge if the files exceed the limits, or ArchiveIsPasswordProtected if any file is encrypted."""
     if (
         len(entries) > MAX_FILES_IN_ARCHIVE
         or sum(entry.file_size for entry in entries) > MAX_UNPACKED_MEGABYTES * 1_000_000

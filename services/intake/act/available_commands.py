@@ -77,7 +77,7 @@ def _build_copy_act_for_region_command(
 def _optional_field_schemas(act: LegalAct, has_others: bool, language: Language) -> dict[str, Any]:
     """Return the JSON Schemas of the optional fields that the form for copying this legal act to another region needs.
 
-    These are the fields of the `TakeOver` request that apply only to some acts.
+    These are the fields of the `CopyLegalActForRegion` request that apply only to some acts.
     """
     fields = get_request_body_schema(api.publish_regional_copy_of_act)["properties"]
     offices = {

@@ -16,8 +16,8 @@ def add_call_for_applications_to_edition(
 ) -> RegulationEdition:
     """Return a copy of the regulation's edition with this call for applications added.
 
-    `instead` is the code of a call that the new one replaces. Raise TakesApplicationsAlways if the procedure does not
-    use calls, or CallsOverlap.
+    `instead` is the code of a call that the new one replaces. Raise ProcedureHasNoApplicationPeriods if the procedure does not
+    use calls, or CallsForApplicationsOverlap.
     """
     if (calls := edition.procedure.calls) is None:
         raise ProcedureHasNoApplicationPeriods

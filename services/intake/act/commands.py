@@ -29,7 +29,7 @@ from shared.web.commands import (
 
 
 def _validate_time_zone(zone: str) -> str:
-    """Return the time zone name, or raise UnknownZone if there is no such zone."""
+    """Return the time zone name, or raise UnknownTimeZone if there is no such zone."""
     try:
         get_time_zone(zone)
     except NoZone:

@@ -72,7 +72,7 @@ async def adapt_act_for_region(
 ) -> str:
     """Publish a copy of a legal act, adapted for another region, and return the new act's code.
 
-    Raise NotFound if the original is unknown. Raise ActThere, LettersTaken or ProviderThere if the new act's code,
+    Raise NotFound if the original is unknown. Raise LegalActAlreadyExists, RequestedNumberPrefixAlreadyInUse or ProviderExistsWithOtherNumberPrefix if the new act's code,
     number prefix or service provider is already in use.
     """
     editions = await load_regulation_edition_contents(work.store)
@@ -114,7 +114,7 @@ async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Pat
 async def publish_legal_act(work: UnitOfWork, _: ActorContext, act: ParsedLegalAct, archive: bytes) -> str:
     """Publish all editions and document templates of a legal act atomically.
 
-    Raise ActOfTheProduct if a built-in act has the same code. Raise PrefixTaken or OfficeTaken if another service
+    Raise CodeReservedByBuiltInLegalAct if a built-in act has the same code. Raise ApplicationNumberPrefixTaken or OfficeCodeAlreadyInUse if another service
     provider uses its number prefix or office code.
     """
     aggregate = await work.find_aggregate(
@@ -208,7 +208,7 @@ async def _require_unique_act_identifiers(work: UnitOfWork, act: ParsedLegalAct)
 
 
 def _require_unique_offices(act: ParsedLegalAct, known_editions: Sequence[RegulationEdition]) -> None:
-    """Raise OfficeTaken if the act adds an office code that an unrelated act uses.
+    """Raise OfficeCodeAlreadyInUse if the act adds an office code that an unrelated act uses.
 
     Roles are granted by office code alone. Acts of one provider share their offices, and an act keeps the offices it
     already has.
@@ -253,8 +253,8 @@ async def announce_call_for_applications(
 ) -> str:
     """Add a call for applications to the edition of the procedure that is in force on the call's opening day.
 
-    If a newer edition exists, the call is added to it too, and it stays the latest edition. Raise NotInForce,
-    ClosesBeforeItOpens, CallOver, UnknownCall, TakesApplicationsAlways or CallsOverlap.
+    If a newer edition exists, the call is added to it too, and it stays the latest edition. Raise LegalActNotInForce,
+    ApplicationPeriodEndsBeforeStart, CallForApplicationsAlreadyClosed, UnknownCallForApplications, ProcedureHasNoApplicationPeriods or CallsForApplicationsOverlap.
     """
     act = procedure.partition("/")[0]
     aggregate, known_editions = (

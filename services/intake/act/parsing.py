@@ -79,7 +79,7 @@ class ParsedLegalAct:
 async def parse_act_archive(archive: bytes) -> ParsedLegalAct:
     """Unpack and parse an act's archive.
 
-    Raise WrongAct with all errors in its files, ActTakesTooMuch if a limit is exceeded, or a refusal about the archive
+    Raise InvalidLegalActFiles with all errors in its files, ActParsingExceededResourceLimits if a limit is exceeded, or a refusal about the archive
     itself.
     """
     parsed, errors = ParsedLegalAct(), list[LegalActFileProblem]()

@@ -109,7 +109,7 @@ class OfficeCodeAlreadyInUse(Refused, code="office-taken"):
 class RequestedNumberPrefixAlreadyInUse(Refused, code="letters-taken"):
     """Another service provider already uses this prefix for application numbers.
 
-    This error replaces PrefixTaken when the legal act is created from a web form and not from an archive.
+    This error replaces ApplicationNumberPrefixTaken when the legal act is created from a web form and not from an archive.
     """
 
     status = 422

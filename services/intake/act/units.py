@@ -20,7 +20,7 @@ LIST_SEPARATOR_PATTERN = re.compile("[,;]")
 
 
 def parse_towns_and_villages(text: str) -> dict[str, TrilingualName]:
-    """Return the settlements' names by code. Raise WrongUnit for an invalid line.
+    """Return the settlements' names by code. Raise InvalidSettlementListLine for an invalid line.
 
     The code is derived from the first name, so that officials keep their roles under next year's act.
     """

@@ -41,7 +41,7 @@ async def request_document_corrections(
 ) -> str:
     """Ask the applicant to correct documents.
 
-    Raise NotProvidedFor if the procedure allows no corrections, or AskedTooOften if the limit of requests is reached.
+    Raise OperationNotAllowedByProcedure if the procedure allows no corrections, or CorrectionRequestLimitReached if the limit of requests is reached.
     Raise UnknownDocuments, or a refusal if the step is not open.
     """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
@@ -63,7 +63,7 @@ async def accept_corrected_documents(
 ) -> str:
     """Accept the applicant's corrected documents.
 
-    Raise NothingAsked, AnswerTooLate, or a refusal about the documents.
+    Raise NoOpenCorrectionRequest, CorrectionDeadlinePassed, or a refusal about the documents.
     """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     channel, at = authorize_applicant_request(work, caller, case, command.at)

@@ -12,7 +12,7 @@ from shared.refusal import Refused
 
 
 def check_applicant_settlement(unit: str | None, edition: RegulationEdition) -> Iterator[Refused]:
-    """Yield a UnitMissing error if the application must name a known town or village but does not.
+    """Yield a ApplicantTownOrVillageMissing error if the application must name a known town or village but does not.
 
     This is required when each settlement has its own office.
     """

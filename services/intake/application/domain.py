@@ -137,7 +137,7 @@ class Application(Aggregate):
     def correct_registration_field(self, field: str, new_value: str, reason: str, at: datetime) -> None:
         """Correct a data-entry error.
 
-        The old value stays in the events. Raise NothingToCorrect for an unknown field.
+        The old value stays in the events. Raise RegistrationFieldNotFound for an unknown field.
         """
         if field not in self.fields:
             raise RegistrationFieldNotFound

@@ -26,7 +26,7 @@ async def submit_documents(
 ) -> str:
     """Accept the documents that the current step requires from the applicant, online or at the counter.
 
-    Raise NoSuchStep, AlreadyDone, StepNotOpenYet, or a refusal about the documents.
+    Raise NoSuchStep, StepAlreadyCompleted, StepNotOpenYet, or a refusal about the documents.
     """
     case = await load_current_case(work, acting, application_id)
     _, at = authorize_applicant_request(work, acting.caller, case, command.at)
@@ -44,7 +44,7 @@ async def record_documents_not_submitted(
     """Record that the applicant did not submit the required documents in time. An official of the service provider does
     this.
 
-    Raise StillTheirTurn if the deadline has not passed.
+    Raise ApplicantDeadlineNotYetPassed if the deadline has not passed.
     """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     role = build_event_actor(caller, *OFFICIAL_ROLES, provider=case.registered.provider).role

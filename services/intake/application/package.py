@@ -54,7 +54,7 @@ class DocumentPackage(Aggregate):
         self.application, self.number = application, number
 
     def require_previous_case_ended(self, *, ended: bool) -> None:
-        """Raise SamePackage if the case that last used this set of documents is still open."""
+        """Raise SameDocumentsAlreadyFiled if the case that last used this set of documents is still open."""
         if not ended:
             raise SameDocumentsAlreadyFiled(number=self.number)
 

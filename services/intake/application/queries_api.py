@@ -123,7 +123,7 @@ def is_counter_clerk(caller: Caller, case: Case) -> bool:
 async def _load_case_for_clerk(request: Request, application: UUID, caller: Caller) -> Case:
     """Load the case for a counter clerk and write the access to the access log.
 
-    Raise NotYourProvider if the user is not a clerk who registers applications of this kind.
+    Raise CallerLacksRoleInGovernmentOffice if the user is not a clerk who registers applications of this kind.
     """
     case = await read_case(request, application)
     if not is_counter_clerk(caller, case):

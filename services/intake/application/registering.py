@@ -158,7 +158,7 @@ def _compute_document_package_key(secret: bytes, command: RegisterApplication) -
 async def _load_reusable_document_package(work: UnitOfWork, package_key: str) -> DocumentPackage | None:
     """Return the stored record of this set of documents, or None if the set was never filed before.
 
-    Raise SamePackage if the case that last used the set is still open.
+    Raise SameDocumentsAlreadyFiled if the case that last used the set is still open.
     """
     aggregate = await work.find_aggregate(DocumentPackage, DocumentPackage.create_id(package_key))
     if aggregate:

@@ -65,7 +65,7 @@ async def set_representative(
 def validate_representative(
     representative: RepresentativeInput | None, applicant_number: str | None, day: date
 ) -> None:
-    """Raise RepresentsThemselves if the representative is the applicant, or PowerOfAttorneyEnded if the power of
+    """Raise ApplicantCannotBeOwnRepresentative if the representative is the applicant, or PowerOfAttorneyNoLongerValid if the power of
     attorney has expired.
     """
     if representative and representative.number == applicant_number:

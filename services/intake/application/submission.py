@@ -118,7 +118,7 @@ def build_registration(
 ) -> StoredApplicationRegistration:
     """Build the registration without its number. `represented_by` is the representative's account.
 
-    Raise DocumentsNotUploaded or NoCallOpen.
+    Raise DocumentsNotUploaded or NoOpenCallForApplications.
     """
     edition, procedure, moments = published.edition, published.edition.procedure, {"receipt": command.receipt}
     if call := find_open_call_for_applications(published, command.receipt):
@@ -174,7 +174,7 @@ def collect_document_scan_digests(
 def find_open_call_for_applications(published: PublishedEdition, receipt: datetime) -> ApplicationPeriod | None:
     """Return the call for applications that was open when the application was received.
 
-    Return None if the procedure accepts applications at any time. Raise NoCallOpen, with the dates of the next call, if
+    Return None if the procedure accepts applications at any time. Raise NoOpenCallForApplications, with the dates of the next call, if
     no call was open.
     """
     calls, zone = published.edition.procedure.calls, published.edition.act.zone

@@ -49,7 +49,7 @@ async def sign_and_submit_application(
 ) -> str:
     """Verify the signature and register the draft. `at` is when the request arrived, however long processing takes.
 
-    Raise DraftHandedIn, DraftChanged, DraftIncomplete, any refusal of a registration at the counter, or a signature
+    Raise DraftAlreadySubmitted, DraftChangedOnAnotherDevice, DraftIncomplete, any refusal of a registration at the counter, or a signature
     refusal.
     """
     existing = await work.find_aggregate(Application, Application.create_id(draft))
@@ -69,7 +69,7 @@ async def store_pending_submission(
 ) -> str:
     """Store a signed draft as submitted at `at`, because the certification authority did not respond.
 
-    If it is sent twice, the first submission counts. Raise DraftChanged if the draft changed since it was read.
+    If it is sent twice, the first submission counts. Raise DraftChangedOnAnotherDevice if the draft changed since it was read.
     """
     if (await load_own_draft(work, acting.account, draft)).content.handed_in:
         return str(draft)

@@ -61,7 +61,7 @@ class LoadedDraftApplication(NamedTuple):
 async def start_draft(work: UnitOfWork, acting: ActorContext, command: StartDraftApplication) -> str:
     """Create or resume a draft and return its id, which will become the application's id.
 
-    Raise UnknownProcedure, NotInForce or ChannelNotOffered.
+    Raise UnknownProcedure, LegalActNotInForce or SubmissionChannelNotAllowed.
     """
     account = await accounts.load_account_by_id(work, acting.account)
     procedure = (await load_edition_in_force(work.store, command.procedure, work.now)).edition.procedure
@@ -130,7 +130,7 @@ async def set_applicant_details(
 
 
 async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftFormAnswers) -> str:
-    """Save the answers to the procedure's form. Raise FormNotMet if they do not fit the form."""
+    """Save the answers to the procedure's form. Raise InvalidApplicationFormAnswers if they do not fit the form."""
     current = await load_editable_draft(work, acting, draft, "project", command.digest)
     raise_combined_request_errors(check_form_answers(current.edition.procedure, command.project))
     return await save_draft(work, current, project=command.project)
@@ -150,7 +150,7 @@ async def update_documents(work: UnitOfWork, acting: ActorContext, draft: UUID, 
 async def set_representative(
     work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftRepresentative
 ) -> str:
-    """Set or remove the draft's representative. Raise RepresentsThemselves or PowerOfAttorneyEnded."""
+    """Set or remove the draft's representative. Raise ApplicantCannotBeOwnRepresentative or PowerOfAttorneyNoLongerValid."""
     current = await load_editable_draft(work, acting, draft, "representative", command.digest)
     validate_representative(
         command.representative, current.account.number.text, current.edition.provider_calendar.to_local_date(work.now)
@@ -176,9 +176,9 @@ async def discard_draft(work: UnitOfWork, acting: ActorContext, draft: UUID, _: 
 async def load_editable_draft(
     work: UnitOfWork, acting: ActorContext, draft: UUID, part: str | None = None, expected_digest: str | None = None
 ) -> LoadedDraftApplication:
-    """Load a draft for editing. Raise DraftHandedIn if it was already submitted.
+    """Load a draft for editing. Raise DraftAlreadySubmitted if it was already submitted.
 
-    Raise DraftChanged if `expected_digest` differs from the digest of the section `part`, or of the whole draft if no
+    Raise DraftChangedOnAnotherDevice if `expected_digest` differs from the digest of the section `part`, or of the whole draft if no
     section is named.
     """
     current = await load_own_draft(work, acting.account, draft)

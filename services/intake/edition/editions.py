@@ -41,7 +41,7 @@ async def load_regulation_editions(store: EventStore, procedure: str) -> list[Pu
 async def load_edition_in_force(store: EventStore, procedure: str, at: datetime) -> PublishedEdition:
     """Return the last published edition that is in force at this instant, judged by the day in the act's time zone.
 
-    Raise UnknownProcedure or NotInForce.
+    Raise UnknownProcedure or LegalActNotInForce.
     """
     editions = await load_regulation_editions(store, procedure)
     if not editions:

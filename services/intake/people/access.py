@@ -23,7 +23,7 @@ CallerAllowedToReadRecipients = Annotated[Caller, Depends(allow_roles(*OFFICIAL_
 def require_recipient_list_access(case: Case, caller: Caller, now: datetime) -> None:
     """Check that the user may read the application's list of benefit recipients.
 
-    If not, raise NotYourProvider for an official, or UnknownApplication for anyone else.
+    If not, raise CallerLacksRoleInGovernmentOffice for an official, or UnknownApplication for anyone else.
     """
     if (
         caller.has_role(Role.AUDITOR)

@@ -177,7 +177,7 @@ async def _load_recipient_list_for_reader(
 ) -> tuple[UnitOfWork, Case, RecipientListState]:
     """Load the case and its list of benefit recipients, and log the access.
 
-    Raise NotYourProvider if the user may not read it.
+    Raise CallerLacksRoleInGovernmentOffice if the user may not read it.
     """
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)

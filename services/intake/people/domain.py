@@ -93,7 +93,7 @@ class BenefitRecipientList(Aggregate):
         self.struck: dict[UUID, tuple[int, str]] = {}
 
     def require_same_file(self, file: str) -> None:
-        """Raise AnotherList if this file differs from the one first uploaded for the list of benefit recipients.
+        """Raise RecipientListAlreadyUploaded if this file differs from the one first uploaded for the list of benefit recipients.
 
         Sending the same file again resumes an interrupted import.
         """
@@ -105,7 +105,7 @@ class BenefitRecipientList(Aggregate):
         return self.people - len(self.struck)
 
     def exclude_recipient(self, person: UUID, part: int, ground: str, by: UUID, at: datetime) -> None:
-        """Exclude a person from the list of benefit recipients. Raise StruckAlready if they were already excluded."""
+        """Exclude a person from the list of benefit recipients. Raise RecipientAlreadyExcluded if they were already excluded."""
         if person in self.struck:
             raise RecipientAlreadyExcluded
         self._apply_recipient_excluded(person, part, ground, by, at)

@@ -44,7 +44,7 @@ async def create_recipient_list(
 ) -> str:
     """Create the application's list of benefit recipients. This is allowed while the application is being checked.
 
-    Sending the same file again changes nothing. Raise AnotherList for a different file.
+    Sending the same file again changes nothing. Raise RecipientListAlreadyUploaded for a different file.
     """
     await _load_case_during_document_check(work, acting, application)
     if people_list := await work.find_aggregate(BenefitRecipientList, BenefitRecipientList.create_id(application)):
@@ -61,7 +61,7 @@ async def create_recipient_list(
 async def dry_run_recipient_list_upload(work: UnitOfWork, acting: ActorContext, application: UUID) -> str:
     """Check in a dry run, without any file, whether a list of benefit recipients could be uploaded now.
 
-    An upload is possible until the list's last batch is imported. After that, raise AnotherList.
+    An upload is possible until the list's last batch is imported. After that, raise RecipientListAlreadyUploaded.
     """
     await _load_case_during_document_check(work, acting, application)
     people_list = await work.find_aggregate(BenefitRecipientList, BenefitRecipientList.create_id(application))
@@ -101,7 +101,7 @@ async def exclude_recipient(
 ) -> str:
     """Exclude a person from the list of benefit recipients.
 
-    Raise NobodyProposed if there is no list, NotOnTheList, UnknownGround, or StruckAlready if they were already
+    Raise RecipientListNotUploaded if there is no list, PersonNotOnRecipientList, UnknownRefusalGround, or RecipientAlreadyExcluded if they were already
     excluded.
     """
     case = await _load_case_during_document_check(work, acting, application)
@@ -120,7 +120,7 @@ async def exclude_recipient(
 
 
 async def load_recipient_list(work: UnitOfWork, application: UUID) -> BenefitRecipientList:
-    """Load the application's list of benefit recipients. Raise NobodyProposed if it has none."""
+    """Load the application's list of benefit recipients. Raise RecipientListNotUploaded if it has none."""
     people_list = await work.find_aggregate(BenefitRecipientList, BenefitRecipientList.create_id(application))
     if people_list is None:
         raise RecipientListNotUploaded
@@ -130,7 +130,7 @@ async def load_recipient_list(work: UnitOfWork, application: UUID) -> BenefitRec
 async def count_remaining_recipients(work: UnitOfWork, case: Case) -> int | None:
     """Return the number of benefit recipients on the application's list, not counting excluded people.
 
-    Return None if the procedure does not use such lists. Raise NobodyProposed or ListIncomplete if the list is missing
+    Return None if the procedure does not use such lists. Raise RecipientListNotUploaded or RecipientListImportIncomplete if the list is missing
     or only partly imported.
     """
     if case.procedure.people is None:
@@ -147,7 +147,7 @@ async def count_remaining_recipients(work: UnitOfWork, case: Case) -> int | None
 async def _load_case_during_document_check(work: UnitOfWork, acting: ActorContext, application: UUID) -> Case:
     """Load the case and require that it is at the document check step. Any official of the service provider may act.
 
-    Raise NoSuchStep, NotYourProvider or StepNotOpenYet.
+    Raise NoSuchStep, CallerLacksRoleInGovernmentOffice or StepNotOpenYet.
     """
     await work.prefetch_events([str(application)], [BenefitRecipientList.create_id(application)])
     case = await load_case(work, application)

@@ -37,7 +37,7 @@ class RecipientListUpload:
     async def import_spreadsheet(self, upload: UploadFile) -> CommandAcceptedResponse:
         """Validate the spreadsheet of benefit recipients and import it in batches.
 
-        Raise WrongTable, CheckFailed, or a refusal from the import commands.
+        Raise TableHasInvalidRows, CheckFailed, or a refusal from the import commands.
         """
         node = get_service_node(self.by.request)
         with TemporaryDirectory(prefix="reglament-people-") as folder:

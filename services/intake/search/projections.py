@@ -220,7 +220,7 @@ async def search_by_application_ids(
 async def search_by_words(
     store: EventStore, search_text: str, query: ApplicationListQuery, limit: int
 ) -> list[EventRow]:
-    """Return the rows whose title or applicant name contains each search word as a word prefix. Raise TooManyFound."""
+    """Return the rows whose title or applicant name contains each search word as a word prefix. Raise TooManySearchResults."""
     tsquery = build_tsquery(search_text)
     return (
         await _search_applications(store, "array_to_tsvector(words) @@ $1::text::tsquery", tsquery, query, limit)

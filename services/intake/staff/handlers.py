@@ -17,7 +17,7 @@ APPLICANT_AND_REPRESENTATIVE_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
 
 
 async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, command: ReplaceAccountRoles) -> str:
-    """Replace an account's official roles. Raise OwnRole, ProviderMissing, UnknownProvider or BodyMissing."""
+    """Replace an account's official roles. Raise CannotRevokeOwnOperatorRole, RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody."""
     aggregate = await accounts.load_account_by_id(work, account)
     offices = [grant for grant in aggregate.grants if grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES]
     if account == acting.account and any(g.role is Role.OPERATOR and g not in command.grants for g in offices):

@@ -37,7 +37,7 @@ async def search_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str
     """Return a list with the account that has this IIN or BIN, or an empty list. Return None if the text is not a
     number.
 
-    Raise InvalidNumber if the number is invalid.
+    Raise InvalidIdentificationNumber if the number is invalid.
     """
     digits = "".join(search_text.split())
     if not digits.isdecimal():

@@ -33,7 +33,7 @@ OfficialCaller = Annotated[Caller, Depends(allow_roles(*APPLICATION_READER_ROLES
 
 
 def require_read_access(caller: Caller, row: ApplicationStateRow) -> None:
-    """Raise NotYourProvider unless the official may read this application.
+    """Raise CallerLacksRoleInGovernmentOffice unless the official may read this application.
 
     An auditor or operator role that names no provider applies to all providers.
     """

@@ -116,7 +116,7 @@ async def serve_application_updates_socket(websocket: WebSocket) -> None:
 async def _authorise_subscription(
     shared: SharedWebSocketResources, caller: Caller, application: UUID | None
 ) -> tuple[UUID | None, str | None, UUID | None]:
-    """Check that the caller may subscribe to these application updates. Raise NotFound or NotYourProvider.
+    """Check that the caller may subscribe to these application updates. Raise NotFound or CallerLacksRoleInGovernmentOffice.
 
     Return (account, application, reader), the values from which the subscriber is built.
     """

@@ -31,7 +31,7 @@ async def notify_applicant(
 ) -> str:
     """Send the next notice to the applicant on an official's command, and return the notice's id.
 
-    If it was already sent, return the earlier notice's id. Raise AssignedToAnother, or another business-rule error if
+    If it was already sent, return the earlier notice's id. Raise CaseAssignedToAnotherExecutor, or another business-rule error if
     the step is not open for the caller.
     """
     case, caller = await load_case(work, application), acting.caller

@@ -42,7 +42,7 @@ class WorkQueueWatcher:
     async def authorize(self, caller: Caller) -> None:
         """Record the caller as the official whose work queue is watched.
 
-        Raise WrongRole if none of their roles has a work queue.
+        Raise CallerLacksRequiredRole if none of their roles has a work queue.
         """
         require_any_role(caller, ROLES_WITH_WORK_QUEUE)
         self.caller = caller

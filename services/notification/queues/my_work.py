@@ -32,7 +32,7 @@ async def load_open_tasks_page(
     cursor: str | None = None,
     limit: int = 50,
 ) -> MyOpenTasksPage:
-    """Return one page of the caller's open tasks. Raise BadCursor for an invalid cursor.
+    """Return one page of the caller's open tasks. Raise InvalidPaginationCursor for an invalid cursor.
 
     Tasks that are done at sittings are excluded, because the commission service lists them.
     """

@@ -48,7 +48,7 @@ class SheetWithOrganisationCounts:
     def to_signable_scores(self, facts_digest: str) -> ComputedEvaluationScores:
         """Return the scores to store and sign.
 
-        Raises FactsMissing if required data is missing, because an incomplete evaluation must never be scored silently.
+        Raises RequiredScoringDataMissing if required data is missing, because an incomplete evaluation must never be scored silently.
         """
         if self.sheet.total is None:
             raise RequiredScoringDataMissing(rows=sorted(self.missing_counts), facts=sum(self.missing_counts.values()))

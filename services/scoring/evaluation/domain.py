@@ -218,7 +218,7 @@ class Evaluation(Aggregate):
     def close_data_reporting(self, at: datetime) -> None:
         """Close the evaluation to new reported facts.
 
-        Do nothing if it is already closed. Raises OtherImportUnderWay during a file import.
+        Do nothing if it is already closed. Raises AnotherImportInProgress during a file import.
         """
         if self.stage is Stage.OPEN:
             if self.importing:
@@ -337,7 +337,7 @@ class Evaluation(Aggregate):
     def signed_sheet(self) -> SignedEvaluationSheet:
         """The evaluation sheet that was signed or is ready to be signed.
 
-        Raises NotComputed if there are no scores yet.
+        Raises ScoresNotComputedYet if there are no scores yet.
         """
         if self.approval:
             return self.approval.signed_sheet

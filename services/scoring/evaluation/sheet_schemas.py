@@ -98,7 +98,7 @@ def build_sheet_part_option(part: str, language: Language) -> SheetPartDropdownO
 async def build_sheet_response(
     work: UnitOfWork, evaluation: Evaluation, number: int | None, language: Language
 ) -> EvaluationSheetResponse:
-    """Return the approved version of the evaluation sheet with this number. Raises NoSuchVersion.
+    """Return the approved version of the evaluation sheet with this number. Raises ApprovedSheetVersionNotFound.
 
     Without a number, return the stored scores. If none are stored yet, calculate them from the facts reported so far.
     """
@@ -179,7 +179,7 @@ def _select_version(evaluation: Evaluation, number: int | None) -> SheetVersion 
     """Choose the version of the evaluation sheet to show.
 
     In order of preference: the requested version, the currently approved one, or the unapproved computed scores. Return
-    None if there is none. Raises NoSuchVersion.
+    None if there is none. Raises ApprovedSheetVersionNotFound.
     """
     approval = evaluation.approval
     if number is not None:

@@ -28,7 +28,7 @@ def validate_import_file(
 
 
 def read_validated_rows(rows_file: Path) -> Iterator[OrganisationWithReportedData]:
-    """Yield the organisations that `validate_fact_file` saved, one per row.
+    """Yield the organisations that `validate_import_file` saved, one per row.
 
     An organisation may appear several times.
     """

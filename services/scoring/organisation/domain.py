@@ -96,14 +96,14 @@ class ManagedOrganisation(Aggregate):
     # -- rules
 
     def update_details(self, name: str, kind: OrganisationKind, region: str, at: datetime) -> None:
-        """Update the organisation's name and region. Raises OtherKindOfOrganisation if the kind differs."""
+        """Update the organisation's name and region. Raises WrongOrganisationKind if the kind differs."""
         if kind != self.kind:
             raise WrongOrganisationKind(organisation=self.bin, kind=self.kind)
         if (name, region) != (self.name, self.region):
             self._apply_details_changed(name, region, at)
 
     def record_reported_facts(self, facts: Iterable[ReportedFact], by: ReportingParty, at: datetime) -> None:
-        """Record the facts that differ from what was reported before. Raises SaidTwice if two of them conflict."""
+        """Record the facts that differ from what was reported before. Raises ConflictingValuesInOneReport if two of them conflict."""
         incoming: dict[tuple[str, ...], ReportedFact] = {}
         for fact in facts:
             if is_same_report(incoming.setdefault(get_fact_report_storage_key(fact, by), fact), fact):

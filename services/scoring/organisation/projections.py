@@ -234,7 +234,7 @@ async def check_for_missing_reported_data(
 ) -> dict[UUID, bool]:
     """Return, for each evaluation that has organisations, whether any required fact is missing.
 
-    Last year's facts are required only in the sheet rows that `find_rows_needing_last_year` would return.
+    Last year's facts are required only in the sheet rows that `find_rows_needing_last_year_data` would return.
     """
     return {r["asked"]: r["lacks"] for r in await connection.fetch(HAS_MISSING_REPORTED_DATA_SQL, evaluations)}
 
@@ -259,7 +259,7 @@ async def find_rows_needing_last_year_data(
 ) -> set[str]:
     """Return the numbers of the evaluation sheet rows that also need last year's facts to be scored.
 
-    It gives the same answer as `needs_last_year_facts`, but does not count the organisations.
+    It gives the same answer as `needs_last_year_data`, but does not count the organisations.
     """
     places = [row_index for row_index, row in enumerate(rows) if row.criterion.rule == "compared-with-last-year"]
     return {
@@ -274,7 +274,7 @@ async def get_version_in_read_model(connection: DbPoolOrConnection, organisation
 
 
 async def require_read_model_up_to_date(connection: DbPoolOrConnection, evaluation: UUID) -> None:
-    """Raise ViewBehind if reported facts are not projected yet, or CantBeCounted if their events are dead-lettered."""
+    """Raise ReadModelNotUpToDate if reported facts are not projected yet, or ReportedDataProcessingFailed if their events are dead-lettered."""
     if dead_letters := await connection.fetch(
         ORGANISATIONS_WITH_FAILED_EVENTS_SQL, *_get_organisation_stream_name_range(evaluation)
     ):

@@ -42,7 +42,7 @@ async def simulate_reported_data_change(
 ) -> list[SimulatedRowChangeResponse]:
     """Return the evaluation sheet rows whose score would change if a fact had this hypothetical value.
 
-    The value replaces all reports of that fact. Raises MisplacedFact or LeftOutCountsNowhere. Raises ViewBehind while
+    The value replaces all reports of that fact. Raises ReportedDataDoesNotMatchYear or OrganisationExcludedFromEvaluation. Raises ReadModelNotUpToDate while
     the read model lacks the organisation's latest facts.
     """
     aggregate = await load_evaluation(work, evaluation)

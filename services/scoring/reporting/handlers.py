@@ -46,7 +46,7 @@ async def report_organisation_data(
 async def report_organisation_data_as_table_row(
     work: UnitOfWork, acting: ActorContext, evaluation: UUID, command: ReportOrganisationDataAsTableRow
 ) -> str:
-    """Record an organisation from values in the import table's format, and return its BIN. Raises WrongTable."""
+    """Record an organisation from values in the import table's format, and return its BIN. Raises TableHasInvalidRows."""
     aggregate = await _load_evaluation_for_reporting(work, acting, evaluation, command.bin)
     source = f"{command.source.kind}: {command.source.reference}"
     identity = {"bin": command.bin, "name": command.name, "kind": aggregate.kind, "region": command.region}
@@ -178,7 +178,7 @@ async def _record_reported_organisation_data(
 
 
 def _require_matching_organisation_kind(reported: sheet.OrganisationWithReportedData, evaluation: Evaluation) -> None:
-    """Raise OtherKindOfOrganisation unless the organisation is of the kind that the evaluation covers."""
+    """Raise WrongOrganisationKind unless the organisation is of the kind that the evaluation covers."""
     if reported.kind != evaluation.kind:
         raise WrongOrganisationKind(organisation=reported.bin, kind=evaluation.kind)
 
@@ -194,7 +194,7 @@ def _add_organisation_to_evaluation(
 
 
 def require_reported_fact_in_period(evaluation: Evaluation, bin: str, fact: ReportedFact) -> None:
-    """Raise MisplacedFact unless the fact belongs to the evaluation's period."""
+    """Raise ReportedDataDoesNotMatchYear unless the fact belongs to the evaluation's period."""
     if find_reported_fact_period_error(fact, evaluation.period):
         raise ReportedDataDoesNotMatchYear(organisation=bin, fact=fact.fact, period=evaluation.period)
 
@@ -202,7 +202,7 @@ def require_reported_fact_in_period(evaluation: Evaluation, bin: str, fact: Repo
 def _require_fact_may_be_reported(by: ReportingParty, evaluation: Evaluation, bin: str, fact: ReportedFact) -> None:
     """Check that this fact may be reported.
 
-    Raises MisplacedFact if it belongs to another year. Raises AssumedByOthers if it is an assumed value and does not
+    Raises ReportedDataDoesNotMatchYear if it belongs to another year. Raises OnlyEvaluatorMayAssumeValues if it is an assumed value and does not
     come from the evaluating authority.
     """
     require_reported_fact_in_period(evaluation, bin, fact)

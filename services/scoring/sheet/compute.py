@@ -35,7 +35,7 @@ VerdictsByRowAndOrganisation = Mapping[str, Mapping[str, OrganisationVerdict]]
 def score_sheet_part(edition: ScoringRulesEdition, part: str, facts: StateBodyReportedData) -> ComputedSheetPart:
     """Compute one part of the evaluation sheet from organisations in memory.
 
-    Organisations of a kind that this part does not cover are ignored. Raises PartNotFound.
+    Organisations of a kind that this part does not cover are ignored. Raises SheetPartNotFound.
     """
     verdicts_by_row = assess_organisations(edition, part, facts)
 
@@ -70,7 +70,7 @@ def assess_organisations(
     """Assess the organisations against each row's criterion in one part of the evaluation sheet.
 
     Only organisations of the kind that the part covers are assessed. Results are ordered by business id (BIN). Raises
-    PartNotFound.
+    SheetPartNotFound.
     """
     kind, rows = edition.get_sheet_part(part).kind, edition.get_scored_rows(part)
     verdicts_by_row: dict[str, dict[str, OrganisationVerdict]] = {row.number: {} for row in rows}
@@ -106,7 +106,7 @@ def build_evaluation_sheet(
 ) -> ComputedSheetPart:
     """Build one part of the evaluation sheet from `tallies`, the counts of organisations' results by row number.
 
-    A row without counts is treated as having no organisations. Raises PartNotFound.
+    A row without counts is treated as having no organisations. Raises SheetPartNotFound.
     """
     scale = edition.evaluation.scale
     rows: list[SheetRow] = []

@@ -77,7 +77,7 @@ class ScoringRulesEdition:
     evaluation: EvaluationRules
 
     def get_sheet_part(self, code: str) -> EvaluationSheetPartDefinition:
-        """Return the part of the evaluation sheet with this code. Raises PartNotFound."""
+        """Return the part of the evaluation sheet with this code. Raises SheetPartNotFound."""
         found = next((part for part in self.evaluation.parts if part.code == code), None)
         if found is None:
             raise SheetPartNotFound(
@@ -86,7 +86,7 @@ class ScoringRulesEdition:
         return found
 
     def get_scored_rows(self, code: str) -> tuple[ScoredRowDefinition, ...]:
-        """Return, in order, the rows that award points in one part of the evaluation sheet. Raises PartNotFound."""
+        """Return, in order, the rows that award points in one part of the evaluation sheet. Raises SheetPartNotFound."""
         return self._scored_rows_by_part[self.get_sheet_part(code).code]
 
     @cached_property
@@ -133,7 +133,7 @@ def find_scoring_rules_for_period(
 ) -> ScoringRulesEdition:
     """Return the edition of the scoring rules that is in force on the last day of the evaluated year.
 
-    This is an assumption: no legal act says which edition applies to a year. Raises EditionNotFound or
+    This is an assumption: no legal act says which edition applies to a year. Raises ScoringRulesEditionNotFound or
     InvalidRegulation.
     """
     last = date(period, 12, 31)

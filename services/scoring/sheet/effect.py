@@ -40,7 +40,7 @@ def find_row_changes(
 ) -> tuple[SimulatedRowScoreChange, ...]:
     """Return the evaluation sheet rows whose score changes if an organisation's data changes from `old` to `new`.
 
-    The counts in `tallies` must include `old`. Raises PartNotFound.
+    The counts in `tallies` must include `old`. Raises SheetPartNotFound.
     """
 
     def iter_changes() -> Iterator[SimulatedRowScoreChange]:

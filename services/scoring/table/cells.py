@@ -102,7 +102,7 @@ def indicators(cell: CellValue) -> list[dict[str, Any]]:
 def parse_keyword(cell: CellValue, codes: tuple[str, ...]) -> str:
     """Return which of the `codes` the cell holds, as the code itself or as a word in any language.
 
-    Raises UnknownWord.
+    Raises UnknownKeywordInCell.
     """
     normalised = normalize_heading(text(cell))
     for code in codes:

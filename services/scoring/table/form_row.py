@@ -28,7 +28,7 @@ class _FormRow(TableRowReader):
 
 
 def parse_organisation_form(cells: Mapping[str, str], period: int) -> OrganisationWithReportedData:
-    """Parse form values into an organisation. Raises WrongTable, with column codes in place of cell addresses."""
+    """Parse form values into an organisation. Raises TableHasInvalidRows, with column codes in place of cell addresses."""
     row = _FormRow(cells)
     for code in cells:
         if get_table_spec().find_column(code) is None:

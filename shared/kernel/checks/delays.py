@@ -64,7 +64,7 @@ class OldestOpenTransaction:
 
 
 async def find_event_processing_delays(store: EventStore, subscriptions: Iterable[str]) -> list[EventProcessingDelay]:
-    """Return every delay that is longer than DELAY_THRESHOLD."""
+    """Return every delay that is longer than EVENT_PROCESSING_DELAY_THRESHOLD."""
     limit = datetime.now(UTC) - EVENT_PROCESSING_DELAY_THRESHOLD
     delays = [
         *await _find_events_lost_by_restore(store),

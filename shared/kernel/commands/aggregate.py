@@ -43,7 +43,7 @@ class DomainEvent(BaseModel, CanMutateAggregate[str]):
 class Aggregate(BaseAggregate[str]):
     """Base class of aggregates. The id is the stream name, `<kind>:<id>`, built by the subclass's `create_id`.
 
-    Set `is_lockable` if commands that write to other streams depend on this aggregate (`UnitOfWork.lock_version`). Its
+    Set `is_lockable` if commands that write to other streams depend on this aggregate (`UnitOfWork.lock_aggregate_version`). Its
     own writers then wait for those commands.
 
     Set `is_cached` if many commands read the aggregate. The process then caches it and replays only newer events. Each

@@ -15,7 +15,7 @@ DELETE_EXPIRED_RECORDS_SQL = "delete from answers where at < now() - interval '1
 class IdempotencyKey:
     """Identifies one command of one caller.
 
-    Reusing the same scope and key with a different `body_digest` raises KeyReused.
+    Reusing the same scope and key with a different `body_digest` raises IdempotencyKeyReused.
     """
 
     scope: str
@@ -49,7 +49,7 @@ async def read_events_unless_duplicate_command(
 ) -> dict[str, list[EventRow]]:
     """Read the events that a command needs, and check its idempotency key in the same query.
 
-    Raises DuplicateCommand if the command has already run, or KeyReused if the key came with a different request body.
+    Raises DuplicateCommand if the command has already run, or IdempotencyKeyReused if the key came with a different request body.
     """
     rows, record = await store.read_events_for_command(
         EventStoreReadRequest(subjects, streams, (key.scope, key.key) if key else None)
@@ -60,7 +60,7 @@ async def read_events_unless_duplicate_command(
 
 
 async def find_previous_command_result(store: EventStore, key: IdempotencyKey) -> CommandResult | None:
-    """Return the result stored for this idempotency key, or None. Raises KeyReused if the request body differs."""
+    """Return the result stored for this idempotency key, or None. Raises IdempotencyKeyReused if the request body differs."""
     row = await store.pool.fetchrow(SELECT_IDEMPOTENCY_RECORD_SQL, key.scope, key.key)
     return _parse_stored_result(key, row["body"], row["result"]) if row else None
 

@@ -149,7 +149,7 @@ class UnitOfWork:
             await self._fetch_events(new_subjects, new_streams)
 
     async def require_not_duplicate_command(self) -> None:
-        """Raise DuplicateCommand or KeyReused if the command's idempotency key was used before.
+        """Raise DuplicateCommand or IdempotencyKeyReused if the command's idempotency key was used before.
 
         If this unit of work has already read any events, the key was checked then.
         """
@@ -280,7 +280,7 @@ class UnitOfWork:
                 cache.cache_committed_aggregate(aggregate, rows, self._keys)
 
     async def require_events_loaded_before_write(self) -> None:
-        """Raise SubjectNotRead if an event was recorded for an existing subject (such as an application) as if it were
+        """Raise ExistingEventsNotReadBeforeWrite if an event was recorded for an existing subject (such as an application) as if it were
         new.
 
         This is a bug in the handler, so a retry would not help.

@@ -46,7 +46,7 @@ def compute_read_model_rows_from_events(
 ) -> tuple[JsonRows, EventHoldBackRequest | None]:
     """Compute the read model rows of one subject (such as an application) from its events, and return them as JSON.
 
-    If they cannot be computed, return a HoldRequest with the reason instead.
+    If they cannot be computed, return a EventHoldBackRequest with the reason instead.
     """
     try:
         return _serialize_rows(fold(subject, sorted(rows, key=lambda r: (r.stream, r.version)), context)), None
@@ -83,7 +83,7 @@ def compute_rows_in_worker(
 ) -> tuple[JsonRows, list[EventHoldBackRequest]]:
     """Compute the read model rows of several subjects (such as applications) inside a worker process.
 
-    Return the rows as JSON, and a HoldRequest for each subject that failed.
+    Return the rows as JSON, and a EventHoldBackRequest for each subject that failed.
     """
     json_rows: JsonRows = []
     holds: list[EventHoldBackRequest] = []

@@ -53,7 +53,7 @@ class Projection:
     index names. `person_column` is the uuid column that says whose personal data a row holds, if any.
 
     `is_relevant` selects the events that belong to its subjects. `fold` computes a subject's rows from its events; it
-    is pure and may raise DependencyMissing. `prepare` loads what `fold` needs, such as encryption keys and editions of
+    is pure and may raise EventDependencyMissing. `prepare` loads what `fold` needs, such as encryption keys and editions of
     regulations, once for many subjects.
 
     Increase `fold_version` whenever `fold` writes different values into the same columns; the next start then rebuilds
@@ -137,7 +137,7 @@ class Projector:
     ) -> tuple[JsonRows, list[EventHoldBackRequest]]:
         """Compute the read model rows of these subjects (such as applications) from all their current events.
 
-        Return the rows as JSON, and a HoldRequest for each subject that failed.
+        Return the rows as JSON, and a EventHoldBackRequest for each subject that failed.
         """
         return await self.compute_read_model_rows(await self.load_projection_input(subjects))
 

@@ -126,7 +126,7 @@ async def _apply_batch_to_read_models(
 async def recompute_read_model_rows(projector: Projector, subject: str) -> None:
     """Recompute the read model rows of one subject, such as an application.
 
-    Raises CheckpointMoved, after which the caller should retry.
+    Raises CheckpointMovedByAnotherWorker, after which the caller should retry.
     """
     store, name = projector.store, projector.projection.name
     after = await get_or_create_checkpoint(store, name)
@@ -210,7 +210,7 @@ async def _load_projection_contexts(
 async def _commit_read_model_changes(
     store: EventStore, batch: SubscriptionBatch, changes: Sequence[_ReadModelChange]
 ) -> None:
-    """Write the read model rows and the checkpoints in one statement. Raises CheckpointMoved."""
+    """Write the read model rows and the checkpoints in one statement. Raises CheckpointMovedByAnotherWorker."""
     released = [(c.projection_name, subject) for c in changes for subject in c.folded_subjects]
     subscriptions, subjects = [r[0] for r in released], [r[1] for r in released]
     rows = [part for c in changes for part in (c.deleted_subjects, f"[{','.join(c.json_rows)}]")]

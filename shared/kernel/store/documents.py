@@ -55,7 +55,7 @@ class DocumentContent(NamedTuple):
 
 
 def detect_media_type(content: bytes) -> str:
-    """Detect the media type from the first bytes. Raises UnknownFormat, or TooLarge for more than 20 MB."""
+    """Detect the media type from the first bytes. Raises UnsupportedDocumentFormat, or RequestBodyTooLarge for more than 20 MB."""
     if len(content) > MAX_DOCUMENT_MEGABYTES * 1_000_000:
         raise RequestBodyTooLarge(megabytes=MAX_DOCUMENT_MEGABYTES)
     for signature, media_type in MEDIA_TYPE_BY_MAGIC_BYTES.items():
@@ -67,7 +67,7 @@ def detect_media_type(content: bytes) -> str:
 async def store_document(pool: DbPool, keys: KeyRing, person: UUID, content: bytes) -> StoredDocument:
     """Encrypt and store a person's document. Storing the same bytes again changes nothing.
 
-    Raises UnknownFormat or TooLarge.
+    Raises UnsupportedDocumentFormat or RequestBodyTooLarge.
     """
     document = StoredDocument("", detect_media_type(content), len(content))
     digest, encrypted = await asyncio.to_thread(_hash_and_encrypt, keys, person, content)

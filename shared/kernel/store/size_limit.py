@@ -7,6 +7,6 @@ MAX_EVENT_BYTES = 256 * 1024
 
 
 def check_event_size(data: str) -> None:
-    """Raise TooLarge if the event's body is so large that receiving services would reject it."""
+    """Raise RequestBodyTooLarge if the event's body is so large that receiving services would reject it."""
     if len(data.encode()) > MAX_EVENT_BYTES:
         raise RequestBodyTooLarge(megabytes=MAX_EVENT_BYTES / 2**20)

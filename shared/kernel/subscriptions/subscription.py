@@ -127,7 +127,7 @@ class SubscriptionBatch:
 BatchProcessor = Callable[[SubscriptionBatch], Awaitable[None]]
 """A function that handles a batch of events and commits the results with the checkpoints.
 
-It may raise CheckpointMoved.
+It may raise CheckpointMovedByAnotherWorker.
 """
 
 
@@ -346,7 +346,7 @@ async def _poll_events(
 async def commit_batch(
     target: EventStore, batch: SubscriptionBatch, effect: HandlerResultWriter | None, writes_events: bool = True
 ) -> None:
-    """Commit the results of a subscription's event handler together with its checkpoint. Raises CheckpointMoved."""
+    """Commit the results of a subscription's event handler together with its checkpoint. Raises CheckpointMovedByAnotherWorker."""
     failpoints.trigger_test_failpoint("follower: before effect")
     async with target.pool.acquire() as connection, _transaction_if_needed(connection, effect):
         if effect:

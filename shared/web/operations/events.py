@@ -136,7 +136,7 @@ async def _list_events(
 
 
 async def _rebuild_read_model_by_name(node: ServiceNode, view: str) -> ReadModelRebuiltResponse:
-    """Rebuild the named read model. Raises UnknownView if the service has none of that name."""
+    """Rebuild the named read model. Raises UnknownReadModel if the service has none of that name."""
     projectors_by_name = {projector.projection.name: projector for projector in node.read_model_projectors}
     if view not in projectors_by_name:
         raise UnknownReadModel(known=sorted(projectors_by_name))
