@@ -64,6 +64,7 @@ def build_demo_router(prefix: str, get_operator_token: Callable[[], str]) -> API
     _add_demo_user_routes(router, demonstration)
     _add_clock_routes(router, demonstration)
     _add_case_playback_routes(router, demonstration)
+    _add_playback_control_routes(router, demonstration)
     return router
 
 
@@ -134,6 +135,8 @@ def _add_case_playback_routes(router: APIRouter, demonstration: DemoSession) -> 
     async def get_case_playback(play: UUID, language: RequestLanguage) -> ExampleCasePlaybackResponse:
         return ExampleCasePlaybackResponse.from_playback(demonstration.plays.find_playback(play), language)
 
+
+def _add_playback_control_routes(router: APIRouter, demonstration: DemoSession) -> None:
     @router.post("/plays/{play}/step", name="step", summary="Play the next action, then pause", tags=["cases"])
     async def play_next_case_action(play: UUID, language: RequestLanguage) -> ExampleCasePlaybackResponse:
         (playback := demonstration.plays.find_playback(play)).play_next_action()

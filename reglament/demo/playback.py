@@ -132,7 +132,10 @@ class ExampleCasePlaybackRegistry:
     recent: list[ExampleCasePlayback] = field(default_factory=list)
 
     def start_playback(self, play: ExampleCasePlayback, operator: OperatorClientContextManager) -> ExampleCasePlayback:
-        """Register and start a demo run of an example case. Raises AnotherExampleCaseAlreadyPlaying if another run is in progress."""
+        """Register and start a demo run of an example case.
+
+        Raises AnotherExampleCaseAlreadyPlaying if another run is in progress.
+        """
         if any(p.state == "playing" for p in self.recent):
             raise AnotherExampleCaseAlreadyPlaying
         self.recent = [play, *self.recent][:MAX_DEMO_PLAYBACKS_KEPT]

@@ -37,8 +37,8 @@ def serve_installation(
 ) -> None:
     """Start the installation, run `work`, then stop everything. Call it from the main thread.
 
-    `is_temporary` means that the data folder is deleted afterwards. Raises PostgresAlreadyRunning, PortUnavailable, KafkaUnavailable or
-    ServerStartFailed.
+    `is_temporary` means that the data folder is deleted afterwards. Raises PostgresAlreadyRunning, PortUnavailable,
+    KafkaUnavailable or ServerStartFailed.
     """
     configure_logging(stream=(home.path / "reglament.log").open("a", buffering=1))
     stop_on_sigterm()

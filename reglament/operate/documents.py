@@ -117,9 +117,8 @@ def _verify_embedded_signatures(content: bytes) -> None:
         raise typer.Exit(EXIT_CODE_DOCUMENT_NOT_GENUINE) from None
     for signed, at in found.signatures:
         signer = ", ".join(filter(None, (signed.certificate_holder.name, signed.certificate_holder.organisation)))
-        typer.echo(
-            f"✓ {signer}: signed by {'GOST' if signed.certificate.uses_gost_algorithm else 'RSA'}, not revoked on {at:%d.%m.%Y %H:%M} UTC"
-        )
+        algorithm = "GOST" if signed.certificate.uses_gost_algorithm else "RSA"
+        typer.echo(f"✓ {signer}: signed by {algorithm}, not revoked on {at:%d.%m.%Y %H:%M} UTC")
     for authority in dict.fromkeys(signed.issuer for signed, _ in found.signatures):
         typer.echo(
             f"Certified by {authority.certificate_holder.name}, SHA-256 {hashlib.sha256(authority.der).hexdigest()}"

@@ -20,8 +20,7 @@ from shared.kernel.postgres.connections import open_pool
 from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL as VAULT_SCHEMA
-from shared.kernel.store.vault import DisabledKeyVault, KeyVault
+from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL, DisabledKeyVault, KeyVault
 from shared.telemetry.log import log
 
 PACKAGE_ROOT = Path(__file__).parents[2]
@@ -105,7 +104,7 @@ async def _prepare_key_vault_database(cluster: PostgresCluster) -> None:
     async with open_session(
         cluster.build_database_dsn(get_database_name("vault"), get_owner_role("vault"))
     ) as connection:
-        await connection.execute(VAULT_SCHEMA)
+        await connection.execute(CREATE_KEYS_TABLE_SQL)
         for service, privileges in KEY_VAULT_PRIVILEGES_BY_SERVICE.items():
             role = cluster.database_name_prefix + service
             await connection.execute(

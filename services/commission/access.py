@@ -35,8 +35,8 @@ SittingViewerCaller = Annotated[Caller, Depends(allow_roles(*SITTING_VIEWER_ROLE
 def require_provider_official(caller: Caller, provider: str, *roles: Role) -> None:
     """Check that the caller is the auditor or holds one of these roles at the provider.
 
-    Raises UnknownApplication if the caller has none of the roles (another applicant, for example), and CallerLacksRoleInGovernmentOffice
-    if the role is held at another provider.
+    Raises UnknownApplication if the caller has none of the roles (another applicant, for example), and
+    CallerLacksRoleInGovernmentOffice if the role is held at another provider.
     """
     held_roles = [role for role in (*roles, Role.AUDITOR) if caller.has_role(role)]
     if not held_roles:

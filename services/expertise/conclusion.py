@@ -48,8 +48,8 @@ class ExpertConclusion(FrozenModel):
 
 
 def validate_points(points: Mapping[str, int], scales: tuple[CriterionPointRange, ...]) -> None:
-    """Raise CriterionPointsMissingOrOutOfRange unless every criterion of the procedure, and no other, has points within its allowed
-    range.
+    """Raise CriterionPointsMissingOrOutOfRange unless every criterion of the procedure, and no other, has points within
+    its allowed range.
     """
     scales_by_criterion = {s.criterion: s for s in scales}
     if points.keys() != scales_by_criterion.keys() or any(

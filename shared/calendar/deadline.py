@@ -23,7 +23,6 @@ from shared.calendar.explanation import (
 )
 from shared.calendar.reason import DeadlineReason
 from shared.calendar.term import Term
-from shared.contracts.schema_names import published_as
 
 ONE_DAY = timedelta(days=1)
 _DeadlineWithExplanation = tuple[datetime, tuple[DeadlineReason, ...], bool]
@@ -33,7 +32,6 @@ The explanation does not yet say when counting started.
 """
 
 
-@published_as("Pause")
 class TimeLimitPause(BaseModel):
     """A period in which a time limit does not run. It includes `start` and excludes `end`."""
 

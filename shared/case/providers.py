@@ -26,8 +26,8 @@ class UnknownDecidingBodyKind(Refused, code="unknown-kind-of-body"):
 async def load_deciding_body_kinds(store: EventStore, provider: str) -> set[str]:
     """Return the kinds of commissions and councils that decide in a service provider's procedures.
 
-    The result is empty for an office that is not a provider. Raises UnknownServiceProvider, or ProcedureStepNotOpenYet if no procedure has
-    been published yet.
+    The result is empty for an office that is not a provider. Raises UnknownServiceProvider, or ProcedureStepNotOpenYet
+    if no procedure has been published yet.
     """
     editions = await load_regulation_edition_contents(store)
     procedures, offices = (

@@ -31,8 +31,8 @@ APPLICATION_READER_ROLES = (
 async def require_read_access(store: EventStore, case: Case, caller: Caller, now: datetime) -> None:
     """Check that the caller may read the application.
 
-    Raises CallerLacksRoleInGovernmentOffice for an official of another provider, and UnknownApplication for any other caller without
-    access.
+    Raises CallerLacksRoleInGovernmentOffice for an official of another provider, and UnknownApplication for any other
+    caller without access.
     """
     if (
         can_act_for_applicant(case, caller.account, now)

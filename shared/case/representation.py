@@ -80,8 +80,8 @@ def can_act_for_applicant(case: Case, account: UUID, now: datetime) -> bool:
 def require_can_act_for_applicant(case: Case, account: UUID, now: datetime, *, signing: bool = False) -> None:
     """Check that the account may act for the applicant.
 
-    Raises PowerOfAttorneyExpired or UnknownApplication. With `signing`, raises RepresentativeMayNotSignContract if the representative may not
-    sign.
+    Raises PowerOfAttorneyExpired or UnknownApplication. With `signing`, raises RepresentativeMayNotSignContract if the
+    representative may not sign.
     """
     representative = get_representative(case)
     if not can_act_for_applicant(case, account, now):

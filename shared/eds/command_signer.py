@@ -92,7 +92,8 @@ class CommandSignatureRecorder:
 def require_certificate_matches_account(holder: CertificateHolder, secret: bytes, account_digest: str | None) -> None:
     """Check that the certificate's holder is the account's person, or may sign for the account's organisation.
 
-    `account_digest` is the keyed digest of the account's IIN or BIN. Raise CertificateBelongsToAnotherPerson or CertificateNotForSigning.
+    `account_digest` is the keyed digest of the account's IIN or BIN. Raise CertificateBelongsToAnotherPerson or
+    CertificateNotForSigning.
     """
     if holder.iin and compute_iin_or_bin_digest(secret, holder.iin) == account_digest:
         return

@@ -34,7 +34,10 @@ SignaturePolicy = Literal["recorded", "either", "eds"]
 user choose.
 """
 OcspClient = Callable[[bytes], Awaitable[bytes]]
-"""Sends an OCSP request to a certification authority and returns the response. Raises CertificateRevocationStatusUnknown on failure."""
+"""Sends an OCSP request to a certification authority and returns the response.
+
+Raises CertificateRevocationStatusUnknown on failure.
+"""
 DEMO_EXTENSION_OID = "2.25.166314705202637987793591768852030435089"
 """The extension that marks demonstration certificates, so that a real installation can reject them."""
 OCSP_TIMEOUT_SECONDS = 10.0
@@ -143,7 +146,10 @@ def _is_issued_by_root_certificate(root: Certificate, issuer: Certificate) -> bo
 
 
 async def _post_ocsp_request(address: str, ocsp_request: bytes) -> bytes:
-    """Send an OCSP request and return the response's body. Raise CertificateRevocationStatusUnknown on an HTTP error or a timeout."""
+    """Send an OCSP request and return the response's body.
+
+    Raise CertificateRevocationStatusUnknown on an HTTP error or a timeout.
+    """
     headers = {"Content-Type": "application/ocsp-request"}
     try:
         # Using the office's proxy is safe: the response is signed and the request contains no personal data.

@@ -63,7 +63,8 @@ def verify_cms_signature(
 ) -> VerifiedSignature:
     """Verify a CMS signature of this text, and its certificate as of the time `at`.
 
-    Raise SignatureDoesNotMatchText, CertificateIssuerNotTrusted, CertificateNotYetValid, CertificateExpired or CertificateNotForSigning.
+    Raise SignatureDoesNotMatchText, CertificateIssuerNotTrusted, CertificateNotYetValid, CertificateExpired or
+    CertificateNotForSigning.
     """
     try:
         certificate = _verify_and_get_signer_certificate(text, signature)

@@ -52,12 +52,18 @@ class IdentificationNumberWarning(StrEnum):
 
 
 def parse_iin(text: str) -> Iin:
-    """Return the IIN in `text` without surrounding spaces. Raises IdentificationNumberNotTwelveDigits, ImpossibleIdentificationNumber or WrongCheckDigit."""
+    """Return the IIN in `text` without surrounding spaces.
+
+    Raises IdentificationNumberNotTwelveDigits, ImpossibleIdentificationNumber or WrongCheckDigit.
+    """
     return Iin(_validate_iin_or_bin(text))
 
 
 def parse_bin(text: str) -> Bin:
-    """Return the BIN in `text` without surrounding spaces. Raises IdentificationNumberNotTwelveDigits, ImpossibleIdentificationNumber or WrongCheckDigit."""
+    """Return the BIN in `text` without surrounding spaces.
+
+    Raises IdentificationNumberNotTwelveDigits, ImpossibleIdentificationNumber or WrongCheckDigit.
+    """
     return Bin(_validate_iin_or_bin(text))
 
 

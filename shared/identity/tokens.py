@@ -98,7 +98,9 @@ class Caller(BaseModel):
             raise CallerLacksRoleInGovernmentOffice(role=role)
 
     def require_commission_or_council_role(self, role: Role, *, body: UUID) -> None:
-        """Raise CallerLacksRoleInCommissionOrCouncil unless the caller has the role in this commission, council or other state body."""
+        """Raise CallerLacksRoleInCommissionOrCouncil unless the caller has the role in this commission, council or
+        other state body.
+        """
         if not self.has_role(role, body=body):
             raise CallerLacksRoleInCommissionOrCouncil(role=role)
 

@@ -11,8 +11,7 @@ from shared.procedure.basics import Code, RegulationModel, RuleWithLegalSource
 from shared.texts.sentences import translate_message
 
 
-@published_as("Call")
-class ApplicationPeriod(RegulationModel):
+class Call(RegulationModel):
     """One call for applications, open from `opens` until just before `closes`.
 
     Both are local times in the act's time zone, without an offset.
@@ -43,7 +42,7 @@ class ApplicationPeriodSchedule(RuleWithLegalSource):
     Empty until the first period is announced.
     """
 
-    announced: tuple[ApplicationPeriod, ...]
+    announced: tuple[Call, ...]
 
     @model_validator(mode="after")
     def check_periods_ordered_without_overlap(self) -> Self:
@@ -53,15 +52,15 @@ class ApplicationPeriodSchedule(RuleWithLegalSource):
             raise ValueError(translate_message("calls must be in chronological order and must not overlap"))
         return self
 
-    def find_open_application_period(self, moment: datetime, zone: str) -> ApplicationPeriod | None:
+    def find_open_application_period(self, moment: datetime, zone: str) -> Call | None:
         """Return the call for applications that is open at this instant, if any."""
         return self.find_application_period_at_local_time(_to_local_time(moment, zone))
 
-    def find_application_period_at_local_time(self, local: datetime) -> ApplicationPeriod | None:
+    def find_application_period_at_local_time(self, local: datetime) -> Call | None:
         """Return the call for applications that is open at this local time in the legal act's time zone, if any."""
         return next((c for c in self.announced if c.opens <= local < c.closes), None)
 
-    def find_next_application_period(self, moment: datetime, zone: str) -> ApplicationPeriod | None:
+    def find_next_application_period(self, moment: datetime, zone: str) -> Call | None:
         """Return the first call for applications that opens after this instant, if any."""
         local = _to_local_time(moment, zone)
         return next((c for c in self.announced if c.opens > local), None)

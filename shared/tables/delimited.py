@@ -41,7 +41,10 @@ _WELL_QUOTED_CELL_PATTERN = r'(?:"(?:[^"]++|"")*+"[ \t]*|(?!")[^{0}\r\n]*)(?:{0}
 
 
 def read_sheets(file: Path, table: TableDefinition) -> Iterator[TableSheet]:
-    """Yield the CSV file as a single sheet. Raise UnsupportedTableFileFormat, UnknownEncoding, MixedTextEncodings or TableFileDamaged."""
+    """Yield the CSV file as a single sheet.
+
+    Raise UnsupportedTableFileFormat, UnknownEncoding, MixedTextEncodings or TableFileDamaged.
+    """
     encoding = _detect_encoding(file)
     separator = max(CSV_SEPARATORS, key=lambda candidate: _count_headings(file, encoding, candidate, table))
     yield TableSheet(None, _iter_rows(file, encoding, separator), _count_lines(file))

@@ -13,7 +13,7 @@ from shared.web.access import allow_anyone
 from shared.web.idempotency import DRY_RUN_HEADER, IDEMPOTENCY_KEY_HEADER
 from shared.web.legal_time import OFFICIAL_CLOCK_TIME_HEADER
 from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
-from shared.web.problem import PROBLEM_MEDIA_TYPE, Problem
+from shared.web.problem import PROBLEM_MEDIA_TYPE, Problem, RequestFieldError
 from shared.web.read_your_writes import STALE_READ_HEADER
 from shared.web.route_inspection import find_routes_without_dependency
 
@@ -92,8 +92,8 @@ def _add_shared_schemas_headers_and_errors(
     for model in models:
         model_schema = model.model_json_schema(mode="serialization", ref_template=SCHEMA_REF_TEMPLATE)
         components["schemas"] = schemas = model_schema.pop("$defs", {}) | {model.__name__: model_schema} | schemas
-    for name in ("Problem", "FieldProblem"):
-        schemas[name]["properties"]["code"] |= {"type": "string", "enum": sorted(load_problem_texts())}
+    for model in (Problem, RequestFieldError):
+        schemas[model.__name__]["properties"]["code"] |= {"type": "string", "enum": sorted(load_problem_texts())}
     components["headers"] = RESPONSE_HEADERS
     for path, operations in description["paths"].items():
         for method, operation in operations.items():

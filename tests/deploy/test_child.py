@@ -61,7 +61,7 @@ def spawn():
 
 service = SupervisedProcess("some", spawn, lambda: True)
 try:
-    service.advance_state(0)
+    service.advance_process_state(0)
 except KeyboardInterrupt:
     service.process.send_signal(signal.SIGKILL)
     while service.process.poll() is None:

@@ -44,7 +44,7 @@ with EmbeddedPostgres(Path(sys.argv[1])) as server:
         print(server.pid, flush=True)
         time.sleep(60)
     except KeyboardInterrupt:
-        asyncio.run(note(server.dsn("postgres")))
+        asyncio.run(note(server.build_database_dsn("postgres")))
 """
 
 

@@ -118,7 +118,7 @@ class TestAssignedExperts:
             build_findings("doubtful", recommended=False),
         ):
             examination.give_opinion(LAURA, opinion, NOW)
-        assert get_event_names(examination)[2:] == ["OpinionGiven", "OpinionGiven"]
+        assert get_event_names(examination)[2:] == ["ExpertOpinionGiven", "ExpertOpinionGiven"]
         assert not examination.opinions[LAURA].recommended
 
     def test_the_conclusion_waits_for_every_opinion(self) -> None:

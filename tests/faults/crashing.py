@@ -30,7 +30,7 @@ from tests.support.waiting import eventually
 
 CRASH_COUNT = 20
 CASE_COUNT = 5
-FAILPOINT_CALL_PATTERN = re.compile(r'points\.reached\("([^"]+)"\)')
+FAILPOINT_CALL_PATTERN = re.compile(r'failpoints\.trigger_test_failpoint\("([^"]+)"\)')
 ID_NAMESPACE = UUID(int=4)
 TABLE_DDL = "create table {table}(subject text primary key, facts int not null)"
 

@@ -371,7 +371,7 @@ class TestDeferredEvent:
         await work.commit()
         await append_rows(store, build_foreign_event("early", 1))
         await run_reactor(store, vault, record_without_reading)
-        assert await list_held_summary(store) == [("early", (), "SubjectNotRead")]
+        assert await list_held_summary(store) == [("early", (), "ExistingEventsNotReadBeforeWrite")]
 
     async def test_failing_event_behind_a_deferred_one_is_dead_lettered(
         self, store: EventStore, vault: KeyVault

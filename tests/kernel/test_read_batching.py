@@ -140,4 +140,4 @@ async def test_each_batched_vault_read_gets_only_its_own_keys(vault):
     persons = [uuid4(), uuid4(), uuid4()]
     await vault.create_keys(persons)
     found = await asyncio.gather(*(vault.load_keys([person]) for person in persons))
-    assert [[*keys.persons] for keys in found] == [[person] for person in persons]
+    assert [[*keys.person_ids] for keys in found] == [[person] for person in persons]

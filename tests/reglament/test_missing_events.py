@@ -23,7 +23,7 @@ class Installation:
     stores: dict[str, EventStore]
     names: dict[str, str]
 
-    def dsn(self, name: str, user: str = "postgres") -> str:
+    def build_database_dsn(self, name: str, user: str = "postgres") -> str:
         return self.postgres.build_database_dsn(self.names[name], user)
 
     async def add_events(self, service: str, *positions: tuple[str, int]) -> None:
@@ -34,7 +34,7 @@ class Installation:
         )
 
     async def list_missing(self) -> list[tuple[str, int]]:
-        connection = await asyncpg.connect(self.dsn(get_database_name("commission")))
+        connection = await asyncpg.connect(self.build_database_dsn(get_database_name("commission")))
         try:
             return [tuple(r) for r in await connection.fetch("select * from missing order by stream, version")]
         finally:

@@ -71,13 +71,17 @@ INVALID_VALUES = {
     "pet": {"kind": "cow"},
 }
 REFUSALS_WITHOUT_FIELD = {
-    *("InvalidInput", "FormNotMet"),  # each of its errors names its own field
-    "FarFromNow",  # the field is set where it is raised
-    *("CodeNotAccepted", "PasswordCodeNotAccepted"),  # does not reveal which of three fields is wrong
-    *("KeyReused", "ChannelNotOffered", "NothingToCorrect"),  # about the whole request
-    *("WrongFile", "UnknownRow", "WrongAct"),  # about a file or a query
-    *("AtLine", "InFile"),  # the field is set where the file is read
-    *("OtherKindOfOrganisation", "SaidTwice", "MisplacedFact"),  # about one of many facts, which the message names
+    *("InvalidInput", "InvalidApplicationFormAnswers"),  # each of its errors names its own field
+    "DateTooFarFromToday",  # the field is set where it is raised
+    *("InvalidAccountActivationCode", "PasswordCodeNotAccepted"),  # does not reveal which of three fields is wrong
+    *("IdempotencyKeyReused", "SubmissionChannelNotAllowed", "RegistrationFieldNotFound"),  # about the whole request
+    *("ImportFileHasInvalidRows", "UnknownEvaluationSheetRow", "InvalidLegalActFiles"),  # about a file or a query
+    *("ProblemAtLegalActFileLine", "ProblemInLegalActFile"),  # the field is set where the file is read
+    *(
+        "WrongOrganisationKind",
+        "ConflictingValuesInOneReport",
+        "ReportedDataDoesNotMatchYear",
+    ),  # about one of many facts, which the message names
 }
 ROOT = Path(__file__).parents[2]
 NAME_KINDS = sorted(file.stem for file in (ROOT / "shared/texts/names").glob("*.yaml"))

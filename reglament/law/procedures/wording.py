@@ -166,7 +166,7 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
     format.ExpertReviewRules: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, "criteria": "criterion"},
     format.ExpertReviewCriterion: {**DIFF_PHRASES_FOR_CODE_AND_TITLE, "most": "gives at most"},
     calls.ApplicationPeriodSchedule: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, "announced": "call"},
-    calls.ApplicationPeriod: {"code": "is called", "opens": "opens at", "closes": "closes at"},
+    calls.Call: {"code": "is called", "opens": "opens at", "closes": "closes at"},
     act.OfficeWorkingHours: {
         **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
         "week": "has the days",

@@ -128,8 +128,8 @@ class DecidingBody(Aggregate):
     def appoint_to_seat(self, account: UUID, seat: DecidingBodySeat, since: date, name: Personal | None = None) -> None:
         """Appoint the account to a position in the commission or council, from the day `since`.
 
-        There is only one chair, one deputy and one secretary at a time. Raises CommissionSeatAlreadyTaken, or PersonAlreadyAppointed if the
-        account holds the position from a different day.
+        There is only one chair, one deputy and one secretary at a time. Raises CommissionSeatAlreadyTaken, or
+        PersonAlreadyAppointed if the account holds the position from a different day.
         """
         tenures = [t for t in self.tenures if t.seat == seat and t.is_seat_held_on_or_after(since)]
         if own_tenure := next((t for t in tenures if t.account == account), None):
@@ -154,8 +154,8 @@ class DecidingBody(Aggregate):
             self._record_person_removed_from_seat(account, seat, until)
 
     def require_matching_kind_and_provider(self, kind: str, provider: str) -> None:
-        """Raise WrongDecidingBodyForApplication unless this commission or council is of the kind and service provider that the procedure
-        requires.
+        """Raise WrongDecidingBodyForApplication unless this commission or council is of the kind and service provider
+        that the procedure requires.
         """
         if (kind, provider) != (self.kind, self.provider):
             raise WrongDecidingBodyForApplication

@@ -96,8 +96,8 @@ async def load_payer_and_check_benefit_stop_reason(
 ) -> PayingProvider:
     """Return the service provider that pays the benefits.
 
-    The caller must be its executor, and `ground` must be one of its reasons to stop payments. Raises CallerLacksRoleInGovernmentOffice,
-    NotFound or UnknownRefusalGround.
+    The caller must be its executor, and `ground` must be one of its reasons to stop payments. Raises
+    CallerLacksRoleInGovernmentOffice, NotFound or UnknownRefusalGround.
     """
     authorize_caller_as_executor(work, acting, provider)
     payer = await load_payer(work, provider)

@@ -46,8 +46,8 @@ async def stop_payments(work: UnitOfWork, acting: ActorContext, key: UUID, comma
 async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, command: ResumePayments) -> str:
     """Resume the payments of a granted benefit that was stopped by mistake.
 
-    Raises InsufficientBudget if the freed money was granted to other people, and MonthsAlreadyCoveredByLaterGrant if the freed months were
-    granted to the same person again.
+    Raises InsufficientBudget if the freed money was granted to other people, and MonthsAlreadyCoveredByLaterGrant if
+    the freed months were granted to the same person again.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         reason, mistaken_stop = (

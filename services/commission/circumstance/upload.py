@@ -33,8 +33,8 @@ async def import_benefit_stop_table(
 ) -> CommandAcceptedResponse:
     """Validate an uploaded table of people who died or moved away, and record its rows in batches.
 
-    The request's idempotency key ensures that each batch is recorded once. Raises IdempotencyKeyReused, TableHasInvalidRows, CheckFailed,
-    or an error from recording a row.
+    The request's idempotency key ensures that each batch is recorded once. Raises IdempotencyKeyReused,
+    TableHasInvalidRows, CheckFailed, or an error from recording a row.
     """
     node = get_service_node(by.request)
     payer = await handlers.load_payer_and_check_benefit_stop_reason(

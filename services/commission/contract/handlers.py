@@ -153,7 +153,10 @@ def _is_acting_as_representative(work: UnitOfWork, acting: ActorContext, case: C
 
 
 def _attribute_events_to_chancellery(work: UnitOfWork, acting: ActorContext, case: Case) -> None:
-    """Attribute the next events to the provider's chancellery, on behalf of the applicant. Raises CallerLacksRoleInGovernmentOffice."""
+    """Attribute the next events to the provider's chancellery, on behalf of the applicant.
+
+    Raises CallerLacksRoleInGovernmentOffice.
+    """
     provider, applicant = case.registered.provider, case.registered.applicant.account
     acting.caller.require_service_provider_role(Role.CHANCELLERY, provider=provider)
     acting.set_actor_role(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)

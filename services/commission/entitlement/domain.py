@@ -294,8 +294,8 @@ class Entitlement(Aggregate):
     def resume_benefit(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
         """Resume a benefit that was stopped by mistake.
 
-        Raises BenefitStopReasonNotRecorded. Raises OverpaymentAlreadyRepaid if the recipient has already repaid money that was owed only because
-        of this stop.
+        Raises BenefitStopReasonNotRecorded. Raises OverpaymentAlreadyRepaid if the recipient has already repaid money
+        that was owed only because of this stop.
         """
         if stop is None:
             raise BenefitStopReasonNotRecorded

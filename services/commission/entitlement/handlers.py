@@ -54,8 +54,8 @@ async def grant_benefit(
     """Grant the benefit in the same commit as the official's decision, so that two concurrent grants cannot both
     succeed.
 
-    `at` is the time of the decision, which may have been made on paper last year. Raises BenefitAlreadyGrantedThisYear, NoBudgetForYear,
-    InsufficientBudget or ReferenceAmountNotSet.
+    `at` is the time of the decision, which may have been made on paper last year. Raises BenefitAlreadyGrantedThisYear,
+    NoBudgetForYear, InsufficientBudget or ReferenceAmountNotSet.
     """
     day, definition = case.calendar.to_local_date(at), gives.get_benefit(proposal.what)
     earlier_grants, entered = (

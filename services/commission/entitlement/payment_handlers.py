@@ -25,7 +25,10 @@ from shared.web.commands import ActorContext
 
 
 async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: RecordPayment) -> str:
-    """Record payment of all due months. Raises NoPaymentDue, or ApplicantNotNotifiedYet if the applicant has not been notified."""
+    """Record payment of all due months.
+
+    Raises NoPaymentDue, or ApplicantNotNotifiedYet if the applicant has not been notified.
+    """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         today = case.calendar.to_local_date(work.now)
         if entitlement.get_months_due_for_payment(today) and not (case.progress.ended or entitlement.share):

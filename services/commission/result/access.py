@@ -50,8 +50,8 @@ def get_latest_case_event_or_raise(case: Case, event_type: type[CaseEventBodyT])
 
 
 async def require_secretary(work: UnitOfWork, account: UUID, case: Case) -> None:
-    """Raise CallerLacksRoleInCommissionOrCouncil unless the account is the current secretary of the commission or council that decided the
-    case.
+    """Raise CallerLacksRoleInCommissionOrCouncil unless the account is the current secretary of the commission or
+    council that decided the case.
     """
     sitting = await work.load_aggregate(
         Sitting, Sitting.create_id(get_latest_case_event_or_raise(case, ApplicationDecided).sitting)
@@ -64,7 +64,8 @@ async def require_secretary(work: UnitOfWork, account: UUID, case: Case) -> None
 async def require_result_document_access(work: UnitOfWork, caller: Caller, case: Case) -> None:
     """Check that the caller is an official of the provider, the secretary of the deciding body, or the auditor.
 
-    Raises UnknownApplication for another applicant, otherwise CallerLacksRoleInGovernmentOffice or CallerLacksRoleInCommissionOrCouncil.
+    Raises UnknownApplication for another applicant, otherwise CallerLacksRoleInGovernmentOffice or
+    CallerLacksRoleInCommissionOrCouncil.
     """
     provider = case.registered.provider
     require_provider_official(caller, provider, *RESULT_DOCUMENT_ROLES)

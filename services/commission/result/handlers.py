@@ -93,10 +93,12 @@ async def issue_result_documents(
 async def _begin_result_document_step(
     work: UnitOfWork, acting: ActorContext, application: UUID, kind: str, command: BackdatableCommand
 ) -> tuple[datetime, Case]:
-    """Check that the case's step of this kind is open for the caller. Return the step's time of legal effect and the
-    case.
+    """Check that the case's step of this kind is open for the caller.
 
-    Raises StepNotOpenYet, StepAlreadyCompleted, CaseEnded, CallerLacksRoleInGovernmentOffice, CallerLacksRoleInCommissionOrCouncil or CaseAssignedToAnotherExecutor.
+    Return the step's time of legal effect and the case.
+
+    Raises StepNotOpenYet, StepAlreadyCompleted, CaseEnded, CallerLacksRoleInGovernmentOffice,
+    CallerLacksRoleInCommissionOrCouncil or CaseAssignedToAnotherExecutor.
     """
     at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(kind)

@@ -67,7 +67,10 @@ async def load_sitting_for_reader(work: UnitOfWork, sitting_id: UUID, caller: Ca
 async def load_sitting_as_convener(
     work: UnitOfWork, sitting_id: UUID, acting: ActorContext
 ) -> tuple[Sitting, DecidingBody]:
-    """Load a sitting and its commission or council, for the official who convenes sittings. Raises CallerLacksRoleInGovernmentOffice."""
+    """Load a sitting and its commission or council, for the official who convenes sittings.
+
+    Raises CallerLacksRoleInGovernmentOffice.
+    """
     sitting = await load_sitting(work, sitting_id, acting)
     body = await load_deciding_body(work, sitting.body)
     acting.caller.require_service_provider_role(sitting.terms.convener, provider=body.provider)

@@ -93,8 +93,16 @@ async def offer_agenda_commands(
             offers.append(
                 CandidateCommand("add-item", api.add_agenda_item, path_params, choices={"application": waiting})
             )
+    return offers + await _offer_undecided_item_commands(work, sitting, items, language)
+
+
+async def _offer_undecided_item_commands(
+    work: UnitOfWork, sitting: Sitting, items: Iterable[AgendaItem], language: Language
+) -> list[CandidateCommand]:
+    """Return the commands that move an undecided item to another sitting or take it off the agenda."""
+    offers = []
     for item in [item for item in items if item.vote_count is None]:
-        item_params, item_id = {**path_params, "application": item.application}, str(item.application)
+        item_params, item_id = {"sitting": sitting.sitting, "application": item.application}, str(item.application)
         if others := await _list_other_sittings(work, sitting, language):
             offers.append(
                 CandidateCommand(

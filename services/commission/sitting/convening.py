@@ -119,7 +119,10 @@ async def move_item_to_another_sitting(
 
 
 def _require_case_movable_to_other_sitting(sitting: Sitting, target: Sitting, case: Case) -> None:
-    """Check that the case can be moved between these sittings. Raises ApplicationNotOnAgenda, CannotMoveToSameSitting or CaseEnded."""
+    """Check that the case can be moved between these sittings.
+
+    Raises ApplicationNotOnAgenda, CannotMoveToSameSitting or CaseEnded.
+    """
     sitting.get_agenda_item(case.application)
     if target.sitting == sitting.sitting:
         raise CannotMoveToSameSitting

@@ -88,8 +88,8 @@ async def _file_correction(
 ) -> str:
     """Store the corrected report and its signed document.
 
-    Raises ReportOutcomeAlreadyAffectedLaterSteps if the correction changes the report's outcome and later steps of the case depend on that
-    outcome.
+    Raises ReportOutcomeAlreadyAffectedLaterSteps if the correction changes the report's outcome and later steps of the
+    case depend on that outcome.
     """
     history, at = collect_reports(case)[step.code], command.resolve_action_time(work)
     if outcome != history.outcome and _does_outcome_affect_later_steps(case.procedure, step):

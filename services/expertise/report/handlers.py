@@ -66,7 +66,10 @@ async def record_missing_document_request(
 async def compute_income(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: ComputeHouseholdIncome, issuer: DocumentIssuer
 ) -> str:
-    """Calculate the household's income per head and file it as a report. Raises HouseholdMemberIncomesMissing or ReferenceAmountNotSet."""
+    """Calculate the household's income per head and file it as a report.
+
+    Raises HouseholdMemberIncomesMissing or ReferenceAmountNotSet.
+    """
     at, case, step = await _load_open_step_for_caller(work, acting, application, command, COMPUTE_INCOME_STEP_KIND)
     outcome, income = await assess_household_income(work, case, command, at)
     return await _store_report(work, acting, case, step, at, outcome, command, issuer, income)
@@ -75,7 +78,10 @@ async def compute_income(
 async def assess_household_income(
     work: UnitOfWork, case: Case, command: ComputeHouseholdIncome, at: datetime
 ) -> tuple[ReportVerdict, Income]:
-    """Compare the household's income with the threshold in force at `at`. Raises HouseholdMemberIncomesMissing or ReferenceAmountNotSet."""
+    """Compare the household's income with the threshold in force at `at`.
+
+    Raises HouseholdMemberIncomesMissing or ReferenceAmountNotSet.
+    """
     means, members = case.procedure.means, len(list_household_names(case))
     assert means, "lint rejects a procedure that computes an income but defines no threshold"
     if command.incomes.keys() != set(map(str, range(members))):
@@ -105,7 +111,8 @@ async def _load_open_step_for_caller(
     """Check that the caller may perform a procedure step now. Return the command's legal time, the case and the step.
 
     The legal time is when the command takes effect for deadlines. `code` selects one of several steps of this kind.
-    Raises NoSuchStep, StepAlreadyCompleted, StepNotOpenYet, CaseEnded, CallerLacksRoleInGovernmentOffice or CaseAssignedToAnotherExecutor.
+    Raises NoSuchStep, StepAlreadyCompleted, StepNotOpenYet, CaseEnded, CallerLacksRoleInGovernmentOffice or
+    CaseAssignedToAnotherExecutor.
     """
     case, at = await load_case(work, application), command.resolve_action_time(work)
     steps = (

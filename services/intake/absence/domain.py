@@ -96,7 +96,9 @@ class ExecutorAbsences(Aggregate):
 
 
 def validate_absence(executor: UUID, deputy: UUID, since: date, until: date) -> None:
-    """Raise ExecutorCannotBeOwnDeputy if the executor is their own deputy, or ReturnDateNotAfterAbsenceStart if the period has no days."""
+    """Raise ExecutorCannotBeOwnDeputy if the executor is their own deputy, or ReturnDateNotAfterAbsenceStart if the
+    period has no days.
+    """
     if executor == deputy:
         raise ExecutorCannotBeOwnDeputy
     if until <= since:

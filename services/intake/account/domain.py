@@ -185,9 +185,9 @@ class Account(Aggregate):
     def issue_password_code_to_new_applicant(self, code: UUID, until: datetime) -> None:
         """Issue a one-time password code to a person who has never applied.
 
-        The holder is not notified of this code, so the account must contain no private data. Raise ClerkCannotIssueCodeToOfficial if
-        the holder is an official, or ApplicantAlreadyHasCase if they have a case. Raise AccountInUse if they could log in before,
-        because they may have saved a draft.
+        The holder is not notified of this code, so the account must contain no private data. Raise
+        ClerkCannotIssueCodeToOfficial if the holder is an official, or ApplicantAlreadyHasCase if they have a case.
+        Raise AccountInUse if they could log in before, because they may have saved a draft.
         """
         if self.official_roles:
             raise ClerkCannotIssueCodeToOfficial

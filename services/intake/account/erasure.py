@@ -45,8 +45,8 @@ def get_case_retention_years() -> int:
 async def close_account(work: UnitOfWork, account: UUID) -> str:
     """Close the account permanently, as the first step of erasing the person's data.
 
-    Raise ErasureBlockedByOpenCases if a case is still open, ErasureBlockedByActiveBenefit if a benefit is still active, RetentionPeriodNotEnded during the retention
-    period, or ErasureBlockedByOfficialRole if the person is an official.
+    Raise ErasureBlockedByOpenCases if a case is still open, ErasureBlockedByActiveBenefit if a benefit is still active,
+    RetentionPeriodNotEnded during the retention period, or ErasureBlockedByOfficialRole if the person is an official.
     """
     aggregate = await accounts.load_account_by_current_or_former_id(work, account)
     if aggregate.erased or aggregate.account != account:

@@ -36,8 +36,8 @@ The reporter role acts for only one organisation within that state body.
 async def validate_role_grant_scope(store: EventStore, grant: AccountRoleGrant, pointer: str = "") -> None:
     """Check that a role grant names the service provider or evaluated state body that the role needs.
 
-    `pointer` is the grant's JSON pointer in the request. Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody. Raise
-    InvalidIdentificationNumber if a reporter's organisation has an invalid BIN.
+    `pointer` is the grant's JSON pointer in the request. Raise RoleRequiresServiceProvider, UnknownServiceProvider or
+    RoleRequiresStateBody. Raise InvalidIdentificationNumber if a reporter's organisation has an invalid BIN.
     """
     field = f"{pointer}/provider"
     if grant.role in ROLES_REQUIRING_PROVIDER and grant.provider is None:

@@ -51,8 +51,8 @@ PASSWORD_CODE_LIFETIME = timedelta(days=7)
 async def open_account(work: UnitOfWork, _: ActorContext, secret: bytes, command: OpenAccount) -> str:
     """Open or update an account.
 
-    Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody for an invalid role grant. Raise AccountAlreadyExists if a new account
-    was requested but one exists.
+    Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody for an invalid role grant. Raise
+    AccountAlreadyExists if a new account was requested but one exists.
     """
     for index, grant in enumerate(command.grants):
         await validate_role_grant_scope(work.store, grant, f"/grants/{index}")
@@ -89,7 +89,9 @@ async def open_account_by_certificate(
 
 
 async def grant_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: AccountRoleGrant) -> str:
-    """Grant a role. Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody if the grant's scope is invalid."""
+    """Grant a role. Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody if the grant's
+    scope is invalid.
+    """
     await validate_role_grant_scope(work.store, grant)
     aggregate = await accounts.load_account_by_id(work, account)
     aggregate.grant_role(grant)
@@ -141,8 +143,8 @@ async def issue_password_code_at_counter(
 ) -> str:
     """Issue a one-time code that is printed on the receipt. The applicant is notified who issued it and to whom.
 
-    Raise IdentityNotCheckedByClerk or ClerkCannotIssueCodeToOfficial. Raise UnknownAccount if the code is for a representative and the case has
-    none.
+    Raise IdentityNotCheckedByClerk or ClerkCannotIssueCodeToOfficial. Raise UnknownAccount if the code is for a
+    representative and the case has none.
     """
     case = await load_case(work, application)
     applicant, provider = case.registered.applicant.account, case.registered.provider
@@ -261,8 +263,8 @@ async def activate_applicant_account(work: UnitOfWork, secret: bytes, command: A
     the receipt can never be used to take over an account. That code works only for the applicant, and not at all if
     another person filed the application.
 
-    Raise InvalidAccountActivationCode if the IIN or BIN, the application number or the code is wrong. Raise AccountAlreadyActivated if the
-    cabinet is already active.
+    Raise InvalidAccountActivationCode if the IIN or BIN, the application number or the code is wrong. Raise
+    AccountAlreadyActivated if the cabinet is already active.
     """
     account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     application = await find_application_by_number(work, command.application)

@@ -91,7 +91,10 @@ def _decode_zip_entry_name(entry: ZipInfo) -> PurePosixPath:
 
 
 def _find_act_folder(names: Collection[PurePosixPath]) -> PurePosixPath:
-    """Return the shallowest folder that contains `act.yaml`. Raise LegalActFileMissingFromArchive or ArchiveContainsSeveralLegalActs."""
+    """Return the shallowest folder that contains `act.yaml`.
+
+    Raise LegalActFileMissingFromArchive or ArchiveContainsSeveralLegalActs.
+    """
     acts = sorted(
         (name.parent for name in names if name.name == ACT_FILE_NAME), key=lambda folder: (len(folder.parts), folder)
     )

@@ -8,11 +8,11 @@ from typing import Any
 
 from services.intake.act.refusals import CallsForApplicationsOverlap, ProcedureHasNoApplicationPeriods
 from shared.procedure.act import RegulationEdition
-from shared.procedure.calls import ApplicationPeriod, ApplicationPeriodSchedule, local_time_to_instant
+from shared.procedure.calls import ApplicationPeriodSchedule, Call, local_time_to_instant
 
 
 def add_call_for_applications_to_edition(
-    edition: RegulationEdition, call: ApplicationPeriod, instead: str | None = None
+    edition: RegulationEdition, call: Call, instead: str | None = None
 ) -> RegulationEdition:
     """Return a copy of the regulation's edition with this call for applications added.
 
@@ -57,16 +57,16 @@ def merge_announced_calls_for_applications(
     return _replace_calls_for_applications(edition, calls, [*from_files, *retained]) if latest_announced else edition
 
 
-def list_calls_for_applications(edition: RegulationEdition) -> tuple[ApplicationPeriod, ...]:
+def list_calls_for_applications(edition: RegulationEdition) -> tuple[Call, ...]:
     return edition.procedure.calls.announced if edition.procedure.calls else ()
 
 
-def _do_application_periods_overlap(call: ApplicationPeriod, other: ApplicationPeriod) -> bool:
+def _do_application_periods_overlap(call: Call, other: Call) -> bool:
     return call.code == other.code or (call.opens < other.closes and other.opens < call.closes)
 
 
 def _replace_calls_for_applications(
-    edition: RegulationEdition, calls: ApplicationPeriodSchedule, announced: list[ApplicationPeriod]
+    edition: RegulationEdition, calls: ApplicationPeriodSchedule, announced: list[Call]
 ) -> RegulationEdition:
     ordered = tuple(sorted(announced, key=lambda call: call.opens))
     update: dict[str, Any] = {"calls": calls.model_copy(update={"announced": ordered})}

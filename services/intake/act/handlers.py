@@ -53,7 +53,7 @@ from shared.documents.templates import find_legal_act_folder
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.vault import derive_provider_encryption_key_id
 from shared.procedure.act import RegulationEdition
-from shared.procedure.calls import ApplicationPeriod
+from shared.procedure.calls import Call
 from shared.procedure.editions import (
     BUILT_IN_LEGAL_ACTS_DIR,
     PublishedEdition,
@@ -72,8 +72,8 @@ async def adapt_act_for_region(
 ) -> str:
     """Publish a copy of a legal act, adapted for another region, and return the new act's code.
 
-    Raise NotFound if the original is unknown. Raise LegalActAlreadyExists, RequestedNumberPrefixAlreadyInUse or ProviderExistsWithOtherNumberPrefix if the new act's code,
-    number prefix or service provider is already in use.
+    Raise NotFound if the original is unknown. Raise LegalActAlreadyExists, RequestedNumberPrefixAlreadyInUse or
+    ProviderExistsWithOtherNumberPrefix if the new act's code, number prefix or service provider is already in use.
     """
     editions = await load_regulation_edition_contents(work.store)
     if command.code in {edition.act.code for edition in editions}:
@@ -114,8 +114,8 @@ async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Pat
 async def publish_legal_act(work: UnitOfWork, _: ActorContext, act: ParsedLegalAct, archive: bytes) -> str:
     """Publish all editions and document templates of a legal act atomically.
 
-    Raise CodeReservedByBuiltInLegalAct if a built-in act has the same code. Raise ApplicationNumberPrefixTaken or OfficeCodeAlreadyInUse if another service
-    provider uses its number prefix or office code.
+    Raise CodeReservedByBuiltInLegalAct if a built-in act has the same code. Raise ApplicationNumberPrefixTaken or
+    OfficeCodeAlreadyInUse if another service provider uses its number prefix or office code.
     """
     aggregate = await work.find_aggregate(
         LegalActAggregate, LegalActAggregate.create_id(act.code)
@@ -254,7 +254,8 @@ async def announce_call_for_applications(
     """Add a call for applications to the edition of the procedure that is in force on the call's opening day.
 
     If a newer edition exists, the call is added to it too, and it stays the latest edition. Raise LegalActNotInForce,
-    ApplicationPeriodEndsBeforeStart, CallForApplicationsAlreadyClosed, UnknownCallForApplications, ProcedureHasNoApplicationPeriods or CallsForApplicationsOverlap.
+    ApplicationPeriodEndsBeforeStart, CallForApplicationsAlreadyClosed, UnknownCallForApplications,
+    ProcedureHasNoApplicationPeriods or CallsForApplicationsOverlap.
     """
     act = procedure.partition("/")[0]
     aggregate, known_editions = (
@@ -277,7 +278,7 @@ async def announce_call_for_applications(
     }:
         raise UnknownCallForApplications
     opens, closes = (at.astimezone(zone).replace(tzinfo=None) for at in (command.opens, command.closes))
-    call = ApplicationPeriod(code=command.instead or str(opens.date()), opens=opens, closes=closes)
+    call = Call(code=command.instead or str(opens.date()), opens=opens, closes=closes)
     await _publish_editions_with_application_period(work, edition_at_opening, known_editions[-1], call, command.instead)
     aggregate.record_call_for_applications(procedure, call.code)
     work.save_aggregate(aggregate)
@@ -288,7 +289,7 @@ async def _publish_editions_with_application_period(
     work: UnitOfWork,
     edition_at_opening: PublishedEdition,
     latest: PublishedEdition,
-    call: ApplicationPeriod,
+    call: Call,
     instead: str | None,
 ) -> None:
     """Publish the call in the edition in force on its opening day, then publish the latest edition again if it is newer."""

@@ -79,8 +79,8 @@ class ParsedLegalAct:
 async def parse_act_archive(archive: bytes) -> ParsedLegalAct:
     """Unpack and parse an act's archive.
 
-    Raise InvalidLegalActFiles with all errors in its files, ActParsingExceededResourceLimits if a limit is exceeded, or a refusal about the archive
-    itself.
+    Raise InvalidLegalActFiles with all errors in its files, ActParsingExceededResourceLimits if a limit is exceeded, or
+    a refusal about the archive itself.
     """
     parsed, errors = ParsedLegalAct(), list[LegalActFileProblem]()
 

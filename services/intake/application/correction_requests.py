@@ -41,8 +41,8 @@ async def request_document_corrections(
 ) -> str:
     """Ask the applicant to correct documents.
 
-    Raise OperationNotAllowedByProcedure if the procedure allows no corrections, or CorrectionRequestLimitReached if the limit of requests is reached.
-    Raise UnknownDocuments, or a refusal if the step is not open.
+    Raise OperationNotAllowedByProcedure if the procedure allows no corrections, or CorrectionRequestLimitReached if the
+    limit of requests is reached. Raise UnknownDocuments, or a refusal if the step is not open.
     """
     case, caller = await load_current_case(work, acting, application_id), acting.caller
     at, rules = command.at or work.now, _require_correction_rules(case)

@@ -12,7 +12,6 @@ from pydantic import BaseModel, ConfigDict
 
 from shared.contracts.common import Instant
 from shared.contracts.personal import Personal
-from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
 
 COMMON_APPLICATION_FORM_FIELDS = ("title", "kind_of_activity", "amount")
@@ -25,7 +24,6 @@ For an online application it is rendered from the answers, not uploaded.
 """
 
 
-@published_as("Filed")
 class StoredRegistrationBaseModel(BaseModel):
     """The base class of the immutable models that a registration is stored in."""
 

@@ -65,8 +65,8 @@ async def set_representative(
 def validate_representative(
     representative: RepresentativeInput | None, applicant_number: str | None, day: date
 ) -> None:
-    """Raise ApplicantCannotBeOwnRepresentative if the representative is the applicant, or PowerOfAttorneyNoLongerValid if the power of
-    attorney has expired.
+    """Raise ApplicantCannotBeOwnRepresentative if the representative is the applicant, or PowerOfAttorneyNoLongerValid
+    if the power of attorney has expired.
     """
     if representative and representative.number == applicant_number:
         raise ApplicantCannotBeOwnRepresentative

@@ -36,7 +36,7 @@ from shared.contracts.personal import Personal
 from shared.kernel.store.documents import StoredDocument
 from shared.procedure.act import RegulationEdition
 from shared.procedure.basics import TrilingualName
-from shared.procedure.calls import ApplicationPeriod, local_time_to_instant
+from shared.procedure.calls import Call, local_time_to_instant
 from shared.procedure.display_names import get_display_names
 from shared.procedure.editions import PublishedEdition
 from shared.refusal import Refused, raise_combined_request_errors
@@ -171,11 +171,11 @@ def collect_document_scan_digests(
     return tuple(digest for digest in digests.values() if digest)
 
 
-def find_open_call_for_applications(published: PublishedEdition, receipt: datetime) -> ApplicationPeriod | None:
+def find_open_call_for_applications(published: PublishedEdition, receipt: datetime) -> Call | None:
     """Return the call for applications that was open when the application was received.
 
-    Return None if the procedure accepts applications at any time. Raise NoOpenCallForApplications, with the dates of the next call, if
-    no call was open.
+    Return None if the procedure accepts applications at any time. Raise NoOpenCallForApplications, with the dates of
+    the next call, if no call was open.
     """
     calls, zone = published.edition.procedure.calls, published.edition.act.zone
     if calls is None:

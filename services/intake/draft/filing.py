@@ -49,8 +49,8 @@ async def sign_and_submit_application(
 ) -> str:
     """Verify the signature and register the draft. `at` is when the request arrived, however long processing takes.
 
-    Raise DraftAlreadySubmitted, DraftChangedOnAnotherDevice, DraftIncomplete, any refusal of a registration at the counter, or a signature
-    refusal.
+    Raise DraftAlreadySubmitted, DraftChangedOnAnotherDevice, DraftIncomplete, any refusal of a registration at the
+    counter, or a signature refusal.
     """
     existing = await work.find_aggregate(Application, Application.create_id(draft))
     if existing and existing.person == acting.account:

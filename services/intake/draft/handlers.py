@@ -178,8 +178,8 @@ async def load_editable_draft(
 ) -> LoadedDraftApplication:
     """Load a draft for editing. Raise DraftAlreadySubmitted if it was already submitted.
 
-    Raise DraftChangedOnAnotherDevice if `expected_digest` differs from the digest of the section `part`, or of the whole draft if no
-    section is named.
+    Raise DraftChangedOnAnotherDevice if `expected_digest` differs from the digest of the section `part`, or of the
+    whole draft if no section is named.
     """
     current = await load_own_draft(work, acting.account, draft)
     if current.content.handed_in:

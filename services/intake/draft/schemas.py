@@ -12,7 +12,7 @@ from services.intake.draft.handlers import LoadedDraftApplication
 from shared.contracts.schema_names import published_as
 from shared.kernel.store.documents import StoredDocument
 from shared.procedure.act import RegulationEdition
-from shared.procedure.calls import ApplicationPeriod, local_time_to_instant
+from shared.procedure.calls import Call, local_time_to_instant
 from shared.procedure.display_names import get_display_names, get_form_field_title
 from shared.texts.commands import get_choice_titles, get_command_field_texts, get_command_text
 from shared.texts.languages import Language
@@ -91,7 +91,7 @@ def build_draft_summary(draft: LoadedDraftApplication, language: Language) -> Dr
 def build_draft_response(
     draft: LoadedDraftApplication,
     scans: dict[str, StoredDocument],
-    call: tuple[ApplicationPeriod | None, ApplicationPeriod | None],
+    call: tuple[Call | None, Call | None],
     language: Language,
 ) -> DraftApplicationResponse:
     """Build the full response for a draft application.

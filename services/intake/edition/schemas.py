@@ -9,7 +9,7 @@ from shared.case.benefit_texts import describe_benefit_option
 from shared.contracts.schema_names import published_as
 from shared.procedure.act import LegalAct, LegalActValidityPeriod, RegulationEdition
 from shared.procedure.basics import TrilingualName
-from shared.procedure.calls import ApplicationPeriod, local_time_to_instant
+from shared.procedure.calls import Call, local_time_to_instant
 from shared.procedure.display_names import (
     format_action_time_limits,
     format_time_limit,
@@ -129,7 +129,7 @@ def _list_open_and_future_application_periods(
     return [call for call in all_calls if call.closes > now]
 
 
-def _build_call_for_applications_response(call: ApplicationPeriod, zone: str) -> CallForApplicationsResponse:
+def _build_call_for_applications_response(call: Call, zone: str) -> CallForApplicationsResponse:
     return CallForApplicationsResponse(
         code=call.code, opens=local_time_to_instant(call.opens, zone), closes=local_time_to_instant(call.closes, zone)
     )

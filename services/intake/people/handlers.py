@@ -101,8 +101,8 @@ async def exclude_recipient(
 ) -> str:
     """Exclude a person from the list of benefit recipients.
 
-    Raise RecipientListNotUploaded if there is no list, PersonNotOnRecipientList, UnknownRefusalGround, or RecipientAlreadyExcluded if they were already
-    excluded.
+    Raise RecipientListNotUploaded if there is no list, PersonNotOnRecipientList, UnknownRefusalGround, or
+    RecipientAlreadyExcluded if they were already excluded.
     """
     case = await _load_case_during_document_check(work, acting, application)
     gives = case.procedure.gives
@@ -130,8 +130,8 @@ async def load_recipient_list(work: UnitOfWork, application: UUID) -> BenefitRec
 async def count_remaining_recipients(work: UnitOfWork, case: Case) -> int | None:
     """Return the number of benefit recipients on the application's list, not counting excluded people.
 
-    Return None if the procedure does not use such lists. Raise RecipientListNotUploaded or RecipientListImportIncomplete if the list is missing
-    or only partly imported.
+    Return None if the procedure does not use such lists. Raise RecipientListNotUploaded or
+    RecipientListImportIncomplete if the list is missing or only partly imported.
     """
     if case.procedure.people is None:
         return None

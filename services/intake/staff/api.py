@@ -126,7 +126,7 @@ async def set_account_roles(
 
 @router.post(f"{ACCOUNT_PATH}/name", name="call", summary="Correct the name on an account")
 async def correct_account_holder_name(
-    account: UUID, by: OperatorCommandRequest, command: commands.RenameAccountHolder
+    account: UUID, by: OperatorCommandRequest, command: commands.Call
 ) -> CommandAcceptedResponse:
     """Change the name of the account's holder."""
     return await by.execute(handlers.rename_account, account, command)

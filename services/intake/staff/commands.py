@@ -17,8 +17,7 @@ class ReplaceAccountRoles(Command):
     )
 
 
-@published_as("Call")
-class RenameAccountHolder(Command):
+class Call(Command):
     """Change the name of an account's holder."""
 
     name: NameText

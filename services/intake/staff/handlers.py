@@ -5,7 +5,7 @@ from uuid import UUID
 from services.intake.account import accounts
 from services.intake.account.grants import validate_role_grant_scope
 from services.intake.account.handlers import issue_password_code_for_account, publish_name_of_official
-from services.intake.staff.commands import RenameAccountHolder, ReplaceAccountRoles
+from services.intake.staff.commands import Call, ReplaceAccountRoles
 from services.intake.staff.refusals import CannotRevokeOwnOperatorRole
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
@@ -17,7 +17,10 @@ APPLICANT_AND_REPRESENTATIVE_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
 
 
 async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, command: ReplaceAccountRoles) -> str:
-    """Replace an account's official roles. Raise CannotRevokeOwnOperatorRole, RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody."""
+    """Replace an account's official roles.
+
+    Raise CannotRevokeOwnOperatorRole, RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody.
+    """
     aggregate = await accounts.load_account_by_id(work, account)
     offices = [grant for grant in aggregate.grants if grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES]
     if account == acting.account and any(g.role is Role.OPERATOR and g not in command.grants for g in offices):
@@ -34,7 +37,7 @@ async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, c
     return str(account)
 
 
-async def rename_account(work: UnitOfWork, _: ActorContext, account: UUID, command: RenameAccountHolder) -> str:
+async def rename_account(work: UnitOfWork, _: ActorContext, account: UUID, command: Call) -> str:
     """Correct or change the name of the account's holder."""
     aggregate = await accounts.load_account_by_id(work, account)
     aggregate.set_name(Personal(person=account, text=command.name), aggregate.language)

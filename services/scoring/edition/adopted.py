@@ -34,7 +34,9 @@ async def load_scoring_rules_editions(store: EventStore, digests: Iterable[str])
 
 
 def require_scored_sheet_row(edition: ScoringRulesEdition, part: str, row: str | None) -> None:
-    """Raise UnknownEvaluationSheetRow if `row` is given but is not a row that awards points in this part of the evaluation sheet."""
+    """Raise UnknownEvaluationSheetRow if `row` is given but is not a row that awards points in this part of the
+    evaluation sheet.
+    """
     numbers = [part_row.number for part_row in edition.get_scored_rows(part)]
     if row is not None and row not in numbers:
         raise UnknownEvaluationSheetRow(rows=numbers)

@@ -1,4 +1,6 @@
-"""AdoptedScoringRulesEdition aggregate: a stored copy of the scoring rules, so that an evaluation can be reproduced years later."""
+"""AdoptedScoringRulesEdition aggregate: a stored copy of the scoring rules, so that an evaluation can be reproduced
+years later.
+"""
 
 # ruff: noqa: ARG002 (events carry more fields than the aggregate stores)
 

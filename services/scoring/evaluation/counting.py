@@ -48,7 +48,8 @@ class SheetWithOrganisationCounts:
     def to_signable_scores(self, facts_digest: str) -> ComputedEvaluationScores:
         """Return the scores to store and sign.
 
-        Raises RequiredScoringDataMissing if required data is missing, because an incomplete evaluation must never be scored silently.
+        Raises RequiredScoringDataMissing if required data is missing, because an incomplete evaluation must never be
+        scored silently.
         """
         if self.sheet.total is None:
             raise RequiredScoringDataMissing(rows=sorted(self.missing_counts), facts=sum(self.missing_counts.values()))
@@ -96,19 +97,23 @@ async def compute_sheet_from_read_model(
     def list_organisations_causing_outcome(row: ScoredRowDefinition, _: SheetRowOutcome) -> Iterator[str]:
         return (r["bin"] for r in listed_by_row[row.number])
 
-    def list_missing_reported_facts(row: ScoredRowDefinition) -> Iterator[tuple[str, MissingOrConflictingReportedFact]]:
-        gaps = ((r["bin"], gap) for r in listed_by_row[row.number] for gap in json.loads(r["lacks"]))
-        return ((bin, MissingOrConflictingReportedFact(*gap)) for bin, (number, *gap) in gaps if number == row.number)
-
     sheet = build_evaluation_sheet(
         edition,
         evaluation.part,
         evaluation.period,
         tallies,
         list_organisations_causing_outcome,
-        list_missing_reported_facts,
+        lambda row: _list_missing_reported_facts(row, listed_by_row[row.number]),
     )
     return SheetWithOrganisationCounts(sheet, next(iter(tallies.values())).organisations, missing_counts)
+
+
+def _list_missing_reported_facts(
+    row: ScoredRowDefinition, organisations: list[Any]
+) -> Iterator[tuple[str, MissingOrConflictingReportedFact]]:
+    """Yield each fact that these organisations lack for this sheet row, with the organisation's BIN."""
+    gaps = ((organisation["bin"], gap) for organisation in organisations for gap in json.loads(organisation["lacks"]))
+    return ((bin, MissingOrConflictingReportedFact(*gap)) for bin, (number, *gap) in gaps if number == row.number)
 
 
 def _choose_listed_organisations_filter(

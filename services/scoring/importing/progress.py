@@ -99,7 +99,10 @@ class ProgressTracker:
 
 @asynccontextmanager
 async def track_import(pool: DbPool, evaluation: UUID, account: UUID, file: str) -> AsyncIterator[ProgressTracker]:
-    """Track a file's import while the block runs. Raises SameFileAlreadyBeingImported if the same file is already being imported."""
+    """Track a file's import while the block runs.
+
+    Raises SameFileAlreadyBeingImported if the same file is already being imported.
+    """
     tracker = ProgressTracker(pool)
     if await pool.fetchval(START_IMPORT_SQL, tracker.id, evaluation, account, file) is None:
         raise SameFileAlreadyBeingImported(file=file)

@@ -56,7 +56,8 @@ class ReportedDataFileUpload:
     async def import_file(self, uploaded: UploadFile) -> FileImportResponse:
         """Validate the file, import it in batches, and store the result under the idempotency key.
 
-        Raises TableHasInvalidRows, SameFileAlreadyBeingImported, IdempotencyKeyReused, Stale, CheckFailed, or any error of reporting facts.
+        Raises TableHasInvalidRows, SameFileAlreadyBeingImported, IdempotencyKeyReused, Stale, CheckFailed, or any error
+        of reporting facts.
         """
         if stored_result := await find_previous_command_result(self.node.store, self.key):
             return FileImportResponse.model_validate_json(stored_result.result)

@@ -103,7 +103,10 @@ class ManagedOrganisation(Aggregate):
             self._apply_details_changed(name, region, at)
 
     def record_reported_facts(self, facts: Iterable[ReportedFact], by: ReportingParty, at: datetime) -> None:
-        """Record the facts that differ from what was reported before. Raises ConflictingValuesInOneReport if two of them conflict."""
+        """Record the facts that differ from what was reported before.
+
+        Raises ConflictingValuesInOneReport if two of them conflict.
+        """
         incoming: dict[tuple[str, ...], ReportedFact] = {}
         for fact in facts:
             if is_same_report(incoming.setdefault(get_fact_report_storage_key(fact, by), fact), fact):

@@ -274,7 +274,9 @@ async def get_version_in_read_model(connection: DbPoolOrConnection, organisation
 
 
 async def require_read_model_up_to_date(connection: DbPoolOrConnection, evaluation: UUID) -> None:
-    """Raise ReadModelNotUpToDate if reported facts are not projected yet, or ReportedDataProcessingFailed if their events are dead-lettered."""
+    """Raise ReadModelNotUpToDate if reported facts are not projected yet, or ReportedDataProcessingFailed if their
+    events are dead-lettered.
+    """
     if dead_letters := await connection.fetch(
         ORGANISATIONS_WITH_FAILED_EVENTS_SQL, *_get_organisation_stream_name_range(evaluation)
     ):

@@ -42,8 +42,9 @@ async def simulate_reported_data_change(
 ) -> list[SimulatedRowChangeResponse]:
     """Return the evaluation sheet rows whose score would change if a fact had this hypothetical value.
 
-    The value replaces all reports of that fact. Raises ReportedDataDoesNotMatchYear or OrganisationExcludedFromEvaluation. Raises ReadModelNotUpToDate while
-    the read model lacks the organisation's latest facts.
+    The value replaces all reports of that fact. Raises ReportedDataDoesNotMatchYear or
+    OrganisationExcludedFromEvaluation. Raises ReadModelNotUpToDate while the read model lacks the organisation's latest
+    facts.
     """
     aggregate = await load_evaluation(work, evaluation)
     require_reported_fact_in_period(aggregate, bin, supposed.fact)

@@ -202,8 +202,8 @@ def require_reported_fact_in_period(evaluation: Evaluation, bin: str, fact: Repo
 def _require_fact_may_be_reported(by: ReportingParty, evaluation: Evaluation, bin: str, fact: ReportedFact) -> None:
     """Check that this fact may be reported.
 
-    Raises ReportedDataDoesNotMatchYear if it belongs to another year. Raises OnlyEvaluatorMayAssumeValues if it is an assumed value and does not
-    come from the evaluating authority.
+    Raises ReportedDataDoesNotMatchYear if it belongs to another year. Raises OnlyEvaluatorMayAssumeValues if it is an
+    assumed value and does not come from the evaluating authority.
     """
     require_reported_fact_in_period(evaluation, bin, fact)
     if fact.assumed and by != "authority":

@@ -8,7 +8,6 @@ from typing import Annotated, Literal, Self
 from pydantic import Field, StringConstraints, model_validator
 
 from services.scoring.sheet.facts import AuditedResourceLimitKind, OrganisationKind
-from shared.contracts.schema_names import published_as
 from shared.procedure.basics import Code, Paragraph, RegulationModel, TrilingualName
 from shared.procedure.format import LegalTextContradiction
 
@@ -86,7 +85,6 @@ class NumberedScoringLine(RegulationModel):
     follows: dict[Code, str] = Field(default_factory=dict)
 
 
-@published_as("Criterion")
 class ScoringCriterion(NumberedScoringLine):
     """A scoring criterion (annex 1): the fact that it asks for, its scoring rule, and its outcomes, best first.
 

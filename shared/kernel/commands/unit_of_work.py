@@ -280,8 +280,8 @@ class UnitOfWork:
                 cache.cache_committed_aggregate(aggregate, rows, self._keys)
 
     async def require_events_loaded_before_write(self) -> None:
-        """Raise ExistingEventsNotReadBeforeWrite if an event was recorded for an existing subject (such as an application) as if it were
-        new.
+        """Raise ExistingEventsNotReadBeforeWrite if an event was recorded for an existing subject (such as an
+        application) as if it were new.
 
         This is a bug in the handler, so a retry would not help.
         """

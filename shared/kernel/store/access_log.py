@@ -7,7 +7,6 @@ from uuid import UUID
 
 from pydantic import BaseModel, Field
 
-from shared.contracts.schema_names import published_as
 from shared.kernel.postgres.pool import DbPool
 from shared.pagination import Page, decode_cursor, encode_cursor
 
@@ -20,7 +19,6 @@ LIST_ACCESS_LOG_ENTRIES_SQL = (
 AccessLogPosition = Annotated[int, Field(ge=0, lt=2**63)]
 
 
-@published_as("Opening")
 class PersonalDataAccessEntry(BaseModel):
     """An access log entry: who read whose data, when (system time) and through which route."""
 

@@ -55,7 +55,10 @@ class DocumentContent(NamedTuple):
 
 
 def detect_media_type(content: bytes) -> str:
-    """Detect the media type from the first bytes. Raises UnsupportedDocumentFormat, or RequestBodyTooLarge for more than 20 MB."""
+    """Detect the media type from the first bytes.
+
+    Raises UnsupportedDocumentFormat, or RequestBodyTooLarge for more than 20 MB.
+    """
     if len(content) > MAX_DOCUMENT_MEGABYTES * 1_000_000:
         raise RequestBodyTooLarge(megabytes=MAX_DOCUMENT_MEGABYTES)
     for signature, media_type in MEDIA_TYPE_BY_MAGIC_BYTES.items():

@@ -103,8 +103,8 @@ class EventHandlerRunner:
     async def retry_held_back_events(self, subject: str, discard_event_id: UUID | None = None) -> None:
         """Retry, in order, the deferred or failed events about one subject, such as an application.
 
-        The event `discard_event_id` is skipped, if given. Raises CheckpointMovedByAnotherWorker or Conflict, after which the caller
-        should retry.
+        The event `discard_event_id` is skipped, if given. Raises CheckpointMovedByAnotherWorker or Conflict, after
+        which the caller should retry.
         """
         held_back = [
             h

@@ -346,7 +346,10 @@ async def _poll_events(
 async def commit_batch(
     target: EventStore, batch: SubscriptionBatch, effect: HandlerResultWriter | None, writes_events: bool = True
 ) -> None:
-    """Commit the results of a subscription's event handler together with its checkpoint. Raises CheckpointMovedByAnotherWorker."""
+    """Commit the results of a subscription's event handler together with its checkpoint.
+
+    Raises CheckpointMovedByAnotherWorker.
+    """
     failpoints.trigger_test_failpoint("follower: before effect")
     async with target.pool.acquire() as connection, _transaction_if_needed(connection, effect):
         if effect:
