@@ -35,7 +35,7 @@ class RsaKey:
         object.__setattr__(self, "private", _rsa_key_cache.setdefault(self.name, private_key))
 
     @property
-    def info(self) -> Any:
+    def public_key_info(self) -> Any:
         form = serialization.Encoding.DER, serialization.PublicFormat.SubjectPublicKeyInfo
         return keys.PublicKeyInfo.load(self.private.public_key().public_bytes(*form))
 

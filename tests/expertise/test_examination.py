@@ -95,7 +95,7 @@ class TestAssignedExperts:
     def test_assigning_the_same_experts_again_changes_nothing(self) -> None:
         examination = build_examination_with_experts()
         examination.assign_experts((LAURA, VIKTOR), LAURA, NOW)
-        assert get_event_names(examination) == ["Opened", "ExpertsNamed"]
+        assert get_event_names(examination) == ["ExaminationOpened", "ExpertsAssigned"]
 
     def test_assigning_different_experts_is_refused(self) -> None:
         with pytest.raises(ExpertsAlreadyAssigned):
@@ -168,7 +168,7 @@ class TestFiledConclusion:
     def test_filing_the_same_conclusion_again_changes_nothing(self) -> None:
         examination = build_concluded_examination()
         examination.file_conclusion(LAURA, build_findings(), NOW)
-        assert get_event_names(examination)[-1:] == ["Concluded"]
+        assert get_event_names(examination)[-1:] == ["ConclusionSubmitted"]
         assert len(examination.conclusions) == 1
 
     def test_filing_a_different_conclusion_is_refused(self) -> None:

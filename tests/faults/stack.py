@@ -123,5 +123,5 @@ class AdministratorAccess:
     def __init__(self, home: Path) -> None:
         self._postgres = EmbeddedPostgres(home)
 
-    def dsn(self, database: str, user: str = "postgres") -> str:
+    def build_database_dsn(self, database: str, user: str = "postgres") -> str:
         return self._postgres.build_database_dsn(database)
