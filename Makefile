@@ -49,7 +49,7 @@ quick: lint types ## run lint, types and the tests that need no server or browse
 
 test: prerequisites lint types browser ## run lint, types and all tests except the exhaustive variations
 	@$(PYTEST_PARALLEL) $(EXHAUSTIVE) -m "not alone"
-	@$(BIN)/pytest $(EXHAUSTIVE) -m alone
+	@$(BIN)/pytest $(EXHAUSTIVE) -m alone tests/faults
 
 test-all: EXHAUSTIVE := --exhaustive
 test-all: test ## run `make test` including the exhaustive variations

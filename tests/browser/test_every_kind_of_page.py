@@ -64,7 +64,9 @@ class TestEveryPage:
                     if language == audited_language and (exhaustive or width == audited_width):
                         assert await find_accessibility_violations(page) == [], (language, width)
 
-    async def test_page_loads_with_one_small_request(self, visitors: Visitors, sample_page: SamplePage) -> None:
+    async def test_page_loads_with_one_small_request_and_shows_typed_markup_as_text(
+        self, visitors: Visitors, sample_page: SamplePage
+    ) -> None:
         resource_types: list[str] = []
         async with visitors.page(sample_page.visitor, DisplaySettings()) as page:
             page.on("request", lambda request: resource_types.append(request.resource_type))
@@ -74,12 +76,6 @@ class TestEveryPage:
             assert page.url.endswith(sample_page.address)
             assert len(await response.body()) < 50_000
             assert [kind for kind in resource_types if kind not in ("eventsource", "fetch")] == ["document"]
-
-    async def test_markup_typed_by_an_applicant_is_shown_as_text(
-        self, visitors: Visitors, sample_page: SamplePage
-    ) -> None:
-        async with visitors.page(sample_page.visitor, DisplaySettings()) as page:
-            await page.goto(sample_page.address)
             assert await page.locator("#hurt, [onerror]").count() == 0
             if sample_page.name in PAGES_SHOWING_INPUT:
                 assert MARKUP_INPUT in await page.locator("main").inner_text()

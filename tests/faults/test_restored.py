@@ -189,6 +189,7 @@ class TestRestoreFromOldBackup:
             await eventually(has_expected_differences)
         assert differences == missing
 
+    @pytest.mark.exhaustive
     async def test_diverging_events_of_restored_service_are_dead_lettered_by_others(
         self, installation: Installation, tmp_path: Path
     ) -> None:

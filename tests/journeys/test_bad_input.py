@@ -15,6 +15,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import CABINET, COMMISSION, INTAKE, NOTIFICATION, create_convened_sitting, form_separate_body
 from tests.journeys.installation import Installation, Json
+from tests.support.variations import variations
 
 EXAMPLES_PER_ROUTE = 1
 """How many valid and how many invalid requests are generated for each route, from a fixed seed."""
@@ -22,7 +23,7 @@ EXAMPLES_PER_ROUTE = 1
 
 @EMBEDDED_ONLY
 class TestEveryRoute:
-    @pytest.mark.parametrize("prefix", [INTAKE, COMMISSION, NOTIFICATION, CABINET])
+    @pytest.mark.parametrize("prefix", variations([INTAKE, COMMISSION, NOTIFICATION, CABINET], always=[NOTIFICATION]))
     async def test_no_route_returns_a_server_error_for_bad_input(self, installation: Installation, prefix: str) -> None:
         body = await form_separate_body(installation, ["chair", "member-1"])
         sitting = await create_convened_sitting(installation, body=body)

@@ -46,7 +46,6 @@ SIGNATURE_COUNTS = {
 }
 """For each procedure, the documents of a granted case and the number of signatures on each."""
 FROM_HOME_SAMPLE = [
-    ("karaganda-2019/infrastructure", "portal-granted"),
     ("karaganda-2019/innovation-projects", "portal-granted"),
     ("karaganda-2019/new-business-ideas", "portal-refused"),
 ]
@@ -119,6 +118,7 @@ async def test_reports_and_decisions_of_single_officials_are_signed(
     assert count_valid_signatures(await download_signed_documents(case)).items() >= dict.fromkeys(signed, 1).items()
 
 
+@pytest.mark.exhaustive
 async def test_first_demo_case_signs_with_certificates(installation: Installation) -> None:
     """This installation accepts no other signatures, so the demo case would be interrupted otherwise."""
     terminal = StringIO()

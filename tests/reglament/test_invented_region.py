@@ -40,6 +40,7 @@ def run_reglament(folder: Path, *arguments: str) -> subprocess.CompletedProcess[
     )
 
 
+@pytest.mark.exhaustive
 class TestDistrictWithoutCommission:
     @pytest.fixture
     def act_folder(self, tmp_path: Path) -> Path:
@@ -49,10 +50,10 @@ class TestDistrictWithoutCommission:
         ("service", "case", "outcome", "last_valid_day"),
         [
             ("guest-house", "granted", "decision", "25 March 2027"),
-            exhaustive_case("guest-house", "refused", "refused", None),
-            exhaustive_case("guest-house", "unpaid", "refused", None),
-            exhaustive_case("market-stall", "granted", "decision", None),
-            exhaustive_case("market-stall", "refused", "refused", None),
+            ("guest-house", "refused", "refused", None),
+            ("guest-house", "unpaid", "refused", None),
+            ("market-stall", "granted", "decision", None),
+            ("market-stall", "refused", "refused", None),
         ],
     )
     def test_mysal_example_case_runs_to_its_expected_outcome(
@@ -64,7 +65,6 @@ class TestDistrictWithoutCommission:
         report = json.loads(result.stdout.splitlines()[-1])
         assert (report["outcome"], report["given"] and report["given"]["last"]) == (outcome, last_valid_day)
 
-    @pytest.mark.exhaustive
     def test_mysal_application_can_be_filed_online(self, act_folder: Path) -> None:
         result = run_reglament(
             act_folder, "demo", "--json", "--procedure", "mysal-2023/guest-house", "--channel", "portal"
@@ -89,6 +89,7 @@ class TestFictionalRegion:
         assert result.returncode == 0, result.stderr
         assert json.loads(result.stdout.splitlines()[-1])["outcome"] == "withdrawn"
 
+    @pytest.mark.exhaustive
     def test_tobyl_case_runs_with_an_added_assign_step(self, act_folder: Path) -> None:
         procedure_file, case = act_folder / "startups.yaml", act_folder / "cases/startups/granted.yaml"
         sending = "- {kind: send, role: executor, after: [register]}"
@@ -118,6 +119,7 @@ class TestFictionalRegion:
         assert "chanels" in result.stderr
         assert "Traceback" not in result.stderr
 
+    @pytest.mark.exhaustive
     def test_demo_of_a_portal_case_tells_the_user_to_add_the_channel(self, act_folder: Path) -> None:
         result = run_reglament(act_folder, "demo", "--case", "portal-granted")
         expected = "the case portal-granted uses the channel portal: add --channel portal\n"

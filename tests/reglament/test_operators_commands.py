@@ -284,6 +284,7 @@ class TestBackupAndRestore:
         assert (result.returncode, "commission.dump" in result.stderr) == (2, True)
         assert [p.name for p in tmp_path.iterdir()] == ["kept"]  # noqa: ASYNC240 - a listing
 
+    @pytest.mark.exhaustive
     async def test_restore_with_a_truncated_dump_leaves_nothing_behind(self, demo: RunningDemo, tmp_path: Path) -> None:
         demo.run("backup", str(tmp_path / "kept"))
         dump = tmp_path / "kept" / "services" / "notification.dump"

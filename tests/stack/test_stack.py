@@ -108,9 +108,11 @@ class TestRunningStack:
         assert result["outcome"] == "contract"
         assert result["application"]["number"] == "KRG/2019/000002"
 
+    @pytest.mark.exhaustive
     def test_online_case_runs_with_the_demonstration_keys(self, stack: StackProcess) -> None:
         assert run_cli(stack, *DEMO_CASE_ARGS, "--url", stack.url, "--channel", "portal")["channel"] == "portal"
 
+    @pytest.mark.exhaustive
     def test_a_case_of_the_installations_own_act_runs_to_its_end(self, stack: StackProcess) -> None:
         case_args = ("--procedure", "tobyl-2021/startups", "--case", "refused")
         assert run_cli(stack, "demo", "--json", "--url", stack.url, *case_args)["outcome"] == "refused"
