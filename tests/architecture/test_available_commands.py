@@ -38,10 +38,10 @@ NamedEndpoint = tuple[str, Callable[..., Any]]
 
 
 def find_offers() -> Iterator[NamedEndpoint]:
-    """Yield the name and the route function of each `Offer(…)` call in the sources."""
+    """Yield the name and the route function of each `CandidateCommand(…)` call in the sources."""
     for source in list_sources("services", "shared"):
         for node in ast.walk(source.tree):
-            if isinstance(node, ast.Call) and ast.unparse(node.func) == "Offer":
+            if isinstance(node, ast.Call) and ast.unparse(node.func) == "CandidateCommand":
                 module_globals = vars(importlib.import_module(source.module))
                 yield ast.literal_eval(node.args[0]), eval(ast.unparse(node.args[1]), module_globals)
 

@@ -63,7 +63,7 @@ class TestRegisteredApplication:
     def test_admitting_records_an_admitted_event(self) -> None:
         application = make_application()
         application.admit_application("check", EVENT_TIME, None)
-        assert collect_event_names(application) == ["Admitted"]
+        assert collect_event_names(application) == ["AdmittedAfterDocumentCheck"]
 
     def test_correction_records_the_old_and_new_value(self) -> None:
         application = make_application()
@@ -86,7 +86,7 @@ class TestRegisteredApplication:
         application = make_application()
         application.request_withdrawal("cabinet", EVENT_TIME, already_pending=False)
         application.request_withdrawal("cabinet", EVENT_TIME, already_pending=True)
-        assert collect_event_names(application) == ["WithdrawalAsked"]
+        assert collect_event_names(application) == ["ApplicantAskedToWithdraw"]
 
     def test_application_keeps_the_digests_of_its_scans(self) -> None:
         assert make_application().digests == ("a" * 64,)
@@ -103,7 +103,7 @@ class TestExecutorReassignment:
         executor = uuid4()
         application = self._make_assigned_application(executor)
         application.assign_executor(executor, EVENT_TIME, step_is_open=True)
-        assert collect_event_names(application) == ["ExecutorNamed"]
+        assert collect_event_names(application) == ["ExecutorAppointed"]
 
     def _make_assigned_application(self, executor: UUID) -> Application:
         application = make_application()

@@ -81,7 +81,7 @@ class TestWhenCalendarsArePublished:
         )
         changed = rules.apply_calendar_overlay_file(rules.load_all_calendar_rules(), overlay)
         for module in ("services.intake.edition.calendars", "shared.calendar.calendar"):
-            monkeypatch.setattr(f"{module}.get_rules", changed.__getitem__)
+            monkeypatch.setattr(f"{module}.get_calendar_rules", changed.__getitem__)
         _, calendar_event = await self.publish_and_read_events(counter)
         assert (calendar_event["release"], calendar_event["replaces"]) == (
             get_calendar_data_version("kz-2015"),
