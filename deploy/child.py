@@ -13,11 +13,12 @@ _libc = ctypes.CDLL(None, use_errno=True)
 
 
 def exit_with_parent(death_signal: signal.Signals, switch_user: Callable[[], None] | None = None) -> Callable[[], None]:
-    """Return a `preexec_fn` that makes the kernel send `death_signal` to the child when this process ends, for any
-    reason.
+    """Return a `preexec_fn` that makes Linux send `death_signal` to the child when this process ends.
 
-    `switch_user` runs first, because changing the user clears the death signal. The kernel watches the thread that
-    forked, so calling this outside the main thread raises RuntimeError.
+    `switch_user` runs before the signal is set up, because changing the user would clear that setting.
+
+    Raises RuntimeError outside the main thread. Linux sends the signal when the forking thread ends, and other threads
+    may end before the process does.
     """
     _require_main_thread()
     parent = os.getpid()
@@ -36,8 +37,9 @@ def exit_with_parent(death_signal: signal.Signals, switch_user: Callable[[], Non
 def defer_signals() -> Iterator[None]:
     """Delay Ctrl-C and SIGTERM until the `with` block ends. Raises RuntimeError outside the main thread.
 
-    Use it around a fork. An exception from a signal handler inside Python's fork hooks is swallowed, or leaves a lock
-    held forever. It also ensures that the child is recorded, so that it gets stopped too.
+    Use it when starting a child process. If a signal handler raises inside Python's fork hooks, the exception is lost
+    or a lock stays held forever. The delay also lets the caller save a reference to the new child, so that the child is
+    stopped on exit.
     """
     _require_main_thread()
     received_signals: list[int] = []

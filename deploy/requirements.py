@@ -40,7 +40,10 @@ def enforce_requirements(requirements: Iterable[ServerRequirement]) -> None:
 
 
 def check_open_file_limit() -> ServerRequirement:
-    """Check the hard limit on open files and connections. Each process raises its own limit to that value."""
+    """Check that the OS lets a process open enough files and connections.
+
+    Only the hard limit is checked, because each Reglament process raises its soft limit to the hard limit.
+    """
     _, limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     enough = limit == resource.RLIM_INFINITY or limit >= MIN_OPEN_FILES
     message = f"a process may open {limit} files and connections; {MIN_OPEN_FILES} or more are needed (ulimit -Hn, LimitNOFILE)"

@@ -18,10 +18,11 @@ from shared.environment import ConfigurationError
 
 
 async def check_requirements(home: Path) -> list[ServerRequirement]:
-    """Return each system requirement and whether it is met.
+    """Return each requirement for PostgreSQL, Kafka and this machine, and whether it is met.
 
-    Check the servers named in POSTGRES_HOST and KAFKA_BOOTSTRAP. If one is not set, check the data folder's local
-    server instead. If only Kafka is configured, PostgreSQL is not checked.
+    - PostgreSQL: the server in POSTGRES_HOST is checked, or else the data folder's local server. The check is skipped
+      if KAFKA_BOOTSTRAP is set and POSTGRES_HOST is not.
+    - Kafka: the brokers in KAFKA_BOOTSTRAP are checked, or else the data folder's local brokers, if any are running.
     """
     requirements = [check_open_file_limit(), _check_public_address()]
     if os.environ.get("POSTGRES_HOST") or not os.environ.get("KAFKA_BOOTSTRAP"):

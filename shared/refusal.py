@@ -12,11 +12,13 @@ from typing import Any, ClassVar, Self
 class Refused(Exception):
     """The base class of all errors that reject a request because a rule forbids it.
 
-    A subclass's name, in kebab-case, is the error code, and its docstring gives the reason. A class that was renamed
-    keeps its released code with `class NewName(Refused, code="old-name")`.
+    A subclass's name, in kebab-case, is the error code, and its docstring gives the reason. A renamed class keeps its
+    released code with `class NewName(Refused, code="old-name")`.
 
-    `status` is the HTTP status. `param_names` lists the values that its message shows in three languages. These values
-    may be logged, so they must never be personal data. `paragraph` cites the part of the act that the rule comes from.
+    - `status`: the HTTP status.
+    - `param_names`: the names of the values that the translated error message shows. These values may be logged, so
+      they must never be personal data.
+    - `paragraph`: the part of the legal act that the rule comes from.
     """
 
     status: ClassVar[int] = 409

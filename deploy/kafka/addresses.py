@@ -18,10 +18,10 @@ def generate_cluster_id() -> str:
 
 
 def find_free_ports(count: int) -> list[int]:
-    """Return unused ports below the ephemeral range.
+    """Return unused ports for Kafka brokers, below the range that the OS assigns to outgoing connections.
 
-    The system could assign an ephemeral port to an outgoing connection while a broker is down, even to that broker's
-    client.
+    A port in that (ephemeral) range could be taken while its broker is down, even by the broker's own client. The
+    broker could then not restart.
     """
     highest = int(_EPHEMERAL_PORT_RANGE_FILE.read_text().split()[0])
     ports: list[int] = []

@@ -62,9 +62,9 @@ class EmbeddedPostgres:
     """No name prefix is needed, because this server has only our databases."""
 
     def __init__(self, home: Path, hba_file: Path | None = None) -> None:
-        """`hba_file` is a pg_hba.conf with login rules.
+        """Set up the PostgreSQL server in `home` without starting it.
 
-        Without it, anyone who reaches the socket may connect as any role.
+        `hba_file` is a pg_hba.conf with login rules. Without it, anyone who reaches the socket may connect as any role.
         """
         self.home = home.absolute()
         self._hba_settings = {"hba_file": str(hba_file.absolute())} if hba_file else {}

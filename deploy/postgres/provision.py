@@ -19,7 +19,10 @@ FORMAT_ALTER_ROLE_SQL = "select format('alter role %I password %L', $1::text, $2
 CAN_SET_ROLE_SQL = "select pg_has_role(current_user, $1, 'SET')"
 HAS_OTHER_SYSTEMS_DATABASES_SQL = """select exists(select from pg_database
   where datname not in ('postgres', 'template0', 'template1') and datname !~ 'reglament_')"""
-"""Tests whether other systems have databases on this server, and so need access to the default databases."""
+"""SQL that tests whether this PostgreSQL server has databases that do not belong to Reglament.
+
+If it does, public access to `postgres` and `template1` is not revoked, because other systems may need it.
+"""
 
 
 class PostgresCluster(Protocol):
@@ -74,7 +77,7 @@ async def provision_databases(
 async def set_password(admin: asyncpg.Connection, role: str, password: str) -> None:
     """Set a PostgreSQL role's password by sending its SCRAM hash (verifier) instead of the plain text.
 
-    Services can see each other's SQL statements (pg_read_all_stats).
+    A plain password would be visible to the services, which can see running SQL statements (pg_read_all_stats).
     """
     await admin.execute(await admin.fetchval(FORMAT_ALTER_ROLE_SQL, role, compute_scram_verifier(password)))
 

@@ -28,10 +28,14 @@ class OsUserHasNoName(ServerStartFailed):
 def choose_os_user_switch_function(*folders: Path) -> Callable[[], None] | None:
     """Return the function that switches the child process to another OS user before it runs PostgreSQL.
 
-    Return None if the current user can run PostgreSQL. The first choice is a user namespace in which the current user
-    is `nobody`. Files then keep their owner and permissions. If namespaces are forbidden and this process is root, the
-    child really becomes `nobody` and is made the owner of `folders`. Their parent directory must then be open to all
-    users. Raises OsUserHasNoName if neither is possible.
+    The first option that works is used:
+
+    - If the current user can run PostgreSQL, return None.
+    - Enter a user namespace in which the current user appears as `nobody`. Files keep their owner and permissions.
+    - If this process is root, really become `nobody`, who is made the owner of `folders`. The parent directory of
+      `folders` must be open to all users.
+
+    Raises OsUserHasNoName if no option works.
     """
     if os.geteuid() != 0 and _has_user_name():
         return None
@@ -76,7 +80,10 @@ def switch_to_user_nobody() -> None:
 
 
 def change_owner(folders: Iterable[Path], user: int, group: int) -> None:
-    """Change the folders' owner recursively. Each folder itself comes last, so an interrupted run is repeated."""
+    """Change the owner of these folders and their contents. Skip a folder that already has this owner.
+
+    The folder itself is changed after its contents. After an interruption, the next call therefore does not skip it.
+    """
     for folder in folders:
         if folder.stat().st_uid != user:
             for path in (*folder.rglob("*"), folder):

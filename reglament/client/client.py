@@ -30,10 +30,10 @@ class Answered(Exception):
 
 
 def _format_problem_lines(problem: dict[str, Any]) -> Iterator[str]:
-    """Yield the summary line of an error response, then one line for each invalid field.
+    """Yield the summary line of an API error response, then one line for each invalid field.
 
-    A field error that only repeats the title is skipped. Each field error says how to fix it, so the response's general
-    advice is shown only when no field errors remain.
+    A field error that only repeats the response's title is skipped. The response's general advice is shown only if no
+    field error is shown, because each field error has its own advice.
     """
     fields = [error for error in problem.get("errors") or () if not error["what"].startswith(problem["title"])]
     yield _join_sentences(problem.get("title"), problem.get("detail"), "" if fields else problem.get("fix"))
@@ -112,7 +112,7 @@ class Client:
     async def put(self, path: str, body: Any) -> Any:
         """Send a PUT request without an idempotency key.
 
-        Use it to change settings, as opposed to performing a step of a procedure.
+        Use this method to change settings. To perform a step of a procedure, use `command`.
         """
         return _parse_json_or_raise_api_error(await self.http.put(path, json=body, headers=self._build_headers()))
 

@@ -48,10 +48,10 @@ def known() -> tuple[str, str]:
 
 
 def may_go_by_proxy(url: str) -> bool:
-    """Return True if requests to the URL may use an HTTP proxy, which is allowed only for encrypted requests to another
-    machine.
+    """Return True if requests to this URL may use an HTTP proxy.
 
-    A proxy could read the token of an unencrypted request, and it cannot reach this machine's loopback address.
+    Only encrypted requests to another machine may. A proxy could read the access token in an unencrypted request. A
+    proxy also cannot reach this machine's loopback address.
     """
     target = httpx.URL(url)
     return target.scheme in ("https", "wss") and not _is_loopback(target.host)

@@ -18,11 +18,13 @@ Entry = dict[str, Any]
 
 
 async def stuck(client: Client) -> dict[str, Any]:
-    """Collect delayed or failed event processing from every service, oldest first. Raises Answered if the API returns
-    an error.
+    """Ask every service which events are delayed or have failed, and return the report for `reglament stuck`.
 
-    Each entry has the service, the kind of problem, the subject (the id of what the events are about), the case number,
-    a description and the time when the wait began.
+    - `waiting`: the problems, oldest first. Each has the service, the kind of problem, the subject (the id of what the
+      events are about), the case number, a description and the time when the wait began.
+    - `oldest_transaction`: the oldest open database transaction, if any.
+
+    Raises Answered if the API returns an error.
     """
     found: list[Entry] = []
     oldest: list[dict[str, Any]] = []
@@ -85,9 +87,10 @@ async def _fetch_case_numbers(client: Client, subjects: Iterable[str]) -> dict[s
 
 
 def _pick_oldest_transaction(found: list[dict[str, Any]]) -> dict[str, Any] | None:
-    """Return the oldest of the reported transactions, preferring reports that have a start time.
+    """Return the oldest of the open database transactions that the services reported, or None.
 
-    Only the service that owns a database session can see its start time and state.
+    A service can see a transaction's start time and state only if the database session is its own. So reports without a
+    start time are used only if no report has one.
     """
     with_start_time = [t for t in found if t["since"]]
     return min(with_start_time, key=lambda t: str(t["since"])) if with_start_time else next(iter(found), None)

@@ -67,9 +67,9 @@ class Show:
 
 
 def until(step: dict[str, Any]) -> str:
-    """Format the deadline of an open step.
+    """Format the deadline of a step that is not done yet, as "until <time>".
 
-    If a possible outcome of the step has a separate deadline, include that too.
+    A step can have a separate deadline for one of its outcomes, such as a refusal. Those deadlines are listed too.
     """
     terms = [f"until {_format_time(step['due'])}"] if step["due"] else []
     return (
@@ -93,7 +93,10 @@ def _parse_entry_time(entry: dict[str, Any]) -> datetime:
 
 
 def _get_timeline_action_grouping_key(entry: dict[str, Any]) -> tuple[object, ...]:
-    """Return a key that is equal for identical actions of several people, such as members who sign a protocol."""
+    """Return the key by which timeline entries are grouped when several people perform the same action.
+
+    For example, the entries of all members who sign one protocol get the same key.
+    """
     return tuple(entry.get(key) for key in ("at", "title", "outcome", "role_name", "standing"))
 
 

@@ -29,10 +29,11 @@ Maps an event's (stream, version) to (service at fault, description).
 
 @dataclass
 class Verification:
-    """One consistency check of all services.
+    """One run of `reglament verify`, which checks that the stored data of all services is consistent.
 
-    `seen` is called with each difference when it is found. `patience` is how many seconds to wait for events in transit
-    after the first full comparison. `facts` counts the compared events by source service.
+    - `seen`: called with each difference as soon as it is found.
+    - `patience`: how many seconds to wait, after the first full comparison, for events that are still being delivered.
+    - `facts`: the number of compared events, by the service that published them.
     """
 
     client: Client
@@ -92,9 +93,10 @@ class Verification:
                 self.unsettled[part] = {place: now[place] for place in self.unsettled[part] if place in now}
 
     async def _find_differing_events(self, source: str, reader: str, after: str | None, until: str | None) -> Wrong:
-        """Return the events that differ between source and subscriber in one range.
+        """Return the events in one range that differ between the publishing service and a subscribing service.
 
-        The subscriber is queried first, so an event written between the two queries does not look lost at the source.
+        The subscriber is queried first. In the opposite order, an event written between the two queries could appear
+        only at the subscriber. The publisher would then seem to have lost that event.
         """
         copy = _index_events_by_position(await self._fetch_event_range(reader, source, after, until, listed=True))
         original = _index_events_by_position(await self._fetch_event_range(source, source, after, until, listed=True))

@@ -113,9 +113,10 @@ def _check_actions_in_time_order(example_case: ExampleCase) -> Iterator[Regulati
 
 
 def _check_step_prerequisites(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that no action in the script comes before a manual step that it depends on.
+    """Check that an example case's script performs the procedure's steps in an allowed order.
 
-    That step must have been done earlier with the required outcome, or have been skipped.
+    A step may depend on an earlier manual step. The script must then perform the earlier step first, with the required
+    outcome, unless the earlier step is skipped in this case.
     """
     for i, act in enumerate(example_case.acts):
         done = {a.do: a.outcome for a in example_case.acts[:i]}
@@ -186,9 +187,10 @@ def _check_expected_outcome(example_case: ExampleCase, procedure: Procedure) -> 
 
 
 def _check_expected_actions(example_case: ExampleCase, procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that an example case's list of expected actions agrees with its script.
+    """Check that an example case's expected result (`expect.actions`) agrees with its script.
 
-    The script must start every action in the list. Every action that the script completes must be in the list.
+    The expected result lists actions of the procedure, and each such action consists of steps. The script must start
+    every listed action. If the script completes an action, that action must be listed.
     """
     expected = [action.code for action in example_case.expect.actions]
     actions_by_code = {action.code: action for action in procedure.actions}

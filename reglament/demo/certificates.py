@@ -24,9 +24,11 @@ CERTIFICATE_AUTHORITY_KEY_USAGE = {"key_cert_sign", "crl_sign"}
 
 
 class SigningKey(Protocol):
-    """A private key that can sign.
+    """A private key that can create digital signatures.
 
-    `public_key_info` is its public key; `hashing` and `signing` identify its digest and signature algorithms.
+    - `public_key_info`: the matching public key.
+    - `hashing`: the identifier of the digest algorithm.
+    - `signing`: the identifier of the signature algorithm.
     """
 
     hashing: str

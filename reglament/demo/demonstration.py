@@ -23,7 +23,10 @@ from shared.procedure.editions import PublishedEdition, load_all_editions
 from shared.texts.languages import Language
 
 CONNECTION_LIMITS = httpx.Limits(keepalive_expiry=3)
-"""Drop idle connections early: the servers close them after five seconds, which could break a request."""
+"""Connection limits that make the HTTP client drop an idle connection after three seconds.
+
+The servers close idle connections after five seconds. A request sent at that moment could fail.
+"""
 
 
 @cache
@@ -76,7 +79,8 @@ class DemoSession:
 async def _seed_demo_data(operator: Client, procedures: list[PublishedEdition]) -> None:
     """Create the demo accounts, commissions, councils and budgets.
 
-    If several procedures share a commission or council, it is created as of the earliest of their start dates.
+    Each procedure has its own demo start date. A commission or council that serves several procedures is formed on the
+    earliest of these dates.
     """
     editions = [p.edition for p in procedures]
     providers = dict.fromkeys(place for e in editions for place in list_provider_codes(e))

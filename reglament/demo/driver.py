@@ -34,14 +34,14 @@ CaseStateCallback = Callable[[dict[str, Any]], None]
 
 @dataclass
 class ExampleCaseDriver:
-    """Plays the script of one example case through the API. After each action, `seen` is called with the case's state
-    as the applicant sees it.
+    """Plays the script of one example case through the API.
 
-    Each kind of action in the script has a method of the same name. The method returns the consistency token (`after`)
-    of its last command, or an empty string.
+    Each kind of scripted action has a method of the same name. The method returns the consistency token (`after`) of
+    its last command, or an empty string.
 
-    If `by_certificate` is true, officials sign with digital certificates. If the application is filed online, everyone
-    signs with certificates.
+    - `seen`: called after each action with the case's state, as the applicant sees it.
+    - `by_certificate`: if true, officials sign with digital certificates. If the application is filed online, everyone
+      signs with certificates regardless of this flag.
     """
 
     stage: DemoEnvironment
@@ -227,7 +227,7 @@ class ExampleCaseDriver:
         return str(result["after"])
 
     async def check(self, act: ScriptedCaseAction) -> str:
-        """Admit the application after the document check, or refuse it on the scripted ground."""
+        """Record the result of the document check: admit the application, or refuse it for the reason in the script."""
         path = f"/api/intake/v1/applications/{self.application}"
         if act.outcome == "admitted":
             return await self.send_command(
@@ -248,7 +248,7 @@ class ExampleCaseDriver:
         )
 
     async def send(self, act: ScriptedCaseAction) -> str:
-        """Send the application's materials to the next participant."""
+        """Send the application's documents on for review, as the demo user responsible for the `send` step."""
         return await self.send_command(
             self.find_username_for_step_kind("send"), f"/api/intake/v1/applications/{self.application}/materials", {}
         )
@@ -311,7 +311,7 @@ class ExampleCaseDriver:
         return await self.send_signed_command(EXPERT_USERNAMES[0], f"{path}/conclusion", payload)
 
     async def report(self, act: ScriptedCaseAction) -> str:
-        """File the signed report of a report step, with the scripted outcome."""
+        """Submit a signed report on the application, with the outcome that the example case's script states."""
         step = self.find_step_for_action(act)
         payload = {"step": step.code, "outcome": act.outcome, "findings": "Үй-жай орнында қаралды."}
         return await self.send_signed_command(
@@ -319,7 +319,7 @@ class ExampleCaseDriver:
         )
 
     async def pass_on(self, act: ScriptedCaseAction) -> str:
-        """Forward the case's documents to the next participant."""
+        """Forward the case's documents to whoever handles them next, as the demo user responsible for this step."""
         step = self.find_step_for_action(act)
         path = f"/api/expertise/v1/applications/{self.application}/passed-papers"
         return await self.send_command(DEMO_USERNAME_BY_ROLE[step.role], path, {"step": step.code})
@@ -464,7 +464,7 @@ class ExampleCaseDriver:
         return await self.send_signed_command(self.find_username_for_step_kind("determine"), f"{path}/grant", payload)
 
     async def pay(self, act: ScriptedCaseAction) -> str:
-        """Record the payment to the people on the list of recipients."""
+        """Record that the benefit was paid to the people on the application's list of recipients."""
         return await self.send_command(
             self.find_username_for_step_kind("pay"), f"/api/commission/v1/lists/{self.application}/payment", {}
         )
@@ -484,7 +484,7 @@ class ExampleCaseDriver:
         )
 
     async def register_result(self, act: ScriptedCaseAction) -> str:
-        """Register the result documents."""
+        """Record that the office has registered the documents that the applicant will receive as the case's result."""
         return await self.send_command(
             self.find_username_for_step_kind("register-result"), f"{self._case_result_api_path}/registration", {}
         )

@@ -46,12 +46,13 @@ LocalTime = Annotated[str, AfterValidator(_validate_local_time)]
 class ScriptedCaseAction(RegulationModel):
     """One action in the script of an example case. Times are in the time zone of the legal act.
 
-    `do` is a kind of procedure step, or one of withdraw, decline, close, ask-for-corrections and correct-package. It
-    can also be `overdue`, which waits until the overdue steps have been escalated.
-
-    `step` selects the step if several have that kind. `stated` is the real time of an action that is recorded later.
-    `counter` is the place of registration if there are several. `what` is the benefit proposed or granted, and `count`
-    is its quantity.
+    - `do`: a kind of procedure step, or one of withdraw, decline, close, ask-for-corrections and correct-package. The
+      value `overdue` only waits until the overdue steps have been escalated.
+    - `step`: the code of the step, if the procedure has several steps of that kind.
+    - `stated`: when the action really happened, if it is recorded later.
+    - `counter`: where the application is registered, if there are several such places.
+    - `what`: the benefit that is proposed or granted.
+    - `count`: the quantity of that benefit.
     """
 
     do: Annotated[str, AfterValidator(_validate_action_kind)]
@@ -81,8 +82,9 @@ class ExpectedAction(RegulationModel):
 
 
 class ExpectedEscalation(RegulationModel):
-    """An escalation that an example case expects: an overdue action is reported to the head of the office, or that
-    report is withdrawn.
+    """An escalation event that an example case must produce.
+
+    `ActionEscalated` reports an overdue action to the head of the office. `EscalationWithdrawn` cancels that report.
     """
 
     event: Literal["ActionEscalated", "EscalationWithdrawn"]

@@ -45,10 +45,13 @@ def list_example_case_files_in_folder(folder: Path, procedure: str) -> list[Path
 
 
 def load_example_case(code: str, name: str, channel: str = "paper") -> tuple[PublishedEdition, ExampleCase]:
-    """Return a procedure and one of its example cases.
+    """Return the procedure with this code and its example case called `name`.
 
-    First try the name with the filing channel as a prefix, such as `portal-granted`. Then try the plain name. Then take
-    the first case whose outcome equals the name, such as `contract`, `extract` or `refused`.
+    The case is looked up in this order:
+
+    1. The name with the filing channel as a prefix, such as `portal-granted`.
+    2. The plain name.
+    3. The first case whose outcome equals the name, such as `contract`, `extract` or `refused`.
 
     Raises UnknownExampleCase, which lists the available names, or InvalidRegulation.
     """

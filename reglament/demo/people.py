@@ -22,7 +22,8 @@ COMMISSION_MEMBER_USERNAMES = ("chair", "deputy", "member-1", "member-2", "membe
 VOTING_ORDER = ("member-1", "member-2", "member-3", "deputy", "chair")
 """The order in which the demo commission members vote, with the chair last.
 
-The first members in this order cast the script's votes in favour, and the next ones cast the votes against.
+An example case states only the numbers of votes. With three in favour and one against, the first three members vote in
+favour and the fourth votes against.
 """
 VILLAGE_OFFICE_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD)
 """The only roles that demo users get at the local offices of villages and other settlements.

@@ -20,11 +20,12 @@ COMMISSION_SEAT_BY_USERNAME = {"chair": "chair", "deputy": "deputy", "secretary"
 
 
 async def create_accounts(operator: Client, people: Sequence[DemoUser], providers: Iterable[str]) -> dict[str, str]:
-    """Create or update the demo users' accounts, with their roles at these service providers. Return the account ids by
-    username.
+    """Create or update the demo users' accounts, and return the account ids by username.
 
-    If the last user in the list can already log in, no passwords are set, because setting a password ends the user's
-    current sessions.
+    Each user gets their roles at the given service providers (government offices).
+
+    Setting a password ends the user's current sessions, so passwords are set only when needed. If the last user in the
+    list can already log in, all users are assumed to have their passwords.
     """
     password = {} if await _can_log_in(operator, people[-1]) else {"password": DEMO_PASSWORD}
     accounts, providers = {}, list(providers)

@@ -159,9 +159,9 @@ async def run_portal(settings: Settings) -> None:
 async def find_readiness_problems(node: ServiceNode) -> dict[str, str]:
     """Return the failing readiness checks that should keep requests away from this process.
 
-    One failure is ignored: the service was restored from an old backup and lacks events that other services have. It
-    must stay reachable, so that operators can ask it which events it lacks. The service's own /ready route still
-    reports that state.
+    The failure `RestoredBehind` is left out. It means that the service was restored from an old backup and lacks events
+    that other services have. Such a service must stay reachable, so that operators can ask which events are missing.
+    The service's own /ready route still reports this failure.
     """
     return {
         component: reason

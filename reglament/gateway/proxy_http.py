@@ -172,9 +172,10 @@ async def _stream_request_body(receive: Receive) -> AsyncIterator[bytes]:
 
 
 async def _stream_response(response: httpcore.Response, send: Send) -> None:
-    """Stream the upstream response to the caller. If it breaks off, the error closes the caller's connection too.
+    """Stream a service's response to the client.
 
-    A truncated response must not look complete.
+    If the service's response breaks off, the exception is not caught, so the client's connection closes too. Otherwise
+    the client could mistake a truncated response for a complete one.
     """
     try:
         await send(
@@ -199,7 +200,11 @@ def _is_event_stream(response: httpcore.Response) -> bool:
 
 
 async def _stream_until_disconnect(receive: Receive, streaming: Coroutine[Any, Any, None]) -> None:
-    """Stream a response until it ends or the client disconnects. Only an ASGI message reveals the disconnect."""
+    """Stream a response until it ends or the client disconnects.
+
+    Sending data does not reveal that the client has gone. So a second task waits for the ASGI message
+    `http.disconnect`.
+    """
     streaming_task, disconnect_task = asyncio.create_task(streaming), asyncio.create_task(_wait_for_disconnect(receive))
     await asyncio.wait({streaming_task, disconnect_task}, return_when=asyncio.FIRST_COMPLETED)
     stream_ended = streaming_task.done()

@@ -105,7 +105,10 @@ async def _forward_to_service(socket: ClientConnection, receive: Receive) -> Non
 
 
 async def _forward_to_client(socket: ClientConnection, send: Send) -> None:
-    """Forward the service's frames until its socket closes. A client that disconnects also closes that socket."""
+    """Forward WebSocket frames from the service to the client until the connection to the service closes.
+
+    That connection is also closed when the client disconnects, so the forwarding ends then too.
+    """
     async for frame in _read_frames(socket):
         await send({"type": "websocket.send", "text" if isinstance(frame, str) else "bytes": frame})
     code = socket.close_code or WEBSOCKET_CLOSE_ABNORMAL

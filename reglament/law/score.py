@@ -36,9 +36,9 @@ EXIT_NOT_ENOUGH_DATA = 3
 
 
 class HypotheticalReportedValue(StrictReportedDataModel):
-    """A hypothetical value for one reported fact of one organisation.
+    """Input for a what-if calculation of evaluation scores: a new value for one data item of one organisation.
 
-    In a what-if calculation, it replaces all values reported for that fact.
+    The new value replaces all values that were really reported for that data item (`fact`).
     """
 
     organisation: ValidatedBusinessId

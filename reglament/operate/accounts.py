@@ -118,7 +118,7 @@ def _format_one_time_code(code: Mapping[str, Any]) -> str:
 
 @app.command("revoke")
 def revoke_roles(account: AccountArgument, role: RolesOption, as_json: JsonOutputOption = False) -> None:
-    """Revoke roles from an account. A logged-in user keeps them for a few more minutes."""
+    """Revoke roles from an account. A user who is logged in keeps the roles for a few more minutes."""
     grants = [_parse_role_grant(r) for r in role]
 
     async def send_revoke_requests(client: "Client") -> dict[str, Any]:

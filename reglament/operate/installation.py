@@ -17,7 +17,10 @@ Restore a later backup, or one that holds the complete event store."""
 
 
 def _parse_service_name(name: str) -> str:
-    """Validate a service name. Typer cannot restrict a repeatable option to a list of choices."""
+    """Return the service name given on the command line, or raise BadParameter if there is no such service.
+
+    The name is checked here because Typer cannot restrict a repeatable option to a list of choices.
+    """
     if name not in SERVICES:
         raise typer.BadParameter(f"there is no service {name}; there are: {', '.join(SERVICES)}")
     return name

@@ -52,9 +52,12 @@ def show_dead_letter(
     subject: EventSubjectIdArgument = None,
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Show a dead letter in full.
+    """Show the details of a dead letter: an event or Kafka record whose processing failed.
 
-    For an event: `show SERVICE READER SUBJECT`. For a Kafka record, printed in base64: `show SERVICE RECORD`.
+    For an event: `show SERVICE READER SUBJECT`. READER is the subscriber that failed. SUBJECT is the id of what the
+    event is about, such as an application.
+
+    For a Kafka record, printed in base64: `show SERVICE RECORD`.
     """
 
     async def fetch_details(client: "Client") -> Any:
@@ -75,9 +78,12 @@ def retry_dead_letter(
     subject: EventSubjectIdArgument = None,
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Process a dead letter again.
+    """Process a dead letter (a failed event or Kafka record) again.
 
-    For an event: `retry SERVICE READER SUBJECT`. For a Kafka record: `retry SERVICE RECORD`.
+    For an event: `retry SERVICE READER SUBJECT`. READER is the subscriber that failed. SUBJECT is the id of what the
+    event is about, such as an application.
+
+    For a Kafka record: `retry SERVICE RECORD`.
     """
     path = f"parked/{what}/{subject}/retry" if subject else f"records/parked/{what}/retry"
     print_result(call_api(lambda client: client.command(f"/api/{service}/v1/{path}")), as_json, lambda _: "Done.")
@@ -91,10 +97,12 @@ def discard_dead_letter(
     fact: EventIdArgument = None,
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Discard a dead letter without processing it.
+    """Discard a dead letter (a failed event or Kafka record) without processing it.
 
-    For an event, which stays in the event store: `discard SERVICE READER SUBJECT FACT`. For a Kafka record, which is
-    deleted permanently: `discard SERVICE RECORD`.
+    For an event: `discard SERVICE READER SUBJECT FACT`. READER is the subscriber that failed, SUBJECT is the id of what
+    the event is about, and FACT is the event's id. The event stays in the event store.
+
+    For a Kafka record: `discard SERVICE RECORD`. The record is deleted permanently.
     """
     path = f"parked/{what}/{subject}/{fact}" if fact else f"records/parked/{what}"
     print_result(

@@ -40,9 +40,11 @@ class ProcessStatus:
 
 @dataclass(frozen=True)
 class StackState:
-    """The supervisor and its processes.
+    """State of a running multi-process installation: its supervisor and the supervised processes.
 
-    `begun` is the supervisor's start time in kernel ticks. It is stored because a process id alone can be reused.
+    - `supervisor`: the supervisor's process id.
+    - `begun`: the supervisor's start time in kernel ticks. It tells the supervisor apart from a later process that gets
+      the same id.
     """
 
     supervisor: int

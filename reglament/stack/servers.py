@@ -17,7 +17,10 @@ POSTGRES_PORT = 5432
 RESTART_DELAY_SECONDS = 1.0
 """Minimum time between two restarts of a server."""
 BROKER_STOP_TIMEOUT_SECONDS = 8.0
-"""Time allowed for the brokers to stop. With three brokers, the last ones lose their quorum and would hang."""
+"""How long to wait for the local Kafka brokers to stop.
+
+The wait needs a limit. When a cluster of three brokers stops, the last brokers lose their quorum and can hang.
+"""
 
 
 class LocalServers:

@@ -51,10 +51,12 @@ class ServiceReplica:
 
 
 class Supervisor:
-    """Starts each Compose service once its dependencies are met, and keeps `counts` processes of it (default: one).
+    """Runs the services of docker-compose.yml as local processes, starting each once its dependencies are met.
 
-    `compose` loads the services with the given variables. The gateway listens at `url`. The caller manages PostgreSQL
-    and Kafka, and `list_servers` reports their status.
+    - `compose`: a function that loads the Compose services with the given variables substituted.
+    - `counts`: how many processes to keep running for each service. The default is one.
+    - `url`: where the gateway listens.
+    - `list_servers`: a function that reports the status of PostgreSQL and Kafka, which the caller manages.
     """
 
     def __init__(

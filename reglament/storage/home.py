@@ -74,7 +74,10 @@ class InstallationHome:
 
     @cached_property
     def secret(self) -> bytes:
-        """Secret key for keyed digests and one-time codes."""
+        """The installation's secret key, used to compute keyed hashes and one-time codes.
+
+        It is created on first use.
+        """
         return bytes.fromhex(self._read_or_create_file("secret", lambda: secrets.token_hex(32)))
 
     @cached_property

@@ -23,10 +23,13 @@ PAGE_SIZE = 10_000
 
 
 async def record_missing_events(cluster: PostgresCluster) -> dict[str, int]:
-    """Find the public events that a service lost in a restore but that other services still have copies of.
+    """Record the public events that each service lost in a restore, and return their number by service.
 
-    Record them in that service's database and return the counts by service. A service's own streams have no gaps. So
-    individual events are compared only in streams where a copy has a higher latest version.
+    An event is lost if another service has a copy but the publishing service does not have the original. The list is
+    written to the publishing service's database.
+
+    A restore can lose only the last events of a stream. So events are compared one by one only in streams where the
+    copy has a higher latest version than the original.
     """
     return {service: await _record_missing_events_of_service(cluster, service) for service in SERVICES}
 

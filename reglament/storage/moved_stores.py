@@ -36,7 +36,10 @@ async def is_restored_from_other_postgres_cluster(dsn: str) -> bool:
 
 
 async def repair_event_store_after_cluster_move(dsn: str, role: str) -> None:
-    """Reset transaction ids, checkpoints and read models in one transaction.
+    """Make an event store usable after it was moved from another PostgreSQL server.
+
+    The old server's transaction ids mean nothing on this server. So the stored transaction ids, the checkpoints and the
+    read models are reset, all in one transaction.
 
     `dsn` must connect as the database's owner. `role` is the service's database role.
     """

@@ -133,7 +133,10 @@ async def _restore_databases(cluster: PostgresCluster, files: dict[str, Path]) -
 
 @asynccontextmanager
 async def _drop_databases_on_failure(cluster: PostgresCluster) -> AsyncIterator[None]:
-    """Require that none of the databases exists yet, and drop them all if the block fails."""
+    """Context manager for a restore: drop the installation's databases if the `with` block fails.
+
+    It first checks that none of these databases exists yet, so only newly created ones are dropped.
+    """
     names = [cluster.database_name_prefix + get_database_name(name) for name in stores.DATABASES]
     async with open_session(cluster.build_database_dsn("postgres")) as admin:
         if existing := await admin.fetchval(
@@ -156,9 +159,10 @@ def _require_empty_data_folder(home: Path) -> None:
 
 
 def require_recent_backup(vault: Path, now: datetime) -> None:
-    """Raise BackupOrRestoreError if the vault's backup is too old.
+    """Raise BackupOrRestoreError if the backup of the key vault is older than the limit in `backup.yaml`.
 
-    A demo's backup never expires, as its people are fictional.
+    An old backup may hold the encryption keys of people whose data has since been erased. A demo's backup never
+    expires, because its people are fictional.
     """
     if json.loads((vault / "installation.json").read_text())["demonstration"]:
         return

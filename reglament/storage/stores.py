@@ -79,9 +79,9 @@ async def open_event_store(cluster: PostgresCluster, service: str) -> EventStore
 
 
 async def open_encryption_key_vault(cluster: PostgresCluster, service: str) -> KeyVault:
-    """Open the key vault with this service's database privileges.
+    """Open the vault of encryption keys with this service's database privileges.
 
-    A service without access to the vault gets an empty one.
+    A service that has no access to the vault gets a stand-in that holds no keys.
     """
     if service not in KEY_VAULT_PRIVILEGES_BY_SERVICE:
         return DisabledKeyVault()

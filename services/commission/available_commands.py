@@ -88,5 +88,8 @@ async def offer_sitting_commands(
 
 
 def _list_benefit_choices(gives: dict[str, Any], language: Language) -> dict[str, str]:
-    """Return the benefit labels in the order of the act, which the read model's JSON does not preserve."""
+    """Return the label of each benefit by code, in the order in which the act lists the benefits.
+
+    They are sorted here because the read model stores them as JSON, which does not keep the order of keys.
+    """
     return {code: gives[code]["choice"][language] for code in sorted(gives, key=lambda c: gives[c].get("place", 0))}

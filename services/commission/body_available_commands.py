@@ -46,7 +46,8 @@ def offer_create_deciding_body_commands(
 def offer_membership_commands(body: DecidingBody, today: date, sample_account: UUID) -> Iterator[CandidateCommand]:
     """Yield the commands that appoint people to a commission or council or remove them.
 
-    `sample_account` is used for the dry run.
+    The appointment command is tried without saving (a dry run) to see whether it is available. `sample_account` is the
+    person appointed in that try.
     """
     path_params, current_tenures = {"body": body.body}, [tenure for tenure in body.tenures if tenure.until is None]
     for seat, role in ROLE_BY_SEAT.items():

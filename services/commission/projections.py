@@ -1,6 +1,7 @@
 """The docket: a read model with one row per case, holding its title, open commission steps and missing signatures.
 
-It finds the cases that wait for a sitting, and the people for whom a sitting or a contract waits.
+It is used to find the cases that still need a sitting, and the people who still have to act at a sitting or sign a
+contract.
 """
 
 from collections.abc import Iterable

@@ -21,10 +21,10 @@ def build_new_or_repeated_step_completion(
     parts: dict[str, tuple[str, ...]] | None = None,
     pins: Sequence[str] = (),
 ) -> StepDone:
-    """Build the step data for an event that completes the step of this kind, or one part of it.
+    """Build the `StepDone` record for an event that completes the case's step of this kind, or one part of it.
 
-    If the step is already complete, the data repeats the completion with its original deadline and its current
-    dependencies. Raises StepNotOpenYet or StepTimeBeforePrerequisite.
+    The step may already be complete. The new record then keeps the deadline of the earlier completion, but lists the
+    events that the step depends on now. Raises StepNotOpenYet or StepTimeBeforePrerequisite.
     """
     step = case.get_current_step(kind).code
     previous = _find_completion_event(case, step, part)
@@ -43,7 +43,7 @@ def build_new_or_repeated_step_completion(
 
 
 def build_step_undo_data(case: Case, kind: str, at: datetime) -> StepDone:
-    """Build the step data that undoes the step of this kind."""
+    """Build the `StepDone` record that an event carries when it undoes the case's step of this kind."""
     return case.build_step_undo_data(case.get_current_step(kind).code, at)
 
 

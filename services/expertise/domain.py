@@ -64,7 +64,7 @@ class ExpertExamination(Aggregate):
         expert: UUID
         by: UUID
         reason: Personal | str
-        """Encrypted with the replaced expert's key. Old events hold plain text."""
+        """The reason for replacing the expert, encrypted with that expert's key. Old events hold it as plain text."""
         at: datetime
 
     class ExpertOpinionGiven(Aggregate.Event):
@@ -182,8 +182,8 @@ class ExpertExamination(Aggregate):
     def get_earliest_allowed_action_time(self, *, after_all_activity: bool) -> datetime:
         """Return the earliest time to which a command on this examination may be backdated.
 
-        Normally this is when the experts last changed. With `after_all_activity`, or once a conclusion is filed, it is
-        the time of the latest activity.
+        Normally this is the last time that experts were assigned or replaced. If a conclusion is filed, or
+        `after_all_activity` is set, it is the time of the examination's latest activity.
         """
         return self.last_activity_at if after_all_activity or self.conclusions else self.experts_set_at
 

@@ -122,12 +122,18 @@ async def _check_command_and_load_examination(
     *,
     after_all_activity: bool = False,
 ) -> tuple[datetime, Case, ExpertExamination]:
-    """Check a command on an examination. Return the time at which it legally takes effect, the case and the
-    examination.
+    """Load an expert examination and check that the caller may run a command on it.
 
-    The caller must hold the role at the case's service provider (government office), and the case must not have ended.
-    The time must not be before the materials arrived, or before the activity that the command builds on. Whether the
-    procedure step is open is checked later, when the step is completed.
+    Return the time at which the command legally takes effect, the case and the examination.
+
+    The checks are:
+
+    - The caller holds `role` at the government office that handles the case.
+    - The case has not ended.
+    - The command is not backdated to before the documents arrived, or before an action that it depends on. For example,
+      an opinion cannot be dated before the experts were assigned.
+
+    Whether the procedure step is open is checked later, when the step is completed.
     """
     at, case = command.resolve_action_time(work), await load_case(work, application)
     acting.caller.require_service_provider_role(role, provider=case.registered.provider)

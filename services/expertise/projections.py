@@ -1,9 +1,12 @@
-"""The read models of the expertise service. They hold no personal data.
+"""The three read models of the expertise service. They hold no personal data.
 
-One lists every application that the institute examines or has examined. Two more show who will decide on an
-application. The first stores, by service provider and procedure, the commission or council that last had an application
-on its agenda. The second stores the members invited to its last sitting (meeting). The members are unknown here before
-its first sitting.
+- Examinations: every application that the institute examines or has examined.
+- Deciding bodies: for each service provider and procedure, the commission or council that last had such an application
+  on its agenda.
+- Members: the people invited to that commission's or council's last sitting (meeting).
+
+The last two together show who will decide on an application. Before a commission's first sitting, this service does not
+know its members.
 """
 
 from collections.abc import Sequence
@@ -126,8 +129,9 @@ def _get_time_limit_start(case: Case, open_step: OpenStep | None, done: list[Ste
 
 
 async def filter_deciding_body_members(pool: DbPool, registered: AnyRegistered, accounts: Sequence[UUID]) -> list[UUID]:
-    """Return the given accounts that belong to members of the commission or council that decides on such
-    applications.
+    """Return those of the accounts whose owners sit on the commission or council that will decide the application.
+
+    The commission or council is found by the application's service provider and procedure.
     """
     members = await pool.fetchval(DECIDING_BODY_MEMBERS_SQL, registered.provider, registered.procedure) or []
     return [account for account in accounts if account in members]

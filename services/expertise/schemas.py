@@ -23,8 +23,9 @@ PersonalText = str | None
 class ExpertExaminationListItem(BaseModel):
     """One item in the list of expert examinations.
 
-    `state` is `to-name` (no experts assigned yet), `under-way` or `concluded`. If the case ended without a conclusion,
-    it says how the case ended. `since` is the start of the examination's time limit.
+    - `state`: `to-name` (no experts are assigned yet), `under-way` or `concluded`. If the case ended without a
+      conclusion, `state` says how the case ended.
+    - `since`: when the examination's time limit started.
     """
 
     id: UUID
@@ -60,7 +61,8 @@ class ExpertOpinionResponse(ExpertFindingsResponse):
 class ExpertConclusionResponse(ExpertFindingsResponse):
     """One filed version of the experts' conclusion.
 
-    `text` is exactly what was hashed. `intact` is false once personal data in it was erased.
+    - `text`: the exact content from which `digest` was calculated.
+    - `intact`: false if personal data has since been erased from the conclusion.
     """
 
     number: int
@@ -76,12 +78,14 @@ class ExpertConclusionResponse(ExpertFindingsResponse):
 
 @published_as("ExpertiseShown")
 class ExpertExaminationResponse(BaseModel):
-    """One expert examination. Send `version` in If-Match. `materials` are the SHA-256 digests of the examined
-    documents.
+    """The expert examination of one application.
 
-    `conflicts` lists the experts who declared a conflict of interest. Only the institute's head, the auditor and that
-    expert see the reason. Until the conclusion is filed, `opinions` holds only the caller's own opinion; the
-    institute's head, the auditor and the lead expert see all.
+    - `version`: the value to send in the If-Match header of a command.
+    - `materials`: the SHA-256 digests of the examined documents.
+    - `conflicts`: the experts who declared a conflict of interest. Only the institute's head, the auditor and the
+      declaring expert see the reason.
+    - `opinions`: the experts' individual opinions. Until the conclusion is filed, an expert sees only their own. The
+      institute's head, the auditor and the lead expert always see all of them.
     """
 
     application: UUID

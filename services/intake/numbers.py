@@ -26,7 +26,10 @@ async def list_providers_that_issued_numbers(pool: DbPool) -> set[str]:
 
 
 async def issue_next_application_number(pool: DbPool, provider: PublicServiceProvider, day: date) -> str:
-    """Issue the next application number, such as `KRG/2019/000042`. A number that is not used leaves a gap."""
+    """Issue the provider's next application number, such as `KRG/2019/000042`.
+
+    A number is never issued twice. If the registration then fails, the sequence has a gap.
+    """
     last = await pool.fetchval(NEXT_APPLICATION_NUMBER_SQL, provider.code, day.year)
     return f"{provider.number_prefix}/{day.year}/{last:06d}"
 

@@ -37,9 +37,10 @@ class ApiError(Exception):
         return self.details.get("code") == "key-reused"
 
     def with_errors_moved_to_form_field(self, field: str, label: str) -> "ApiError":
-        """Return this API error attached to a form field.
+        """Return a copy of this API error that the form shows next to the given field.
 
-        `label` names the entry in that field that is wrong, such as one document.
+        A field can hold several entries, such as a list of documents. `label` names the wrong entry and is put in front
+        of the message.
         """
         how = " ".join(filter(None, map(self.details.get, ("detail", "fix"))))
         error = {
@@ -80,8 +81,8 @@ async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> Result
 class ApiClient:
     """Calls the public API on behalf of one portal user.
 
-    `browser` is the user's User-Agent, shown in their list of sessions. `now` is the server's current time for legal
-    deadlines, taken from the latest response that stated it.
+    - `browser`: the user's User-Agent, which is shown in their list of sessions.
+    - `now`: the current time on the server's clock for legal deadlines, from the latest API response that included it.
     """
 
     http: httpx.AsyncClient

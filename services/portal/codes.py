@@ -35,7 +35,7 @@ async def create_first_operator_page(visit: PortalRequestContext) -> Response:
 async def is_new_installation(visit: PortalRequestContext) -> bool:
     """Return True if the installation has no staff accounts yet.
 
-    After the first one exists, the result False is cached.
+    Once a staff account exists, the answer is cached and the API is not asked again.
     """
     app_state = visit.request.app.state
     if not getattr(app_state, "staffed", False):

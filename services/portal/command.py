@@ -27,8 +27,9 @@ from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.visit import PortalRequestContext
 
 DRY_RUN_MODE_BY_QUERY_PARAMETER = {"check": "1", "text": "text"}
-"""Maps the query parameters that the page's script sends to dry-run modes: validate the fields, or get the text to
-sign.
+"""Maps a query parameter of a form submission to the API's dry-run mode, in which nothing is saved.
+
+The page's JavaScript sends `check` to validate the fields, and `text` to get the text that the user must sign.
 """
 API_PATH_BY_PORTAL_SECTION = {
     "services": f"{INTAKE_API_PATH}/procedures",
@@ -107,7 +108,12 @@ async def _find_available_command(visit: PortalRequestContext) -> dict[str, Any]
 
 
 async def prepare_command_form(visit: PortalRequestContext, offer: dict[str, Any]) -> dict[str, Any]:
-    """Return the template values of a command's form: its fields, the signed command and a new idempotency key."""
+    """Return the template variables for a command's form.
+
+    - `fields`: the form's fields.
+    - `sealed`: the command's description, signed by the portal so that it cannot be forged.
+    - `key`: a new idempotency key.
+    """
     return {
         "fields": await build_form_fields(offer["form"], visit.api.get),
         "sealed": visit.signer.sign(visit.account_id, offer),

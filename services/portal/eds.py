@@ -13,30 +13,31 @@ from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.visit import PortalRequestContext
 
 ID_NUMBER_TYPE_DIGITS_OF_ORGANISATIONS = "456"
-"""The possible fifth digits of an organisation's identification number (BIN).
+"""The digits that can stand in fifth position in an organisation's identification number (BIN).
 
-They tell a BIN from a person's number (IIN), whose fifth digit is the first digit of the day of birth.
+They distinguish a BIN from a person's number (IIN). In an IIN, the fifth digit is the first digit of the day of birth,
+so it is 0 to 3.
 """
 HTTP_STATUS_OVERRIDE_BY_ERROR_CODE = {"revocation-unknown": 424}
-"""Replacement HTTP statuses for some API error codes.
+"""HTTP statuses that the portal returns instead of the API's own status, by API error code.
 
-With the original status, the page's script would mistake the error for a lost connection.
+With the API's status, the page's JavaScript would mistake the error for a lost connection.
 """
 
 
 async def signing_request_for_command(visit: PortalRequestContext, refusal: Mapping[str, Any]) -> Response:
-    """Return the signing request for a command.
+    """Return the JSON that tells the page's JavaScript which text to sign for a command, and with whose key.
 
-    `refusal` is the API's problem response, which contains the text to sign.
+    `refusal` is the API's error response to the unsigned command. It contains the text to sign.
     """
     number = (await visit.api.get(f"{INTAKE_API_PATH}/accounts/me"))["number"]
     return _signing_request_response(refusal["text"], number, refusal.get("bin"))
 
 
 async def signing_request_for_login(visit: PortalRequestContext, number: str) -> Response:
-    """Return the signing request for a login challenge.
+    """Return the JSON that tells the page's JavaScript which text to sign for a login by certificate.
 
-    `number` is the account's IIN or BIN, if the user typed it.
+    `number` is the account's identification number (IIN or BIN), if the user typed it.
     """
     try:
         text = (await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/challenges")).json()["text"]

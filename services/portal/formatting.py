@@ -96,9 +96,10 @@ class PageFormatter:
 
     @staticmethod
     def earliest_deadline(task: Mapping[str, Any]) -> str | None:
-        """Return the earliest deadline of a task.
+        """Return the earliest deadline of a task, or None if it has no deadline.
 
-        Some possible outcomes of a task have their own deadlines, and these count too.
+        Besides its main deadline, a task can have a separate deadline for one outcome, such as a refusal. All of them
+        are compared.
         """
         due = [task["due"], *(o["due"] for o in task.get("by_outcome", ()))]
         return min(filter(None, due), key=datetime.fromisoformat, default=None)

@@ -90,7 +90,10 @@ ROUTES: tuple[PageRoute, ...] = (
 MAX_FORM_BYTES = 100_000_000
 """The size limit of a form including all its scans. The API also limits each scan."""
 KEEPALIVE_SECONDS = 3.0
-"""Slightly shorter than the API's own keep-alive timeout, so that no request uses a connection that is being closed."""
+"""How long the portal keeps an idle connection to the API open.
+
+It is shorter than the API's own keep-alive timeout, so that no request uses a connection that the API is closing.
+"""
 
 
 def create_http_client(api_url: str = "") -> httpx.AsyncClient:
@@ -104,9 +107,9 @@ def create_portal_app(
 ) -> Starlette:
     """Create the portal's ASGI app.
 
-    `secret` signs forms and must be the same in all portal processes. `encrypted` says that browsers connect by HTTPS,
-    even if a proxy forwards plain HTTP. `trace_viewer` is the URL of the operator's trace viewer, with a {trace}
-    placeholder.
+    - `secret`: the key that signs forms. It must be the same in all portal processes.
+    - `encrypted`: True if browsers connect by HTTPS, even if a proxy forwards plain HTTP to the portal.
+    - `trace_viewer`: the URL of the operator's trace viewer, with a {trace} placeholder.
     """
     portal = Starlette(
         routes=[_build_route(*page) for page in (*ROUTES, ("/{nowhere:path}", _not_found_page, GET_AND_POST))],
@@ -162,7 +165,11 @@ async def _server_error_page(request: Request, _: Exception) -> Response:
 
 
 def _content_length(request: Request) -> int:
-    """Return the request body's length. A chunked body counts as too large, because browsers always send a length."""
+    """Return the length of the request body in bytes.
+
+    A chunked body has no declared length, so a value above the size limit is returned and the request is rejected.
+    Browsers always declare the length of a form.
+    """
     return (
         MAX_FORM_BYTES + 1 if "transfer-encoding" in request.headers else int(request.headers.get("content-length", 0))
     )

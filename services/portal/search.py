@@ -16,9 +16,15 @@ APPLICATIONS_PATH = f"{INTAKE_API_PATH}/applications"
 ROWS_PER_PAGE = 20
 APPLICATION_FILTER_NAMES = ("state", "procedure", "executor", "sort")
 STATUSES_HIDDEN_FROM_OUTCOME_FILTER = ("in-progress", "contract-issued", "erased")
-"""Statuses left out of the filter for how a case ended. They are shown elsewhere or do not apply to applications."""
+"""Statuses that the application list's filter does not offer as ways in which a case can end.
+
+Each of them either appears elsewhere in the filter or does not apply to applications.
+"""
 SEARCH_COOKIE = "sought"
-"""The search text may name a person, so it is kept in an HttpOnly cookie and never in a URL."""
+"""Name of the HttpOnly cookie that holds the search text.
+
+The text may name a person, so it is never put in a URL.
+"""
 
 
 DropDownChoice = tuple[str, str]

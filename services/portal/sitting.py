@@ -39,9 +39,10 @@ async def download_commission_sitting_minutes(visit: PortalRequestContext) -> Re
 
 
 async def _fetch_expert_conclusions(visit: PortalRequestContext, path: str, application: str) -> Any:
-    """Fetch the experts' conclusions on an agenda item.
+    """Fetch the experts' conclusions on an application that is on a sitting's agenda.
 
-    Every read goes into the access log, so background refreshes of the page skip them.
+    Return an empty list when the page refreshes itself in the background. Otherwise every refresh would add an entry to
+    the access log.
     """
     if visit.request.headers.get("sec-fetch-dest") == "empty":
         return []

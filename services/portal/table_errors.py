@@ -11,9 +11,13 @@ CELL_PATTERN = re.compile(r"[A-Z]{1,3}[0-9]+(:[A-Z]{1,3}[0-9]+)?")
 
 
 class SpreadsheetCellsError(NamedTuple):
-    """One error message and the cells that it applies to. `column` is the column's heading, if it has one.
+    """One error message about an uploaded spreadsheet, with the cells that it applies to.
 
-    Without `cells`, the error is about the whole sheet, or about the whole file if `sheet` is empty.
+    - `sheet`: the worksheet's name. Empty if the error is about the whole file.
+    - `column`: the column's heading, if it has one.
+    - `what`: what is wrong.
+    - `how`: how to fix it.
+    - `cells`: the wrong cells. Empty if the error is about the whole worksheet or file.
     """
 
     sheet: str

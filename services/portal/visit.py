@@ -224,9 +224,11 @@ class PortalRequestContext:
         return HTMLResponse(text, status, PAGE_RESPONSE_HEADERS)
 
     def describe_error(self, problem: ApiError) -> Mapping[str, Any]:
-        """Return the texts to show for an API error, with a general text if the API gave none.
+        """Return the title and explanation to show to the user for an API error.
 
-        A reused idempotency key gets the portal's own text, because users do not know about keys.
+        The API's own text is used, with two exceptions. If the API gave no text, a general one is used. If an
+        idempotency key was reused, the portal says that the form was already sent, because users do not know about
+        these keys.
         """
         if problem.is_idempotency_key_reused:
             return self.build_portal_error("sent-before")

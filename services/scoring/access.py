@@ -43,8 +43,8 @@ def get_visible_state_body_ids(caller: Caller) -> list[UUID] | None:
 def get_visible_organisations(caller: Caller, body: UUID) -> list[str] | None:
     """Return the business ids (BINs) of the state body's organisations that the caller may see, or None for all.
 
-    A reporter's role grant names the state body, and its `provider` field holds the BIN of the reporting organisation.
-    Raises UnknownEvaluation.
+    A user with the reporter role sees only the organisations named in their role grants. Each such grant holds one BIN
+    in its `provider` field. Raises UnknownEvaluation if the caller may see no organisation.
     """
     if has_state_body_access(caller, body):
         return None
@@ -105,10 +105,10 @@ def require_state_body_access(caller: Caller, body: UUID) -> None:
 
 
 def require_visible_evaluation(caller: Caller, body: UUID) -> None:
-    """Raise UnknownEvaluation unless the caller has access to the evaluated state body.
+    """Raise UnknownEvaluation unless the caller may see the evaluations of this state body.
 
-    An evaluation's id is derived from the state body's id, so any other error would reveal that the state body is being
-    evaluated.
+    The error is "not found" on purpose. Anyone can derive an evaluation's id from the state body's id, so a "forbidden"
+    error would reveal that the evaluation exists.
     """
     if not has_state_body_access(caller, body):
         raise UnknownEvaluation

@@ -183,9 +183,10 @@ def _list_sheet_review_commands(
 
 
 def _build_accept_objection_field_schema(language: Language) -> dict[str, object]:
-    """Return the form field for upholding an objection.
+    """Return the form field in which the evaluator chooses whether to accept or reject an objection.
 
-    It is an explicit choice, because an overlooked checkbox would reject the objection for good.
+    The field has two options and is not a checkbox. A checkbox left empty by mistake would reject the objection, and an
+    answer cannot be changed.
     """
     titles = get_choice_titles(("upheld", "not-upheld"), language)
     return {"upheld": {"type": "boolean", "oneOf": [{"const": c == "upheld", "title": t} for c, t in titles.items()]}}

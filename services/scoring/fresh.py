@@ -1,7 +1,7 @@
-"""The `?fresh=true` query option, which makes a read wait for the projections to catch up.
+"""The `?fresh=true` query option, which makes a request wait until the read models include all earlier writes.
 
-Other services use `?after=` with the position of a published event. Scoring cannot rely on that, because few of its
-commands publish an event.
+In other services, a client waits for its own command with `?after=`, which takes the position of the event that the
+command published. Most scoring commands publish no event, so they have no such position.
 """
 
 import asyncio

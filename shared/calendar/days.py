@@ -56,9 +56,10 @@ def days_of_year(year: int) -> Iterator[date]:
 
 
 def _load_holidays(year: int) -> Kazakhstan:
-    """Load Kazakhstan's holidays for this year and the next, whose transfers may make a day of this year a working day.
+    """Load Kazakhstan's holidays for this year and the next.
 
-    The language is set explicitly, because the library would otherwise use the machine's locale.
+    The next year is needed because moving one of its days off can make a day of this year a working day. The language
+    is set explicitly, because the library would otherwise use the machine's locale.
     """
     return Kazakhstan(years=(year, year + 1), expand=False, islamic_show_estimated=False, language="kk")
 

@@ -170,7 +170,10 @@ def _find_end_of_time_limit(
 def _find_deadline_in_working_time(
     start: datetime, length: timedelta, calendar: Calendar, pauses: Sequence[TimeLimitPause]
 ) -> _TimeLimitCountResult:
-    """Count minutes or hours of working time outside pauses. A limit that exactly fills an interval ends at its end."""
+    """Find the deadline of a time limit in minutes or hours. Only working time outside pauses is counted.
+
+    If the time runs out exactly when work stops, the deadline is that moment, not the moment when work starts again.
+    """
     at, left = start, length
     for span in _iter_unpaused_working_intervals(start, calendar, pauses):
         at = min(span.end, span.begin + left)
@@ -198,7 +201,10 @@ def _iter_unpaused_working_intervals(
 def _find_deadline_in_working_days(
     start: datetime, count: int, calendar: Calendar, pauses: Sequence[TimeLimitPause]
 ) -> _TimeLimitCountResult:
-    """Count working days. Skip the starting day and any day with a pause during its working hours."""
+    """Find the deadline of a time limit in working days.
+
+    The starting day is not counted. Neither is a day on which the time limit was paused during working hours.
+    """
     first = calendar.to_local_date(start)
     for day in _iter_days_from(first + ONE_DAY):
         if calendar.is_working_day(day) and not (

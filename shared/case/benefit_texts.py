@@ -1,5 +1,7 @@
-"""Texts that describe a granted benefit: its name, and its amount and calculation or, for a non-cash right, its
-validity.
+"""Builds the texts that describe a granted benefit to people.
+
+The texts give the benefit's name. They also give the amount and calculation of a money benefit, or the validity period
+of a non-cash benefit.
 """
 
 from collections.abc import Mapping
@@ -30,10 +32,13 @@ def get_benefit_definition(procedure: Procedure, proposed: Proposed) -> BenefitD
 def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByLanguage]:
     """Return the texts that describe a granted benefit, by key and then by language.
 
-    Every benefit has the key `what` (its name). A money benefit has `sum` and `limit` (why the sum is not higher). It
-    also has `reckoning` (the calculation) if the act uses a yearly reference amount, and `months` if the payment
-    recurs. A non-cash right has `last` (its last valid day) and `renew` (the first day on which the holder can apply
-    again).
+    - `what`: the benefit's name (always present).
+    - `sum`: the amount of a money benefit.
+    - `limit`: why that amount is not higher.
+    - `reckoning`: the calculation, if the act states the amount in units of a yearly reference amount.
+    - `months`: the months paid for, if the payment recurs.
+    - `last`: the last valid day of a non-cash benefit.
+    - `renew`: the first day on which the holder of a non-cash benefit can apply again.
     """
     definition = get_benefit_definition(procedure, benefit)
     title = {"what": definition.title.text_by_language}
@@ -63,7 +68,10 @@ def describe_benefit(procedure: Procedure, benefit: Giving) -> dict[str, TextByL
 
 
 def _describe_renewed_benefit(name: TextByLanguage, benefit: Giving) -> TextByLanguage:
-    """Return the benefit's name with the number of the application that it renews and its first day."""
+    """Return the name of a benefit that renews an earlier one, by language.
+
+    The name includes the number of the earlier application and the first day of the new benefit.
+    """
     return {
         language: _format_benefit_text(
             "renews",

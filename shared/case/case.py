@@ -91,9 +91,9 @@ class Case:
 
     @property
     def handover_dependency_ids(self) -> tuple[UUID, ...]:
-        """The id of the handover event that made this service responsible for the case, if any.
+        """The id of the event that made this service responsible for the case (the handover), if any.
 
-        When this service ends the case, the ending event lists that id as its dependency.
+        When this service ends the case, the event that ends it must list this id as a dependency.
         """
         handover = self.progress.handover
         return (handover.id,) if handover else ()
@@ -136,9 +136,10 @@ class Case:
         return (self.registered.received_by if step.office else None) or self.registered.provider
 
     def get_step_performer(self, step: ProcedureStep) -> str:
-        """Return a display code that says who does the step.
+        """Return the code that is displayed to say who does the step.
 
-        It is the office's code if an office does the step, otherwise the code of the step's role.
+        For a step of the service provider, it is the code of the step's role. For a step of another government office,
+        it is the code of that office.
         """
         office = self.get_step_office(step)
         return step.role if office == self.registered.provider else office.partition("/")[0]
@@ -232,7 +233,10 @@ class Case:
         parts: dict[str, tuple[str, ...]] | None = None,
         pins: Sequence[str] = (),
     ) -> StepDone:
-        """Build the step data for an event that completes this step, or one part of it, with the current deadline."""
+        """Build the `StepDone` record that an event carries when it completes this step, or one part of the step.
+
+        The record includes the step's current deadline.
+        """
         open_step = self.progress.get_open_step(step)
         if open_step is None:
             raise self._build_step_not_open_error(step, self.get_step_action(step))
@@ -254,7 +258,7 @@ class Case:
         )
 
     def build_step_undo_data(self, step: str, at: datetime) -> StepDone:
-        """Build the step data for an event that undoes this step.
+        """Build the `StepDone` record that an event carries when it undoes this step.
 
         Raises StepTimeBeforePrerequisite if `at` is before the step's completion.
         """

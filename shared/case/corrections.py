@@ -29,10 +29,10 @@ def find_unanswered_correction_request(case: Case) -> tuple[CaseEvent, Correctio
 
 
 def get_correction_reply_wait_end_time(case: Case) -> datetime | None:
-    """Return when the wait for corrections ends: the deadline of an unanswered request, else the time of the last
-    reply.
+    """Return when the wait for the applicant's corrected documents ends, or None if none were requested.
 
-    The step in which the corrections were requested cannot be completed before then.
+    While a request is unanswered, this is the deadline for the reply. Otherwise it is the time of the last reply. The
+    step in which the corrections were requested cannot be completed before this time.
     """
     if request := find_unanswered_correction_request(case):
         return request[1].until

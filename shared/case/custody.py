@@ -1,9 +1,12 @@
-"""Works out which service is currently responsible for a case (has custody of it).
+"""Works out which of the services is currently responsible for a case (has custody of it).
 
-Only one service is responsible at a time. It hands the case over when it completes its last step before a step of
-another service. If that next step waits for several steps, the last of them is the handover. After its handover, a
-service may write again only once the case was handed back, and its event must depend on that handover. Any other event
-from it is reported as late and is ignored, even if it ends the case.
+Only one service is responsible at a time. A service hands the case over when it completes a step and the next step
+belongs to another service. If the next step waits for several steps, the handover happens when the last of them is
+completed.
+
+After a handover, the first service may write to the case again only when the case has been handed back. Its new event
+must depend on the event that handed the case back. Any other event from that service is reported as late and ignored,
+even an event that ends the case.
 """
 
 from collections.abc import Mapping
@@ -48,7 +51,10 @@ def _find_next_responsible_service(
 def _is_prerequisite_done_or_skipped(
     procedure: Procedure, events: CaseEventSet, after: StepPrecondition, event: CaseEvent
 ) -> bool:
-    """Return whether the event's service had completed or skipped the prerequisite `after` when it wrote the event."""
+    """Return whether the prerequisite step `after` was already done or skipped when `event` was written.
+
+    Only a completion by the service that wrote `event` counts.
+    """
     if _was_prerequisite_completed(events, after, event, event.source):
         return True
     return after.outcome is None and _is_step_skipped(events, procedure.steps[after.step][1], event)

@@ -7,10 +7,13 @@ from shared.case.progress import OpenStep
 
 
 def was_completed_on_time(case: Case, open_step: OpenStep, due: datetime, part: str | None = None) -> bool:
-    """Return whether a step that is open again was completed on time before it was reopened.
+    """Return whether a reopened step had been completed on time before it was reopened.
 
-    The earlier time limit must have had the same start. Such a step is not overdue. If the step has several parts (such
-    as one per signer), check `part` if it is given, otherwise every missing part.
+    Such a step does not count as overdue. An earlier completion counts only if its time limit started at the same time
+    as the current one.
+
+    A step can have several parts, such as one per signer. If `part` is given, only that part is checked. Otherwise
+    every missing part is checked.
     """
     earlier_completions = [e.step for e in case.events.values() if e.step and e not in case.progress.late_events]
     timely_parts = {

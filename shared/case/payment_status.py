@@ -68,7 +68,12 @@ def get_paid_months(case: Case) -> set[date]:
 
 
 def calculate_debt(gives: Giving, status: Standing, paid_months: Iterable[date]) -> dict[str, str]:
-    """Return, in tenge, how much was `overpaid` for these months, how much was `returned`, and what is still `owed`."""
+    """Return a recipient's debt, in tenge, for payments received after the benefit was stopped.
+
+    - `overpaid`: the total paid for those of `paid_months` in which the benefit was already stopped.
+    - `returned`: how much of that total was repaid.
+    - `owed`: how much is still to be repaid.
+    """
     overpaid = Decimal(gives.sum) * sum(status.since is not None and month >= status.since for month in paid_months)
     return {"overpaid": f"{overpaid:.2f}", "returned": f"{overpaid - Decimal(status.owed):.2f}", "owed": status.owed}
 

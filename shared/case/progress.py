@@ -1,10 +1,14 @@
 """Calculates the progress of a case as a pure function of the application's integration events.
 
-An event that completes or undoes a step is effective (still counts) only while it is the latest one for that step or
-part of a step. All its dependencies must also have arrived and be effective, and none of them may undo a step. A step
-with several parts is complete when every part is done. The effective events determine which steps are open, how the
-case ended and which service is responsible for it. The calculation reads no clock and does not depend on the order of
-arrival.
+An event that completes or undoes a step is effective (still counts) only if all of these are true:
+
+- It is the latest event for that step, or for that part of the step.
+- All events that it depends on have arrived and are effective.
+- None of the events that it depends on undoes a step.
+
+A step with several parts is complete when every part is done. The effective events determine which steps are open, how
+the case ended and which service is responsible for it. The calculation reads no clock and does not depend on the order
+of arrival.
 """
 
 from collections.abc import Iterable, Iterator
@@ -46,11 +50,12 @@ class StepCompletion:
 
 @dataclass(frozen=True, slots=True)
 class OpenStep:
-    """A step that can be done now.
+    """A step of a case that can be done now.
 
-    `missing_parts` are the parts that are not done yet. `since` is the start of the time limit (None if there is no
-    limit or the start is not yet known). `dependencies` are the events that its completion will depend on. `until` is
-    the day on which it is due, if the act names a day.
+    - `missing_parts`: the parts that are not done yet, such as one per missing signature.
+    - `since`: the start of the time limit; None if there is no limit or the start is not yet known.
+    - `dependencies`: the events that completed the step's prerequisites. The step's completion will depend on them.
+    - `until`: the day on which the step is due, if the act names a day.
     """
 
     step: ProcedureStep
@@ -72,10 +77,10 @@ class CaseEnd:
 
     @property
     def status(self) -> str:
-        """The status code of the ended case.
+        """The status code of the ended case, normally the same as its `outcome`.
 
-        It is the case's outcome, except that it is "contract-issued" if the case ended by issuing a contract rather
-        than concluding it.
+        The exception is the outcome "contract" when the case ended with the issuing of result documents
+        (`ResultIssued`). The contract was then only handed out, not concluded, so the status is "contract-issued".
         """
         issued = self.outcome == "contract" and self.ending_event.name == "ResultIssued"
         return "contract-issued" if issued else self.outcome
@@ -83,13 +88,15 @@ class CaseEnd:
 
 @dataclass(frozen=True, slots=True)
 class CaseProgress:
-    """The state of a case: its completed and open steps, its end, the responsible service and changes to time limits.
+    """The state of a case: its completed and open steps, its end, the responsible service and time limit changes.
 
-    `skipped`: steps that do not apply to this case. `reopened`: steps that were complete once and are not now.
-    `handover`: the event that gave the case to the responsible service, if any. `late_events`: events that a service
-    wrote after handing the case over. `missing_dependencies`: ids of events that have not arrived, by the event that
-    waits for them. `pauses`: periods in which no time limit ran. `extensions`: the latest time limit extension of each
-    action.
+    - `skipped`: steps that do not apply to this case.
+    - `reopened`: steps that were complete once and are not now.
+    - `handover`: the event that gave the case to the responsible service, if any.
+    - `late_events`: events that a service wrote after handing the case over.
+    - `missing_dependencies`: ids of events that have not arrived, by the event that waits for them.
+    - `pauses`: periods in which no time limit ran.
+    - `extensions`: the latest time limit extension of each action.
     """
 
     done: tuple[StepCompletion, ...]
@@ -275,7 +282,11 @@ class _StepEvaluator:
         return rounds[0] if rounds else None
 
     def iter_prerequisite_completion_times(self, code: str) -> Iterator[datetime]:
-        """Yield the completion times of this step's prerequisites, except those in the same action of the procedure."""
+        """Yield the times at which the steps that this step waits for were completed.
+
+        The act groups steps into actions. A prerequisite in this step's own action is not counted. Its own
+        prerequisites are used instead, so all yielded times come from other actions.
+        """
         action, step = self.procedure.steps[code]
         for after in step.after:
             if self.procedure.steps[after.step][0] is action:

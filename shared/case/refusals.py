@@ -42,7 +42,7 @@ class StepTimeLimitNotStarted(Refused, code="not-begun-yet"):
 
 
 class CaseHandledByAnotherService(Refused, code="not-in-custody"):
-    """Another service is currently responsible for the case, and only that service can decide this."""
+    """The command must go to another service, because that service is currently responsible for the case."""
 
     param_names = ("custodian",)
 
@@ -58,7 +58,7 @@ class NoSuchStep(Refused):
 
 
 class StatedTimeInFuture(Refused, code="in-the-future"):
-    """The stated time is in the future."""
+    """The time that the command gives for an action, such as receiving an application, is in the future."""
 
     status = 422
     field = "/at"
@@ -66,14 +66,17 @@ class StatedTimeInFuture(Refused, code="in-the-future"):
 
 
 class DateTooFarFromToday(Refused, code="far-from-now"):
-    """The stated date is more than half a year from now, which suggests a mistyped year."""
+    """A date in the command is more than half a year from today, which suggests a mistyped year."""
 
     status = 422
     param_names = ("stated", "now")
 
 
 class StepTimeBeforePrerequisite(Refused, code="before-its-ground"):
-    """The stated time is before an event that this step depends on, or before the step's time limit starts."""
+    """The time that the command gives for a step of the case is too early.
+
+    It is before an event that the step depends on, or before the step's time limit starts.
+    """
 
     status = 422
     field = "/at"
@@ -113,7 +116,7 @@ class SuspensionEndsBeforeStart(Refused, code="ends-before-it-begins"):
 
 
 class ExtendedTimeLimitOutOfRange(Refused, code="not-longer"):
-    """An extended time limit must be longer than the current one and at most `most`, the procedure's maximum."""
+    """The requested time limit is not longer than the current one, or exceeds the procedure's maximum (`most`)."""
 
     status = 422
     field = "/term"

@@ -47,9 +47,10 @@ def get_representative_name(case: Case, representative: Representative) -> str |
 
 
 def is_filed_by_representative(case: Case) -> bool:
-    """Return whether the application's receipt was given to a representative who may act online.
+    """Return whether the application was filed by a representative who may also act online.
 
-    This matters because a first-login code printed on that receipt would open the applicant's own account.
+    The representative then gets the registration receipt. A receipt can carry a code for the applicant's first login,
+    and that code would let the representative into the applicant's own account.
     """
     representative = case.registered.representative
     return bool(representative and representative.until)

@@ -24,7 +24,9 @@ TimelineActionState = Literal["done", "now", "ahead"]
 class Stop(BaseModel):
     """One entry on a case's timeline: an action that the legal act prescribes.
 
-    `at`: when it was done; `due`: its deadline; `term`: its time limit in the act.
+    - `at`: when the action was done.
+    - `due`: its deadline.
+    - `term`: its time limit in the act, such as "2 working days".
     """
 
     action: str
@@ -84,9 +86,11 @@ def build_action_timeline(case: Case, resolve_name: DisplayNameResolver | None =
 def list_filed_application_documents(
     case: Case, resolve_name: DisplayNameResolver | None = None
 ) -> list[dict[str, Any]]:
-    """Return the application's documents as `Paper` dicts, with display names from `resolve_name`, as in the timeline.
+    """Return the application's current documents as `FiledApplicationDocument` dicts.
 
-    A document filed on paper gets a scan once the case's materials have been sent on. Documents added later come last.
+    `resolve_name` supplies their display names. A document filed on paper has no scan at first. Its scan comes from the
+    `MaterialsSent` event, when the case's materials are sent to the experts. Documents added after the registration
+    come last.
     """
     sent, resolve_name = case.get_latest_event(MaterialsSent), resolve_name or _make_title_resolver(case)
     with_scans = zip_longest(documents := get_current_application_documents(case), sent.digests if sent else ())

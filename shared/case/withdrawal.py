@@ -20,10 +20,11 @@ WithdrawalHook = Callable[[UnitOfWork, Case], Awaitable[None]]
 
 
 def get_withdrawal_trigger_event_names(service: str) -> set[str]:
-    """Return the names of the events that may bring a withdrawal request or make this service responsible for a case.
+    """Return the names of the events after which this service must look for unanswered withdrawal requests.
 
-    Only the procedure knows which event hands a case over. So all case events of the other services that can be
-    responsible are included.
+    Such an event either is a request to withdraw an application or makes this service responsible for the case. Which
+    event does the latter differs between procedures. The result therefore has all case events of the other services,
+    except those of the notification service, which is never responsible for a case.
     """
     foreign_types = [t.fact for t in TOPICS if t.owner not in (service, NOTIFICATION_SERVICE_NAME)]
     return {event.name() for event in foreign_types if issubclass(event, CaseFact)}
@@ -32,9 +33,9 @@ def get_withdrawal_trigger_event_names(service: str) -> set[str]:
 async def answer_withdrawal_requests(work: UnitOfWork, case: Case, on_withdrawal: WithdrawalHook | None = None) -> None:
     """Answer all unanswered requests to withdraw the application, if this service is responsible for the case.
 
-    A request is also answered if the case has ended with the step that made withdrawal impossible. A request that
-    arrives early is answered when the case is handed to this service. `on_withdrawal` does the service's own cleanup
-    for an accepted request.
+    Otherwise the requests wait until the case is handed to this service. If the case has ended, requests are answered
+    only if a step had made withdrawal impossible. `on_withdrawal` does the service's own cleanup for an accepted
+    request.
     """
     for request in list_unanswered_withdrawals(case):
         if case.is_this_service_responsible and (find_event_that_blocks_withdrawal(case) or not case.progress.ended):

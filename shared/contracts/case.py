@@ -22,9 +22,11 @@ class ApplicationWithdrawn(Decision):
 class WithdrawalDeclined(CaseFact):
     """The applicant's request to withdraw the application was declined because it came too late.
 
-    `asked_at` is the time of the request. `shut_at` is when withdrawal stopped being possible, and `shut_by` is the
-    step that caused this. `contract_can_be_declined` is for an applicant who asked before the commission's vote closed:
-    they can still decline the contract.
+    - `asked_at`: the time of the request.
+    - `shut_at`: when withdrawal stopped being possible.
+    - `shut_by`: the step whose completion made withdrawal impossible.
+    - `contract_can_be_declined`: true if the applicant asked before the commission's vote closed and the case can still
+      lead to a contract. The applicant can then decline that contract instead.
     """
 
     request: UUID

@@ -68,10 +68,10 @@ class Tally(Contract):
 
 
 class Proposed(Contract):
-    """A proposed benefit and its amount.
+    """A benefit that is proposed for an applicant, and its amount.
 
-    `what` is the benefit's code in the procedure. `count` is the amount in monthly calculation indices (MCI), or in
-    tenge if the act states amounts in tenge.
+    - `what`: the benefit's code in the procedure.
+    - `count`: the amount in monthly calculation indices (MCI), or in tenge if the act states amounts in tenge.
     """
 
     what: str
@@ -81,13 +81,20 @@ class Proposed(Contract):
 class Giving(Proposed):
     """The benefit that a decision grants, and how its amount was calculated.
 
-    `sum` is the amount in tenge. It is either fixed, or `count` times the reference amount (`figure`, such as the
-    monthly calculation index) valid on that day. It is paid once, or in `payments` instalments that start in the month
-    of `first` and repeat at the interval `every`. For a list of benefit recipients, `people` is the number of people
-    who each receive it.
+    For money:
 
-    A non-monetary right has no payments and is valid until the day `last`. The applicant can apply for it again from
-    the day `renew`. `renews` is the number of the earlier application whose right this one continues.
+    - `sum`: the amount in tenge. It is either fixed, or `count` multiplied by `figure`.
+    - `figure`: the reference amount, such as the monthly calculation index, that was valid on the day of the decision.
+    - `payments`: the number of payments.
+    - `first`: a day in the month of the first payment.
+    - `every`: how often the benefit is paid.
+    - `people`: for a list of benefit recipients, the number of people who each receive the benefit.
+
+    For a non-monetary right, which has no payments:
+
+    - `last`: the last day on which the right is valid.
+    - `renew`: the first day on which the applicant can apply for the right again.
+    - `renews`: the number of the earlier application whose right this one continues.
     """
 
     figure: str | None = None
@@ -116,11 +123,13 @@ class ApplicationDecided(CaseFact):
 
 
 class ApplicationDetermined(CaseFact):
-    """A single official decided on this application.
+    """A single official, not a commission, decided on this application.
 
-    `step.outcome` is `granted` or `refused`. `ground` is the legal ground for refusal. `gives` is the monetary benefit
-    that was granted, and `in_kind` describes the goods provided for it. If this decision replaces an earlier one,
-    `correction` gives the reason.
+    - `step.outcome`: `granted` or `refused`.
+    - `ground`: the legal ground for a refusal.
+    - `gives`: the benefit that was granted.
+    - `in_kind`: the goods that are provided instead of money.
+    - `correction`: the reason for the change, if this decision replaces an earlier one.
     """
 
     ground: str | None = None

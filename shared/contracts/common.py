@@ -39,10 +39,12 @@ class Because(Contract):
 class StepDone(Contract):
     """Records that a step of the procedure was completed or undone, with its deadline at that time.
 
-    If several participants must act in the step, the record may cover only one of them. `parts` lists, by step, the
-    participants who must respond in later steps, such as the signers of a protocol. `rests_on` lists the ids of the
-    events that this completion depends on. `pins` lists the digests of the materials that the actors saw. Timestamps
-    come from the clock used for legal deadlines.
+    Timestamps come from the clock used for legal deadlines.
+
+    - `part`: the participant who acted, if several must act in the step and this record covers only one.
+    - `parts`: for each later step, the participants who must respond in it, such as the signers of the minutes.
+    - `rests_on`: the ids of the events that this completion depends on.
+    - `pins`: the digests of the materials that the actors saw.
     """
 
     step: str
@@ -79,9 +81,9 @@ class PublicFact(Contract):
 class CaseFact(PublicFact):
     """Base class of integration events about one application. The event's `subject` is the application's id.
 
-    `moments` holds the starting points of time limits that this event sets: `receipt` (the application was received)
-    and `call-close` (the call for applications closes). `ends` is set if a person chose to end the case, and says how
-    (`withdrawn`, `declined`, `closed`).
+    - `moments`: the times from which time limits are counted, if this event sets any. The key `receipt` is when the
+      application was received, and `call-close` is when the period for applying closes.
+    - `ends`: set if a person chose to end the case. It is `withdrawn`, `declined` or `closed`.
     """
 
     step: StepDone | None = None

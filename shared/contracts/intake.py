@@ -29,9 +29,10 @@ Language = Literal["kk", "ru", "en"]
 class AnyApplicant(Contract):
     """The applicant: a citizen, an entrepreneur or a legal entity.
 
-    `account` is the account that can open the applicant's cabinet (personal account page). `person` identifies the key
-    that encrypts the personal fields. `mark` is a pseudonym that is the same for this person in every application. It
-    is set if the person's earlier benefits must be checked.
+    - `account`: the account that can open the applicant's cabinet (personal account page).
+    - `person`: the id of the key that encrypts the personal fields.
+    - `mark`: a pseudonym that is the same for this person in every application. It is set if the person's earlier
+      benefits must be checked.
     """
 
     kind: Literal["citizen", "entrepreneur", "legal-entity"]
@@ -58,10 +59,10 @@ class Applicant(AnyApplicant):
 class Representative(Contract):
     """A person who acts for the applicant under a power of attorney.
 
-    `power_of_attorney` is that document's code among the application's documents. `account` is set if the
-    representative had an account at registration. `until` is the last day on which the representative can act in the
-    system. If `until` is missing, they cannot act in the system at all. `signs` says whether they may sign or decline
-    the contract.
+    - `power_of_attorney`: the code of that document among the application's documents.
+    - `account`: set if the representative had an account at registration.
+    - `until`: the last day on which the representative can act online. If it is missing, they cannot act online at all.
+    - `signs`: whether the representative may sign or decline the contract.
     """
 
     name: Personal
@@ -156,11 +157,15 @@ class FigureSet(PublicFact):
 
 
 class CalendarPublished(PublicFact):
-    """New working-day calendar data was published. Deadlines are calculated with it from now on.
+    """New working-day calendar data was published, and open deadlines are recalculated with it.
 
-    The event's subject is the calendar's name. `release` identifies the data and library versions, and `replaces`
-    identifies the previous release. Open deadlines are recalculated. `confirmed` (by year) and `corrected` (by day)
-    list the changes since that release, each with its source. `rules` is the complete data as JSON.
+    The event's `subject` is the calendar's name.
+
+    - `release`: identifies the versions of the data and of the libraries.
+    - `replaces`: the previous release.
+    - `confirmed`: the years checked against the official calendar since that release, each with its source.
+    - `corrected`: the days corrected since that release, each with its source.
+    - `rules`: the complete calendar data as JSON.
     """
 
     release: str
@@ -173,10 +178,12 @@ class CalendarPublished(PublicFact):
 class AnyRegistered(CaseFact):
     """An application was received and registered. The event states the time of receipt and the overall deadline.
 
-    This is version 2 of the event: the applicant may be a citizen, and need not request money. `received_by` is the
-    office that accepted the application, if it was not the service provider. `unit` is the settlement whose offices
-    handle the case. `household` lists the people who live with the applicant. For a list of benefit recipients, `what`
-    is the benefit requested for each of them.
+    This is version 2 of the event: the applicant may be a citizen, and need not request money.
+
+    - `received_by`: the office that accepted the application, if it was not the service provider.
+    - `unit`: the settlement (town or village) whose offices handle the case.
+    - `household`: the people who live with the applicant.
+    - `what`: for a list of benefit recipients, the benefit requested for each of them.
     """
 
     version: ClassVar[int] = 2

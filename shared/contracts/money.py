@@ -26,12 +26,11 @@ class GrantResumed(CaseFact):
 
 
 class ShareChanged(PublicFact):
-    """The benefit of one person on a list of benefit recipients changed: it was stopped, or the bank returned the
-    payment.
+    """The benefit of one person on a list of benefit recipients was stopped, or the bank returned its payment.
 
-    The event's `subject` identifies the batch of the list that contains the person. Only the newest event for a person
-    applies. `entitlement` is the id under which this person's benefit is paid, stopped and repaid from now on,
-    separately from the list.
+    From now on, this person's benefit is managed separately from the list, under the id in `entitlement`. If a person
+    has several of these events, only the newest applies. The list is published in batches, and the event's `subject`
+    identifies the batch that contains the person.
     """
 
     application: UUID

@@ -66,8 +66,8 @@ class PeopleListed(PublicFact):
 class PeopleGranted(PublicFact):
     """The approved benefit was granted to one batch of the people on a list of benefit recipients.
 
-    `doubled` maps each person who already has this benefit from another list to that list's application number.
-    `so_far` is the number of people granted the benefit so far, including this batch.
+    - `doubled`: the people who already have this benefit from another list, each with that list's application number.
+    - `so_far`: the number of people granted the benefit so far, including this batch.
     """
 
     application: UUID

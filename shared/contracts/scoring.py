@@ -16,9 +16,9 @@ class Named(Contract):
 class CriterionScored(Contract):
     """The score for one criterion: one row of a state body's evaluation sheet (order 47 of 2022-06-20, annex 2).
 
-    `paragraph` refers to the scoring scale in annex 1. `organisations` is the number of organisations that determined
-    the outcome. `assumed` is the number of organisations that had no value, so a value was assumed and the reason
-    recorded.
+    - `paragraph`: the paragraph of the scoring scale in annex 1 of that order.
+    - `organisations`: the number of organisations whose data determined the outcome.
+    - `assumed`: the number of organisations that had no value. For each, a value was assumed and the reason recorded.
     """
 
     number: str
@@ -52,11 +52,16 @@ class OfSheet(PublicFact):
 
 
 class SheetSent(OfSheet):
-    """The evaluating authority sent an evaluated state body its evaluation sheet.
+    """The evaluating authority sent an evaluated state body its evaluation sheet, so that the body can object.
 
-    The event carries no scores, because they are not approved yet. The state body may object until `due`, for one of
-    the reasons in `grounds`. The legal act states no deadline and no reasons, so both are assumptions. `digest`
-    identifies the evaluation sheet that is to be signed, and `number` is the version that it would become.
+    The event carries no scores, because they are not approved yet.
+
+    - `due`: the deadline for objections.
+    - `grounds`: the permitted reasons for an objection.
+    - `digest`: identifies the sheet that is to be signed.
+    - `number`: the version number that the sheet gets if it is approved.
+
+    The legal act states neither the deadline nor the reasons, so both are assumptions.
     """
 
     digest: Digest
@@ -65,12 +70,17 @@ class SheetSent(OfSheet):
 
 
 class EvaluationApproved(OfSheet):
-    """The evaluating authority approved a state body's evaluation sheet for one calendar year and one part of the
-    evaluation.
+    """The evaluating authority approved a state body's evaluation sheet.
 
-    `digest` is the signed value. It covers the evaluation sheet and `facts`, which is the digest of the data reported
-    about the organisations. An approved sheet never changes: a correction has the next `number`, names the digest that
-    it `corrects`, and gives a `reason`. `edition` identifies the version of the scoring scale.
+    A sheet covers one calendar year and one part of the evaluation. An approved sheet never changes. A correction is a
+    new version of the sheet.
+
+    - `number`: the sheet's version number.
+    - `facts`: the digest of the data reported about the organisations.
+    - `digest`: the value that was signed. It covers the sheet and `facts`.
+    - `corrects`: in a correction, the digest of the corrected version.
+    - `reason`: why the correction was made.
+    - `edition`: identifies the version of the scoring scale.
     """
 
     organisations: int

@@ -97,7 +97,10 @@ BY_CUSTODIAN: dict[type[PublicFact], tuple[str, ...]] = {
     case.CaseResumed: CUSTODIANS,
     case.TermExtended: CUSTODIANS,
 }
-"""The events that whichever service is responsible for the case publishes, each with its possible publishers."""
+"""Maps each event type that several services can publish to the names of those services.
+
+Such an event is published by the service that is responsible for the case at that time.
+"""
 READERS: dict[str, tuple[str, ...]] = {
     "intake": ("expertise", "commission", "notification"),
     "expertise": ("intake", "commission", "notification"),
@@ -105,11 +108,13 @@ READERS: dict[str, tuple[str, ...]] = {
     "notification": ("intake", "expertise", "commission"),
     "scoring": ("intake",),
 }
-"""The services that consume each service's events.
+"""Maps each publishing service to the services that consume its events.
 
-A consumer reads all topics of a publisher, so a lasting gap in the versions means that an event was lost. Scoring
-consumes nothing. Its events are meant for outside agencies, but intake keeps a copy, to detect that scoring was
-restored from an older backup.
+A consumer reads all topics of a publisher, so it should see every event version number. A number that stays missing
+means that an event was lost.
+
+The scoring service consumes nothing, and its events are meant for outside agencies. Intake keeps a copy of them only to
+detect that scoring was restored from an older backup.
 """
 
 

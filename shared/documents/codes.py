@@ -20,8 +20,9 @@ ISSUED_DOCUMENT_UUID_NAMESPACE = UUID("596e61dd-48ff-4bd7-82bb-c077d95893a9")
 class IssuedDocument(Aggregate):
     """A document that was issued with a printed code for looking it up online.
 
-    `place` is the path by which the issuing service finds the document, such as `contract/<application>`. `file` is the
-    digest of the PDF, if the PDF was stored. `owner` is the person whose key encrypts that PDF.
+    - `place`: the path by which the issuing service finds the document, such as `contract/<application>`.
+    - `file`: the digest of the PDF, if the PDF was stored.
+    - `owner`: the person whose key encrypts that PDF.
     """
 
     class Issued(Aggregate.Created):

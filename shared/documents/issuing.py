@@ -44,7 +44,10 @@ def build_document_location(*parts: object, version: int = 1) -> str:
 
 
 def require_latest_document_version(version: int | None, issue_dates: Sequence[date]) -> None:
-    """Raise Replaced if a later version of the document exists. `issue_dates` holds the date of each version."""
+    """Raise DocumentReplacedByNewerVersion if a later version of the document exists.
+
+    `issue_dates` holds the date of each version.
+    """
     if version and version < len(issue_dates):
         raise DocumentReplacedByNewerVersion(day=issue_dates[version])
 
@@ -116,9 +119,11 @@ class DocumentIssuer:
         """Verify and record the current user's certificate signature over `texts`. Raise an error if it is not
         acceptable.
 
-        An official's signature is encrypted with the service provider's key, so it survives the erasure of the
-        official's data. The provider's head and the financial agency must sign for the organisation named in their
-        official details (requisites).
+        An official's signature is encrypted with the service provider's key, not with the official's own key. It
+        therefore stays readable after the official's personal data is erased.
+
+        The provider's head and the financial agency sign for an organisation. That organisation must be the one whose
+        business number (BIN) is configured for their side of the contract.
         """
         if not self.pen.requires_certificate_signature(signature):
             return
@@ -150,16 +155,17 @@ async def add_stored_signatures_to_document(
 def copy_without_signatures(document: PdfDocument) -> PdfDocument:
     """Return a copy of the document without its signature lines, as it looks before signing.
 
-    This applies only if people sign a separate text with the same content (`signed_text`). Other documents are returned
-    unchanged.
+    Only a document with `signed_text` (the text that people sign for it) is changed. Any other document is returned as
+    it is.
     """
     return replace(document, values={**document.values, "signed": ()}) if document.signed_text else document
 
 
 def append_signature_page_to_pdf(file: bytes, document: PdfDocument) -> bytes:
-    """Append a page that lists the signers and embeds the signed text, if anyone has signed the document.
+    """Append a page that lists the signers to the PDF, and embed the text that they signed.
 
-    Older signed texts do not contain the PDF's digest.
+    Return the PDF unchanged if nobody has signed. The signed text normally contains the PDF's digest, but that of an
+    older document does not.
     """
     if not (document.signed_text and document.values["signed"]):
         return file

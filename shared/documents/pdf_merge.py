@@ -39,7 +39,8 @@ def append_pdf_pages(document: bytes, sheet: bytes) -> bytes:
 def _merge_pdf_page_trees(root: Any, added: Any, first: int) -> None:
     """Add the signature pages to the PDF's page tree.
 
-    `first` is the first free key in the merged structure's parent tree.
+    Pages and annotations refer to the accessibility structure by number (`/StructParents`). The numbers in the added
+    pages are increased by `first`, the first unused number, so that they do not clash with the document's own.
     """
     pages = root["/Pages"]
     for page in added["/Pages"]["/Kids"]:

@@ -31,12 +31,15 @@ TYPST_ERROR_POSITION_PATTERN = re.compile(r"┌─ \S+\.typ:(\d+):(\d+)")
 
 @dataclass(frozen=True, slots=True)
 class PdfDocument:
-    """The data needed to render one document of a case.
+    """The data needed to render one document of a case as a PDF.
 
-    `kind` selects the template, and `values` fills it. `issued_on` is the official date of issue. `specimen` marks
-    every page as a demonstration. `code` is the printed code for looking the document up online. `signed_text` is the
-    text that people sign, if that text refers to this document. `templates` holds the templates published with the
-    legal act, by path.
+    - `kind`: selects the template.
+    - `values`: the values that fill the template.
+    - `issued_on`: the official date of issue.
+    - `specimen`: marks every page as a demonstration.
+    - `code`: the printed code for looking the document up online.
+    - `signed_text`: the text that people sign, if that text refers to this document.
+    - `templates`: the templates published with the legal act, by path.
     """
 
     kind: str

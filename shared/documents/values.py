@@ -16,8 +16,12 @@ from shared.procedure.display_names import get_participant_title
 
 BilingualText = dict[str, str]
 SigningMethod = Literal["account", "dissent", "scan", "refused"]
-"""How a person signed: in the system, in the system with a dissenting opinion, on paper, or not at all (with a
-reason).
+"""How a person signed a document.
+
+- `account`: in the system.
+- `dissent`: in the system, with a dissenting opinion.
+- `scan`: on paper.
+- `refused`: the person refused to sign and gave a reason.
 """
 ID_NUMBER_LABELS = {"legal-entity": {"kk": "БСН", "ru": "БИН"}, "entrepreneur": {"kk": "ЖСН", "ru": "ИИН"}}
 ID_NUMBER_LABELS["citizen"] = ID_NUMBER_LABELS["entrepreneur"]

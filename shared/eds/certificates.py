@@ -23,7 +23,10 @@ DER_FIRST_BYTE = b"\x30"
 GOST_KEY_OID = "1.2.398.3.10.1.1.2.2"
 """The OID of 512-bit GOST 34.10-2015 keys. It is also matched as the prefix of longer OIDs."""
 ORGANISATION_SIGNER_OIDS = ("1.2.398.3.3.4.1.2.1", "1.2.398.3.3.4.1.2.2")
-"""The key usages of an organisation's chief executive and of a person authorised to sign for it."""
+"""The key usage OIDs that allow a certificate's holder to sign for an organisation.
+
+One marks the organisation's chief executive. The other marks a person authorised to sign.
+"""
 HASH_ALGORITHM_BY_NAME: dict[str, type[hashes.HashAlgorithm]] = {
     "sha256": hashes.SHA256,
     "sha384": hashes.SHA384,
@@ -89,7 +92,9 @@ class Certificate:
 
     @property
     def allows_signing(self) -> bool:
-        """Whether the key may make non-repudiable signatures, as opposed to being for login only."""
+        """Whether the certificate may be used to sign documents (key usage `non_repudiation`), and not only to log
+        in.
+        """
         usage = self.parsed_certificate.key_usage_value
         return usage is not None and "non_repudiation" in usage.native
 

@@ -26,10 +26,13 @@ SigningMode = Literal["earnest", "trial", "text"]
 
 @dataclass(frozen=True, slots=True)
 class CommandSignatureRecorder:
-    """Verifies and records the signature on one command.
+    """Verifies the digital signature sent with one command and stores the evidence.
 
-    `holder` is the keyed digest of the signer's IIN or BIN. `use` is "earnest" for a real command, "trial" for a dry
-    run, which needs no signature, or "text" to find out what would be signed.
+    `holder` is the keyed digest of the signer's IIN or BIN. `use` is the mode:
+
+    - "earnest": a real command.
+    - "trial": a dry run, which needs no signature.
+    - "text": the client only asks which text it would have to sign.
     """
 
     notary: SignatureVerifier
@@ -54,13 +57,16 @@ class CommandSignatureRecorder:
         dissent: str | None = None,
         received_at: datetime | None = None,
     ) -> None:
-        """Verify the signature of these texts and store the evidence, encrypted with the owner's key.
+        """Verify the signature of these texts and store the evidence, encrypted with the key of `owner`.
 
-        Do nothing if the user confirms the action only by being logged in, without a certificate. Call this after all
-        other checks, because its error reveals the text to sign. `organisation` is the BIN that the user must sign for,
-        if known. `received_at` defaults to now.
+        Do nothing if no signature was sent and none is required.
 
-        Raise SignatureNeeded or a refusal about the signature.
+        - `organisation`: the BIN of the organisation that the user must sign for, if known.
+        - `received_at`: when the signature was received. The default is now.
+
+        Raise SignatureNeeded if a required signature is missing, or another refusal if the signature is invalid.
+        SignatureNeeded contains the text to sign, which may be private. So call this method only after all other checks
+        have passed.
         """
         if not self.requires_certificate_signature(signature):
             return

@@ -24,9 +24,10 @@ MAX_OCSP_WAIT = timedelta(days=1)
 
 
 def build_combined_text_to_sign(texts: Sequence[str], dissent: str | None) -> str | None:
-    """Return one combined text, so that a single signature can cover several texts and a dissenting opinion.
+    """Return one text to sign that stands for several texts and an optional dissenting opinion (`dissent`).
 
-    It lists the digest of each. Return None for a single text without a dissent, which is signed directly.
+    The result lists the digest of each, so one signature covers them all. Return None if there is only one text and no
+    dissenting opinion, because that text is signed directly.
     """
     if len(texts) == 1 and not dissent:
         return None
@@ -35,9 +36,12 @@ def build_combined_text_to_sign(texts: Sequence[str], dissent: str | None) -> st
 
 @published_as("Evidence")
 class DigitalSignatureEvidence(BaseModel):
-    """A signature, its issuer's certificate and the OCSP response (`answer`), each as base64 DER.
+    """The data needed to verify a digital signature later, without network access.
 
-    If one signature covers several texts, `text` is the signed text that lists their digests.
+    - `signature`: the signature, as base64 DER.
+    - `issuer`: the certificate of the authority that issued the signer's certificate, as base64 DER.
+    - `answer`: the authority's OCSP (revocation status) response, as base64 DER.
+    - `text`: set only if the signature covers several texts. It is the signed list of their digests.
     """
 
     model_config = ConfigDict(frozen=True)

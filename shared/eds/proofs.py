@@ -18,9 +18,12 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
 class SignatureProof(BaseModel):
-    """The record of one signature: the signer, their role, the time of receipt and the encrypted evidence (`kept`).
+    """The stored record of one digital signature.
 
-    `by` is None if the system received the signature from the applicant.
+    - `by`: the signer's account, or None if the system received the signature from the applicant.
+    - `role`: the role in which the signer acted.
+    - `at`: when the signature was received.
+    - `kept`: the encrypted evidence needed to verify the signature later.
     """
 
     model_config = ConfigDict(frozen=True)

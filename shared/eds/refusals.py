@@ -80,7 +80,10 @@ class SignatureNeeded(Refused):
     field = "/signature"
 
     def attach_text_to_sign(self, text: str, organisation: str | None) -> Self:
-        """Attach the text to sign. It is not a message parameter, because it may contain personal data."""
+        """Attach the text that the user must sign to this error, and return the error.
+
+        The text may contain personal data, so it is kept apart from the parameters of the error message.
+        """
         self.text_to_sign, self.signer_bin = text, organisation
         return self
 

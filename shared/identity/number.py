@@ -14,9 +14,13 @@ TWELVE_DIGITS_PATTERN = "^[0-9]{12}$"
 _IIN_CHECKSUM_FIRST_WEIGHTS = (1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)
 _IIN_CHECKSUM_SECOND_WEIGHTS = (3, 4, 5, 6, 7, 8, 9, 10, 11, 1, 2)
 _ID_NUMBER_TYPE_DIGITS_BY_APPLICANT_KIND = {"citizen": "0123", "entrepreneur": "01236", "legal-entity": "456"}
-"""In an IIN, the fifth digit starts the day of birth. In a BIN, it marks a legal entity (4, 5) or a partnership (6)."""
+"""The possible fifth digits of an identification number, for each kind of applicant.
+
+In a person's number (IIN), it is the first digit of the day of birth, 0 to 3. In a business's number (BIN), it is 4 or
+5 for a legal entity and 6 for a partnership.
+"""
 _BIRTH_CENTURY_BY_IIN_SEVENTH_DIGIT = {"1": 1800, "2": 1800, "3": 1900, "4": 1900, "5": 2000, "6": 2000}
-"""An IIN's seventh digit gives the century of birth. It is odd for men."""
+"""The century of birth for each seventh digit of a person's id number (IIN). The digit is odd for men."""
 
 
 class InvalidIdentificationNumber(Refused, ValueError, code="invalid-number"):

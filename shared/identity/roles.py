@@ -43,8 +43,11 @@ OFFICIAL_ROLES = (Role.CHANCELLERY, Role.EXECUTOR, Role.HEAD, Role.SECRETARY)
 class AccountRoleGrant(BaseModel):
     """One role of an account, optionally limited to a government office, to a commission or council, or to both.
 
-    `provider` is the office's code, and `body` is the id of the commission or council. For the reporter role, `body` is
-    the evaluated state body and `provider` is the business id number (BIN) of the reporting organisation.
+    - `provider`: the code of the government office.
+    - `body`: the id of the commission or council.
+
+    The reporter role, which submits data for the evaluation of a state body, uses these fields differently. `provider`
+    is the business id number (BIN) of the reporting organisation, and `body` is the id of the evaluated state body.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")

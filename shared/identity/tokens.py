@@ -66,10 +66,12 @@ class CallerLacksRoleInCommissionOrCouncil(Forbidden, code="not-your-body"):
 
 
 class Caller(BaseModel):
-    """The authenticated caller of a request, as the token describes them.
+    """The authenticated user who sent a request, as described by the access token.
 
-    `expires_at` is system time. `session` is the login session that issued the token. `holder` is the digest of the
-    caller's IIN or BIN, used to recognise their certificates.
+    - `expires_at`: when the token expires, in system time.
+    - `session`: the login session that issued the token.
+    - `holder`: a hash of the user's personal or business id number (IIN or BIN). It is used to check that a signing
+      certificate belongs to this user.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")

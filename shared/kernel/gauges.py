@@ -35,7 +35,11 @@ GaugeUpdater = Callable[[], Awaitable[None]]
 
 @dataclass(slots=True)
 class OldestTransactionTracker:
-    """Tracks the oldest open writing transaction by its id, because a service cannot see other roles' sessions."""
+    """Measures how long the oldest writing transaction in PostgreSQL has been open.
+
+    A service cannot see when another database role started its transaction. The tracker therefore measures how long the
+    same transaction id stays the oldest.
+    """
 
     store: EventStore
     transaction_id: int = 0

@@ -27,9 +27,9 @@ DATABASE_ROLE_PLACEHOLDER_PATTERN = re.compile(r"(?<!:):service\b")
 RECORD_MIGRATION_SQL = "insert into migrations(name, digest) values($1, $2)"
 NO_TRANSACTION_MARKER = "-- statement by statement\n"
 INVALIDATE_READ_MODELS_SQL = "delete from views"
-"""SQL that forces a rebuild of all read models.
+"""SQL that forces a rebuild of all read models. It runs after a migration changes the text sort order.
 
-A read model built under another text collation may have missed events.
+Events are selected by ranges of stream names, so a read model built with the old sort order may have missed some.
 """
 
 

@@ -85,11 +85,12 @@ def _validate_calendar_name(name: str) -> str:
 class LegalAct(RegulationModel):
     """The legal act that defines one or more procedures.
 
-    `working_time` gives the working hours of service providers and offices whose hours differ from the calendar's.
-    `offices` lists, by code, other organisations that take part in cases. `units` lists the settlements, if some
-    offices exist once per settlement. `paragraphs` gives the number of paragraphs in each part of the act (main text or
-    annex). `sections` lists the paragraphs that have sub-items, as counted in the legal text. `unnamed_part` is the
-    part of the act whose paragraphs are cited by number alone.
+    - `working_time`: the hours of each service provider or office whose hours differ from the calendar's.
+    - `offices`: other organisations that take part in cases, by code.
+    - `units`: the settlements (towns or villages), if some offices exist once per settlement.
+    - `paragraphs`: the number of paragraphs in each part of the act (the main text or an annex).
+    - `sections`: the paragraphs that contain a list, each with its number of items.
+    - `unnamed_part`: the part that is meant when a paragraph is cited by its number alone.
     """
 
     code: Code
@@ -136,11 +137,11 @@ class LegalAct(RegulationModel):
 
 
 class RegulationEdition(RegulationModel):
-    """An edition of a regulation: a published version of one procedure with its legal act. Every case runs on one
-    edition.
+    """An edition of a regulation: a published version of one procedure, together with its legal act.
 
-    `words` holds the act's display names if the act was uploaded as an archive. An act that is loaded from a folder
-    keeps its display names in that folder.
+    Every case runs on one edition. `words` holds the short names that users see for procedures, documents and form
+    fields. It is set only if the act was uploaded as an archive. An act that is loaded from a folder keeps these names
+    in that folder.
     """
 
     act: LegalAct

@@ -114,9 +114,9 @@ def check_document_submission_steps(procedure: Procedure) -> Iterator[Regulation
 
 
 def check_sections_name_known_procedures(act: LegalAct, procedures: Sequence[Procedure]) -> Iterator[RegulationFault]:
-    """Report sections of the act that refer to an unknown procedure.
+    """Report each entry in the act's `sections` (paragraphs that contain a list) that names an unknown procedure.
 
-    Sections do not affect running cases, so only the linter runs this check.
+    These entries do not affect running cases, so only the linter runs this check.
     """
     codes = sorted(p.code for p in procedures)
     for i, section in enumerate(act.sections):
@@ -128,10 +128,10 @@ def check_sections_name_known_procedures(act: LegalAct, procedures: Sequence[Pro
 
 
 def check_demo_start_date(edition: RegulationEdition) -> Iterator[RegulationFault]:
-    """Check that the procedure's demonstration starts on a day when an application can be filed.
+    """Check that the procedure's demo case starts on a day when an application can be filed.
 
-    Only the linter runs this check, because a calendar correction can turn that day into a holiday for an edition that
-    is already in use.
+    Only the linter runs this check. A later calendar correction can turn that day into a holiday, and a regulation that
+    is already in use must still load then.
     """
     if message := _explain_why_cannot_apply_on_day(edition, edition.procedure.demonstration.starts_on):
         yield RegulationFault(("demonstration", "starts_on"), message)

@@ -84,10 +84,16 @@ class StepPrecondition(RegulationModel):
 class TimeLimitStartPoint(RegulationModel):
     """The starting point of a time limit. Set exactly one field.
 
-    `moment` is one of: `receipt` (the application is received), `call-close` (the call for applications closes), `day`
-    (the fixed day for which a list of benefit recipients is made) or `ready` (all steps that the action waits for are
-    complete). `first` names a step and means its first completion. `latest` names a step and means its latest
-    completion, such as the commission's last sitting.
+    - `first`: a step code. The time limit starts when that step is first completed.
+    - `latest`: a step code. The time limit starts at that step's latest completion, such as the last sitting.
+    - `moment`: one of the values below.
+
+    The values of `moment`:
+
+    - `receipt`: the application is received.
+    - `call-close`: the period for filing applications closes.
+    - `day`: the fixed day for which a list of benefit recipients is made.
+    - `ready`: all steps that the action waits for are complete.
     """
 
     moment: Literal["receipt", "call-close", "ready", "day"] | None = None

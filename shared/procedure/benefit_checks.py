@@ -46,7 +46,10 @@ def check_benefit_definitions(procedure: Procedure) -> Iterator[RegulationFault]
 
 
 def _check_household_income_test(procedure: Procedure) -> Iterator[RegulationFault]:
-    """Check that the means test and the step that computes the income come together, and that its figure exists."""
+    """Check that a procedure has both a household income test (`means`) and a `compute-income` step, or neither.
+
+    The test's income limit must also refer to a known reference amount, such as the subsistence minimum.
+    """
     kinds = {step.kind for _, step in procedure.steps.values()}
     if procedure.means is None and "compute-income" in kinds:
         yield RegulationFault(

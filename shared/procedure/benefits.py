@@ -60,13 +60,17 @@ class Stop(RuleWithLegalSource):
 
 @published_as("What")
 class BenefitDefinition(RuleWithLegalSource):
-    """One benefit that can be granted: an amount of money, or a right that is `valid` for a time.
+    """One benefit that can be granted: an amount of money, or a right that is valid for a time.
 
-    The amount is in tenge or in monthly calculation indices (MCI). With `up_to`, the amount is a maximum and the
-    decision sets the actual amount. With `every`, the payment repeats `times` times, or until the end of the budget
-    year. With `family`, the benefit goes to the household as a whole. `within` is how soon after the life event the
-    applicant must apply. `day` is the month and day for which everyone on a list of benefit recipients receives the
-    benefit. `renew` is the number of days before a right expires in which the applicant can apply again.
+    - `tenge`, `mci`: the amount, in tenge or in monthly calculation indices (MCI).
+    - `up_to`: the amount is a maximum, and the decision sets the actual amount.
+    - `every`: how often the benefit is paid.
+    - `times`: the number of payments. Without it, repeated payments last until the end of the budget year.
+    - `family`: the benefit goes to the household as a whole.
+    - `within`: how soon after the life event the applicant must apply.
+    - `day`: the month and day, such as `05-09`, for which everyone on a list of recipients gets the benefit.
+    - `valid`: how long a right is valid.
+    - `renew`: how many days before a right expires the applicant can apply again.
     """
 
     code: Code
@@ -111,9 +115,12 @@ class BenefitDefinition(RuleWithLegalSource):
 class BenefitRules(RegulationModel):
     """The benefits of a procedure and the rules for granting them.
 
-    `once_a_year`: a person cannot receive the same benefit twice in a calendar year. `budget`: all grants must fit
-    within the provider's yearly budget. `in_kind`: goods may be provided instead of money. `recovery`: overpayments
-    must be repaid.
+    Each of these rules applies only if its field is set:
+
+    - `once_a_year`: a person cannot receive the same benefit twice in a calendar year.
+    - `budget`: all grants must fit within the provider's yearly budget.
+    - `in_kind`: goods may be provided instead of money.
+    - `recovery`: overpayments must be repaid.
     """
 
     what: tuple[BenefitDefinition, ...] = Field(min_length=1)

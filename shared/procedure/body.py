@@ -42,9 +42,9 @@ class MinutesSignersRule(RuleWithLegalSource):
     @model_validator(mode="before")
     @classmethod
     def convert_legacy_signers_format(cls, value: Any) -> Any:
-        """Accept the signers rule in the format of older regulation editions.
+        """Convert the rule on who signs a commission's minutes from its old format to the current one.
 
-        That format lists two interpretations of the legal act and names the one in use.
+        The old format lists two interpretations of the legal act and names the one in use. Only that one is kept.
         """
         if not (isinstance(value, dict) and "in_use" in value):
             return value
@@ -58,10 +58,10 @@ class MinutesSignersRule(RuleWithLegalSource):
 
 @published_as("Body")
 class DecisionMakingBody(RegulationModel):
-    """The commission or council that decides in a procedure: its kind, title, voting rules and protocol signers.
+    """The commission or council that decides in a procedure, with its voting rules and the signers of its minutes.
 
-    Set `secretary_signs` if the secretary also signs the protocol (minutes). If the procedure has no approval step,
-    everyone signs and nobody approves.
+    Set `secretary_signs` if the secretary also signs the protocol (minutes). If the procedure has no step for approving
+    the protocol, the signatures alone complete it.
     """
 
     kind: Literal["competition-commission", "regional-coordination-council", "special-commission"]

@@ -69,8 +69,8 @@ def check_procedure_consistency(procedure: Procedure) -> list[RegulationFault]:
 def get_possible_step_outcomes(procedure: Procedure, step: ProcedureStep) -> set[str]:
     """Return the outcomes that a step can have in this procedure.
 
-    Some steps repeat the outcome of the step before them: a notice to the applicant, and a step that follows a
-    decision.
+    A notice to the applicant has the same outcome as the step that it reports. A step after a decision has the
+    decision's outcome. For example, a step that runs only after a refusal can only have the outcome `refused`.
     """
     declared = set(step.outcomes)
     if step.kind in DECISION_STEP_KINDS:
@@ -87,9 +87,10 @@ def get_possible_step_outcomes(procedure: Procedure, step: ProcedureStep) -> set
 
 
 def _get_required_decision_outcomes(procedure: Procedure, step: ProcedureStep) -> set[str]:
-    """Return the decision outcomes (`granted`, `refused`) that this step or an earlier step requires.
+    """Return the decisions (`granted`, `refused`) that must have been made for a case to reach this step.
 
-    An empty set means that the step can follow any decision.
+    They come from the preconditions of this step and of earlier steps. An empty set means that the step can follow any
+    decision.
     """
     earlier = [step, *(procedure.steps[code][1] for code in _find_preceding_step_codes(procedure, step.code))]
     ends = {code: s.outcomes for code, (_, s) in procedure.steps.items()}

@@ -19,11 +19,11 @@ class LegalTextInterpretation(RuleWithLegalSource):
 
 @published_as("Contradiction")
 class LegalTextContradiction(RegulationModel):
-    """A contradiction in a legal act's text: its possible interpretations, the one in use, and the reason for that
-    choice.
+    """A contradiction in a legal act's text: its possible interpretations, the one in use, and why it was chosen.
 
-    `shows` lists the `reglament lint` findings that this entry explains, as `rule:subject`, or `rule:subject=numbers`
-    if numbers are compared. It is empty if only a human reader can find the contradiction.
+    `shows` lists the `reglament lint` findings that this contradiction explains. Each is written as `rule:subject`,
+    such as `unlisted-actor:secretary`. If the rule compares numbers, they follow `=`, as in `sum:total=89/88/91`. The
+    list is empty if only a human reader can find the contradiction.
     """
 
     code: Code

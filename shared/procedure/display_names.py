@@ -22,10 +22,11 @@ from shared.texts.texts import get_display_name_for_code, load_display_names
 
 
 class DisplayNames(NamedTuple):
-    """The display names of one procedure.
+    """The names that users see for one procedure, its documents and its form fields.
 
-    `service` is the public service's name in the legal act. `documents` has every document by code. `fields` has only
-    the form fields that are named in the act's file of display names.
+    - `service`: the public service's name in the legal act.
+    - `documents`: the name of every document, by code.
+    - `fields`: the names of only those form fields that the act's `words.yaml` lists.
     """
 
     short: TrilingualName

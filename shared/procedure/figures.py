@@ -41,11 +41,12 @@ class ReferenceAmount(RegulationModel):
 
 
 class ReferenceAmountHistory(RegulationModel):
-    """All values of one reference amount (such as the monthly calculation index), keyed by the first day on which each
-    applies.
+    """The values of one reference amount, such as the monthly calculation index, over time.
 
-    With `yearly`, a value expires at the end of its year. For a regional amount, `elsewhere` names the amount to use
-    instead when another region adopts the legal act.
+    - `since`: the values, keyed by the first day on which each applies.
+    - `yearly`: each value expires at the end of its year.
+    - `elsewhere`: set if this amount applies to one region only. It is the code of the amount that replaces this one
+      when the legal act is copied for another region.
     """
 
     title: TrilingualName

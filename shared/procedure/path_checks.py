@@ -1,8 +1,10 @@
-"""Walks every possible sequence of steps in a procedure, and checks that the case ends in line with the decision.
+"""Walks every possible sequence of steps in a procedure, and checks that the case ends as it was decided.
 
-It is not enough that each outcome has a next step. A step may wait for a step that was skipped, or for two outcomes of
-which only one occurred. The linter and publishing reject such a procedure. However, the services still start with it if
-its legal act defines no benefits and is loaded from an installation's folder.
+A case can get stuck even if each outcome has a next step. For example, a step may wait for a step that was skipped, or
+for two outcomes of which only one occurred.
+
+The linter and publishing always run these checks. Loading from an installation's folder runs them only for procedures
+that define benefits.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -141,10 +143,10 @@ def _check_procedure_path(
 def _check_case_ending_matches_decision(
     procedure: Procedure, path: OutcomesByStepCode, end: CaseEndingRule, forks: list[str]
 ) -> Iterator[RegulationFault]:
-    """Check that a case on this path ends as the official decided.
+    """Check that this sequence of steps ends the case as the official decided: granted or refused.
 
-    By then, the applicant must have been notified and withdrawal must be impossible. A granted benefit is due from the
-    end of the case, so the ending must not contradict the decision.
+    A granted benefit becomes payable when the case ends, so the wrong ending would pay or withhold money wrongly. Also
+    check that the applicant is notified before the end, and cannot withdraw the application after the decision.
     """
     loc, decided = (
         ("ends", procedure.ends.index(end)),

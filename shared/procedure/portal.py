@@ -15,7 +15,11 @@ PortalSystem = Literal["applicant", "portal", "payment-gateway", "state-database
 
 @published_as("Way")
 class PortalStepTransition(RegulationModel):
-    """A transition from an earlier portal step: `p1` from a process, or `c1.yes` and `c1.no` from a condition."""
+    """A link from an earlier step in the e-government portal's workflow.
+
+    Write the earlier step's code, such as `p1` (process 1). If that step is a yes/no condition, add the answer, such as
+    `c1.yes` or `c1.no` (condition 1).
+    """
 
     step: Code
     answer: Literal["yes", "no"] | None = None
@@ -37,9 +41,11 @@ class PortalStepTransition(RegulationModel):
 
 
 class PortalStep(RegulationModel):
-    """One step of the portal workflow. Its code follows the numbering in the act (P1 is `p1`, C1 is `c1`).
+    """One step of the e-government portal's workflow, as the act describes it: a process or a yes/no condition.
 
-    `ends` marks a final step. `optional` marks a step that only some applicants need, such as opening an account.
+    - `code`: follows the act's numbering, such as `p1` for process 1 and `c1` for condition 1.
+    - `ends`: set if the workflow ends here, with a refusal or with the result.
+    - `optional`: only some applicants need this step, such as opening an account.
     """
 
     code: Code

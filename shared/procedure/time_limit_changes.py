@@ -13,9 +13,12 @@ from shared.procedure.basics import Code, RuleWithLegalSource
 
 @published_as("Corrections")
 class DocumentCorrectionRule(RuleWithLegalSource):
-    """Allows `role` to ask the applicant for corrected documents, up to `times` times, while the step `during` is open.
+    """The rule that lets an official ask the applicant for corrected documents.
 
-    `term` is the applicant's time limit for answering. All other time limits are paused meanwhile.
+    - `role`: the role that may ask.
+    - `during`: the step that must be open at that time.
+    - `times`: the maximum number of requests.
+    - `term`: the applicant's time limit for answering. All other time limits are paused meanwhile.
     """
 
     during: Code
@@ -26,14 +29,21 @@ class DocumentCorrectionRule(RuleWithLegalSource):
 
 @published_as("Suspension")
 class CaseSuspensionRule(RuleWithLegalSource):
-    """Allows `role` to suspend a case until a stated time, and to resume it earlier."""
+    """The rule that lets an official suspend a case until a stated time, and resume it earlier.
+
+    `role` is the role that the official must have.
+    """
 
     role: Role
 
 
 @published_as("Extension")
 class DeadlineExtensionRule(RuleWithLegalSource):
-    """Allows `role` to extend the time limits of these actions. `actions` gives the maximum time limit of each."""
+    """The rule that lets an official extend the time limits of some actions.
+
+    - `role`: the role that the official must have.
+    - `actions`: the longest allowed time limit, by action code.
+    """
 
     role: Role
     actions: dict[Code, Term] = Field(min_length=1)

@@ -32,10 +32,12 @@ class DisplayNameWithHint(RegulationModel):
 
 
 class DisplayNamesFile(RegulationModel):
-    """Display names by code: short names of procedures and providers, documents, and form fields.
+    """The content of `words.yaml`: the names that users see for procedures, providers, documents and form fields.
 
-    Anything not listed keeps its name from the act. `services` gives, by procedure, the name of the public service if
-    several procedures provide the same one. `participants` overrides the built-in names of roles.
+    Anything that is not listed keeps its name from the legal act.
+
+    - `services`: the public service's name, by procedure code. Use it if several procedures provide the same service.
+    - `participants`: names that replace the built-in names of roles.
     """
 
     procedures: dict[Code, TrilingualName] = Field(default_factory=dict)
@@ -47,7 +49,9 @@ class DisplayNamesFile(RegulationModel):
 
 
 def select_used_display_names(wording: DisplayNamesFile, *procedures: Procedure) -> DisplayNamesFile:
-    """Return only the display names that these procedures use, so that unrelated names do not change a regulation
+    """Return only the display names that these procedures use.
+
+    The result is stored in a regulation edition. If unused names were stored too, editing one would change that
     edition.
     """
     selected = {

@@ -13,7 +13,10 @@ CellValue = str | int | float | bool | date | time | None
 MAX_CELL_LENGTH = 32_767
 """The number of characters that spreadsheet programs allow in a cell."""
 SPREADSHEET_PRECISION_DIGITS = 15
-"""The number of significant digits that spreadsheet programs calculate with and show. They write 17 to the file."""
+"""The number of significant digits that spreadsheet programs calculate with and show.
+
+They save 17 digits in the file, but the last two are floating-point noise.
+"""
 _CONTROL_CHARACTER_PATTERN = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
 _DATE_SUFFIX_PATTERN = re.compile(r" ?([гж]\.?| 0?0:00(:00)?)$")
 """Matches the suffixes that people and accounting programs add to a date: a mark for "year", or a time of midnight."""
@@ -129,10 +132,10 @@ def _round_to_spreadsheet_precision(exact: Decimal, places: int) -> str:
 
 
 def _normalize_number_text(number_text: str) -> str:
-    """Convert text such as `1 500 000,50` or `−5` to the form that Decimal parses.
+    """Convert a number written as `1 500 000,50` or `−5` to the form that Decimal parses.
 
-    A comma next to a point, or before three digits as in `1,500`, may separate thousands. It is left in place, so that
-    the value is rejected.
+    A decimal comma becomes a point. In `1,500` or `1,500.00`, the comma may instead separate thousands. Such a comma is
+    left unchanged, so that parsing fails and the value is not guessed.
     """
     digits = re.sub(r"\s", "", number_text).replace("\u2212", "-")
     if "." in digits or re.fullmatch(r"-?[1-9][0-9]*,[0-9]{3}", digits):

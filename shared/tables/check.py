@@ -25,10 +25,11 @@ ProgressCallback = Callable[[int, int], None]
 
 
 class TableErrorWithLocation(NamedTuple):
-    """An error in a table and its location.
+    """An error in an uploaded table, with its location.
 
-    `sheet` is None for CSV. `cell` is None if the error concerns a whole file or sheet. `heading` is the heading of the
-    cell's column in the file.
+    - `sheet`: the worksheet's name, or None for a CSV file.
+    - `cell`: the cell's address, or None if the error concerns a whole file or sheet.
+    - `heading`: the heading of the cell's column, as written in the file.
     """
 
     sheet: str | None

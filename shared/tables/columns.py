@@ -13,7 +13,7 @@ from shared.tables.refusals import TableImportError
 _CYRILLIC_TO_LATIN = str.maketrans("ёәөіасеорухкмтнвһ", "eəɵiaceopyxkmthbh")
 """Maps Cyrillic letters to Latin letters that look the same in lower or upper case.
 
-Older Kazakh texts mix them invisibly.
+Older Kazakh texts mix letters of both alphabets, so two headings can look equal and still differ.
 """
 _HEADING_SEPARATOR_PATTERNS = r"[/\n]", r"[/\n()]"
 
@@ -21,12 +21,12 @@ _HEADING_SEPARATOR_PATTERNS = r"[/\n]", r"[/\n()]"
 class ColumnDefinition(RegulationModel):
     """The definition of one column of an importable spreadsheet.
 
-    `reads` names its cell parser, or is empty if the column is ignored. `required` means that every row must fill it
-    in. `field` is its name in the row's model, if that differs from `code`.
-
-    `also` lists alternative headings, which may then be combined, as in `ЖСН / ИИН`. `part_of` is set if this column
-    holds one piece of another column, as a surname is a piece of a full name. `offered` means that the column appears
-    in the template.
+    - `reads`: the name of the parser for the column's cells. If it is empty, the column is ignored.
+    - `required`: whether every row must fill in the column.
+    - `field`: the column's field name in the row's model, if that differs from `code`.
+    - `also`: other accepted headings. A column that has them also accepts combined headings, such as `ЖСН / ИИН`.
+    - `part_of`: the column of which this one holds a piece. For example, a surname is a piece of a full name.
+    - `offered`: whether the column appears in the blank template.
     """
 
     code: Code
@@ -42,9 +42,12 @@ class ColumnDefinition(RegulationModel):
 
 @dataclass(frozen=True)
 class TableDefinition:
-    """The definition of a kind of table. A header row is recognised by the first column's heading.
+    """The format of one kind of importable spreadsheet: its columns and their cell parsers.
 
-    `no_headings` and `no_rows` are the refusals for a file without headings or without rows.
+    A row is recognised as the header row if it contains the heading of the first column in `columns`.
+
+    - `no_headings`: the error to report for a file without a header row.
+    - `no_rows`: the error to report for a file without data rows.
     """
 
     columns: tuple[ColumnDefinition, ...]

@@ -31,9 +31,10 @@ _PDF_MAGIC_BYTES = b"%PDF"
 MAX_LINE_LENGTH = MAX_COLUMNS * MAX_CELL_LENGTH
 _CHUNK_SIZE = 1 << 20
 _UTF8_CYRILLIC_PATTERN = re.compile(rb"(?:[\xd0-\xd3][\x80-\xbf](?:[\x00-\x7f]|\xc2[\xab\xbb]){0,9}){6}")
-"""Matches six Cyrillic letters in valid UTF-8 bytes, to detect UTF-8 text inside a file.
+"""Matches six Cyrillic letters encoded as UTF-8, to detect UTF-8 text inside a file with another encoding.
 
-These bytes are unlikely in the KZ-1048 encoding, where each pair would be a capital followed by a Kazakh letter.
+A false match in a KZ-1048 file is unlikely. In that encoding, the same bytes would mean a capital letter followed by a
+Kazakh letter, six times.
 """
 _CHUNK_OVERLAP_BYTES = 200
 _WELL_QUOTED_CELL_PATTERN = r'(?:"(?:[^"]++|"")*+"[ \t]*|(?!")[^{0}\r\n]*)(?:{0}|\r?\n?\Z)'

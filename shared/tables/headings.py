@@ -92,8 +92,8 @@ def match_headings(row: TableRow, table: TableDefinition) -> dict[int, ColumnDef
 def is_template_help_row(row: TableRow, table: TableDefinition) -> bool:
     """Return whether a row is part of the help text in the spreadsheet template.
 
-    Such a row starts with a column heading in quotation marks. The rest of the row is ignored, so that files made from
-    older templates are still accepted.
+    Such a row starts with a column heading in quotation marks. Only this first cell is compared, so help text from an
+    older template is recognised even if its wording differs.
     """
     first = row.cells[0] if row.cells else None
     return (

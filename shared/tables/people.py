@@ -26,7 +26,8 @@ _CYRILLIC_TO_LATIN = str.maketrans("АВЕКМНОРСТУХІ", "ABEKMHOPCTYXI"
 _NAME_PATTERN = re.compile(r"(?=.*[^\W_])([^\W_]|[-–.,'’` ])+")
 """Matches a person's name.
 
-Do not add a letter, even ʼ, to the punctuation class: the overlap causes endless backtracking.
+Do not add a Unicode letter to the pattern's list of punctuation marks. The apostrophe ʼ, for example, counts as a
+letter. It would match both alternatives of the pattern and cause catastrophic backtracking.
 """
 _INVISIBLE_CHARACTER_PATTERN = re.compile("[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff]")
 """Matches zero-width characters, which come with text copied from emails and web pages."""

@@ -21,10 +21,12 @@ class UnreadableCell(NamedTuple):
 
 
 class TableRow(NamedTuple):
-    """A row with its number, counted from 1, and its first `MAX_COLUMNS` cells.
+    """One row of a spreadsheet or CSV file.
 
-    `has_extra_columns` means that there are values beyond them. `set_aside` means that the row is hidden or has
-    struck-through text.
+    - `number`: the row's number, counted from 1.
+    - `cells`: the row's first `MAX_COLUMNS` cells.
+    - `has_extra_columns`: true if the row has values beyond those cells.
+    - `set_aside`: true if the row is hidden or has struck-through text.
     """
 
     number: int

@@ -20,9 +20,10 @@ _REQUIRED_LABEL = TrilingualName(kk="міндетті", ru="обязательн
 def build_xlsx_template(
     table: TableDefinition, sheet_name: TrilingualName, language: Language, choices: Mapping[str, Sequence[str]]
 ) -> bytes:
-    """Return the XLSX template. `choices` maps a reader's name to the values allowed in its columns.
+    """Return a blank XLSX template for this kind of table, with headings in the given language.
 
-    All data cells are formatted as text, so that numbers keep their leading zeros and dates stay as typed.
+    `choices` defines drop-down lists. It maps the name of a cell parser to the values allowed in the columns that use
+    that parser. All data cells are formatted as text, so that numbers keep their leading zeros and dates stay as typed.
     """
     book = new_workbook()
     _fill_data_sheet(book.create_sheet(sheet_name.text_by_language[language]), table, language, choices)

@@ -45,8 +45,9 @@ CLUSTER_NOT_READY_ERRORS = (
 )
 """Kafka errors that are worth retrying while brokers are joining or leaving the cluster.
 
-The cluster does not yet count a broker that is starting or was briefly unreachable. It still counts a broker that has
-just died, and a request may go to that one; a new client may pick another.
+The cluster's list of brokers is out of date for a short time. It may lack a broker that is starting or was briefly
+unreachable. It may also include a broker that has just died. A request to the dead broker fails, but a retry with a new
+client may reach a live one.
 """
 
 
@@ -126,12 +127,13 @@ async def _wait_for_connection_change(admin: AIOKafkaAdminClient) -> None:
 
 
 async def create_topics(cluster: KafkaCluster, *, partitions: int = 1, replication: int = 1) -> None:
-    """Create the missing topics.
+    """Create the missing Kafka topics. Raises aiokafka's KafkaError.
 
-    Existing topics stay unchanged, because repartitioning would break the order of events.
+    Existing topics stay unchanged, because repartitioning would break the order of events. Events are kept forever, and
+    watermarks (progress timestamps) for one hour.
 
-    Events are kept forever, watermarks for one hour. A service's workers share its topics, so one partition per topic
-    is enough; each extra partition costs every consumer. Raises aiokafka's KafkaError.
+    One partition per topic is enough, because Kafka divides the many topics among a service's workers. Each extra
+    partition adds work for every consumer.
     """
     durability = {"min.insync.replicas": str(max(1, replication - 1))}
     event_topics = [

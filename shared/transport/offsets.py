@@ -37,10 +37,12 @@ class KafkaOffsetMismatch(Exception):
 
 @dataclass
 class ConsumerOffsets:
-    """One service's consumer offsets. Every record before an offset is either stored or dead-lettered.
+    """One service's Kafka consumer offsets, kept in its database.
 
-    `assigned` holds the offsets of this process's partitions, as it last knew them. `is_in_sync` says whether the
-    database still agrees.
+    Every record before an offset has been stored as an event or dead-lettered.
+
+    - `assigned`: this process's in-memory copy of the offsets of its own partitions.
+    - `is_in_sync`: whether that copy still matches the database.
     """
 
     store: EventStore
@@ -87,10 +89,11 @@ class ConsumerOffsets:
 
 
 class KafkaStoredOffsetSeeker(ConsumerRebalanceListener):  # type: ignore[misc]
-    """Seeks one consumer to the stored offsets, and identifies batches that were polled from any other position.
+    """Moves a Kafka consumer to the offsets stored in the database, and detects batches read from other offsets.
 
-    The rebalance callback only wakes `run`. It does not seek, because aiokafka delivers records before the callback has
-    finished, ignores its errors, and sends no heartbeats while it waits for the database.
+    After a rebalance, the `run` task does the seek, and the rebalance callback only wakes that task. Seeking inside the
+    callback would be unsafe. While the callback runs, aiokafka already delivers records and sends no heartbeats.
+    aiokafka also ignores the callback's errors.
     """
 
     def __init__(self, offsets: ConsumerOffsets) -> None:

@@ -33,7 +33,10 @@ from shared.transport.workarounds.undecodable_records import replace_undecodable
 MAX_BATCH_RECORDS = 500
 RETRY_DELAY_SECONDS = 0.3
 FETCH_MAX_WAIT_MS = 1500
-"""How long Kafka holds a fetch request open when it has no records. Longer than the interval between watermarks."""
+"""How long Kafka holds a fetch request open when it has no records.
+
+Services send a progress timestamp (watermark) every second, so a record normally arrives before this time is up.
+"""
 
 
 async def run_kafka_event_receiver(store: EventStore, cluster: KafkaCluster, cipher: DeadLetterCipher) -> None:

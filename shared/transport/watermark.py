@@ -25,7 +25,10 @@ SAVE_WATERMARKS_SQL = (
 async def compute_event_delivery_watermark(
     source: EventStore, checkpoint_store: EventStore, checkpoint_name: str
 ) -> datetime | None:
-    """Return the time up to which a subscription has all of the source's events, or None while it lags."""
+    """Return the time up to which a subscription has processed all integration events that `source` published.
+
+    Return None if the subscription has not yet reached the newest of those events.
+    """
     until = datetime.now(UTC) - WATERMARK_SAFETY_MARGIN
     head, checkpoint = (
         await source.get_head_position(OWN_INTEGRATION_EVENTS_FILTER),

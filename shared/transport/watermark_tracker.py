@@ -18,16 +18,22 @@ from shared.transport.offsets import ConsumerOffsets
 from shared.transport.watermark import save_event_delivery_watermarks
 
 WATERMARK_BATCHING_DELAY_SECONDS = 0.05
-"""All services send their watermarks at the same instant. This delay lets one request for end offsets cover all of them."""
+"""How long to collect watermarks (progress timestamps from other services) before processing them.
+
+Each watermark needs a Kafka request for the end offsets of the sender's topics. All services send their watermarks at
+the same instant, so after this delay one request serves them all.
+"""
 
 
 @dataclass
 class WatermarkTracker:
-    """Stores a watermark (the time up to which a service has sent all its events) only after those events were
-    consumed.
+    """Saves another service's watermark only after all events that the service sent before it have been consumed.
 
-    They are consumed when the stored offsets reach the end offsets of that service's topics. `received` has the newest
-    watermark of each service. `pending` has the watermark that is waiting, with its end offsets.
+    A watermark is the time up to which a service has sent all its events. Those events have been consumed when the
+    stored Kafka offsets reach the end offsets of the sender's topics.
+
+    - `received`: the newest watermark from each service.
+    - `pending`: for each service, the watermark that waits to be saved, and the end offsets that must be reached first.
     """
 
     offsets: ConsumerOffsets
@@ -37,8 +43,9 @@ class WatermarkTracker:
     batch_stored: asyncio.Event = field(default_factory=asyncio.Event)
 
     def on_batch_stored(self, watermarks: Mapping[str, datetime]) -> None:
-        """Remember the watermarks (progress timestamps) in a stored Kafka batch, by sending service, and recheck the
-        waiting ones.
+        """Remember the watermarks (progress timestamps) that other services sent in a Kafka batch that was just stored.
+
+        Also wake the task that saves a watermark once all events before it have been consumed.
         """
         self.received.update(watermarks)
         self.batch_stored.set()

@@ -87,16 +87,17 @@ class CommandRequest:
 
     @property
     def event_actor(self) -> EventActor:
-        """The actor to record with this command's events: the caller, in the first of the route's roles that they have.
+        """The user and role to record as the author of this command's events.
 
-        Raises CallerLacksRequiredRole.
+        The user is the caller. The role is the first of the route's permitted roles that the caller has. Raises
+        CallerLacksRequiredRole if the caller has none of them.
         """
         return build_event_actor(self.actor_context.caller, *self.roles)
 
     def with_role(self, role: Role | None) -> "CommandRequest":
-        """Return a copy of this command request that allows only the given role.
+        """Return a copy of this command request in which the caller must act in the given role.
 
-        If `role` is None, return the request unchanged.
+        The role replaces the route's list of permitted roles. If `role` is None, return the request unchanged.
         """
         return replace(self, roles=(role,)) if role else self
 

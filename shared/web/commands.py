@@ -58,7 +58,10 @@ def _reject_thousands_separators(value: object) -> object:
 
 
 REJECT_THOUSANDS_SEPARATORS = BeforeValidator(_reject_thousands_separators)
-"""A validator for amounts of money. Without it, 500.000 would be read as five hundred."""
+"""A validator that rejects thousands separators in amounts of money.
+
+Without it, `500.000` (meant as five hundred thousand) would be read as five hundred.
+"""
 
 
 class Command(BaseModel):
@@ -100,10 +103,12 @@ class ActorContext:
     async def set_event_actor_for_procedure_step(
         self, work: UnitOfWork, case: Case, step: ProcedureStep, at: datetime
     ) -> None:
-        """Make the caller the recorded actor of the next events, in the role that this procedure step requires.
+        """Record the caller as the author of the next events, in the role that this procedure step requires.
 
-        The caller may act on behalf of the absent official assigned to the case (the executor). A step that another
-        office carries out has no assigned executor. Raises CaseAssignedToAnotherExecutor.
+        Each case is assigned to one official, its executor. If the caller is the deputy of an absent executor, the
+        events also name that executor. Raises CaseAssignedToAnotherExecutor if the caller may not act for the executor.
+
+        The executor is not checked for a step that belongs to a different government office.
         """
         is_other_office = case.get_step_office(step) != case.registered.provider
         absent_executor = (

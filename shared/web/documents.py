@@ -84,9 +84,9 @@ def build_document_link(kind: str, href: str, language: Language, qualifier: str
 
 
 async def issue_and_serve_pdf(request: Request, document: PdfDocument, location: str) -> Response:
-    """Return the document as a PDF with a verification code, by which its holder can look it up again.
+    """Return the document as a PDF with a verification code printed on it. The code lets its holder look it up.
 
-    `location` identifies the document that the code leads to.
+    `location` is the path that identifies the document. The first call records which path the code stands for.
     """
     secret, node = request.app.state.secret, get_service_node(request)
     code = derive_document_lookup_code(secret, location)
@@ -98,10 +98,10 @@ async def issue_and_serve_pdf(request: Request, document: PdfDocument, location:
 
 
 async def serve_pdf(request: Request, document: PdfDocument, issued: IssuedDocument | None) -> Response:
-    """Return the stored PDF, or render it now in a thread, and sign it with the installation's seal. Caching is
-    forbidden.
+    """Return an HTTP response with the document's PDF, signed with the installation's electronic seal.
 
-    Raises NotFound if the stored file belongs to a person who was erased.
+    The stored file is used if there is one. Otherwise the PDF is rendered in a thread. The response must not be cached.
+    Raises NotFound if the stored file belongs to a person whose data was erased.
     """
     name = f"{document.kind}-{document.number or document.values['application']}".replace("/", "-")
     headers = {"Cache-Control": "private, no-store", "Content-Disposition": f'inline; filename="{name}.pdf"'}

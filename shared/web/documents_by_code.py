@@ -25,11 +25,16 @@ from shared.web.language import RequestLanguage
 
 ANONYMOUS_ACCOUNT = UUID(int=0)
 DocumentFinder = Callable[..., Awaitable[PdfDocument]]
-"""A function that loads the current state of a document. It may raise NotFound, DocumentNotYetSignedOrIssued or Replaced.
+"""A function that loads the current state of a document, for a lookup by verification code.
 
-Its arguments are the request, a unit of work, the document's version number, and the segments of the path that
-identifies the document. The version number is None for an old document from before files were stored; the current
-version is then used.
+Its arguments are:
+
+- the request;
+- a unit of work;
+- the document's version number, or None to use the current version (for a document that has no stored file);
+- the segments of the path that identifies the document.
+
+It may raise NotFound, DocumentNotYetSignedOrIssued or Replaced.
 """
 
 

@@ -57,8 +57,8 @@ def _translate_error(item: Mapping[str, Any], body: object, language: Language) 
 def _strip_union_tags(path: Sequence[str | int], body: object, *, missing: bool) -> list[str | int]:
     """Return a validation error's field path without the union member names that pydantic adds.
 
-    Those names do not appear in the request body. If `missing` is True, the last element is kept although the request
-    body lacks it.
+    Those names are recognised because they do not appear in the request body. A missing field does not appear there
+    either, so pass `missing=True` for such an error to keep the field's name.
     """
     steps: list[str | int] = []
     for index, step in enumerate(path):
@@ -79,14 +79,16 @@ PYDANTIC_ERROR_BY_SCHEMA_RULE = {
     "enum": ("enum", "expected"),
     "const": ("enum", "expected"),
 }
-"""Maps a JSON Schema keyword to pydantic's error type, and to the name of the parameter that holds the allowed
-value.
+"""Maps a JSON Schema keyword to the matching pydantic error type and the name of that error's parameter.
+
+For example, `minLength` maps to the error `string_too_short` and its parameter `min_length`.
 """
 
 
 def list_field_errors_of_refusal(refused: Refused, language: Language) -> list[RequestFieldError]:
-    """Return the per-field errors of a `Refused` exception, and of the other such exceptions that were raised together
-    with it.
+    """Return the errors in individual request fields that a `Refused` exception describes.
+
+    The exception may carry further refusals in `other_refusals`. Their field errors are included too.
     """
     schema_problems = [_translate_schema_error(*schema_error, language) for schema_error in refused.schema_violations]
     if refused.field:

@@ -150,10 +150,12 @@ class LiveUpdateWebSocket:
         authorize: Callable[[Caller], Awaitable[object]],
         get_resume_token: Callable[[], str] = str,
     ) -> tuple[int, str] | None:
-        """Run `sender` until the token expires or the client is too slow, and return the close code and reason.
+        """Run `sender`, which pushes updates to the WebSocket, until the token expires or the client reads too slowly.
 
-        Return None if the client disconnects. `authorize` checks each new token. `get_resume_token` gives the close
-        reason for a slow client.
+        Return the close code and reason, or None if the client disconnects.
+
+        - `authorize`: checks each new access token that the client sends.
+        - `get_resume_token`: returns the position from which a slow client can resume. It is sent as the close reason.
         """
         tasks = [asyncio.create_task(sender)]
         try:

@@ -1,8 +1,9 @@
 """Load shedding: limit concurrent requests. Excess requests queue briefly, in order, and then get 503.
 
-A small limit keeps active requests fast, and the limit on the total bounds memory. A request is active from when its
-body has arrived until its response starts, so slow clients occupy no slot. A rejected client would retry after a second
-anyway, so that second is first spent waiting for a slot.
+One small limit, on active requests, keeps them fast. A second limit, which includes queued requests, bounds memory. A
+request is active from the arrival of its body to the start of its response, so slow clients occupy no slot.
+
+A request queues for up to one second, because a rejected client would wait that long before retrying anyway.
 
 Why: docs/decisions/0023-queue-requests-before-returning-503.md
 """
@@ -47,14 +48,16 @@ class _RequestSlotState:
 
 
 class LoadSheddingMiddleware:
-    """The outermost middleware. It runs about `max_active` requests at once, and holds at most `max_total` including
-    the queue.
+    """The outermost middleware. It limits how many requests run at once, queues the others and rejects the excess.
 
-    An admitted request has a moment to send its body. If it takes longer, its slot is freed, and it runs in addition to
-    the others once the body arrives. (The inner `BodyLimitMiddleware` reads every body, even an empty one.)
+    About `max_active` requests run at once. At most `max_total` are running or queued.
 
-    Probes and metrics are exempt, because monitoring matters most under overload. WebSockets are limited only by free
-    file descriptors.
+    If a request's body is slow to arrive, its slot goes to the next request. The slow request still runs when its body
+    arrives, so `max_active` can be exceeded. The arrival is always noticed, because `BodyLimitMiddleware` reads every
+    body, even an empty one.
+
+    Health and metrics requests are exempt, because monitoring matters most under overload. WebSockets are limited only
+    by free file descriptors.
     """
 
     def __init__(
@@ -160,9 +163,9 @@ def _is_exempt_from_load_shedding(scope: Scope) -> bool:
 
 
 def _is_health_or_metrics_request(scope: Scope) -> bool:
-    """Return True for a health or metrics request without a body.
+    """Return True for a health or metrics request without a body. Such requests bypass the concurrency limit.
 
-    A request with a body is not exempt, because bodies are read before it is known whether the route exists.
+    A request with a body must not bypass the limit, because every body is read into memory before routing.
     """
     headers = Headers(scope=scope)
     return scope["path"].endswith(HEALTH_AND_METRICS_PATHS) and not (

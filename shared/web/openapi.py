@@ -110,9 +110,9 @@ def _add_shared_schemas_headers_and_errors(
 
 
 def _normalize_openapi_parameter(parameter: dict[str, Any]) -> None:
-    """Remove null from a parameter's type, and mark Idempotency-Key as required.
+    """Remove null from an OpenAPI parameter's type, and mark the Idempotency-Key header as required.
 
-    Only a dry run may omit the key, and sending one there does no harm.
+    A dry run does not need that header. Marking it as required is still safe, because a dry run also accepts it.
     """
     schema = parameter["schema"]
     variants = [variant for variant in schema.pop("anyOf", ()) if variant != {"type": "null"}]

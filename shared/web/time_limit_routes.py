@@ -23,7 +23,7 @@ from shared.web.commands import ActorContext, BackdatableCommand, NonEmptyInputT
 from shared.web.etag import require_expected_version
 
 ROLES_THAT_MAY_CHANGE_TIME_LIMITS = (Role.HEAD, Role.EXECUTOR, Role.CHANCELLERY, Role.SECRETARY, Role.INSTITUTE_HEAD)
-"""The roles that any procedure may allow to change time limits. Each procedure chooses among them."""
+"""All roles that can be permitted to change a case's time limits. Each procedure permits some of them."""
 OfficialCommandRequest = Annotated[CommandRequest, command_request_for_roles(*ROLES_THAT_MAY_CHANGE_TIME_LIMITS)]
 
 
@@ -45,9 +45,9 @@ class ResumeCase(TimeLimitChange):
 
 @published_as("ExtendTerm")
 class ExtendCaseTimeLimit(TimeLimitChange):
-    """A command that extends the time limit of one action in a case.
+    """A command that extends the time limit of one action in a case, such as checking the application.
 
-    The new time limit is counted from the original start.
+    `term` is the new total length, not the extra time. It is counted from the start of the original time limit.
     """
 
     action: str = Field(max_length=64, examples=["check"])

@@ -12,10 +12,10 @@ from services.scoring.sheet.edition import ScoringRulesEdition, get_scoring_scal
 
 
 def lint_evaluation_regulations(acts: Iterable[Path]) -> list[LintReport]:
-    """Return a lint report for each of these folders that holds a legal act on evaluating state bodies. Raises
-    InvalidRegulation.
+    """Lint the legal acts on evaluating state bodies, and return one report for each act.
 
-    A finding counts as declared if the data lists it under `contradictions` or under `choices` (assumptions).
+    Folders in `acts` that hold other kinds of act are skipped. A finding counts as already known if the act's data
+    files list it under `contradictions` or `choices` (assumptions). Raises InvalidRegulation.
     """
     return [
         _build_lint_report(load_scoring_rules_from_folder(folder))
@@ -31,8 +31,10 @@ def _build_lint_report(edition: ScoringRulesEdition) -> LintReport:
 
 
 def _find_legal_citation_mismatches(edition: ScoringRulesEdition) -> Iterator[LintFinding]:
-    """Yield a lint finding for each row of the evaluation sheet that cites one legal norm while its scoring criterion
-    cites another.
+    """Yield a lint finding wherever a row of the evaluation sheet and its scoring criterion cite different laws.
+
+    The legal act describes each criterion twice: as a row of the sheet and in the scoring scale. Both should cite the
+    same legal provision.
     """
     for part in edition.evaluation.parts:
         for row in edition.get_scored_rows(part.code):
@@ -46,8 +48,9 @@ def _find_legal_citation_mismatches(edition: ScoringRulesEdition) -> Iterator[Li
 
 
 def _find_outcomes_deviating_from_legal_text(edition: ScoringRulesEdition) -> Iterator[LintFinding]:
-    """Yield a lint finding for each outcome of a scoring criterion whose interpretation (`read_as`) differs from the
-    wording of the legal text.
+    """Yield a lint finding wherever the data files deliberately depart from the wording of a scoring criterion.
+
+    Such an outcome of a criterion has a `read_as` field, which gives the interpretation used instead of the legal text.
     """
     for criterion in edition.evaluation.scale.criteria:
         for scored in criterion.outcomes:

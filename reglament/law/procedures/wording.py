@@ -27,7 +27,7 @@ from shared.procedure import (
 from shared.procedure.basics import RuleWithLegalSource, StepPrecondition, TimeLimitStartPoint, TrilingualName
 
 MODELS_COMPARED_AS_ONE_VALUE = (Term, TimeLimitStartPoint, StepPrecondition, portal.PortalStepTransition)
-"""Models that are compared and printed as a single value."""
+"""Models that `reglament procedures diff` compares and prints as a whole, not field by field."""
 
 DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS = {"paragraph": "is stated in", "assumed": "is assumed:"}
 DIFF_PHRASES_FOR_CODE_AND_TITLE = {"code": "is called", "title": "the title"}

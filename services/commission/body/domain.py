@@ -68,7 +68,10 @@ class CommissionMembershipPeriod(BaseModel):
         return self.since <= day and (self.until is None or day < self.until)
 
     def is_seat_held_on_or_after(self, since: date) -> bool:
-        """Return whether the seat is held on any day from `since` on. A tenure of zero length counts as cancelled."""
+        """Return whether the person holds the position on `since` or on any later day.
+
+        A period that ends on the day it starts is a cancelled appointment, so the result is False.
+        """
         return self.until is None or max(since, self.since) < self.until
 
 

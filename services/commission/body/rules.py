@@ -36,12 +36,13 @@ class CommissionVotingRules(BaseModel):
 
 
 class SittingRules(BaseModel):
-    """The voting rules, signers and time zone of a sitting. They come from the regulation and apply to all agenda
-    items.
+    """The voting rules, signers and time zone of a sitting, taken from the regulation.
 
-    `approved`: whether the protocol (minutes) needs approval; the approver is then not one of its signers.
-    `secretary_signs`: whether the secretary signs as well as the members. `convener`: the role that arranges the
-    agenda.
+    They apply to all agenda items.
+
+    - `approved`: whether the protocol (minutes) needs approval. The approver is then not one of its signers.
+    - `secretary_signs`: whether the secretary signs as well as the members.
+    - `convener`: the role that arranges the agenda.
     """
 
     model_config = ConfigDict(frozen=True)

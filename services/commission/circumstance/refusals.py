@@ -5,9 +5,10 @@ from shared.tables.refusals import TableImportError
 
 
 class BenefitStopDateTooLongAgo(Refused, code="too-long-ago"):
-    """The date is too long ago, probably a mistyped year or a date of birth.
+    """The date given for a reason to stop benefits (such as death) is too far in the past.
 
-    It would turn all past payments into a debt.
+    It is probably a mistyped year or a date of birth. Stopping benefits from that date would turn all past payments
+    into a debt.
     """
 
     status = 422
@@ -26,7 +27,7 @@ class InvalidRowsInBenefitStopTable(Refused, code="wrong-registry"):
 
 
 class TableHeadingContradictsStopReason(TableImportError, code="of-another-ground"):
-    """The heading of the table's date column contradicts the chosen reason to stop payments.
+    """The uploaded table seems to be about a different reason to stop payments than the one that the user chose.
 
-    For example, the heading says "date of death" but the chosen reason is moving away, or the reverse.
+    For example, the user chose "moved away", but the table's date column is headed "date of death".
     """

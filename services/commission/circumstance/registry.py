@@ -50,10 +50,10 @@ def get_benefit_stop_table_format() -> TableDefinition:
 
 
 def get_date_headings_of_other_stop_reasons(payer: PayingProvider, ground: str) -> tuple[str, ...]:
-    """Return the date column headings that contradict the chosen reason to stop payments.
+    """Return the date column headings which show that an uploaded table is about another reason to stop payments.
 
-    For example, "date of death" contradicts moving away. The result is empty if the service provider's acts do not
-    distinguish permanent from temporary reasons.
+    For example, if the chosen reason (`ground`) is moving away, the result includes "date of death". Headings only tell
+    permanent reasons from temporary ones. So the result is empty if the provider's acts mark no reason as permanent.
     """
     if not payer.permanent_grounds:
         return ()
@@ -71,7 +71,8 @@ def validate_benefit_stop_table(
 ) -> tables.TableValidationResult:
     """Validate an uploaded table of people who died or moved away, and write its entries to `into`.
 
-    A table with one of `conflicting_headings` is rejected.
+    The table is rejected if its date column has one of `conflicting_headings`. Those headings belong to a different
+    reason to stop payments than the chosen one.
     """
     return tables.validate_table_file(
         file,

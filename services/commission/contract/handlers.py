@@ -140,9 +140,10 @@ async def _load_contract_and_case(
 
 
 def _is_acting_as_representative(work: UnitOfWork, acting: ActorContext, case: Case) -> bool:
-    """Return whether the caller acts for the applicant under a power of attorney, and record that in the unit of work.
+    """Return whether the caller acts for the applicant under a power of attorney.
 
-    Raises PowerOfAttorneyExpired or RepresentativeMayNotSignContract.
+    If so, also mark the next events of the unit of work as written on the applicant's behalf. Raises
+    PowerOfAttorneyExpired or RepresentativeMayNotSignContract.
     """
     applicant, representative = case.registered.applicant.account, get_representative(case)
     if acting.account == applicant or representative is None or representative.account != acting.account:

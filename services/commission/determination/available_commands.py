@@ -146,9 +146,9 @@ def _build_benefit_form(procedure: Procedure, language: Language) -> dict[str, A
 
 
 def _build_required_field_schemas(*fields: str) -> dict[str, Any]:
-    """Return schemas that make these fields required.
+    """Return the JSON schemas of these fields of the grant command, so that its form can require them.
 
-    The route leaves them optional because other procedures omit them.
+    The HTTP route declares the fields as optional, because some procedures do not use them.
     """
     return {name: get_request_body_schema(api.grant_application)["properties"][name] for name in fields}
 

@@ -11,10 +11,12 @@ from shared.web.commands import BackdatableCommand, NonEmptyInputText, Signature
 class GrantApplication(BackdatableCommand):
     """Grants an application.
 
-    `what` and `count`: which benefit and how much of it, unless a commission has already decided that. `in_kind`: the
-    goods given instead of money. `renews`: if the applicant holds a renewable non-cash benefit, the number of the
-    application that granted it, or `separate` to grant a new one. `total`: the sum in tenge that the official was
-    shown; the command fails if the sum has changed since.
+    - `what`: the code of the benefit, unless a commission has already chosen it.
+    - `count`: the quantity of the benefit, unless a commission has already chosen it.
+    - `in_kind`: the goods given instead of money.
+    - `renews`: for an applicant who holds a renewable non-cash benefit, the number of the application that granted it.
+      Send `separate` to grant a new benefit instead.
+    - `total`: the sum in tenge that the official was shown. The command fails if the sum has changed since.
     """
 
     reasons: NonEmptyInputText | None = None

@@ -56,8 +56,11 @@ async def grant_application(
     """Grant an application and store the signed decision.
 
     Raises CommissionFoundNoNeedForAssistance, GoodsInsteadOfMoneyNotAllowed, BenefitToRenewNotSpecified, or an error
-    from granting the benefit. Raises BenefitAmountChanged if the total differs from the one shown to the official. That
-    check is skipped if the command is dated another day, because the reference amount of that day then applies.
+    from granting the benefit.
+
+    Raises BenefitAmountChanged if the total differs from the one shown to the official. This check is skipped if the
+    command states its own time (`at`). The official was shown today's total, and the total for another day can rightly
+    differ.
     """
     at, case, official = await _begin_official_decision(work, acting, application, command)
     gives, in_kind = await _grant_benefit(work, case, command, at), _as_personal_data(case, command.in_kind)

@@ -32,10 +32,13 @@ class YearlyBudget(Aggregate):
         sum: str
 
     class ReservedMoneyReleased(Aggregate.Event):
-        """A sum that was reserved in the budget was released.
+        """A sum that was reserved in the budget became available for other grants again.
 
-        This happens when people already had the benefit from another list of recipients, payments were stopped, or
-        money came back.
+        This happens in three situations:
+
+        - People on a list of recipients already had the benefit from another list.
+        - Payments were stopped.
+        - Money that had been paid came back.
         """
 
         application: UUID

@@ -51,10 +51,11 @@ def calculate_benefit(
     people: int | None = None,
     entered: OperatorEnteredReferenceAmounts | None = None,
 ) -> Giving:
-    """Calculate a proposed benefit in tenge, for `people` recipients.
+    """Calculate the payments of a proposed benefit in tenge. `people` is the size of a list of recipients, if any.
 
-    The monthly calculation index (MCI) changes every year, and no act says which year applies. We use the index of the
-    decision day or, for a list of recipients, of the day (such as a holiday) that the list is for.
+    Acts state many amounts as multiples of the monthly calculation index (MCI), which changes every year. No act says
+    which year's index applies, so we use the index on `decided_on`. That is normally the day of the decision. For a
+    list of recipients, it is the day of the occasion, such as a holiday.
     """
     definition, count = gives.get_benefit(proposal.what), Decimal(proposal.count)
     if definition.valid:
@@ -88,7 +89,8 @@ def _build_non_cash_benefit(proposal: Proposed, first: date, valid: Term, renew:
 def _calculate_expiry(first: date, valid: Term) -> date:
     """Return the first day on which a non-cash benefit (a right) is no longer valid.
 
-    For a period in months it is the same day of a later month or, if that month is too short, the first of the next.
+    For example, one month from 15 January gives 15 February. One month from 31 January gives 1 March, because February
+    has no 31st day.
     """
     if valid.days:
         return first + valid.days * ONE_DAY
@@ -113,8 +115,10 @@ def find_missed_application_deadline(case: Case, gives: BenefitRules, proposal: 
 
 
 def _count_payments(definition: BenefitDefinition, applied: date, decided: date) -> int:
-    """Return the number of payments from the month of application: as many as the act says, or until the budget year
-    ends.
+    """Return how many payments a benefit consists of.
+
+    A one-time benefit has one. A recurring benefit has as many as the act says. If the act gives no number, payments
+    run from the month of application to the end of the year of the decision.
     """
     if not definition.every or definition.times:
         return definition.times or 1

@@ -10,8 +10,9 @@ from shared.kernel.commands.aggregate import Aggregate
 
 
 class YearlyBenefitClaim(Aggregate):
-    """Reserves one benefit for one person and year. The first application that appends to the stream holds the claim.
+    """Records that a person got a benefit in a given year, so that no second application can get it that year.
 
+    There is one event stream per person, benefit and year. The first application that writes to it holds the claim.
     `mark` is the person's pseudonymous id.
     """
 

@@ -34,7 +34,9 @@ from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 class RecipientListPersonEntry(BaseModel):
     """One person's entry in an approved list of benefit recipients.
 
-    It holds the part (batch) of the list, the person, and when the whole list was paid.
+    - `part`: the number of the batch that contains the person. Long lists are processed in batches.
+    - `of`: the person.
+    - `paid_at`: when the whole list was paid, if it was.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -45,9 +47,11 @@ class RecipientListPersonEntry(BaseModel):
 
 
 class PaymentStop(NamedTuple):
-    """A stop of benefit payments, identified by its legal reason (`ground`) and the day on which the reason `arose`.
+    """A stop of a benefit's payments, identified by `ground` and `arose` together.
 
-    No payment is due from the day `since` on.
+    - `since`: the first day for which no payment is due.
+    - `ground`: the code of the legal reason, such as death.
+    - `arose`: the day on which the reason arose, such as the date of death.
     """
 
     since: date
@@ -240,8 +244,10 @@ class Entitlement(Aggregate):
     def calculate_benefit_stop_date(self, arose: date, zone: tzinfo) -> date:
         """Return the date from which the benefit stops, given the day on which the reason (such as death) arose.
 
-        A non-cash benefit stops from that day, a money benefit from the start of that month. We assume that a one-time
-        sum that was unpaid by then is stopped too, whichever month it is for.
+        A non-cash benefit stops from that day. A money benefit stops from the first day of that month.
+
+        We assume that a one-time sum is stopped too if it was still unpaid on that day. For example, an unpaid sum for
+        March is stopped by a death in April, so the result is 1 March.
         """
         if self.gives.last:
             return arose

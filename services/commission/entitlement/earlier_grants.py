@@ -50,9 +50,10 @@ def get_benefit_claim_stream_ids(case: Case, definition: BenefitDefinition, year
 async def link_application_to_beneficiaries(
     work: UnitOfWork, case: Case, definition: BenefitDefinition
 ) -> BenefitRecipient | None:
-    """Record the application on every beneficiary's `BenefitRecipient` aggregate, and return the applicant's.
+    """Record the application on the `BenefitRecipient` of each person that the benefit is for.
 
-    Writing to all of them makes two concurrent grants conflict, so the second one sees the first.
+    Return the applicant's `BenefitRecipient`. Two concurrent grants for the same person then write to the same
+    aggregate and cause a version conflict. The second grant is retried and sees the first.
     """
     recipients_by_mark, applicant_mark = (
         await load_recipients(work, case.registered.provider, list_beneficiary_pseudonyms(case, definition)),
@@ -90,10 +91,10 @@ async def find_earlier_grants(work: UnitOfWork, case: Case, definition: BenefitD
 
 
 async def _find_recent_benefit_applications(work: UnitOfWork, case: Case, definition: BenefitDefinition) -> set[UUID]:
-    """Return the ids of applications that recently claimed this benefit for one of the beneficiaries.
+    """Return the ids of recent applications that hold a `YearlyBenefitClaim` on this benefit for the same people.
 
-    This lookup is needed because older versions of the software stored only the yearly claim for an applicant's
-    relative.
+    Older versions of the software did not link an application to the applicant's relatives. They stored only the claim.
+    Without this lookup, those earlier grants to a relative would be missed.
     """
     application_year, current_year = (
         case.calendar.to_local_date(at).year for at in (case.registered.moments["receipt"], work.now)
@@ -112,9 +113,10 @@ async def _find_recent_benefit_applications(work: UnitOfWork, case: Case, defini
 
 
 def get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> date:
-    """Return the day from which the benefit is counted: the application day, or the first month not yet granted.
+    """Return the day from which a new grant of the benefit starts, normally the day of the application.
 
-    A person may apply while an earlier grant is still running.
+    A person may apply while an earlier grant is still running. The new grant then starts on the first day of the month
+    after the earlier grant ends.
     """
     ends = [add_months(month, 1) for grant in earlier_grants for month in grant.covered_months]
     return max([case.calendar.to_local_date(case.registered.moments["receipt"]), *ends])

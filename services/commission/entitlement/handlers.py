@@ -83,7 +83,11 @@ async def grant_benefit(
 async def _save_granted_entitlement(
     work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, at: datetime, year: int
 ) -> Entitlement:
-    """Create the application's entitlement, or grant the existing one again and release the budget of stopped months."""
+    """Create and save the application's `Entitlement` (granted benefit), or reuse it if it already exists.
+
+    It exists if an earlier grant is being corrected. Its recorded payment stops still apply, so the money for the
+    stopped months is released in the budget.
+    """
     if entitlement := await work.find_aggregate(Entitlement, Entitlement.create_id(case.application)):
         entitlement.grant_benefit_again(benefit, get_budget_stream(case, year))
         if stopped_amount := Decimal(benefit.total) - entitlement.cost_to_budget:
@@ -144,8 +148,12 @@ async def release_money_reserved_in_budget(
 def _require_benefit_not_granted_yet(
     gives: BenefitRules, benefit: Giving, earlier_grants: list[EarlierGrant], year: int
 ) -> None:
-    """Raise BenefitAlreadyGrantedThisYear if a once-a-year benefit was granted this year under any act, or if all its months are
-    covered.
+    """Raise BenefitAlreadyGrantedThisYear if an earlier grant rules out this one.
+
+    That is so in two situations:
+
+    - The benefit is allowed only once a year and was already granted this year, even under another act.
+    - The benefit is recurring, and earlier grants already cover all the months that it would pay for.
     """
     definition = gives.get_benefit(benefit.what)
     if gives.once_a_year and (same := next((grant for grant in earlier_grants if grant.year == year), None)):

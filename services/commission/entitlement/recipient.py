@@ -86,11 +86,10 @@ class BenefitRecipient(Aggregate):
         self.circumstances: list[ReasonToStopBenefits] = []
 
     def find_recipient_list_membership(self, procedure: str, day: date) -> RecipientListMembership | None:
-        """Return the person's entry in a list of benefit recipients for this procedure and day (such as a holiday), if
-        any.
+        """Return the person's entry in a list of benefit recipients for this procedure and day (such as a holiday).
 
-        `procedure` is the code without the act's prefix, so that a list under an act and one under its successor both
-        match.
+        Return None if there is none. `procedure` is the procedure's code without the prefix that names the act. The
+        entry is therefore still found after a new act has replaced the old one.
         """
         return next(
             (
@@ -119,9 +118,10 @@ class BenefitRecipient(Aggregate):
     def cancel_reason_to_stop_benefits(
         self, ground: str, mistaken: bool, by: UUID, at: datetime
     ) -> ReasonToStopBenefits:
-        """Cancel the person's recorded reasons to stop benefits that have the code `ground`, and return the latest one.
+        """Cancel the person's recorded reasons to stop benefits that have the code `ground`, and return the latest.
 
-        If `mistaken`, only the latest is cancelled; otherwise all are. Raises BenefitStopReasonNotRecorded.
+        If `mistaken` is true, the latest record was entered by mistake, and only that record is cancelled. Otherwise
+        the reason no longer applies, and all its records are cancelled. Raises BenefitStopReasonNotRecorded.
         """
         if not (on_ground := self.list_reasons_to_stop_benefits(ground)):
             raise BenefitStopReasonNotRecorded
@@ -150,8 +150,9 @@ class BenefitRecipient(Aggregate):
     def record_missed_payment(self, entitlement: UUID) -> None:
         """Record that a payment did not reach the person.
 
-        The event only forces a version conflict: a command that records a reason to stop benefits at the same time is
-        then retried.
+        The event changes no state; it only raises the aggregate's version. A concurrent command that records a reason
+        to stop this person's benefits then gets a version conflict. That command is retried and sees that the sum is
+        unpaid.
         """
         self.trigger_event(self.PaymentMissed, entitlement=entitlement)
 

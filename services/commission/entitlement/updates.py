@@ -72,9 +72,13 @@ def get_payee_pseudonym(case: Case, entitlement: Entitlement) -> str | None:
 def is_benefit_stopped_by_reason(case: Case, entitlement: Entitlement, circumstance: ReasonToStopBenefits) -> bool:
     """Return whether this reason (such as death or moving away) stops the granted benefit.
 
-    The procedure must list the reason. We assume that it does not stop a one-time sum that was already paid. A
-    temporary reason also does not stop a benefit that was applied for later, because that application was examined
-    anew.
+    It does not in these situations:
+
+    - The procedure does not list the reason.
+    - The benefit is a one-time sum that was paid before the reason arose. This rule is our assumption.
+    - The reason is temporary, and the person applied after it arose. Officials examined that application with the newer
+      facts.
+    - The benefit ended earlier, or is already stopped for this reason and day.
     """
     (ground, since, _), gives, zone = circumstance, case.procedure.gives, case.calendar.zone
     if gives is None or (stop_ground := gives.find_benefit_stop_reason(ground)) is None:

@@ -1,6 +1,7 @@
-"""Creates a pay list: pays all due entitlements in one commit.
+"""Creates a list of payees for the bank (a pay list), and records all due benefits as paid in one commit.
 
-Each entitlement is written at the version that was read, so no month is paid twice or after a stop.
+The commit fails if another command changed one of the benefits after it was read. So no month is paid twice, or after
+payments were stopped.
 """
 
 import asyncio

@@ -22,9 +22,11 @@ from shared.texts.languages import Language
 
 @published_as("PayerShown")
 class PayerTotalsResponse(BaseModel):
-    """A provider's payment totals in tenge.
+    """A service provider's totals of benefit payments.
 
-    `due`: payable by today; `owed`: overpaid and not yet repaid; `counts`: entitlements per category.
+    - `due`: the amount payable by today, in tenge.
+    - `owed`: the amount that recipients were overpaid and have not yet repaid, in tenge.
+    - `counts`: the number of granted benefits in each category.
     """
 
     provider: str
@@ -56,8 +58,12 @@ class PaymentsOverviewResponse(PayerTotalsResponse):
 class EntitlementResponse(BaseModel):
     """A granted benefit and its payment status. Personal fields are empty after the recipient's data is erased.
 
-    `gives`: the benefit and its amount in words; `goods`: whether it is given in kind; `due`: the amount payable by
-    today, for `months`; `next`: the first month still to be paid; `stopped`: the reason why payments were stopped.
+    - `gives`: texts that describe the benefit and its amount.
+    - `goods`: whether goods are given instead of money.
+    - `due`: the amount payable by today.
+    - `months`: the months that this amount is for.
+    - `next`: the first month still to be paid.
+    - `stopped`: the reason why payments were stopped.
     """
 
     id: UUID

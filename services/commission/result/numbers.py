@@ -15,8 +15,9 @@ OUTGOING_DOCUMENT_REGISTER_NAME = "outgoing"
 
 
 async def allocate_document_number(pool: DbPool, provider: PublicServiceProvider, day: date) -> str:
-    """Return the next register number, such as KRG-12/2019. Numbers in the old format (KRG/2019/extract/12) are
-    unchanged.
+    """Allocate the next number in the provider's yearly register of outgoing documents, such as KRG-12/2019.
+
+    Documents that already have a number in the old format (KRG/2019/extract/12) keep it.
     """
     last = await pool.fetchval(NEXT_DOCUMENT_NUMBER_SQL, provider.code, OUTGOING_DOCUMENT_REGISTER_NAME, day.year)
     return f"{provider.number_prefix}-{last}/{day.year}"

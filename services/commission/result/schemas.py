@@ -12,9 +12,10 @@ from shared.contracts.schema_names import published_as
 
 @published_as("services__commission__result__shown__PaperShown")
 class PaperShown(BaseModel):
-    """One of an application's result documents. `text` is what was signed, byte for byte.
+    """One of an application's result documents.
 
-    `intact` is false once personal data in it was erased.
+    - `text`: the text that was signed, byte for byte.
+    - `intact`: false once personal data in the text has been erased.
     """
 
     paper: str = Field(examples=["extract"])

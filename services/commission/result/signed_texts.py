@@ -17,10 +17,13 @@ REFUSAL_DOCUMENT_CODE = "refusal"
 
 
 class ResultDocumentData(BaseModel):
-    """The data of a decision that an application's result documents contain.
+    """The data about a commission's decision that goes into an application's result documents.
 
-    `papers` are the document codes and `amount` is in tenge. The sitting's protocol, the edition of the regulation and
-    the documents' `files` are identified by digests.
+    - `papers`: the codes of the result documents.
+    - `amount`: the sum in tenge.
+    - `protocol_digest`: the digest of the sitting's protocol (minutes).
+    - `edition`: the digest of the edition of the regulation.
+    - `files`: the digest of each document's stored file.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -52,9 +55,10 @@ def select_result_documents(document_codes: tuple[str, ...], outcome: str) -> tu
 
 
 def build_signed_texts(terms: ResultDocumentData, reasons: str | None) -> dict[str, str]:
-    """Return the canonical JSON of each document. The cover letter refers to the others by digest.
+    """Return the text to be signed (canonical JSON) for each result document, by document code.
 
-    From format 2 on, each text refers to its document's file, and the reasons appear only in that file.
+    The cover letter's text contains the digests of the other texts. In format version 2 and later, each text refers to
+    the document's stored file. The reasons for the decision then appear only in that file, not in the signed text.
     """
     texts_by_document = {
         code: canonical(_build_signed_document_content(terms, code, reasons))

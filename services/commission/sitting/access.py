@@ -131,7 +131,10 @@ async def load_sitting_as_secretary(
 async def load_sitting_as_participant(
     work: UnitOfWork, sitting_id: UUID, acting: ActorContext, *roles: Role, only: Collection[UUID] | None = None
 ) -> Sitting:
-    """Load a sitting for a participant, and attribute the events to the first of these roles that the caller holds."""
+    """Load a sitting for a participant, such as a member or the chair.
+
+    The command's events will record that the caller acted in the first of `roles` that the caller holds.
+    """
     sitting = await load_sitting(work, sitting_id, acting, only)
     acting.set_actor_role(work, *roles, provider=(await load_deciding_body(work, sitting.body)).provider)
     return sitting

@@ -145,7 +145,7 @@ class SittingAgenda(Aggregate):
     def invite_new_member(self, member: UUID) -> None:
         """Invite a member who joined the commission or council after the sitting was convened.
 
-        No step of any case is reopened.
+        The cases on the agenda are not affected: their completed steps stay complete.
         """
         if member not in self.composition.members and not self.roll and not self.end_reason:
             self._record_member_joined(member)

@@ -70,7 +70,8 @@ class RecordAgendaItemDiscussion(BackdatableCommand):
 class ProposeBenefit(Command):
     """Proposes a benefit for the commission to vote on.
 
-    `what`: one of the procedure's benefits; `count`: the quantity, if the act lets the commission choose it.
+    - `what`: the code of one of the procedure's benefits.
+    - `count`: the quantity of the benefit, if the act lets the commission choose it.
     """
 
     what: str = Field(max_length=64, examples=["hardship"])

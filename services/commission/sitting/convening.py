@@ -99,7 +99,8 @@ async def move_item_to_another_sitting(
 ) -> str:
     """Move an application to another sitting of the same commission or council.
 
-    Steps that depended on the first agenda reopen. Moving it again to the same sitting changes nothing.
+    Steps of the case that depended on its place on the old agenda must be done again. Repeating the same move changes
+    nothing.
     """
     sitting, body = await load_sitting_as_convener(work, sitting_id, acting)
     target, case = await load_sitting(work, command.sitting), await load_case(work, application)

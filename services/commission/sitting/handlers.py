@@ -188,9 +188,10 @@ async def approve_protocol(
 async def _record_digital_signature(
     work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, signature: str | None, dissent: str | None = None
 ) -> None:
-    """Verify and store a participant's certificate signature of the protocol, if one applies.
+    """Verify and store a participant's electronic signature of the protocol, if a certificate signature is needed.
 
-    Members sign personally but in an official role, so the proof is kept under the provider's key.
+    The signature is encrypted with the service provider's key, not with the signer's personal key, because members sign
+    in an official role.
     """
     if sitting.pending_events and issuer.pen.requires_certificate_signature(signature):
         office = derive_provider_encryption_key_id((await load_deciding_body(work, sitting.body)).provider)

@@ -150,9 +150,10 @@ class SittingMeeting(SittingAgenda):
     ) -> None:
         """Count the votes on an agenda item and record the decision.
 
-        Present members who have not voted must be listed in `silent`; they count as abstaining. The vote applies to the
-        expert conclusion that the members saw during the discussion. If a newer version has arrived since, `conclusion`
-        must name the version that they saw.
+        - `silent`: the present members who have not voted. All of them must be listed, and they count as abstaining.
+        - `latest_conclusion`: the digest of the newest version of the experts' conclusion on the application.
+        - `conclusion`: the digest of the version that the members saw during the discussion. The votes apply to that
+          version. It must be given if a newer version has arrived since the discussion.
         """
         item = self._get_agenda_item_with_quorum(application)
         if item.note is None:

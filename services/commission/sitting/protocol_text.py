@@ -24,7 +24,8 @@ def build_protocol_text(meeting: SittingMeeting, protocol: SittingProtocol) -> s
 def build_protocol_content(meeting: SittingMeeting, protocol: SittingProtocol) -> dict[str, Any]:
     """Return the protocol's full content, including the reasons for each decision (Karaganda 2019 act, §5.5).
 
-    The reasons are included whether the signed text or its annexes hold them.
+    Newer formats keep the reasons in annexes instead of the signed text. The result includes the reasons for every
+    format.
     """
     return PROTOCOL_BUILDERS_BY_FORMAT[min(protocol.form, 2)](meeting, protocol)
 

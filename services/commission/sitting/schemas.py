@@ -80,10 +80,15 @@ class AgendaItemResponse(BaseModel):
 
 @published_as("SittingShown")
 class SittingResponse(BaseModel):
-    """One sitting. Send `version` in If-Match.
+    """One sitting of a commission or council. Send its `version` in the If-Match header of commands.
 
-    `state` is scheduled, begun, recorded (a protocol is drafted), approved, or signed (if no approval is needed). A
-    sitting that ended early is cancelled, postponed or no-quorum.
+    The values of `state` are:
+
+    - `scheduled` or `begun`: the sitting is planned or under way.
+    - `recorded`: a protocol (minutes) is drafted.
+    - `approved`: the protocol is approved.
+    - `signed`: the protocol is signed and needs no approval.
+    - `cancelled`, `postponed` or `no-quorum`: the sitting ended early.
     """
 
     id: UUID
@@ -139,10 +144,11 @@ class SittingProtocolResponse(BaseModel):
 
 @published_as("ConclusionShown")
 class ExpertConclusionVersionResponse(BaseModel):
-    """A version of the expert conclusion on an application.
+    """A version of the experts' conclusion on an application.
 
-    `seen`: this version was current when the agenda item was discussed. Before the discussion, it marks the version
-    that was current when the item was put on the agenda. `later`: this version arrived after the seen one.
+    - `seen`: true for the version that was current when the commission discussed the application. Before the
+      discussion, it is true for the version that was current when the application was put on the agenda.
+    - `later`: true if this version arrived after the version marked `seen`.
     """
 
     number: int

@@ -13,8 +13,10 @@ from shared.identity.roles import Role
 class SittingTask:
     """A task that a participant of a sitting must do for some applications, such as voting or signing.
 
-    `kind` is the kind of procedure step that the task belongs to, and `part` is the task's share of that step.
-    `command` is None if the participant only has to attend. `at` is the fixed time, if there is one.
+    - `kind`: the kind of procedure step that the task belongs to.
+    - `part`: which part of that step the task is, if several people each do a part.
+    - `command`: the command that does the task; None if the participant only has to attend.
+    - `at`: the fixed time of the task, if there is one.
     """
 
     kind: str

@@ -23,10 +23,11 @@ class Procedure(BaseModel):
 
 @published_as("Waiting")
 class PendingCommissionTask(BaseModel):
-    """A pending task of the caller, such as voting or signing.
+    """A pending task of the caller, such as voting or signing. One task covers all of its `applications`.
 
-    It has the same fields as an entry of the notification service's `queues/{role}`. One task covers all of its
-    `applications`. A queue entry with one of these applications and the same `kind` and `part` describes the same task.
+    It has the same fields as an entry of the notification service's work queue (`queues/{role}`), and the same task can
+    appear in both lists. A queue entry is a duplicate if it has the same `kind` and `part`, and its application is in
+    `applications`.
     """
 
     application: UUID = Field(description="The most urgent of `applications`; `number` and `about` describe it")

@@ -44,9 +44,10 @@ Money = Annotated[
 
 @published_as("ComputeIncome")
 class ComputeHouseholdIncome(BackdatableCommand):
-    """Calculates the household's income per head.
+    """Request to calculate a household's income per person.
 
-    `incomes`: each member's total over the relevant months, the applicant first.
+    `incomes` holds each member's total income over the months that the procedure considers. The key is the member's
+    position in the household; "0" is the applicant.
     """
 
     incomes: dict[str, Money] = Field(max_length=31, examples=[{"0": "171000.00", "1": "0"}])
@@ -56,13 +57,19 @@ class ComputeHouseholdIncome(BackdatableCommand):
 
 @published_as("CorrectReport")
 class CorrectOfficialReport(SubmitOfficialReport):
-    """Replaces a whole report. The applicant can also read the `reason`."""
+    """Request to replace an official's report with a corrected one.
+
+    `reason` explains the correction and is visible to the applicant.
+    """
 
     reason: NonEmptyInputText
 
 
 @published_as("CorrectIncome")
 class CorrectHouseholdIncome(ComputeHouseholdIncome):
-    """Replaces all incomes of a household. The applicant can also read the `reason`."""
+    """Request to correct a household's income calculation by replacing the incomes of all members.
+
+    `reason` explains the correction and is visible to the applicant.
+    """
 
     reason: NonEmptyInputText

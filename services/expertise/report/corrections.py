@@ -43,9 +43,10 @@ async def correct_report(
 async def correct_income(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: CorrectHouseholdIncome, issuer: DocumentIssuer
 ) -> str:
-    """Recalculate a household's income.
+    """Recalculate a household's income from corrected amounts, and file the corrected report.
 
-    It is compared with the threshold of the original calculation, even in a new year.
+    The income is compared with the threshold that was in force at the first calculation, even if a new year has changed
+    the threshold since.
     """
     case = await load_case(work, application)
     step = case.get_current_step(COMPUTE_INCOME_STEP_KIND)

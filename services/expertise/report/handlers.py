@@ -108,9 +108,11 @@ async def _load_open_step_for_caller(
     kind: str,
     code: str | None = None,
 ) -> tuple[datetime, Case, ProcedureStep]:
-    """Check that the caller may perform a procedure step now. Return the command's legal time, the case and the step.
+    """Load a case and check that the caller may perform one of its procedure steps now.
 
-    The legal time is when the command takes effect for deadlines. `code` selects one of several steps of this kind.
+    Return the time at which the command takes effect for deadlines, the case and the step. If the procedure has several
+    steps of this `kind`, `code` selects one.
+
     Raises NoSuchStep, StepAlreadyCompleted, StepNotOpenYet, CaseEnded, CallerLacksRoleInGovernmentOffice or
     CaseAssignedToAnotherExecutor.
     """

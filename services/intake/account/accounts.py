@@ -137,10 +137,11 @@ def _open_or_reopen_account(secret: bytes, number: str, person: UUID, existing: 
 
 
 async def get_or_open_account(work: UnitOfWork, secret: bytes, number: str, person: UUID | None = None) -> Account:
-    """Return the account with this IIN or BIN, or open one with its own encryption key. The caller must save it.
+    """Return the account with this IIN or BIN, or open a new one with its own encryption key.
 
-    `person` is the id that `resolve_person_id` returned in this unit of work, which reads each stream only once. If
-    another command opens the account meanwhile, that command wins at commit.
+    The caller must save the account. `person` is the id for a new account: pass the id that `resolve_person_id`
+    returned in this unit of work. The two calls agree, because a unit of work reads each stream only once. If another
+    command opens the same account meanwhile, this command fails at commit.
 
     Raise Conflict if the person was erased between reading the account and reading its key.
     """

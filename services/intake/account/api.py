@@ -127,8 +127,8 @@ async def log_in_by_certificate(
 async def refresh_access_token(request: Request, command: commands.RefreshAccessToken) -> SessionTokensResponse:
     """Exchange a refresh token (`renewal`) for a new access token and the next refresh token.
 
-    Each refresh token works once. If the response was lost, repeat the request within 30 seconds to get the same next
-    refresh token. Later reuse ends the session, because the token must have been stolen.
+    Each refresh token works once. If the response was lost, repeat the request within 30 seconds to get the same new
+    refresh token again. A later repeat is treated as use of a stolen token and ends the session.
     """
     return await get_authenticator(request).refresh_access_token(
         await get_service_node(request).begin_unit_of_work(), command
@@ -309,7 +309,10 @@ async def issue_password_setup_code(
 async def issue_code_to_new_applicant(
     request: Request, by: ChancelleryCommandRequest, command: commands.IssuePasswordCodeToNewApplicant
 ) -> PasswordSetupCodeResponse:
-    """Issue a one-time code for setting a password to a new applicant, and open their account if it does not exist."""
+    """Issue a one-time code with which a new applicant sets a password.
+
+    The applicant's account is opened if it does not exist yet.
+    """
     secret = get_installation_secret(request)
     accepted = await by.execute(handlers.issue_password_code_to_new_applicant, secret, command)
     return PasswordSetupCodeResponse(

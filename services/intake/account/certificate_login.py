@@ -53,9 +53,10 @@ async def verify_signed_challenge(
 
 
 async def _choose_default_login_iin_or_bin(work: UnitOfWork, secret: bytes, holder: CertificateHolder) -> str:
-    """Return the IIN or BIN to log in with when the request names none.
+    """Choose whether a certificate logs in as the person (IIN) or as their organisation (BIN), and return that number.
 
-    A person who may sign for an organisation logs in as that organisation, unless they are an official here.
+    This default applies when the login request names no number. The organisation is chosen if the person may sign for
+    it and holds no official role in this installation.
     """
     account = await accounts.find_account_by_iin_or_bin(work, secret, holder.iin) if holder.iin else None
     organisation = holder.bin if holder.signs_for_organisation and not (account and account.official_roles) else None

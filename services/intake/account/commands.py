@@ -42,7 +42,10 @@ NameText = Annotated[
     Field(min_length=1, max_length=200, pattern=STORABLE_TEXT_PATTERN, examples=["Асқар Бейсенов"]),
 ]
 EMAIL_CHARACTER_RANGES = r"0-9A-Za-z_\u00C0-\u1FFF\u3040-\uD7FF"
-"""Digits and letters of any alphabet. The ranges are explicit because regex engines disagree on the word class."""
+"""Regex character ranges for the digits and letters, of any alphabet, that an email address may contain.
+
+The ranges are written out because the shorthand for "word character" differs between regex engines.
+"""
 EMAIL_LOCAL_PART_PATTERN = rf"[{EMAIL_CHARACTER_RANGES}!#$%&'*+/=?^`{{|}}~-]+"
 DOMAIN_LABEL_PATTERN = rf"[{EMAIL_CHARACTER_RANGES}-]+"
 Email = Annotated[
@@ -63,10 +66,11 @@ class LogIn(Command):
 
 
 class LogInByCertificate(Command):
-    """Log in with a signed challenge. `text` is the challenge exactly as it was issued.
+    """Request to log in by signing a challenge text with a digital certificate.
 
-    `number` selects the account when the certificate names both a person and an organisation. The default is the
-    organisation, if the person may sign for all of it.
+    - `text`: the challenge, exactly as the server issued it.
+    - `number`: the IIN or BIN of the account to log in to, if the certificate names both a person and an organisation.
+      The default is the organisation, if the person may sign for the whole organisation and is not an official.
     """
 
     text: str = Field(max_length=1000)

@@ -22,9 +22,10 @@ async def fetch_password_hash(pool: DbPool, credential: UUID | None) -> str | No
 
 
 async def store_password_hash(pool: DbPool, account: UUID, password_hash: str, current: UUID | None) -> UUID:
-    """Store a new password hash and return its id. The `current` hash is kept.
+    """Store a new password hash for the account and return the hash's id.
 
-    The account's other hashes are deleted once they are so old that no running command can still use them.
+    This also deletes the account's unused hashes that are too old for any running command to need. `current` is the id
+    of the hash in use now, which is never deleted here.
     """
     credential = uuid4()
     await pool.execute(DELETE_UNUSED_CREDENTIALS_SQL, account, current)

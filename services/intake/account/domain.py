@@ -1,8 +1,8 @@
 """The account aggregate. Each IIN or BIN has one account, opened by the first application or by the operator.
 
-The stream is named by a keyed digest of the number, so the number is only ever stored encrypted. The account id is also
-the person id, whose key encrypts all their personal data. An applicant who files again after an erasure becomes a new
-person.
+The account's event stream is named by a keyed digest of the IIN or BIN, so the number is never stored as plain text.
+The account id is also the person id, which selects the key that encrypts the holder's personal data. If an applicant's
+data is erased and they apply again, they get a new person id.
 """
 
 from datetime import datetime
@@ -31,9 +31,10 @@ APPLICANT_ROLE_GRANT = AccountRoleGrant(role=Role.APPLICANT)
 class OneTimePasswordSetupCode(NamedTuple):
     """A one-time code with which an account's holder sets a password.
 
-    The text that the user types is derived from `id` and the installation's secret. `application` is set if the code
-    was issued at the counter and printed on that application's receipt. `first` is true if it was issued at the counter
-    to a person who has not applied yet.
+    - `id`: the text that the user types is derived from this id and the installation's secret.
+    - `until`: when the code expires.
+    - `application`: the application on whose receipt a counter clerk printed the code, if any.
+    - `first`: true if a counter clerk issued the code to a person who has not applied yet.
     """
 
     id: UUID
@@ -183,11 +184,13 @@ class Account(Aggregate):
         self._apply_password_code_issued(code, until, application, first=False)
 
     def issue_password_code_to_new_applicant(self, code: UUID, until: datetime) -> None:
-        """Issue a one-time password code to a person who has never applied.
+        """Issue a one-time code for setting a password to a person who has never applied.
 
-        The holder is not notified of this code, so the account must contain no private data. Raise
-        ClerkCannotIssueCodeToOfficial if the holder is an official, or ApplicantAlreadyHasCase if they have a case.
-        Raise AccountInUse if they could log in before, because they may have saved a draft.
+        The account's holder is not notified of this code and would not notice misuse. So the code is issued only for an
+        account without private data.
+
+        Raise ClerkCannotIssueCodeToOfficial if the holder is an official, or ApplicantAlreadyHasCase if the holder has
+        a case. Raise AccountInUse if the holder could already log in, because the account may then contain a draft.
         """
         if self.official_roles:
             raise ClerkCannotIssueCodeToOfficial
@@ -198,10 +201,11 @@ class Account(Aggregate):
         self._apply_password_code_issued(code, until, None, first=True)
 
     def is_password_code_valid(self, code: OneTimePasswordSetupCode, now: datetime) -> bool:
-        """Return whether the one-time code is still valid for this account.
+        """Return whether a one-time code for setting this account's password is still valid.
 
-        A code from a clerk becomes invalid when the holder gets an official role. A newcomer's code also becomes
-        invalid when the holder has a case or has logged in by certificate.
+        Every code has an expiry time. A code issued by a counter clerk also becomes invalid when the holder gets an
+        official role. A code issued to a person who had never applied also becomes invalid when that person gets a case
+        or logs in by certificate.
         """
         invalidated = (code.application and self.official_roles) or (
             code.first and (self.official_roles or self.related_application_ids or self.claimed)
@@ -225,7 +229,8 @@ class Account(Aggregate):
     def record_filed_application(self, application: UUID) -> None:
         """Record on the account that its holder filed an application.
 
-        This causes a version conflict if the account is being erased at the same time, so only one of the two commits.
+        Writing to the account's stream also guards against a concurrent erasure. The filing and the erasure get a
+        version conflict, so only one of them commits.
         """
         self._require_not_erased()
         self._apply_application_filed(application)
@@ -259,10 +264,10 @@ class Account(Aggregate):
         self._apply_account_activated(application)
 
     def confirm_identity(self) -> None:
-        """Activate the applicant's cabinet (personal account page) without the code from a receipt.
+        """Activate the holder's cabinet (personal account page) because their identity has been proved.
 
-        The holder has proved their identity by certificate or at the counter. An official gets no cabinet until they
-        file an application.
+        The proof was a certificate or a visit to the counter, so the code from a receipt is not needed. Do nothing if
+        the holder is an official: an official gets a cabinet only after filing an application.
         """
         self._require_not_erased()
         if not (self.claimed or self.official_roles):

@@ -46,9 +46,9 @@ class StoredDraft(NamedTuple):
 
 
 async def get_or_create_draft(pool: DbPool, keys: KeyRing, account: UUID, procedure: str, content: bytes) -> UUID:
-    """Return the id of the account's draft for this procedure, creating the draft if needed.
+    """Return the id of the account's draft application for this procedure, creating the draft if needed.
 
-    The account's filed drafts are deleted first.
+    First delete the account's old drafts that have already been filed as applications.
     """
     await pool.execute(DELETE_FILED_DRAFTS_SQL, account)
     draft_id: UUID = await pool.fetchval(

@@ -22,14 +22,15 @@ ROLES_REQUIRING_PROVIDER = {
 }
 """Roles that can be granted only for a named service provider (government office).
 
-For members of a commission or council the provider is optional, because their membership defines it.
+Roles in a commission or council are not in this set. For them the provider is optional, because the person's seat on
+the commission or council already determines the provider.
 """
 COMMISSION_OR_COUNCIL_ROLES = {Role.SECRETARY, Role.MEMBER, Role.CHAIR}
 
 EVALUATED_STATE_BODY_ROLES = {Role.EVALUATED_BODY, Role.REPORTER}
 """Roles of users who act for a state body whose performance is being evaluated.
 
-The reporter role acts for only one organisation within that state body.
+A user with the reporter role represents one organisation within the state body, not the whole body.
 """
 
 

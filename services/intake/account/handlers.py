@@ -141,10 +141,13 @@ def issue_password_code_for_account(work: UnitOfWork, account: Account) -> str:
 async def issue_password_code_at_counter(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: IssuePasswordCodeAtCounter
 ) -> str:
-    """Issue a one-time code that is printed on the receipt. The applicant is notified who issued it and to whom.
+    """Issue a one-time code with which the applicant or their representative sets a password.
+
+    A counter clerk does this, and the code is printed on the application's receipt. The applicant is notified which
+    clerk issued the code and who received it.
 
     Raise IdentityNotCheckedByClerk or ClerkCannotIssueCodeToOfficial. Raise UnknownAccount if the code is for a
-    representative and the case has none.
+    representative and the case has no representative with an account.
     """
     case = await load_case(work, application)
     applicant, provider = case.registered.applicant.account, case.registered.provider
@@ -186,10 +189,12 @@ async def issue_password_code_to_new_applicant(
 
 
 async def set_password_with_code(work: UnitOfWork, secret: bytes, command: SetPasswordWithOneTimeCode) -> str:
-    """Set a password with a one-time code, and end all of the user's sessions.
+    """Set a user's password with a one-time code, and end all of the user's sessions.
 
-    Raise PasswordCodeNotAccepted for a bad code. A user who has filed an application has proved their identity, so
-    their cabinet (personal account page) is activated too.
+    This also activates the user's cabinet (personal account page) if the user has filed an application, because their
+    identity has then been proved.
+
+    Raise PasswordCodeNotAccepted if the code is wrong or no longer valid.
     """
     account = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     password_code = account.password_code if account else None
@@ -257,11 +262,14 @@ async def change_password(work: UnitOfWork, acting: ActorContext, command: Chang
 
 
 async def activate_applicant_account(work: UnitOfWork, secret: bytes, command: ActivateApplicantAccount) -> str:
-    """Activate an applicant's cabinet (personal account page), or reset the password, with a receipt's one-time code.
+    """Activate an applicant's cabinet (personal account page) with the one-time code printed on a receipt.
 
-    A user who already has a password must enter it, and an official must set one first. So the code first printed on
-    the receipt can never be used to take over an account. That code works only for the applicant, and not at all if
-    another person filed the application.
+    A receipt carries one of two kinds of code. A code that a clerk issued later sets or resets the password. The
+    original code, printed at registration, has these limits, so that nobody can take over an account with it:
+
+    - A user who already has a password must enter that password.
+    - An official must have set a password before.
+    - Only the applicant can use the code, and only if no representative filed the application.
 
     Raise InvalidAccountActivationCode if the IIN or BIN, the application number or the code is wrong. Raise
     AccountAlreadyActivated if the cabinet is already active.

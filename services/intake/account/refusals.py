@@ -90,7 +90,7 @@ class NoAccountForIinOrBin(Refused, code="no-account-yet"):
 
 
 class IdentityNotCheckedByClerk(Refused, code="identity-not-seen"):
-    """A one-time code is issued only after the clerk has checked the person's identity."""
+    """The clerk has not confirmed checking the person's identity, so no one-time password code can be issued."""
 
     status = 422
     field = "/identity_seen"

@@ -15,9 +15,10 @@ from shared.texts.languages import Language
 class AccountResponse(BaseModel):
     """A user's account.
 
-    `name` is null if the account was erased or never named. `email` is the address for notifications. `claimed` is true
-    once the applicant has activated their cabinet (personal account page). `number` (the IIN or BIN) is returned only
-    to the account's holder.
+    - `number`: the IIN or BIN. It is returned only to the account's holder.
+    - `name`: the holder's name, or null if the account was erased or never had a name.
+    - `email`: the address for notifications.
+    - `claimed`: true once the applicant has activated their cabinet (personal account page).
     """
 
     account: UUID

@@ -1,8 +1,11 @@
 """Login sessions and their refresh tokens. A session ends on logout, on a password change or by timeout.
 
-A refresh token is signed with the access-token key, so it cannot be rebuilt from the database. It contains the session
-id and a renewal count, so reuse is always detected, however old the token is. The next token is deterministic. Two
-concurrent requests with one token, or a retry after a lost response, therefore continue the same session.
+A refresh token is signed with the same key as access tokens, so the database alone is not enough to forge one. The
+token contains the session id and the number of times the session was renewed. An outdated number reveals that a token
+is being reused, however old the token is.
+
+Renewing with the same token always produces the same new token. So a retry after a lost response, or two concurrent
+requests, continue the same session.
 """
 
 import hmac
@@ -22,9 +25,9 @@ from shared.texts.languages import Language
 
 APPLICANT_SESSION_TIMEOUTS = timedelta(days=30), timedelta(days=7)
 OFFICIAL_SESSION_TIMEOUTS = timedelta(hours=12), timedelta(hours=12)
-"""The maximum lifetime and the maximum idle time of a session."""
+"""The maximum lifetime and the maximum idle time of an official's login session."""
 MAX_SESSIONS_PER_ACCOUNT = 50
-"""Opening a session beyond this limit ends the account's least recently used session."""
+"""The most login sessions that one account can have. One more login ends the least recently used session."""
 
 DELETE_IDLE_SESSIONS_SQL = "delete from sessions where used < now() - $1::interval"
 DELETE_EXCESS_SESSIONS_SQL = (
@@ -86,9 +89,10 @@ async def fetch_account_id(pool: DbPool, session: UUID | None) -> UUID:
 
 
 async def renew_session(pool: DbPool, account: Account, session: UUID, renewal_count: int) -> None:
-    """Advance the session's renewal count, or end the session and raise LoginSessionNoLongerValid if the token is not valid.
+    """Record that a login session's refresh token was used, by advancing the session's renewal count.
 
-    A refresh token that was used before must have been stolen.
+    If the token is not valid, end the session and raise LoginSessionNoLongerValid. This includes a token that was
+    already used, because reuse suggests that the token was stolen.
     """
     if not await pool.fetchval(RENEW_SESSION_SQL, *_active_session_params(account), session, renewal_count):
         await pool.execute(DELETE_SESSION_SQL, session, account.account)

@@ -65,10 +65,10 @@ def unpack_act_archive(archive: Path, target: Path) -> None:
 
 
 def _is_act_definition_file(name: PurePath) -> bool:
-    """Return whether the file name has one of an act's file types.
+    """Return whether a file has one of the extensions used to define a legal act (`.yaml`, `.yml`, `.typ`).
 
-    A name such as `grant.yaml.txt`, which Notepad produces, also counts, so that it is rejected later and not silently
-    skipped.
+    An extra `.txt`, which Notepad may add, is ignored here. So `grant.yaml.txt` is unpacked and later reported as an
+    error, instead of being skipped silently.
     """
     return name.name.lower().removesuffix(".txt").endswith(ACT_FILE_SUFFIXES)
 

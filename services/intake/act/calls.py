@@ -33,11 +33,13 @@ def add_call_for_applications_to_edition(
 def merge_announced_calls_for_applications(
     edition: RegulationEdition, earlier: Sequence[RegulationEdition], announced: Collection[str]
 ) -> RegulationEdition:
-    """Return the edition loaded from files, with the calls for applications that were `announced` or rescheduled
-    through the API.
+    """Add the calls for applications that were announced through the API to an edition loaded from YAML files.
 
-    If a call in the files overlaps a call from the API, the file's call is used only if it is new. A file that still
-    has the old dates of a rescheduled call does not undo the change.
+    `earlier` holds the editions published before. `announced` holds the codes of the calls that were announced or
+    rescheduled through the API.
+
+    If a file still has the old dates of a rescheduled call, the dates from the API are kept. If a file has a new call
+    that overlaps a call from the API, the file's call is used.
     """
     if (calls := edition.procedure.calls) is None or not earlier:
         return edition

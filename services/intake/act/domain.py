@@ -16,11 +16,13 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
 class LegalActAggregate(Aggregate):
-    """A legal act that was changed through the API.
+    """The aggregate that records the changes made to one legal act through the API.
 
-    `archive` is the last uploaded ZIP archive in base64. It is encrypted because it may name signatories. `undecided`
-    holds the lint remarks on that archive. `calls` maps each procedure to the codes of its calls for applications that
-    were announced or rescheduled through the API. Those calls are not in the act's files.
+    - `archive`: the last uploaded ZIP archive of the act's files, in base64. It is encrypted because it may name
+      signatories.
+    - `undecided`: the linter's warnings about that archive.
+    - `calls`: for each procedure, the codes of the calls for applications that were announced or rescheduled through
+      the API. These calls are not in the act's files.
     """
 
     class LegalActHistoryStarted(Aggregate.Created):
@@ -51,7 +53,10 @@ class LegalActAggregate(Aggregate):
         return b64decode(self.archive.text) if self.archive and self.archive.text else None
 
     def store_published_archive(self, office: UUID, archive: bytes, undecided: Iterable[LegalActFileProblem]) -> None:
-        """Store the archive, encrypted with the key of `office`. Do nothing if the archive is unchanged."""
+        """Store the legal act's uploaded ZIP archive and its lint warnings, unless the archive is unchanged.
+
+        `office` is the id of the key that encrypts the archive.
+        """
         if self.archive_bytes != archive:
             self._apply_archive_published(Personal(person=office, text=b64encode(archive).decode()), tuple(undecided))
 

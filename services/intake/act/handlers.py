@@ -208,10 +208,11 @@ async def _require_unique_act_identifiers(work: UnitOfWork, act: ParsedLegalAct)
 
 
 def _require_unique_offices(act: ParsedLegalAct, known_editions: Sequence[RegulationEdition]) -> None:
-    """Raise OfficeCodeAlreadyInUse if the act adds an office code that an unrelated act uses.
+    """Raise OfficeCodeAlreadyInUse if a legal act adds an office code that another service provider's act uses.
 
-    Roles are granted by office code alone. Acts of one provider share their offices, and an act keeps the offices it
-    already has.
+    A role is granted for an office code, without naming the act. With a shared code, an official would hold the role at
+    both providers. A code is not checked if it already appears in an earlier edition of this act, or in another act of
+    the same provider.
     """
     own_editions = [located.published.edition for located in act.editions]
     providers = {edition.procedure.provider.code for edition in own_editions}
@@ -292,7 +293,12 @@ async def _publish_editions_with_application_period(
     call: Call,
     instead: str | None,
 ) -> None:
-    """Publish the call in the edition in force on its opening day, then publish the latest edition again if it is newer."""
+    """Publish new editions of a procedure that include this call for applications.
+
+    First the call is added to the edition that is in force on the call's opening day. Publishing the result makes it
+    the latest edition. So if a newer edition existed, that edition is published again afterwards, also with the call if
+    it uses calls.
+    """
     await publish_edition_as_latest(
         work, to_published_edition(add_call_for_applications_to_edition(edition_at_opening.edition, call, instead))
     )

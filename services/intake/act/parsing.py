@@ -59,9 +59,11 @@ class EditionWithSourceLocation(NamedTuple):
 class ParsedLegalAct:
     """The result of parsing a legal act's ZIP archive.
 
-    `line` and `offices_line` are the lines of act.yaml that define the code and the offices. `templates` is keyed by
-    relative path. `requisites` holds each service provider's official details (address, bank) as JSON. `undecided`
-    holds the lint findings.
+    - `line`: the line of act.yaml that defines the act's code.
+    - `offices_line`: the line of act.yaml that defines the offices.
+    - `templates`: the document templates, keyed by relative path.
+    - `requisites`: each service provider's official details (address, bank) as JSON.
+    - `undecided`: the linter's warnings.
     """
 
     line: int = 1

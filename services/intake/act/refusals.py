@@ -133,7 +133,8 @@ class LegalActAlreadyExists(Refused, code="act-there"):
 class ProviderExistsWithOtherNumberPrefix(Refused, code="provider-there"):
     """The new legal act would belong to an existing service provider that has a different application number prefix.
 
-    Acts whose codes differ only by year share one provider, whose officials would see the cases of both.
+    The provider's code is the act's code without the year. For example, `example-2030` and `example-2031` have the same
+    provider, so the same officials would see the cases under both acts.
     """
 
     status = 422

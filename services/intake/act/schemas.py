@@ -21,7 +21,7 @@ from shared.web.problem import RequestFieldError
 
 @published_as("ActChecked")
 class LegalActValidationResponse(BaseModel):
-    """The result of validating an act that has no errors."""
+    """The response when a legal act's files pass validation: the act's code, its procedures and any lint warnings."""
 
     act: str = Field(examples=["example-2031"])
     procedures: list[str] = Field(examples=[["support"]])

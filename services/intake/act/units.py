@@ -20,9 +20,12 @@ LIST_SEPARATOR_PATTERN = re.compile("[,;]")
 
 
 def parse_towns_and_villages(text: str) -> dict[str, TrilingualName]:
-    """Return the settlements' names by code. Raise InvalidSettlementListLine for an invalid line.
+    """Parse a typed list of towns and villages, one per line, and return their names keyed by a generated code.
 
-    The code is derived from the first name, so that officials keep their roles under next year's act.
+    The code is the line's first name in Latin letters, so the same name gets the same code in next year's legal act.
+    Roles are granted by this code, so officials keep their roles.
+
+    Raise InvalidSettlementListLine for an invalid line.
     """
     settlements = dict[str, TrilingualName]()
     for line_number, line in enumerate(text.splitlines(), 1):

@@ -211,15 +211,16 @@ def _list_settlement_and_counter_choices(
 
 
 def get_settlement_names(edition: RegulationEdition, language: Language) -> dict[str, str]:
-    """Return the settlements' names by code, or nothing if the applicant's settlement is irrelevant to the
-    procedure.
+    """Return the names of the legal act's towns and villages, keyed by code.
+
+    The result is empty if no step of the procedure is done by a town's or village's own office.
     """
     units = edition.act.units if has_settlement_offices(edition) else {}
     return {code: getattr(title, language) for code, title in units.items()}
 
 
 def build_application_form_schema(edition: RegulationEdition, language: Language) -> dict[str, Any]:
-    """Return the JSON Schema of the procedure's form, with the act's titles and hints."""
+    """Return the JSON Schema of the procedure's application form, with a translated label and hint for each field."""
     form, words = edition.procedure.form.project, get_display_names(edition).fields
     properties = {
         name: {

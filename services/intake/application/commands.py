@@ -52,7 +52,10 @@ class ApplicantInput(Command):
 
 @published_as("RepresentativeGiven")
 class RepresentativeInput(Command):
-    """The applicant's representative. `power_of_attorney` is the code of that document in the package."""
+    """A person who acts for the applicant under a power of attorney.
+
+    `power_of_attorney` is the document code of the power of attorney among the application's documents.
+    """
 
     name: NameText
     number: IinOrBin
@@ -101,10 +104,11 @@ class SubmittedDocumentInput(Command):
 
 
 class RegisterApplication(Command):
-    """Register an application that was submitted on paper.
+    """Request to register an application that was submitted on paper.
 
-    `receipt` is when the documents were handed in. `unit` is the applicant's town or village, if each has its own
-    office. `counter` selects the service counter, if the clerk works at several.
+    - `receipt`: the time when the documents were handed in.
+    - `unit`: the code of the applicant's town or village. It is needed if each town or village has its own office.
+    - `counter`: the code of the service counter. It is needed if the clerk works at several counters.
     """
 
     procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
@@ -153,7 +157,11 @@ class CorrectRegistration(Command):
 
 @published_as("NameRepresentative")
 class SetApplicantRepresentative(Command):
-    """Name the representative in a new power of attorney and attach that document. Omit both if it was revoked."""
+    """Request to set or remove the applicant's representative.
+
+    To set one, send `representative` and attach the new power of attorney in `documents`. If the power of attorney was
+    revoked, omit both fields.
+    """
 
     representative: RepresentativeInput | None = None
     documents: tuple[SubmittedDocumentInput, ...] = Field((), max_length=1)

@@ -40,10 +40,10 @@ def list_registering_office_codes(edition: RegulationEdition) -> tuple[str, ...]
 
 
 def list_role_scopes_for_office(edition: RegulationEdition, office: str, unit: str | None = None) -> list[str]:
-    """Return the scope codes with which roles are granted at this office or service provider.
+    """Return the codes (scopes) that a role grant can name to apply at this office or service provider.
 
-    An office that exists in every town or village has one code per settlement. All of them are returned, unless `unit`
-    names one settlement.
+    An office that exists in every town or village has one code for each of them. All these codes are returned, unless
+    `unit` selects one town or village.
     """
     if office == PROVIDER_OFFICE_CODE:
         return [edition.procedure.provider.code]

@@ -174,7 +174,8 @@ class Application(Aggregate):
     def assign_executor(self, executor: UUID, at: datetime, *, step_is_open: bool = False) -> None:
         """Assign or reassign the executor (the official who handles the case).
 
-        Assigning the current executor again is recorded only while the assignment step is still open.
+        Do nothing if this person is already the executor, unless the procedure's assignment step is waiting to be
+        completed (`step_is_open`).
         """
         if step_is_open or executor != self.executor:
             self._apply_executor_appointed(executor, at)

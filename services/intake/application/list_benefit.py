@@ -24,10 +24,11 @@ def find_benefit(code: str | None, procedure: Procedure) -> BenefitDefinition | 
 
 
 def get_commemorative_day_start(benefit: BenefitDefinition, receipt: datetime, calendar: Calendar) -> datetime:
-    """Return the local midnight that starts the holiday or memorial day on which the benefit is given.
+    """Return the local midnight that starts the holiday or memorial day on which a benefit is given.
 
-    The date in the year when the application was received is used, even if it has passed, because a list of recipients
-    may arrive late. Next year's date is used if it is nearer.
+    The holiday repeats every year. This function chooses between the year in which the application was received and the
+    next year, and takes the nearer date. The date may be in the past, because a list of recipients may arrive late. For
+    example, a list received on 12 May for 9 May refers to the same year.
     """
     month, day = map(int, (benefit.day or "01-01").split("-"))
     received = calendar.to_local_date(receipt)

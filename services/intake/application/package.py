@@ -1,7 +1,8 @@
-"""The package aggregate, which stops the same documents from being filed in two open applications.
+"""The aggregate that stops the same documents from being filed in two open applications.
 
-A package is one applicant's set of documents for one procedure. The rule spans applications, so each package has its
-own stream. The first application to append at a version holds the package.
+A package is one applicant's set of documents for one procedure. The rule involves several applications, so each package
+has its own event stream. If two applications use a package at the same time, both append to that stream and only the
+first succeeds.
 """
 
 # ruff: noqa: ARG002 (the event needs an argument that the aggregate does not keep)

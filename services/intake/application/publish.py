@@ -130,7 +130,11 @@ def registration_to_integration_event(registration: StoredApplicationRegistratio
 
 
 def build_executor_assigned_event(event: Application.ExecutorAppointed, case: Case) -> ExecutorAssigned:
-    """Build `ExecutorAssigned`. The first assignment completes the step; a reassignment leaves the step as it is."""
+    """Build the `ExecutorAssigned` integration event, which says which official now handles the case.
+
+    For the first assignment, the event also marks the procedure's assignment step as completed. For a reassignment, it
+    completes no step.
+    """
     step = case.get_current_step("assign").code
     opened = case.progress.get_open_step(step)
     completed_step = case.build_step_completion_data(step, at=event.at) if opened else None

@@ -146,9 +146,10 @@ async def find_account_that_caused_last_event(
 
 
 async def find_one_time_code_for_receipt(request: Request, case: Case) -> OneTimeCodeOnReceipt | None:
-    """Return the one-time code to print on the receipt, or None.
+    """Return the one-time code to print on an application's receipt, or None if there is no usable code.
 
-    This is the latest valid code issued at the counter, or else the application's original code if it is unused.
+    The first choice is the latest valid password code that a clerk issued for this application. The second choice is
+    the account activation code created at registration, if the applicant can still use it.
     """
     work, secret, valid_codes = (
         await get_service_node(request).begin_unit_of_work(),

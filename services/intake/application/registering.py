@@ -107,10 +107,11 @@ async def prepare_registration(
     application: UUID | None = None,
     signed_edition: PublishedEdition | None = None,
 ) -> tuple[Case, StoredApplicationRegistration]:
-    """Validate an application against its procedure, and return the case and a registration without a number.
+    """Validate an application against its procedure, and return the case and a registration that has no number yet.
 
-    `caller` is None when the system registers an online application. `application` is the id, if it is already chosen.
-    `signed_edition` is the edition under which the applicant signed.
+    - `caller`: the clerk, or None when the system registers an online application.
+    - `application`: the application's id, if it is already chosen.
+    - `signed_edition`: the edition of the regulation under which the applicant signed, if any.
     """
     at = command.at or work.now
     published = signed_edition or await editions.load_edition_in_force(work.store, command.procedure, at)

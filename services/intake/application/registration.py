@@ -1,7 +1,7 @@
-"""The registration as the application's domain events store it.
+"""The models in which an application's domain events store the registration data.
 
-It is separate from the integration event's schema, so that schema can change. These models can also be built from the
-integration event, whose fields have the same names.
+The integration event for other services has its own schema, which can therefore change without affecting stored events.
+Both use the same field names, so these models can also be built from the integration event.
 """
 
 from datetime import date

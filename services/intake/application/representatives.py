@@ -90,7 +90,11 @@ async def resolve_representative_account(
 async def link_representative_account(
     work: UnitOfWork, secret: bytes, application: UUID, representative: RepresentativeInput, filed: StoredRepresentative
 ) -> None:
-    """Open the representative's account and link it to the application, if the power of attorney has an end date."""
+    """Open an account for the applicant's representative and link the account to the application.
+
+    Do nothing if the power of attorney has no end date. Such a representative can act only at the counter and needs no
+    account.
+    """
     if representative.until:
         account = await accounts.get_or_open_account(work, secret, representative.number, filed.account)
         if not account.official_roles:

@@ -26,10 +26,11 @@ from shared.web.available_commands.offer import CandidateCommand
 
 
 def list_start_application_commands(edition: RegulationEdition) -> Iterator[CandidateCommand]:
-    """Yield the two commands that start an online application.
+    """Yield the two commands with which an online application can begin, if the procedure accepts online filing.
 
-    With the first, the applicant starts a draft. With the second, a clerk issues a one-time code to an applicant who
-    has no digital signature. The dry run that tests the second command uses no real account.
+    With the first, the applicant starts a draft. With the second, a clerk issues a one-time password code to an
+    applicant who has no digital signature. A dry run checks whether the second command is available; the dry run uses
+    example data, not a real account.
     """
     if PORTAL_CHANNEL in edition.procedure.channels:
         yield CandidateCommand("begin-application", api.start_draft_application, {}, {"procedure": edition.code})

@@ -19,11 +19,14 @@ def documents_to_upload(procedure: Procedure) -> list[Document]:
 
 
 class PendingSubmission(BaseModel):
-    """A signed application that waits for the certification authority to confirm the certificate.
+    """A signed application that waits for the certification authority to confirm the applicant's certificate.
 
-    `at` is the legally effective time of signing, which becomes the time of receipt. `edition` (the digest of the
-    regulation's edition) and `paper` (the PDF) record what was signed, even if a newer edition is published later.
-    Older drafts have neither field.
+    - `at`: the legally effective time of signing. It becomes the application's time of receipt.
+    - `edition`: the digest of the regulation's edition at the time of signing.
+    - `paper`: the PDF of the application form that was signed.
+
+    The last two fields preserve what was signed, even if a newer edition is published during the wait. They are None in
+    older drafts.
     """
 
     model_config = ConfigDict(ser_json_bytes="base64", val_json_bytes="base64")

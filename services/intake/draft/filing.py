@@ -67,9 +67,10 @@ async def store_pending_submission(
     at: datetime,
     press: DocumentIssuer,
 ) -> str:
-    """Store a signed draft as submitted at `at`, because the certification authority did not respond.
+    """Save a signed draft application for later registration, because the certification authority did not respond.
 
-    If it is sent twice, the first submission counts. Raise DraftChangedOnAnotherDevice if the draft changed since it was read.
+    `at` is stored as the time of submission. Do nothing if the draft was already submitted. Raise
+    DraftChangedOnAnotherDevice if the draft changed after the client read it.
     """
     if (await load_own_draft(work, acting.account, draft)).content.handed_in:
         return str(draft)

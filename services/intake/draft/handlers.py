@@ -34,8 +34,8 @@ from shared.web.commands import ActorContext
 class LoadedDraftApplication(NamedTuple):
     """A draft application with its owner's account and the edition of the regulation that applies to it.
 
-    `published` is the edition in force now. For a submitted draft it is the edition that was signed. `saved` is the
-    system time of the last change.
+    - `published`: the edition in force now or, for a submitted draft, the edition under which it was signed.
+    - `saved`: the system time of the draft's last change.
     """
 
     id: UUID
@@ -190,7 +190,10 @@ async def load_editable_draft(
 
 
 async def save_draft(work: UnitOfWork, draft: LoadedDraftApplication, **parts: Any) -> str:
-    """Save the draft with these sections replaced, and clear the reason of any earlier refusal."""
+    """Save a draft application, replacing the sections given as keyword arguments.
+
+    If an earlier attempt to file the draft was refused, the stored reason is cleared.
+    """
     content = draft.content.model_copy(update={"refused": None, **parts})
     text, is_pending = content.model_dump_json().encode(), content.handed_in is not None
     await draft_store.update_draft(

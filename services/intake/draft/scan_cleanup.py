@@ -1,7 +1,7 @@
 """Delete scans that were uploaded for a draft but are no longer used by any draft or application.
 
-This happens when a scan is replaced or removed, or its draft is discarded or expires. Each scan is checked once a day,
-so a form that is still being submitted loses none.
+A scan becomes unused when it is replaced or removed, or when its draft is discarded or expires. Each scan is checked
+only once a day. This delay protects a scan that was just uploaded and is not attached to its draft yet.
 """
 
 from datetime import timedelta
@@ -37,9 +37,10 @@ async def delete_orphaned_scans(node: ServiceNode) -> None:
 
 
 async def _is_scan_used_by_draft(work: UnitOfWork, account: UUID, digest: str) -> bool:
-    """Return whether any of the account's stored drafts contains the scan.
+    """Return whether any of the account's stored draft applications refers to the scan.
 
-    This checks the raw content, because a document that today's edition omits may be required again by a later edition.
+    This searches the stored content, including documents that the procedure's current edition no longer asks for. A
+    later edition may ask for them again, so their scans must be kept.
     """
     await work.load_person_keys([account])
     stored_drafts = await draft_store.list_account_drafts(work.store.pool, work.key_ring, account)
@@ -49,7 +50,8 @@ async def _is_scan_used_by_draft(work: UnitOfWork, account: UUID, digest: str) -
 async def _is_scan_used_by_application(work: UnitOfWork, account: UUID, digest: str) -> bool:
     """Return whether any of the account's applications uses the scan.
 
-    Identical files are stored once, even if the same file was also uploaded at the counter.
+    Identical files share one stored copy. So a scan uploaded for a draft may also belong to an application filed at the
+    counter.
     """
     applications = (await accounts.load_account_by_current_or_former_id(work, account)).applications
     return bool(await work.store.pool.fetchval(SCAN_IS_REFERENCED_SQL, [*map(str, applications)], digest))

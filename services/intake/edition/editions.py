@@ -39,7 +39,10 @@ async def load_regulation_editions(store: EventStore, procedure: str) -> list[Pu
 
 
 async def load_edition_in_force(store: EventStore, procedure: str, at: datetime) -> PublishedEdition:
-    """Return the last published edition that is in force at this instant, judged by the day in the act's time zone.
+    """Return the edition of a procedure that is in force at the time `at`.
+
+    Editions are in force for whole days, so `at` is converted to a date in the legal act's time zone. If several
+    editions are in force, the last published one is returned.
 
     Raise UnknownProcedure or LegalActNotInForce.
     """
@@ -70,9 +73,9 @@ async def list_current_editions(
 def select_current_edition(
     editions: list[PublishedEdition], now: datetime, on: date | None = None
 ) -> tuple[PublishedEdition, date]:
-    """Return the edition in force on a day, or else the last published edition, together with that day.
+    """Return a procedure's edition that is in force on the day `on` (default: today), together with that day.
 
-    The day defaults to today.
+    If no edition is in force on that day, the last published edition is returned.
     """
     day = on or get_date_in_act_time_zone(editions[-1], now)
     return next(
@@ -96,9 +99,11 @@ def _exclude_expired_editions(editions: list[PublishedEdition], day: date) -> li
 
 
 def _is_ended_by_later_edition(later: LegalAct, earlier: LegalAct, day: date) -> bool:
-    """Return whether the end date in a later edition of a regulation also ends the earlier edition by this day.
+    """Return whether an earlier edition of a regulation has expired by `day` because a later edition set an end date.
 
-    The end of a temporary amendment does not affect earlier editions. A repeal ends every edition that began before it.
+    If the later edition records a repeal, its end date applies to every edition that began before that date. Otherwise
+    the end date applies only to editions with the same start date. So the end of a temporary amendment does not end the
+    original edition.
     """
     since, until = earlier.in_force.since, later.in_force.until
     return until is not None and since < until <= day and (bool(later.repealed_by) or since == later.in_force.since)

@@ -7,11 +7,12 @@ from shared.procedure.format import PrescribedAction, Procedure, TimeLimitStartP
 
 @dataclass(frozen=True)
 class ProcedureDurationCalculator:
-    """Calculates how long a procedure's actions take in total, counted from a starting point such as receipt of the
-    application.
+    """Calculates how long a procedure's actions take in total, by combining their time limits.
 
-    Each action's time limit is counted from that action's own start. Calls for applications take no time. `durations`
-    gives each action's time limit in one common unit. An action that is not in it takes no time.
+    - `since`: the point from which the total is counted, such as receipt of the application.
+    - `durations`: each action's time limit, in one common unit and counted from that action's own start.
+
+    An action that is missing from `durations` counts as zero. So does the period of a call for applications.
     """
 
     procedure: Procedure

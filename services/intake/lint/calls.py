@@ -11,7 +11,7 @@ from shared.texts.sentences import translate_message
 def find_application_periods_closing_late(text: ProcedureLintInput) -> Iterator[RegulationFault]:
     """Yield a lint error for each call for applications that closes after the end of a working day.
 
-    When time limits are calculated, such a call counts as closing on the next working day.
+    Time limits that are counted from the close of such a call would start only on the next working day.
     """
     calls, calendar = text.procedure.calls, text.edition.provider_calendar
     for i, call in enumerate(calls.announced if calls else ()):

@@ -9,10 +9,12 @@ from shared.procedure.format import LegalTextContradiction, PrescribedAction, Pr
 
 @dataclass(frozen=True, slots=True)
 class LintFinding:
-    """A contradiction that a lint rule found in an act's text.
+    """A contradiction that a lint rule found in the text of a legal act.
 
-    `message` describes it and `paragraphs` says where it is. `numbers` holds the compared values, so that different
-    values make a different finding.
+    - `message`: a description of the contradiction.
+    - `paragraphs`: where in the legal text it is.
+    - `numbers`: the values that were compared. They are part of the finding's `key`, so the key changes when a value
+      changes.
     """
 
     procedure: str
@@ -24,9 +26,10 @@ class LintFinding:
 
     @property
     def key(self) -> str:
-        """The identifier of this lint finding.
+        """The identifier of this lint finding, in the form `rule:subject` or `rule:subject=numbers`.
 
-        A known contradiction in the YAML data lists this identifier under `shows` to mark the finding as explained.
+        To mark the finding as explained, the regulation's author describes the contradiction in the YAML file and lists
+        this identifier under its `shows` key.
         """
         return f"{self.rule}:{self.subject}{f'={self.numbers}' if self.numbers else ''}"
 

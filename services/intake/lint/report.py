@@ -84,10 +84,10 @@ def load_procedures_for_lint(folder: Path) -> list[ProcedureLintInput]:
 
 
 def _find_lint_only_errors(folder: Path, editions: list[RegulationEdition]) -> Iterator[RegulationFileFault]:
-    """Yield the errors that the linter reports but that do not block startup.
+    """Yield the errors in a legal act's files that the linter reports but that do not block startup.
 
-    They are descriptive data that differs between the legal act and its procedures, and invalid paths that a case could
-    take through the steps.
+    There are three kinds: a section of the act names an unknown procedure, a demo start date is invalid, or a case
+    could take an invalid path through the steps.
     """
     procedures = [e.procedure for e in editions]
     for edition in editions[:1]:

@@ -19,8 +19,8 @@ from shared.texts.sentences import translate_message
 def find_conflicting_time_limits(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a lint finding for each action whose time limit differs between paragraphs of the legal text.
 
-    A time limit that is missing from the main description but stated elsewhere also counts. Time limits that apply to a
-    single outcome are compared in the same way.
+    It is also a finding if the action's main paragraph states no time limit but another paragraph does. A separate time
+    limit for one outcome of the action, such as a refusal, is compared in the same way.
     """
     for action in text.procedure.actions:
         stated_limits = [(action.term, action.paragraph), *((p.term, p.paragraph) for p in action.also if p.term)]
@@ -82,11 +82,11 @@ def find_conflicting_time_limit_starts(text: ProcedureLintInput) -> Iterator[Lin
 
 
 def find_incomplete_action_lists(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a lint finding if the legal text lists a procedure's actions or results several times and one list is
-    shorter.
+    """Yield a lint finding for each section of the legal text that lists fewer actions than the fullest list.
 
-    A list's length is the number of its subparagraphs, or of the actions that cite it. Lists with no action in common
-    are treated as parts of one list.
+    A legal text often lists a procedure's actions, or their results, in several sections. A section's length is its
+    number of subparagraphs or the number of actions that cite it, whichever is greater. Sections with no action in
+    common are treated as parts of one list and are not reported.
     """
     described, main_sections = (
         _actions_by_section(text),
@@ -112,7 +112,10 @@ def find_incomplete_action_lists(text: ProcedureLintInput) -> Iterator[LintFindi
 
 
 def _actions_by_section(text: ProcedureLintInput) -> dict[str, set[str]]:
-    """Return, for each section of the act, the actions that it describes or gives the result of."""
+    """Map each section of the legal text to the codes of the actions that it describes.
+
+    A section that only states an action's result also counts as describing that action.
+    """
     by_section: dict[str, set[str]] = {}
     for action in text.procedure.actions:
         places = [mention.paragraph for mention in action.legal_descriptions] + (

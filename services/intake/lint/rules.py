@@ -101,10 +101,13 @@ def find_actors_missing_from_role_list(text: ProcedureLintInput) -> Iterator[Lin
 
 
 def _first_action_by_actor(text: ProcedureLintInput) -> dict[str, str]:
-    """Map each actor in the legal text to the first action they take part in.
+    """Map each actor (participant) named in the legal text to the code of the first action they take part in.
 
-    Actors include contract parties and the roles of steps that cite their own paragraph. A step's role also counts if
-    another procedure of the same act lists it as a participant.
+    Besides the actor who performs an action, these take part in it:
+
+    - The parties to a contract in the action.
+    - The role that performs one of the action's steps, if that step cites its own paragraph of the legal text.
+    - The role that performs one of the steps, if another procedure of the same act lists that role as a participant.
     """
     by_actor: dict[str, str] = {}
     for action in text.procedure.actions:
@@ -130,10 +133,10 @@ def find_outcomes_without_time_limit(text: ProcedureLintInput) -> Iterator[LintF
 
 
 def find_total_time_limit_start_mismatches(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a lint finding if a long call for applications could make a case exceed the total time limit.
+    """Yield a lint finding if a long call for applications could make a case exceed its total time limit.
 
-    This happens when the total is counted from receipt of the application, but an action's time limit is counted from
-    the close of the call.
+    This happens when the total time limit starts at receipt of the application, but an action's time limit starts when
+    the call closes. An application received early then uses up its total time while waiting for the call to close.
     """
     total = text.procedure.total
     for action in text.procedure.actions:
@@ -177,7 +180,10 @@ def find_unsigned_result(text: ProcedureLintInput) -> Iterator[LintFinding]:
 
 
 def find_conditions_missing_yes_or_no_branch(text: ProcedureLintInput) -> Iterator[LintFinding]:
-    """Yield a finding for each yes/no condition in the portal flow that has no branch for one of its answers."""
+    """Yield a lint finding for each yes/no condition that lacks a "yes" or a "no" branch.
+
+    The conditions come from the legal text's description of applying through the web portal (the `portal` key).
+    """
     for step in text.procedure.portal:
         branches = {str(w) for s in text.procedure.portal for w in s.after}
         missing = [a for a in ("yes", "no") if f"{step.code}.{a}" not in branches]

@@ -20,7 +20,8 @@ from shared.texts.sentences import TranslatedMessage, translate_message
 def find_total_time_limit_mismatches(text: ProcedureLintInput) -> Iterator[LintFinding]:
     """Yield a lint finding if the actions' time limits do not add up to the total stated in the legal text.
 
-    Every way of adding them must match. A missing total is also a finding.
+    `compute_total_duration_variants` calculates the sum in several ways, and each result must equal the stated total.
+    It is also a finding if the text states no total.
     """
     procedure = text.procedure
     if procedure.total is None:
@@ -68,10 +69,14 @@ def explain_incomparable_total_time_limit(text: ProcedureLintInput) -> Iterator[
 
 
 def compute_total_duration_variants(procedure: Procedure, total: OverallTimeLimit) -> dict[TranslatedMessage, int]:
-    """Return the procedure's total duration for each way of adding up the actions' time limits.
+    """Return the procedure's total duration, calculated in several ways and keyed by a description of each way.
 
-    An action whose time limit applies to only one outcome is treated as running in parallel with the others. If the
-    critical path matches the stated total, actions outside it are treated as parallel too.
+    The ways are: all actions added, the critical path, the time limit for a refusal added, and each alternative time
+    limit substituted.
+
+    A time limit for only one outcome, such as a refusal, is left out of the basic sum. If the critical path equals the
+    total stated in the legal text, the other actions are assumed to run in parallel. The critical path then replaces
+    the basic sum in every calculation.
     """
     scale, stated = to_duration(total.term)
     path = ProcedureDurationCalculator(

@@ -46,9 +46,10 @@ class BenefitRecipientList(Aggregate):
     class RecipientListProposed(Aggregate.Created):
         """A spreadsheet of benefit recipients was accepted for import.
 
-        `file` is the spreadsheet's digest. `parts` is the number of batches in which the people are stored. `units`
-        counts the people of each settlement in list order, if the file names settlements. `repeated` holds the
-        positions of people whose duplicate rows were dropped.
+        - `file`: the spreadsheet's digest.
+        - `parts`: the number of batches in which the people are stored.
+        - `units`: the number of people in each town or village, in list order, if the file names them.
+        - `repeated`: the list positions of the people whose duplicate rows were dropped.
         """
 
         application: UUID

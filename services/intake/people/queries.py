@@ -85,10 +85,10 @@ async def load_recipient_list_state(work: UnitOfWork, people_list: BenefitRecipi
 
 
 async def _load_settlements(work: UnitOfWork, people_list: BenefitRecipientList) -> list[tuple[str, int]]:
-    """Return the name and the number of benefit recipients of each settlement in the list.
+    """Return the name and the number of benefit recipients of each town or village in the list.
 
-    The name is personal data (part of an address), so it is read from the settlement's first recipients. It disappears
-    when their data is erased.
+    The name is part of a person's address, so it is stored only in the recipients' encrypted data. It is read from the
+    first recipients of that town or village. If their data was erased, the name is empty.
     """
     settlements, offset = [], 0
     for count in people_list.units:

@@ -13,10 +13,12 @@ from shared.tables.rows import TableRowReader
 
 
 class ImportedPersonRow(RegulationModel):
-    """A person read from a table row.
+    """A benefit recipient read from one row of an uploaded spreadsheet.
 
-    `address`, `account` (an IBAN) and `unit` may be empty. `unit` is the rural district, or else the settlement, if it
-    has its own column. `repeated` means that later rows named the same person and were dropped.
+    - `address`: the person's address. It may be empty.
+    - `account`: the person's bank account (IBAN). It may be empty.
+    - `unit`: the person's rural district, or else their town or village. It is empty if no separate column gives it.
+    - `repeated`: true if later rows named the same person and were dropped.
     """
 
     number: Iin

@@ -18,8 +18,8 @@ from shared.texts.languages import Language
 class PersonShown(BaseModel):
     """A person on a list of benefit recipients. Personal fields are null if the person's data was erased.
 
-    `struck` is the reason why they get no benefit. `elsewhere` is the number of another application under which they
-    already got it.
+    - `struck`: the reason why the person gets no benefit, if they were excluded.
+    - `elsewhere`: the number of another application under which the person already got the benefit.
     """
 
     person: UUID

@@ -20,9 +20,10 @@ INVISIBLE_UNICODE_CATEGORIES = ("Cf", "Mn")
 
 
 def extract_search_words(texts: Iterable[str | None]) -> list[str]:
-    """Return the distinct normalised words of these texts.
+    """Split texts into words, normalise the words for searching, and return them without duplicates.
 
-    Kazakh йі is reduced to one letter, as in Russian, so Сейітов matches Сеитов.
+    Normalising ignores case and replaces Kazakh letters with similar Russian ones. The Kazakh pair «йі» becomes the
+    single letter «и», so the surname Сейітов matches its Russian spelling Сеитов.
     """
     plain = (
         re.sub("и+", "и", _strip_invisible_characters(text).casefold().translate(LOOKALIKE_LETTERS))

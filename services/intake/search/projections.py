@@ -92,9 +92,10 @@ SEARCH_APPLICATIONS_SQL = f"""with found as materialized (
 
 @dataclass(frozen=True, slots=True)
 class SortOrder:
-    """A sort order for keyset pagination.
+    """The sort order of a list of applications, with the values needed for keyset pagination.
 
-    `after_operator` selects the rows after a cursor. `start_value` sorts before all rows.
+    - `after_operator`: the SQL comparison operator that selects the rows after a cursor.
+    - `start_value`: a value that sorts before all rows, used for the first page.
     """
 
     column: str

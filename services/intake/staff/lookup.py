@@ -34,10 +34,10 @@ async def search_officials(
 
 
 async def search_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str) -> list[Account] | None:
-    """Return a list with the account that has this IIN or BIN, or an empty list. Return None if the text is not a
-    number.
+    """Find the account whose IIN or BIN is the search text, and return it in a list.
 
-    Raise InvalidIdentificationNumber if the number is invalid.
+    The list is empty if there is no such account. Return None if the text is not a number at all. Raise
+    InvalidIdentificationNumber if it is a number but not a valid IIN or BIN.
     """
     digits = "".join(search_text.split())
     if not digits.isdecimal():

@@ -18,9 +18,9 @@ from shared.texts.languages import LANGUAGES
 NON_STAFF_ROLES = (Role.APPLICANT, Role.SYSTEM)
 """Roles that need no appointed official."""
 ASSIGNING_ROLE_BY_ASSIGNED_ROLE = {Role.INSTITUTE_EXPERT: Role.INSTITUTE_HEAD}
-"""Maps a role that must be assigned to a case before it can act to the role that makes the assignment.
+"""For each role whose holder must be assigned to a case, the role that makes the assignment.
 
-For example, the institute's head assigns an expert.
+For example, an expert can work on a case only after the institute's head assigns the expert to it.
 """
 
 
@@ -52,8 +52,9 @@ def _roles_for_step(step: ProcedureStep) -> Iterator[Role]:
 
 
 def _list_role_scopes_for_office(edition: RegulationEdition, office: str | tuple[str, ...] | None) -> list[str]:
-    """Return the codes of the service providers or offices at which an official needs a role to perform a step of this
-    office.
+    """Return the codes (scopes) that an official's role grant can name to perform a step assigned to `office`.
+
+    `office` may be one office, several offices, or None for the service provider itself.
     """
     office_codes = (
         list_registering_office_codes(edition)

@@ -48,7 +48,7 @@ class ApplicationIdAndNumber(BaseModel):
 
 @published_as("services__intake__staff__shown__PersonShown")
 class PersonShown(AccountResponse):
-    """An account as the operator and the auditor see it."""
+    """A user's account with its official roles and related applications, as shown to operators and auditors."""
 
     offices: list[OfficialRoleResponse]
     applications: list[ApplicationIdAndNumber] = Field(description="Applications filed by or for this person")

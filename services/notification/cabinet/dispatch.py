@@ -27,7 +27,8 @@ RETRY_DELAY_SECONDS = 0.5
 class ApplicationUpdatesSubscriber:
     """One WebSocket's subscription to all applications of an account, or to a single application.
 
-    `reader` is set if the applicant or their representative subscribes to a single application.
+    `reader` is the account of the applicant or representative who subscribes to a single application. That account's
+    access is checked again for every change.
     """
 
     mailbox: WebSocketOutgoingQueue

@@ -147,10 +147,11 @@ class ApplicationStateSender:
     language: Language
 
     def get_resume_cursor_for_close_frame(self) -> str:
-        """Return the cursor from which the client can resume, shortened if it does not fit in a WebSocket close reason.
+        """Return the cursor from which a WebSocket client can resume, short enough to fit in the socket's close reason.
 
-        The short form keeps only the event store position. States that were already sent beyond that position are then
-        sent again with the same version, which is harmless.
+        A full cursor holds an event store position and the application versions sent after that position. If it is too
+        long, the versions are dropped. The client then receives those application states a second time, which is
+        harmless.
         """
         cursor = self.mailbox.cursor.encode(self.store_id)
         return cursor if len(cursor) <= MAX_CLOSE_REASON_BYTES else ".".join(cursor.split(".")[:3])

@@ -85,7 +85,8 @@ def build_messages_with_trigger_events(case: Case) -> list[tuple[CaseEvent, dict
 def _build_document_request_message(case: Case, turn: StartedApplicantStep) -> dict[str, Any]:
     """Build the message that asks the applicant to bring documents.
 
-    It has no event of its own, so its id comes from the step.
+    Other messages use the id of the event that they report. No event records this request, so the id is derived from
+    the application id and the step code.
     """
     at, documents = (
         case.format_local_time(turn.started_by.at),

@@ -56,9 +56,10 @@ def build_benefit_placeholder(grant: Giving) -> TranslationPlaceholder:
 
 @lru_cache(50_000)
 def render_placeholder(placeholder: str, edition_text: str, language: Language) -> str:
-    """Render a placeholder as JSON. The result holds no personal data, so it is cached.
+    """Return the JSON text that replaces a placeholder in an application's stored state, in this language.
 
-    Return an empty string for placeholders whose value varies between reads (`past` and `messages`).
+    The result holds no personal data, so it is cached. Two placeholders can change between reads: `past` (whether a
+    deadline has passed) and `messages`. For these, return an empty string.
     """
     params: TranslationPlaceholder = from_json(f"{PLACEHOLDER_START}{placeholder}{PLACEHOLDER_END}")
     kind, _, code = params.pop("@").partition(":")

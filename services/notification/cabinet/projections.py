@@ -72,8 +72,10 @@ SELECT_CHECKPOINT_SQL = "select tx, position from cursors where name = 'cabinet'
 class ApplicationStateRow:
     """One application in the read model behind the applicant's cabinet (personal account page).
 
-    `position` and `traceparent` belong to its newest event in this service's event store. `state` and `messages` are
-    language-independent JSON. `rendered_states` caches the rendered state by language, for all subscribers.
+    - `position`: the position of the application's newest event in this service's event store.
+    - `traceparent`: the trace context of that event.
+    - `state`, `messages`: language-independent JSON.
+    - `rendered_states`: a cache of the rendered state by language, shared by all WebSocket subscribers.
     """
 
     application: str
@@ -102,7 +104,7 @@ class ApplicationStateRow:
 def project_application(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     """Build the read model row of one application.
 
-    Raise Waiting if its registration event or its edition of the regulation has not arrived yet.
+    Raise EventDependencyMissing if its registration event or its edition of the regulation has not arrived yet.
     """
     case = context.get_case(SERVICE_NAME, subject, rows)
     newest, representative = max(rows, key=lambda r: r.global_position), get_representative(case)

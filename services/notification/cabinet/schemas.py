@@ -126,10 +126,12 @@ class HouseholdIncomeResponse(BaseModel):
 
 @published_as("Gives")
 class BenefitAmountResponse(BaseModel):
-    """A granted benefit: its name, its amount, and the calculation if it is based on a reference amount such as the
-    MCI.
+    """A granted benefit: its name, its amount and how the amount was calculated.
 
-    A non-monetary right has no sum. It is valid until `last`, and the applicant can apply again from `renew`.
+    - `reckoning`: the calculation, if it uses a reference amount such as the monthly calculation index.
+    - `sum`: the amount; null for a non-monetary right.
+    - `last`: the last day on which such a right is valid.
+    - `renew`: the first day on which the applicant can apply for the right again.
     """
 
     what: str = Field(examples=["Трудная жизненная ситуация"])
@@ -165,8 +167,10 @@ class BenefitStopDetailsResponse(BaseModel):
 class BenefitWithPaymentsResponse(BaseModel):
     """A granted benefit with its payments.
 
-    `goods` describes goods provided instead of the money. `owed` is the amount in tenge that was `overpaid` and is not
-    yet `returned`.
+    - `goods`: the goods provided instead of the money.
+    - `overpaid`: the amount in tenge that was paid in excess.
+    - `returned`: the part of that amount that the recipient has repaid.
+    - `owed`: the part that is still to be repaid.
     """
 
     gives: BenefitAmountResponse
@@ -218,8 +222,8 @@ class CaseReportListItem(ProcedureStepReference):
 class OpenStepResponse(ProcedureStepReference):
     """A step that can be done now, with the responsible role, the deadline and its explanation.
 
-    `overdue` is evaluated for each request, on the clock used for legal deadlines. It is false for a step that was done
-    on time and only has to be repeated.
+    `overdue` is evaluated for each request, on the clock used for legal deadlines. If the step was done before its
+    deadline and was later reopened, `overdue` stays false even after that deadline.
     """
 
     role: RoleCode
@@ -242,9 +246,13 @@ class OpenStepResponse(ProcedureStepReference):
 class CaseTimelineEntryResponse(ProcedureStepReference):
     """One event in the timeline of a case: a step was completed or undone.
 
-    `standing` is the event's current status: `stands` (in effect), `fell` (superseded), `undid` (the event undid its
-    step), `later` (recorded after the case moved to another service) or `waits` (an event that it depends on has not
-    arrived).
+    `standing` is the event's current status:
+
+    - `stands`: the event is in effect.
+    - `fell`: the event was superseded.
+    - `undid`: the event undid its step.
+    - `later`: the event was recorded after the case had moved to another service.
+    - `waits`: an event that this one depends on has not arrived.
     """
 
     fact: UUID
@@ -281,9 +289,9 @@ class CompletedActionResponse(BaseModel):
 
 @published_as("Escalation")
 class EscalationEventResponse(ProcedureStepReference):
-    """An overdue action was escalated to the head of the office, or that escalation was withdrawn.
+    """A record that an overdue action was escalated to the head of the office, or that the escalation was withdrawn.
 
-    `event` says which.
+    `event` is `ActionEscalated` or `EscalationWithdrawn`.
     """
 
     event: str = Field(examples=["ActionEscalated"])

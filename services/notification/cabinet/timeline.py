@@ -28,9 +28,11 @@ Events that undid a step are not included.
 class TimelineEventStatus(StrEnum):
     """The current status of an event in a case's timeline.
 
-    `stands`: the event is in effect. `fell`: the step was repeated, or an event that this one depended on no longer
-    counts. `undid`: the event undid its step. `later`: a service recorded the event after handing the case over to
-    another service. `waits`: events that this one depends on have not arrived.
+    - `stands`: the event is in effect.
+    - `fell`: the step was repeated, or an event that this one depended on no longer counts.
+    - `undid`: the event undid its step.
+    - `later`: a service recorded the event after handing the case over to another service.
+    - `waits`: events that this one depends on have not arrived.
     """
 
     STANDS = "stands"
@@ -86,8 +88,10 @@ def list_completed_actions(
 ) -> list[CompletedAction]:
     """Return the completed actions that had a time limit, in order of completion.
 
-    An action is complete when each of its steps is complete or can no longer be reached. If a step was repeated under
-    the same time limit, its first completion counts, so a repeat does not make it late.
+    An action is complete when each of its steps is complete or can no longer be reached.
+
+    A step may be reopened and done again without its time limit restarting. The first completion then counts, so the
+    repeat does not make the action late.
     """
     completions_by_run = _group_completions_by_time_limit(_collect_step_events(procedure, events))
     complete = [a for a in procedure.actions if _is_action_complete(procedure, a, progress)]
@@ -135,7 +139,8 @@ def _build_timeline_entry(
 def _was_step_completed_late(done: StepDone, completions_by_run: StepCompletionsByTimeLimit) -> bool:
     """Return True if the step was done after its deadline.
 
-    A repeated step is not late if it was once done on time under the same time limit.
+    A step may be reopened and done again without its time limit restarting. It is then late only if every completion
+    was late. For example, minutes that were signed on time are not late if they are corrected and signed again later.
     """
     completions = completions_by_run.get(_get_step_time_limit_key(done), ())
     return done.due is not None and all(other.happened_at > done.due for _, other in completions)
@@ -173,7 +178,10 @@ def _build_completed_action(
 def _find_first_step_completion(
     event: CaseEvent, completions_by_run: StepCompletionsByTimeLimit, progress: CaseProgress
 ) -> CaseEvent:
-    """Return the first event that completed the same step as this event, under the same time limit."""
+    """Return the event that first completed this event's step, in case the step was done more than once.
+
+    If the step's time limit was restarted, only completions that share this event's start time are considered.
+    """
     if event.step is None or event.step.since is None:
         return event
     completions = [

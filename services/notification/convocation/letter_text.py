@@ -16,7 +16,8 @@ from shared.texts.languages import Language
 async def render_letter_about_sitting(work: UnitOfWork, letter: EventRow, language: Language) -> dict[str, str]:
     """Render a letter to a member about a sitting. Return its `title`, its `text` and the commission's name (`body`).
 
-    Raise UnknownApplication or Waiting.
+    The text comes from the procedure of an application on the agenda. Raise UnknownApplication or
+    EventDependencyMissing if that application's events have not arrived.
     """
     case = await load_case(work, letter["application"])
     renderer = LocalisedValueRenderer(language, ZoneInfo(case.edition.act.zone))

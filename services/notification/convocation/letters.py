@@ -32,8 +32,9 @@ class SittingEvent(NamedTuple):
 class LetterToCommissionMember:
     """One letter about a sitting, to one member of a commission or council.
 
-    `goes_at` is when it is sent, on the clock used for legal deadlines. `application` is the application whose
-    procedure supplies the letter's text. `sequence` is the version of the iCalendar entry.
+    - `goes_at`: when the letter is sent, on the clock used for legal deadlines.
+    - `application`: the application whose procedure supplies the letter's text.
+    - `sequence`: the version of the iCalendar entry.
     """
 
     id: UUID

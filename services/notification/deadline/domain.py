@@ -122,8 +122,9 @@ def _get_reason_to_withdraw_escalation(
 def _get_reason_if_deadline_moved(
     escalated_due: datetime, since: datetime | None, due: datetime | None
 ) -> Literal["term-moved"] | None:
-    """Return the reason code "term-moved" if a deadline that was escalated as missed has since moved to a later time.
+    """Return the reason code "term-moved" if a deadline that was escalated as missed has moved to a later time.
 
-    A time limit that started after the escalated deadline is a new one and does not count.
+    Return None if the current time limit started after the missed deadline. In that case the deadline did not move: it
+    was really missed, and a new time limit began afterwards.
     """
     return "term-moved" if since and due and since <= escalated_due < due else None

@@ -139,10 +139,10 @@ class PendingEmailSender:
     async def _send_email_and_record_outcome(
         self, pending: PendingMail, mail: EmailMessage | None, server: SmtpConnection | None
     ) -> None:
-        """Send the e-mail and record the outcome.
+        """Send the e-mail and record whether it was delivered.
 
-        If an applicant has no address, their data must have been erased, so the failure is permanent. If a commission
-        member has no address, they may still provide one.
+        A missing address is a permanent failure for an applicant, because it means that the applicant's data was
+        erased. For a commission member the e-mail is retried, because the member may still provide an address.
         """
         try:
             if mail is None or server is None:

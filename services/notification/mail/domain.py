@@ -23,11 +23,13 @@ DELIVERY_OUTCOMES = ("delivered", "failed", "given-up")
 
 
 class EmailDelivery(Aggregate):
-    """The delivery of one e-mail.
+    """The delivery of one e-mail, with all its attempts.
 
-    `subject` is not the e-mail's subject line, but the id of what the e-mail is about. It is the application for a
-    message to an applicant, the sitting for a letter to a commission member, and the official's account for a summary
-    of new tasks.
+    `subject` is not the e-mail's subject line. It is the id of what the e-mail is about:
+
+    - the application, for a message to an applicant;
+    - the sitting, for a letter to a commission member;
+    - the official's account, for a summary of new tasks.
     """
 
     class Attempted(Aggregate.Created):

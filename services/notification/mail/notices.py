@@ -29,10 +29,11 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
 NEW_EMAIL_ADDRESS_DISTRUST_PERIOD = timedelta(days=30)
-"""How long before a one-time password code is issued a clerk's changes to the e-mail address stop being trusted.
+"""How long a clerk's change to an applicant's e-mail address is ignored when sending a password warning.
 
-The applicant is warned by e-mail when a clerk issues such a code. That warning ignores address corrections made in this
-period or later. Otherwise the clerk could redirect the warning to themselves.
+The applicant is warned by e-mail when a clerk issues a one-time code for setting their password. A dishonest clerk
+could first change the address to receive that warning. So the warning ignores changes made within this period before
+the code was issued, or later.
 """
 
 

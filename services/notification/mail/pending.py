@@ -15,9 +15,11 @@ from shared.kernel.node import ServiceNode
 class PendingMail:
     """An e-mail that is waiting to be sent.
 
-    `message_id` identifies it. `subject` is not the subject line, but the application, sitting or account under which
-    the delivery outcome is published. `compose` builds the e-mail, or returns None if there is no address. `member` is
-    the recipient, unless the recipient is the applicant.
+    - `message_id`: identifies the e-mail.
+    - `subject`: not the subject line, but the id of the application, sitting or account that the e-mail is about. The
+      delivery outcome is published under this id.
+    - `compose`: builds the e-mail, or returns None if there is no address.
+    - `member`: the recipient's account; None if the recipient is the applicant.
     """
 
     message_id: UUID

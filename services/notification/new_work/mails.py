@@ -62,7 +62,7 @@ async def compose_new_tasks_email(
 ) -> EmailMessage | None:
     """Compose the e-mail that tells an official about new tasks, or return None if the official has no address.
 
-    Raise Waiting if all new tasks are already done.
+    Raise EventDependencyMissing if all new tasks are already done, because there is then nothing to send.
     """
     account_contact = await contact.load_account_contact(work, recipient.account)
     if account_contact is None or not account_contact.email.text:

@@ -1,10 +1,13 @@
-"""The read model of the work queues: one row per open step of a case, or one per participant if several must act in the
-step.
+"""The read model of the work queues: one row per open step of a case.
 
-Erasure of personal data does not apply here, because nobody is erased while their case is open.
+If several participants must act in a step, each has a row. Erasure of personal data does not apply here, because
+nobody's data is erased while their case is open.
 
-The column `due` is when the task becomes overdue; it is null if the step was already done on time once. `first` is the
-earliest deadline of any outcome, and orders the queues. `untold` is the next deadline that has not been escalated.
+The deadline columns:
+
+- `due`: when the task becomes overdue; null if the step was already done on time and then reopened.
+- `first`: the earliest deadline of any outcome of the step. The queues are sorted by it.
+- `untold`: the next deadline that has not been escalated.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

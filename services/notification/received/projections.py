@@ -45,11 +45,10 @@ def build_benefit_read_model_rows(subject: str, rows: list[EventRow], context: P
 
 
 def _build_rows_for_recipient_batch(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
-    """Build the read model rows for one batch of a list of benefit recipients, leaving out people whose data was
-    erased.
+    """Build the read model rows for one batch of a list of benefit recipients, without people whose data was erased.
 
-    Raise Waiting until the event that lists the people has arrived. Only that event shows whose encryption keys to look
-    up.
+    A person's data counts as erased if their encryption key is gone. The keys can be looked up only after the
+    PeopleListed event has named the people. Until that event arrives, raise EventDependencyMissing.
     """
     if not any(row.type == PeopleListed.name() for row in rows):
         raise EventDependencyMissing(subject)

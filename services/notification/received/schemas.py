@@ -26,15 +26,21 @@ from shared.texts.languages import Language
 
 @published_as("Received")
 class ReceivedBenefitResponse(BaseModel):
-    """A benefit that the caller receives.
+    """A benefit that the caller receives, through their own application or through a list of benefit recipients.
 
-    `application` is set for the caller's own application, and `day` for a beneficiary list. `goods` describes goods
-    provided instead of the money. `months` is the period of a recurring payment. `limit` says why the amount is not
-    higher.
-
-    `paid_at` is the last payment; it is null if there was none or the bank returned it (`sent_back`). `next` is the
-    first unpaid month. `stopped` says why payments stopped from the month of `since`. `owed` is the amount in tenge
-    that was `overpaid` and is not yet `returned`.
+    - `application`: set if the caller applied for the benefit.
+    - `day`: set if the caller is on a list; the day for which the benefit is given.
+    - `goods`: the goods provided instead of the money.
+    - `months`: the period of a recurring payment.
+    - `limit`: why the amount is not higher.
+    - `paid_at`: the time of the last payment; null if there was none or the bank returned it.
+    - `sent_back`: true if the bank returned the payment.
+    - `next`: the first unpaid month.
+    - `stopped`: why payments stopped.
+    - `since`: a day in the month from which payments stopped.
+    - `overpaid`: the amount in tenge that was paid in excess.
+    - `returned`: the part of that amount that has been repaid.
+    - `owed`: the part that is still to be repaid.
     """
 
     application: UUID | None

@@ -18,9 +18,11 @@ ROWS_PER_PAGE = 16
 
 
 class ScoreComparisonRow(NamedTuple):
-    """One row of the table that compares evaluation scores, with (points, maximum) for each year.
+    """One row of the table that compares evaluation scores over the years.
 
-    `body` is the state body that the row links to. `place` is its rank in the latest year.
+    - `points`: (score, maximum score) for each year.
+    - `body`: the state body that the row links to, if any.
+    - `place`: that state body's rank in the latest year.
     """
 
     title: str
@@ -73,9 +75,10 @@ def build_state_body_score_rows(ranked: list[dict[str, Any]], language: str) -> 
 def build_criterion_rows(
     periods: Iterable[dict[str, Any]], language: str, short: Mapping[str, str], total: str
 ) -> list[ScoreComparisonRow]:
-    """Build the table rows for one state body: the total score, and one row per scoring criterion.
+    """Build the rows that compare one state body's scores over the years: the total, then each criterion.
 
-    If editions of the regulation number the criteria differently, each variant gets its own row.
+    A criterion may have different numbers in different editions of the regulation. It then gets one row for each
+    number.
     """
     lines: dict[str, dict[int, tuple[int, int]]] = {}
     for period in periods:

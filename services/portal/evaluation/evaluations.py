@@ -76,9 +76,9 @@ async def evaluations_page(visit: PortalRequestContext) -> Response:
 def group_evaluations_by_state_body(
     bodies: list[dict[str, Any]], year_evaluations: list[dict[str, Any]], awaits: str, language: str
 ) -> list[tuple[dict[str, Any], dict[str, Any]]]:
-    """Return the state bodies sorted by name, each with its evaluations, keyed by the part of the evaluation sheet.
+    """Return the state bodies sorted by name, each with its evaluations by part of the evaluation sheet.
 
-    `awaits` filters by what an evaluation is waiting for.
+    If `awaits` is given, keep only the evaluations that are waiting for that next step.
     """
     by_body_id: dict[str, dict[str, Any]] = {}
     for item in year_evaluations:
@@ -91,7 +91,8 @@ def group_evaluations_by_state_body(
 async def evaluation_page(visit: PortalRequestContext) -> Response:
     """Show one evaluation of a state body.
 
-    Users who only report data do not see the sections that they may not read.
+    Users who only report data for the evaluation may not read everything, such as the scores. Those sections of the
+    page are left out for them.
     """
     path = f"{SCORING_API_PATH}/evaluations/{visit.request.path_params['evaluation']}"
     incomplete = await visit.api.get(

@@ -16,7 +16,10 @@ from services.portal.evaluation.evaluations import (
 from services.portal.visit import PortalRequestContext
 
 PAGE_SIZE_BY_ORGANISATION_FILTER = {None: 30, "against": 30, "missing": 8}
-"""Rows per page for each filter. Organisations with missing data get fewer, because every missing fact is listed."""
+"""How many organisations one page of an evaluation's list shows, for each filter.
+
+The `missing` filter shows fewer, because it lists every missing data item under each organisation.
+"""
 
 
 async def organisations_page(visit: PortalRequestContext) -> Response:

@@ -61,10 +61,12 @@ async def person_access_log_page(visit: PortalRequestContext) -> Response:
 async def _render_access_log(
     visit: PortalRequestContext, back: str, title: str | None, subjects: Mapping[str, str]
 ) -> Response:
-    """Render the access log of some applications, accounts or lists (`subjects`).
+    """Render the page that shows who opened the given applications, accounts or lists.
 
-    By default, list the accounts that opened them. With `?by=`, list the accesses of one account by minute, newest
-    first. `subjects` maps each id to the number shown as its label, or to "" for no label.
+    By default, the page lists the users who opened them. With `?by=ACCOUNT`, it lists that user's accesses, grouped by
+    minute, newest first.
+
+    `subjects` maps the id of each application, account or list to the number shown as its label, or to "" for no label.
     """
     subject_ids, query = list(subjects), visit.request.query_params
     api_calls = (

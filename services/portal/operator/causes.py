@@ -25,10 +25,11 @@ def group_events_by_cause(events: Mapping[str, EventJson]) -> EventsByParentEven
 
 
 def _find_parent_event_id(event: EventJson, order: Mapping[str, int]) -> str | None:
-    """Return the id of the most recent earlier event that caused this event or that this event depends on.
+    """Return the id of this event's parent in the tree of causes, or None.
 
-    The recorded cause alone is not enough. An event handler (reaction) reads the whole current case, so it may respond
-    to a newer event than the one that triggered it.
+    The parent is the most recent of the event's recorded cause and the earlier events that it depends on. The recorded
+    cause alone can mislead: an event handler reads the whole current case, so it may act on a newer event than the one
+    that triggered it.
     """
     dependencies = [event["meta"].get("cause"), *(event["data"].get("step") or {}).get("rests_on", [])]
     earlier = [g for g in dependencies if order.get(g, len(order)) < order[event["id"]]]

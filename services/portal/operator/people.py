@@ -54,9 +54,9 @@ async def _render_user_accounts_page(
 
 
 def find_roles_with_no_user(posts: list[dict[str, Any]]) -> list[tuple[str, dict[str, str]]]:
-    """Return the roles that nobody holds at each workplace.
+    """Return the vacant roles, grouped by workplace.
 
-    Each comes with the value to submit in the form that grants the role.
+    Each role's name maps to the form value with which the operator can grant that role to someone.
     """
     empty = [post for post in posts if not post["people"]]
     return [

@@ -91,10 +91,10 @@ async def trace_page(visit: PortalRequestContext) -> Response:
 def build_causal_chain(
     event: EventJson, children: EventsByParentEventId, cause: EventJson | None = None
 ) -> list[EventJson]:
-    """Return the event followed by the longest chain of events that it caused.
+    """Return a list of this event and the longest chain of events that it caused.
 
-    The main chain is flat, and only the shorter side chains are nested, under the key `beside`. This keeps the
-    indentation small for a long case.
+    If an event also started shorter chains, they are nested under its `beside` key. The page indents only nested
+    chains, so a long case does not drift to the right.
     """
     chains = [build_causal_chain(other, children, event) for other in children.get(event["id"], [])]
     longest = max(chains, key=len, default=[])

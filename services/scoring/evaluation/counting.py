@@ -46,10 +46,10 @@ class SheetWithOrganisationCounts:
     missing_counts: dict[str, int]
 
     def to_signable_scores(self, facts_digest: str) -> ComputedEvaluationScores:
-        """Return the scores to store and sign.
+        """Return the evaluation sheet's scores in the form that is stored and signed.
 
-        Raises RequiredScoringDataMissing if required data is missing, because an incomplete evaluation must never be
-        scored silently.
+        Raises RequiredScoringDataMissing if a row cannot be scored because facts are missing. An incomplete evaluation
+        must never get a total score.
         """
         if self.sheet.total is None:
             raise RequiredScoringDataMissing(rows=sorted(self.missing_counts), facts=sum(self.missing_counts.values()))

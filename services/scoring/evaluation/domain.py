@@ -1,9 +1,12 @@
-"""Evaluation aggregate: the evaluation of one state body for one year, in one part of the evaluation sheet.
+"""Evaluation aggregate: one state body's evaluation for one year and one part of the evaluation sheet.
 
-It lasts from opening to approval. Reported facts are stored in each organisation's own event stream. Reporting locks
-the evaluation's stream and checks its version, so it cannot race with closing the evaluation.
+The aggregate covers all stages, from opening to approval.
 
-Objections are kept when an evaluation is reopened, so neither reopening nor recomputing the same scores can remove one.
+Reported facts are stored separately, in each organisation's own event stream. A command that reports facts also locks
+the evaluation's stream and checks its version. This prevents facts from being added while the evaluation is being
+closed.
+
+Objections are never removed, even if the evaluation is reopened or its scores are computed again.
 """
 
 # ruff: noqa: ARG002 (events carry more fields than the aggregate stores)
@@ -201,10 +204,10 @@ class Evaluation(Aggregate):
             raise AnotherImportInProgress(file=self.importing)
 
     def complete_import(self, taken: ImportedFileSummary, by: ReportingParty, at: datetime) -> ImportedFileSummary:
-        """Record that a file was fully imported, and return the summary of its first import.
+        """Record that a file of facts was fully imported, and return the summary of the file's first import.
 
-        If the same party (the evaluating authority or the evaluated state body) sends the file again, nothing changes.
-        This keeps later corrections from being overwritten.
+        A file is imported only once per sender (the evaluating authority or the evaluated state body). A second import
+        would overwrite the facts that were corrected after the first one.
         """
         if (by, taken.file) not in self.imported_files:
             self._apply_import_completed(taken, by, at)

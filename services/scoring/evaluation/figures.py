@@ -58,10 +58,12 @@ class ComputedEvaluationScores(FrozenModel):
 
 
 class SignedEvaluationSheet(FrozenModel):
-    """The signed content of an evaluation sheet: state body, period, edition of the scoring rules, and scores.
+    """The content of an evaluation sheet that is signed: state body, year, edition of the rules, and scores.
 
-    A corrected sheet also names the version that it corrects and the reason. `body` is the state body's business id
-    (BIN). `name` is its name when the scores were computed.
+    - `body`: the state body's business id (BIN).
+    - `name`: the state body's name when the scores were computed.
+    - `corrects`: the earlier version that this sheet corrects, if any.
+    - `reason`: why the correction was made.
     """
 
     evaluation: UUID

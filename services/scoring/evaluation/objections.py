@@ -60,8 +60,9 @@ class AnswerToObjection(BaseModel):
 class Objection(BaseModel):
     """A state body's objection to its evaluation sheet: to one row, one organisation or the whole sheet.
 
-    `against` is the digest of the disputed sheet. `title` is the name that the objection's reason (ground) had at that
-    time.
+    - `against`: the digest of the disputed sheet.
+    - `ground`: the code of the reason for objecting, from the list of allowed reasons.
+    - `title`: the display name of that reason when the objection was filed.
     """
 
     model_config = ConfigDict(frozen=True)

@@ -54,15 +54,19 @@ NEXT_STEP_BY_STAGE: dict[Stage, NextEvaluationStep] = {
     Stage.APPROVED: "nothing",
 }
 STEPS_NEEDING_COMPLETE_DATA = ("closing", "computation")
-"""Evaluation steps that are shown as the next step only after all required facts have been reported."""
+"""The evaluation steps that are not suggested as the next step while required facts are missing.
+
+The list of evaluations then shows that it is waiting for facts instead.
+"""
 
 
 @published_as("Line")
 class EvaluationListItem(BaseModel):
     """One item in the list of evaluations.
 
-    `computed` is the current total score. `total` and `max` are the total and the maximum score of the latest approved
-    version.
+    - `computed`: the current total score, which may not be approved yet.
+    - `total`: the total score of the latest approved version.
+    - `max`: the highest possible score of that approved version.
     """
 
     id: UUID

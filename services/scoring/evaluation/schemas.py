@@ -60,8 +60,10 @@ class SheetAwaitingApprovalResponse(BaseModel):
 class EvaluationResponse(BaseModel):
     """One evaluation of a state body.
 
-    `version` is the value for If-Match. `importing` is the SHA-256 of a file whose import is unfinished. Users with the
-    reporter role do not see objections or unapproved scores.
+    Users with the reporter role do not see objections or unapproved scores.
+
+    - `version`: the value to send in the If-Match header of a command.
+    - `importing`: the SHA-256 of the file of facts whose import is unfinished, if any.
     """
 
     id: UUID

@@ -59,10 +59,11 @@ class SheetPartDropdownOption(BaseModel):
 
 @published_as("SheetShown")
 class EvaluationSheetResponse(BaseModel):
-    """An evaluation sheet.
+    """An evaluation sheet: the points of a state body in each row, and the total score.
 
-    `missing` lists the first facts that are still needed. `behind` counts the organisations whose latest facts are not
-    counted yet. `number` is the version number if an approved version is shown.
+    - `missing`: the first few facts that must still be reported.
+    - `behind`: the number of organisations whose latest facts are not included in the scores yet.
+    - `number`: the version number, if an approved version is shown.
     """
 
     evaluation: UUID

@@ -47,7 +47,11 @@ LIST_IMPORTS_SQL = (
 
 @published_as("services__scoring__organisation__imports__Stage")
 class Stage(StrEnum):
-    """Stage of an import. `refused` means that nothing was imported; `broken-off` can be resumed with the same file."""
+    """The stage of a file import.
+
+    - `refused`: the file was rejected, and nothing was imported.
+    - `broken-off`: the import was interrupted. Send the same file again to resume it.
+    """
 
     CHECKING = "checking"
     TAKING = "taking"
@@ -58,8 +62,12 @@ class Stage(StrEnum):
 
 @published_as("Import")
 class FileImportProgress(BaseModel):
-    """Progress of one file upload: about `done` of `rows` rows are processed, first by validation and then by
-    import.
+    """The progress of importing one file of facts.
+
+    The file's rows are processed twice: first they are validated, then they are imported.
+
+    - `rows`: the number of rows to process.
+    - `done`: approximately how many rows are processed in the current stage.
     """
 
     id: UUID

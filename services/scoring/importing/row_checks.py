@@ -31,9 +31,13 @@ class AllowedOrganisations(NamedTuple):
 
 
 class _SeenOrganisation(NamedTuple):
-    """A compact record of an organisation seen earlier in an import file, small enough to keep 100,000 in memory.
+    """What the duplicate check remembers about an organisation from earlier rows of an import file.
 
-    It holds the address of the first cell, a hash of the organisation's details, and one bit for each reported fact.
+    The record is small, so that 100,000 of them fit in memory.
+
+    - `first_cell`: the address of the cell in which the organisation first appears.
+    - `description_hash`: a hash of the organisation's name, kind and region.
+    - `fact_bits`: a bit mask of the facts that are already reported.
     """
 
     first_cell: str
@@ -42,7 +46,7 @@ class _SeenOrganisation(NamedTuple):
 
 
 class DuplicateRowChecker:
-    """The organisations seen in the rows of a file so far."""
+    """Finds rows of an import file that repeat or contradict an earlier row about the same organisation."""
 
     def __init__(self) -> None:
         self._seen: dict[str, _SeenOrganisation] = {}

@@ -120,10 +120,11 @@ class OrganisationListItem(BaseModel):
 
 
 class OrganisationFilter(NamedTuple):
-    """Filter for listing organisations.
+    """The conditions for filtering the list of an evaluation's organisations.
 
-    `bins` limits the list to these business ids (None for all). `set_aside` keeps only organisations with a reported
-    fact that the evaluating authority overruled. `search_text` holds words that must occur in the name or business id.
+    - `bins`: keep only these business ids (None for all).
+    - `set_aside`: keep only organisations with a reported fact that the evaluating authority overruled.
+    - `search_text`: words that must occur in the organisation's name or business id.
     """
 
     bins: list[str] | None
@@ -222,9 +223,10 @@ async def list_organisations(
 
 
 def _build_case_insensitive_patterns(search_text: str) -> list[str]:
-    """Return a case-insensitive regex for each word.
+    """Return one regex per search word that matches the word in upper or lower case.
 
-    PostgreSQL's own handling of Kazakh capitals depends on its locale.
+    Each letter is listed in both cases, such as `[aA]`. PostgreSQL's case-insensitive matching is not used, because
+    whether it works for Kazakh letters depends on the database's locale.
     """
     return ["".join(f"[{sign}{sign.swapcase()}]" for sign in word) for word in re.findall(r"\w+", search_text)]
 
@@ -234,7 +236,8 @@ async def check_for_missing_reported_data(
 ) -> dict[UUID, bool]:
     """Return, for each evaluation that has organisations, whether any required fact is missing.
 
-    Last year's facts are required only in the sheet rows that `find_rows_needing_last_year_data` would return.
+    Last year's facts count as required only if a sheet row compares the two years and an organisation fails that row
+    this year.
     """
     return {r["asked"]: r["lacks"] for r in await connection.fetch(HAS_MISSING_REPORTED_DATA_SQL, evaluations)}
 
@@ -257,9 +260,10 @@ async def count_organisations_by_result(
 async def find_rows_needing_last_year_data(
     connection: DbPoolOrConnection, evaluation: UUID, rows: Sequence[ScoredRowDefinition]
 ) -> set[str]:
-    """Return the numbers of the evaluation sheet rows that also need last year's facts to be scored.
+    """Return the numbers of the evaluation sheet rows that cannot be scored without last year's facts.
 
-    It gives the same answer as `needs_last_year_data`, but does not count the organisations.
+    Such a row compares the two years and has an organisation that fails this year. `needs_last_year_data` applies the
+    same rule to counts of organisations; this query avoids the counting.
     """
     places = [row_index for row_index, row in enumerate(rows) if row.criterion.rule == "compared-with-last-year"]
     return {
@@ -274,8 +278,10 @@ async def get_version_in_read_model(connection: DbPoolOrConnection, organisation
 
 
 async def require_read_model_up_to_date(connection: DbPoolOrConnection, evaluation: UUID) -> None:
-    """Raise ReadModelNotUpToDate if reported facts are not projected yet, or ReportedDataProcessingFailed if their
-    events are dead-lettered.
+    """Check that the read model includes all facts reported for this evaluation.
+
+    Raises ReportedDataProcessingFailed if events with facts could not be processed (they are dead letters). Raises
+    ReadModelNotUpToDate if such events are still waiting to be processed.
     """
     if dead_letters := await connection.fetch(
         ORGANISATIONS_WITH_FAILED_EVENTS_SQL, *_get_organisation_stream_name_range(evaluation)
@@ -320,12 +326,18 @@ async def fetch_first_organisations_in_groups(
 ) -> list[Any]:
     """Return the first few organisations that have the given results in one sheet row, with their missing facts.
 
-    Organisations with the same result form a group. They are ordered by business id (BIN).
+    The organisations are ordered by business id (BIN). Organisations with the same result form a group, and the size of
+    the groups decides which query is used:
 
-    A scan in BIN order quickly finds members of a large group, but may read a million records for a small one. Small
-    groups are therefore looked up by their encoded result strings. For a group of n, the lookup reads n records and the
-    scan about max_listed * all / n, so `GROUP_ORGANISATIONS_BY_RESULT_SQL` supplies the strings while n² <= max_listed
-    * all. In the scan, `offset 0` forces BIN order: the planner cannot estimate the matches and would sort everything.
+    - If a group is large, scan the organisations in BIN order. For a group of n, this reads about max_listed * total /
+      n records, which could be a million for a small group.
+    - If all groups are small, look up their members by their encoded results. This reads n records.
+
+    The lookup is cheaper while n² <= max_listed * total. `GROUP_ORGANISATIONS_BY_RESULT_SQL` returns the encoded
+    results only for such groups.
+
+    The scan uses `offset 0` to force reading in BIN order. Otherwise PostgreSQL, which cannot estimate the number of
+    matches, would sort all records.
     """
     if not listed_groups:
         return []

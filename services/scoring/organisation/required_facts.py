@@ -16,8 +16,8 @@ from shared.procedure.basics import TrilingualName
 class RequiredReportedFact(NamedTuple):
     """A fact that must be reported about each organisation.
 
-    `rows` are the evaluation sheet rows that are scored from it. They are empty for last year's fact, which is used
-    only for comparison.
+    `rows` lists the evaluation sheet rows that are scored from this fact. The list is empty for a fact about last year,
+    because such a fact is only compared with this year's.
     """
 
     columns: ReportedFactColumns

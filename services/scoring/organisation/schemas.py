@@ -65,10 +65,9 @@ class ReportedValueResponse(BaseModel):
 
 @published_as("Happened")
 class OrganisationHistoryEntry(BaseModel):
-    """One entry in an organisation's history: for example, facts were reported, a final value was chosen, or it was
-    excluded.
+    """One entry in an organisation's history, such as a report of facts or an exclusion from the evaluation.
 
-    `recorded_at` is system time.
+    The choice of a fact's final value is an entry too. `recorded_at` is the time at which the system stored the entry.
     """
 
     version: int
@@ -83,10 +82,12 @@ class OrganisationHistoryEntry(BaseModel):
 
 @published_as("OrganisationShown")
 class OrganisationResponse(BaseModel):
-    """One organisation with its facts, its result in each evaluation sheet row, and its history, including old values.
+    """One organisation with its facts, its result in each evaluation sheet row, and its history.
 
-    `facts` are the facts used for scoring. `set_aside` are reported facts that the evaluating authority overruled.
-    `reports` gives both as text.
+    - `facts`: the facts used for scoring.
+    - `set_aside`: the reported facts that the evaluating authority overruled.
+    - `reports`: the facts of both lists as readable text.
+    - `history`: all changes, including old values.
     """
 
     bin: str

@@ -24,10 +24,12 @@ NO_ASSUMED_VALUE_MARKER_CHAR = "."
 ENCODED_CHARS_PER_SHEET_ROW = 3
 
 CriterionResultFilter = Literal["against", "missing"]
-"""Filter for listing organisations by their result in an evaluation sheet row.
+"""A filter for listing organisations by their result in an evaluation sheet row.
 
-"against" selects those that fail the row's criterion, and "missing" those whose facts are missing. If only a row is
-given, both are listed.
+- "against": organisations that fail the row's criterion.
+- "missing": organisations whose facts are missing.
+
+A request that names a row but no filter lists both kinds.
 """
 ALL_CRITERION_RESULT_FILTERS: tuple[CriterionResultFilter, ...] = ("against", "missing")
 
@@ -42,10 +44,11 @@ def encode_criterion_results(verdicts: Iterable[OrganisationVerdict]) -> str:
 
 
 class OrganisationGroupByResult(NamedTuple):
-    """The number of organisations that have the same result in one row of the evaluation sheet.
+    """A group of organisations that have the same result in one row of the evaluation sheet.
 
-    `signs` is that result, encoded as three characters. `full_standings` holds their encoded results for all rows, but
-    only if the group is small.
+    - `signs`: the shared result, encoded as three characters.
+    - `organisations`: the size of the group.
+    - `full_standings`: the members' encoded results for all rows of the sheet. It is None for a large group.
     """
 
     signs: str
@@ -78,8 +81,10 @@ def build_encoded_results_regex(
 ) -> str | None:
     """Return a regex that selects organisations by their encoded results in the evaluation sheet.
 
-    It matches the result `standing` in the given `row`, or in any row if no row is given. With only a row, it matches
-    both "against" and "missing". Return None if neither is given.
+    - `standing`: the result to find, "against" (fails) or "missing" (lacks facts). None finds both.
+    - `row`: the sheet row to look in. None means any row.
+
+    Return None if both arguments are None.
     """
     if standing is None and row is None:
         return None

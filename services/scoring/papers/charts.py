@@ -67,10 +67,10 @@ def render_yearly_scores_chart(periods: Sequence[YearlyTotalScore], language: La
 def _build_series(
     names: tuple[str, str], scores: Sequence[tuple[int | None, int]]
 ) -> Iterator[tuple[str, str, list[int | None]]]:
-    """Yield two chart series: the maximum points, then the awarded points.
+    """Yield the two data series of a score chart: the maximum points, then the awarded points.
 
-    Entries with unknown points are left out of both. If no points are known at all, the maximums are kept, because the
-    `leather` library cannot draw an empty series.
+    An entry that has no score yet gets no bar in either series. If no entry has a score, only the maximum points are
+    yielded, for all entries, because the `leather` chart library cannot draw an empty series.
     """
     has_points = any(points is not None for points, _ in scores)
     yield (

@@ -25,11 +25,12 @@ _LABELS_FILE = Path(__file__).with_name("words.yaml")
 
 @dataclass(frozen=True, slots=True)
 class SheetMetadata:
-    """Metadata printed on an evaluation sheet.
+    """The details that are printed on an evaluation sheet besides its scores.
 
-    `drawn` is the official date of the computation, and `objections` the deadline for objections. `behind` is the
-    number of organisations whose latest facts are not included yet. `approved`, `digest` and `version` are set once the
-    sheet is approved.
+    - `drawn`: the official date on which the scores were computed.
+    - `objections`: the state body's deadline for objections.
+    - `behind`: the number of organisations whose latest facts are not included yet.
+    - `approved`, `digest`, `version`: the approval date, hash and version number. They are None before approval.
     """
 
     body: TrilingualName
@@ -109,10 +110,11 @@ def build_sheet_view_model(
 
 
 def _choose_no_points_label_code(sheet: ComputedSheetPart) -> str:
-    """Return the code of the label that is printed when a row has no points.
+    """Return the code of the label that explains why a row of the printed evaluation sheet has no points.
 
-    The label says that this part of the evaluation was not opened, that there is no such organisation, or that facts
-    are missing.
+    - "not-opened": no evaluation was opened for this part of the sheet.
+    - "nobody": the evaluation has no organisations.
+    - "unknown": facts are missing.
     """
     if not sheet.rows:
         return "not-opened"

@@ -131,7 +131,10 @@ async def import_batch(
 
 
 async def complete_import(work: UnitOfWork, acting: ActorContext, evaluation: UUID, taken: ImportedFileSummary) -> str:
-    """Mark a file as fully imported, and return the summary of its first import as JSON."""
+    """Record that a file of facts was fully imported, and return the import's summary as JSON.
+
+    If the same sender imported the file before, return the summary of that earlier import.
+    """
     aggregate = await _load_evaluation_for_reporting(work, acting, evaluation)
     first = aggregate.complete_import(taken, get_reporting_party(work.actor), work.now)
     work.save_aggregate(aggregate)

@@ -53,8 +53,10 @@ def validate_sheet_part(
 def _check_numbering(
     name: str, entries: Iterable[NumberedScoringLine], heading_count: int
 ) -> Iterator[RegulationFault]:
-    """Check that each row number is unique, matches its paragraph in the act, and has a parent (row 3.1 needs a row
-    3).
+    """Yield an error for each wrongly numbered row of the scoring scale or the evaluation sheet.
+
+    A row's number must be unique and must match its paragraph in the act. Its parent row must exist: row 3.1 needs a
+    row 3.
     """
     listed = list(entries)
     occurrences = Counter(entry.number for entry in listed)
@@ -85,8 +87,10 @@ def _check_legal_interpretation_choices(scale: EvaluationScoringScale) -> Iterat
 def _check_legal_contradictions_are_resolved(
     scale: EvaluationScoringScale, headings: Iterable[NumberedScoringLine]
 ) -> Iterator[RegulationFault]:
-    """Check that the criteria and sheet rows follow the selected interpretation of each contradiction in the legal
-    text.
+    """Check that the scoring rules use one consistent reading wherever the legal act contradicts itself.
+
+    The scoring scale selects one reading for each contradiction. Each affected criterion or sheet row names its reading
+    in `follows`. An error is yielded if the two differ.
     """
     followed: dict[str, set[str]] = {}
     for entry in headings:

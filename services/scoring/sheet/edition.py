@@ -52,7 +52,8 @@ class EvaluationRules(RegulationModel):
 class ScoredRowDefinition:
     """The definition of an evaluation sheet row that awards points.
 
-    It holds the row's criterion and the selected interpretations of the legal text.
+    - `criterion`: the criterion by which the row is scored.
+    - `choices`: how the scoring rules interpret each unclear point of the legal act.
     """
 
     line: EvaluationSheetLineDefinition
@@ -103,9 +104,9 @@ class ScoringRulesEdition:
 
 
 def create_scoring_rules_edition(evaluation: EvaluationRules) -> ScoringRulesEdition:
-    """Create an edition of the scoring rules.
+    """Create an edition (version) of the scoring rules, identified by the hash of their canonical JSON.
 
-    Its text is canonical JSON, with sorted keys and without unset defaults.
+    The JSON has sorted keys and omits the fields that were not set explicitly.
     """
     data = evaluation.model_dump(mode="json", exclude_unset=True)
     return parse_scoring_rules_edition(canonical(data))
@@ -113,8 +114,9 @@ def create_scoring_rules_edition(evaluation: EvaluationRules) -> ScoringRulesEdi
 
 @lru_cache(maxsize=16)
 def parse_scoring_rules_edition(text: str) -> ScoringRulesEdition:
-    """Parse an edition of the scoring rules from its canonical JSON. The digest is the hash of this text, not of the
-    model.
+    """Parse an edition of the scoring rules from its canonical JSON.
+
+    The edition's digest is the hash of the given text. The parsed model is not serialised again for hashing.
     """
     return ScoringRulesEdition(digest_of(text), text, EvaluationRules.model_validate_json(text))
 

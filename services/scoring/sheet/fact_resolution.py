@@ -1,8 +1,11 @@
-"""Decide which value to use for scoring when the same fact about an organisation is reported several times.
+"""Decide which value to use for scoring when a fact about an organisation is reported several times.
 
-Identical reports count as one. Conflicting reports leave the fact unresolved, whichever came last; a correction must
-replace the wrong report. An assumed value is used only for a missing or contradictory fact. Two different facts can
-conflict too: a plan without key indicators (annex 1 §7.1) cannot have measurable or strategy-linked ones (§6).
+- Identical reports count as one.
+- If reports conflict, the fact has no usable value until the wrong report is replaced. The latest report does not win.
+- A value marked as an assumption is used only if the real reports are missing or conflict.
+
+Two different facts can conflict too. For example, one says that a development plan has no key indicators (annex 1
+§7.1). Another says that its indicators are measurable or linked to the strategy (§6).
 """
 
 from collections.abc import Iterable, Mapping, Sequence

@@ -69,7 +69,10 @@ def validate_reported_fact(fact: ReportedFact, period: int, *location: str | int
 
 
 def _list_dates_required_within_period(fact: ReportedFact) -> Iterable[tuple[str, list[date]]]:
-    """Yield, by field, the dates that must lie within the period: audit dates and deadlines."""
+    """Yield the audit dates and deadlines that a reported fact contains, as (field name, dates).
+
+    These dates must lie within the evaluated year.
+    """
     match fact:
         case ResourceLimitAudits():
             yield "audits", [audit.on for audit in fact.audits]
@@ -80,9 +83,10 @@ def _list_dates_required_within_period(fact: ReportedFact) -> Iterable[tuple[str
 
 
 def _list_dates_of_completed_actions(fact: ReportedFact) -> Iterable[tuple[str, list[date]]]:
-    """Yield, by field, the dates of completed actions in a fact, such as a payment.
+    """Yield the dates of the payments, audits or submissions that a fact reports, as (field name, dates).
 
-    None of them may be later than the date as of which the fact is reported.
+    These dates must not be later than the fact's own `date`. For example, a fact dated 1 March cannot report a payment
+    made on 5 March.
     """
     match fact:
         case ResourceLimitAudits():

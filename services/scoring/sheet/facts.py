@@ -91,10 +91,11 @@ class ReportedDataSource(StrictReportedDataModel):
 
 
 class ReportedFactBase(StrictReportedDataModel):
-    """Fields common to all reported facts: source, date and reporter (an account or position, never a person's name).
+    """The fields that all facts reported about an organisation have, such as the date and the source.
 
-    `assumed` is set if the value is an assumption that replaces missing or contradictory data; it holds the reason.
-    Only such a fact may lack a source.
+    - `reporter`: who reported the fact. It is an account or a job title, never a person's name.
+    - `assumed`: the reason for assuming a value, if real data is missing or contradictory.
+    - `source`: where the value comes from. It is required unless `assumed` is set.
     """
 
     model_config = ConfigDict(
@@ -150,10 +151,13 @@ class Payment(StrictReportedDataModel):
 
 @published_as("Transfer")
 class IncomeTransferToBudget(ReportedFactBase):
-    """The share of net income, or the dividends on the state's stake, that was due to the budget in the period.
+    """What an organisation had to pay to the state budget in the period, and what it paid.
 
-    `due` is in tenge, and 0 if nothing was due. `due_by` is the deadline, within the period. `payments` may be in any
-    order.
+    The amount due is a share of its net income, or the dividends on the state's stake.
+
+    - `due`: the amount in tenge, or 0 if nothing was due.
+    - `due_by`: the payment deadline, which must be within the period.
+    - `payments`: the payments made, in any order.
     """
 
     fact: Literal["transfer"]
@@ -240,10 +244,12 @@ class DevelopmentReportSubmissions(ReportedFactBase):
 
 @published_as("PlanQuality")
 class DevelopmentPlanQuality(ReportedFactBase):
-    """Whether the key indicators of the organisation's approved development plan are measurable and linked to strategy.
+    """Whether the key indicators of an organisation's development plan are measurable and linked to strategy.
 
-    `tied` means linked to the state body's strategic or territorial plan. Without an approved plan, both values are
-    false.
+    - `measurable`: the indicators can be measured.
+    - `tied`: the indicators are linked to the state body's strategic or territorial plan.
+
+    Both are false if the organisation has no approved development plan.
     """
 
     fact: Literal["plan-quality"]

@@ -10,10 +10,11 @@ from shared.texts.languages import Language
 
 @dataclass(frozen=True, slots=True)
 class MissingReportedFact:
-    """A fact that must be reported, or whose conflict must be resolved, before an evaluation sheet row can be scored.
+    """A missing or contradictory fact that prevents a row of the evaluation sheet from being scored.
 
-    `organisation` is a business id (BIN), or None if there is no organisation at all. `fact` is the fact's key, and
-    `whom` names who can supply it.
+    - `organisation`: the organisation's business id (BIN). It is None if there is no organisation to name.
+    - `fact`: the fact's key, such as `solvency`.
+    - `whom`: who can supply the fact.
     """
 
     row: str
@@ -32,11 +33,13 @@ class MissingReportedFact:
 
 @dataclass(frozen=True, slots=True)
 class SheetRow:
-    """One scored row of the evaluation sheet. `outcome` and `points` are None if facts are missing.
+    """One scored row of the evaluation sheet.
 
-    `paragraph` refers to the scoring scale (annex 1). `organisations` is the number of organisations that determined
-    the outcome, and `named` holds the business ids (BINs) of the first few. `assumed` is the number of organisations
-    for which a fact was assumed instead of reported.
+    - `outcome`, `points`: the row's result. Both are None if facts are missing.
+    - `paragraph`: the paragraph of the scoring scale (annex 1) that was applied.
+    - `organisations`: how many organisations determined the outcome.
+    - `named`: the business ids (BINs) of the first few of those organisations.
+    - `assumed`: for how many organisations a fact was assumed instead of reported.
     """
 
     number: str

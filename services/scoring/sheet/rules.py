@@ -17,10 +17,10 @@ NOT_APPLICABLE_RESULTS: frozenset[CriterionResult] = frozenset({"apart"})
 
 
 def score_by_share_of_failing_organisations(row: ScoredRowDefinition, tally: RowResultCounts) -> SheetRowOutcome | None:
-    """Score a row by the share of organisations that fail its criterion.
+    """Score an evaluation sheet row by the share of organisations that fail its criterion.
 
-    Only organisations to which the criterion applies are counted. Return the first outcome whose `at_most` limit is not
-    exceeded.
+    Only organisations to which the criterion applies are counted. Each possible outcome has a maximum share, `at_most`.
+    Return the best outcome whose maximum is not exceeded.
     """
     if _is_unscorable_because_nothing_was_due(row, tally):
         return None
@@ -41,10 +41,10 @@ def score_all_or_nothing(row: ScoredRowDefinition, tally: RowResultCounts) -> Sh
 
 
 def _is_unscorable_because_nothing_was_due(row: ScoredRowDefinition, tally: RowResultCounts) -> bool:
-    """Return True if the row's criterion applies to no organisation, and the scoring rules treat that as not enough
-    data.
+    """Return True if an evaluation sheet row cannot be scored because no organisation had anything due.
 
-    This happens when no payment or submission was due.
+    For example, no organisation had to make a payment or submit a plan. The scoring rules choose whether such a row
+    counts as "none failed" or as "not enough data". Only the second choice makes the row unscorable.
     """
     applies_to_none = 0 < tally.organisations == tally.count_results_this_year("apart")
     return applies_to_none and row.choices["nothing-due"] == "not-enough-data"

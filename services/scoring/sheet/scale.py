@@ -59,10 +59,11 @@ class CriterionDataRequirement(RegulationModel):
 
 
 class ScoringCriterionOutcome(RegulationModel):
-    """A possible outcome of a criterion, with its points, as printed in the legal act.
+    """A possible outcome of a scoring criterion, with its points, as printed in the legal act.
 
-    `read_as` is the intended meaning if the printed text is evidently wrong. `at_most` is the highest share of failing
-    organisations that gives this outcome; only the rule "share-of-organisations" uses it.
+    - `read_as`: the intended meaning, if the act's wording is evidently a mistake.
+    - `at_most`: the highest share of failing organisations that still gives this outcome. Only the rule
+      "share-of-organisations" uses it.
     """
 
     code: Code
@@ -75,8 +76,8 @@ class ScoringCriterionOutcome(RegulationModel):
 class NumberedScoringLine(RegulationModel):
     """A numbered line of the scoring scale or of the evaluation sheet.
 
-    `follows` names, for each contradiction in the legal text that affects this line, the interpretation that the line
-    uses.
+    The legal act contradicts itself in places. If such a contradiction affects this line, `follows` maps the
+    contradiction's code to the reading that the line uses.
     """
 
     number: RowNumber
@@ -131,18 +132,25 @@ class ScoringCriterion(NumberedScoringLine):
 
 
 class ReportedFactDescription(RegulationModel):
-    """The name of a kind of fact (`what`) and who can supply it (`whom`)."""
+    """The wording that tells users about one kind of fact that must be reported.
+
+    - `what`: the name of the fact.
+    - `whom`: who can supply the fact.
+    """
 
     what: TrilingualName
     whom: TrilingualName
 
 
 class EvaluationScoringScale(RegulationModel):
-    """The scoring scale (annex 1), with the interpretations selected where the legal text is unclear.
+    """The scoring scale (annex 1): the criteria by which a state body earns points.
 
-    `facts` describes each kind of reported fact; its `organisation` entry is used when there is no organisation at all.
-    `choices` are interpretations that the scoring code reads at run time. `contradictions` are interpretations that are
-    already built into the criteria and rows.
+    - `facts`: the name and supplier of each kind of fact. The extra entry `organisation` is shown if no organisation
+      has been reported at all.
+    - `choices`: unclear points of the legal act, each with a selected reading. The scoring code looks up the reading at
+      run time.
+    - `contradictions`: unclear points whose selected reading is already written into the criteria and rows. Another
+      reading needs other criteria or rows.
     """
 
     parts: tuple[Code, ...] = Field(min_length=1)

@@ -9,8 +9,9 @@ from shared.contracts.schema_names import published_as
 class RowShown(BaseModel):
     """A scored row of the evaluation sheet, in the caller's language.
 
-    `outcome` and `points` are null if there is not enough data. `decided` is the number of organisations that
-    determined the outcome, and `organisations` holds the business ids (BINs) of the first few.
+    - `outcome`, `points`: the row's result. Both are null if there is not enough data.
+    - `decided`: how many organisations determined the outcome.
+    - `organisations`: the business ids (BINs) of the first few of those organisations.
     """
 
     number: str

@@ -11,8 +11,10 @@ from typing import Literal, NamedTuple
 CriterionResult = Literal["for", "against", "apart", "missing"]
 """An organisation's result for the criterion of one evaluation sheet row.
 
-"for": it meets the criterion. "against": it fails. "apart": the criterion does not apply (not audited, nothing due).
-"missing": its facts are insufficient.
+- "for": the organisation meets the criterion.
+- "against": the organisation fails the criterion.
+- "apart": the criterion does not apply, for example because there was no audit or nothing was due.
+- "missing": the reported facts are not enough to decide.
 """
 OrganisationCountsByResult = Mapping[tuple[CriterionResult, CriterionResult | None], int]
 
@@ -29,10 +31,12 @@ class MissingOrConflictingReportedFact(NamedTuple):
 
 
 class OrganisationVerdict(NamedTuple):
-    """An organisation's result in one row of the evaluation sheet.
+    """An organisation's result (pass, fail and so on) in one row of the evaluation sheet.
 
-    `before` is last year's result, if the row compares years. `lacks` are the missing or contradictory facts of both
-    years. `assumed` are the keys of the facts whose values were assumed instead of reported.
+    - `standing`: this year's result.
+    - `before`: last year's result, if the row compares the two years.
+    - `lacks`: the missing or contradictory facts of both years.
+    - `assumed`: the keys of the facts whose values were assumed instead of reported.
     """
 
     standing: CriterionResult
@@ -98,9 +102,11 @@ class RowResultCounts:
 
 @dataclass(frozen=True, slots=True)
 class SheetRowOutcome:
-    """The outcome code of an evaluation sheet row, with the organisation results (such as "fails") that caused it.
+    """The outcome of an evaluation sheet row, and which organisations caused it, such as those that failed.
 
-    `now` holds those results for this year, and `before` for last year.
+    - `code`: the outcome, such as "not-all".
+    - `now`: an organisation caused the outcome if its result this year is in this set.
+    - `before`: the same for last year's result.
     """
 
     code: str

@@ -20,8 +20,10 @@ _COLUMNS_FILE = Path(__file__).with_name("columns.yaml")
 class ImportTableColumn(tables.ColumnDefinition):
     """One column of the table for importing facts about organisations.
 
-    The column fills the field `field` of a fact; `makes` holds that fact's constant fields. `optional` allows the cell
-    to be empty. `year` is 0 for the reporting year and -1 for the year before.
+    - `field`: the field of a fact that receives the cell's value.
+    - `makes`: fixed values for other fields of that fact.
+    - `optional`: whether the cell may be empty.
+    - `year`: 0 if the column is about the reporting year, or -1 for the year before.
     """
 
     makes: dict[str, str] = Field(default_factory=dict)
@@ -46,9 +48,9 @@ class ImportTableFormat(RegulationModel):
 
     @property
     def default_source_column(self) -> ImportTableColumn:
-        """The import table's default "source" column.
+        """The import table's general "source" column, which names the document or register behind a row's facts.
 
-        It applies to each fact in a row whose own source cell is empty.
+        Each group of columns also has its own source column. The general one is used when that cell is empty.
         """
         return next(column for column in self.report if column.reads == "source")
 

@@ -20,7 +20,10 @@ class _FormRow(TableRowReader):
         )
 
     def has_column(self, column: ColumnDefinition) -> bool:
-        """Return True for any known column, because a form omits its empty fields."""
+        """Return True if the import table defines this column, even if the submitted form does not contain it.
+
+        A web form omits its empty fields, so an absent field means an empty cell and not a missing column.
+        """
         return get_table_spec().find_column(column.code) is not None
 
     def get_cell_address(self, code: str) -> str:

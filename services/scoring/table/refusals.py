@@ -33,7 +33,10 @@ class DataSourceMissing(TableImportError, code="no-source"):
 
 
 class ListItemMissingRequiredParts(TableImportError, code="not-in-parts"):
-    """A list item does not have the colon-separated parts that the column requires."""
+    """An item in a cell that holds a list lacks the required parts, which are separated by colons.
+
+    For example, a payment needs a date and an amount: `2022-04-10: 1500000`.
+    """
 
 
 class DateOutsideReportingYear(TableImportError, code="outside-period"):
@@ -43,7 +46,7 @@ class DateOutsideReportingYear(TableImportError, code="outside-period"):
 
 
 class DateLaterThanReportDate(TableImportError, code="after-its-date"):
-    """A date inside a reported fact, such as a payment date, is later than the "as of" date of the report."""
+    """A reported payment, audit or submission is dated later than the report that mentions it."""
 
     param_names = ("date",)
 

@@ -40,9 +40,13 @@ SELECT_OLDEST_TRANSACTION_SQL = """select pid, usename as role, application_name
 class EventProcessingDelay:
     """A delay in the delivery or processing of a service's events.
 
-    `kind` is one of four values. `source`: another service has stopped sending. `reader`: a subscription lags. `gap`: a
-    version of a stream is missing. `log`: the event store was restored from a backup, lacks some of its own events and
-    accepts no commands; `name` then says how many are missing.
+    `kind` is one of:
+
+    - `source`: another service has stopped sending.
+    - `reader`: a subscription lags.
+    - `gap`: a version of a stream is missing.
+    - `log`: the event store was restored from a backup that lacks some of the service's own events, so the service
+      accepts no commands. `name` is then the number of missing events.
     """
 
     kind: Annotated[str, Field(examples=["source", "reader", "gap", "log"])]
@@ -76,10 +80,10 @@ async def find_event_processing_delays(store: EventStore, subscriptions: Iterabl
 
 
 async def find_oldest_transaction(store: EventStore) -> OldestOpenTransaction | None:
-    """Return the oldest open writing transaction, if any.
+    """Return the oldest open PostgreSQL transaction that has written data, or None.
 
-    `since` and `state` are known only for the service's own sessions, unless its role may read other sessions'
-    statistics.
+    PostgreSQL hides the start time (`since`) and `state` of other database roles' sessions, unless the service's role
+    has permission to read their statistics.
     """
     row = await store.pool.fetchrow(SELECT_OLDEST_TRANSACTION_SQL)
     return (

@@ -60,9 +60,10 @@ class EventRange:
 async def read_event_range(
     store: EventStore, source: str, after: StreamVersion, until: StreamVersion | None, limit: int
 ) -> EventRange:
-    """Return a range of the integration events that the service `source` published, as stored in this service.
+    """Return a range of the integration events that the service `source` published, from this service's event store.
 
-    They are the originals if `source` is this service, and copies otherwise. If `until` is given, `limit` is ignored.
+    The events are the originals if `source` is this service, and copies otherwise. If `until` is given, `limit` is
+    ignored.
     """
     begin, end = after if after.stream else StreamVersion(f"{source}:"), until or StreamVersion(f"{source};")
     origin = None if source == store.service else source

@@ -88,9 +88,10 @@ async def _find_missing_handler_results_by_subject(
 
 
 async def _rerun_event_handlers(node: ServiceNode, store: EventStore, subject: str) -> list[ConsistencyProblem]:
-    """Run each event handler (reaction) again for one subject, such as an application, and report missing results.
+    """Run the event handlers (reactions) again for one subject, such as an application, and report missing results.
 
-    Each handler gets only the last event that it handles, because its result depends on the current state of the case.
+    If a handler matches several of the subject's events, it runs only for the newest one. A handler's result depends on
+    the current state of the case, so running it for older events would add nothing.
     """
     rows = sorted(await store.read_integration_events_for_subjects([subject]), key=lambda r: r.global_position)
     if rows and rows[-1].global_position > (

@@ -43,13 +43,18 @@ class DomainEvent(BaseModel, CanMutateAggregate[str]):
 class Aggregate(BaseAggregate[str]):
     """Base class of aggregates. The id is the stream name, `<kind>:<id>`, built by the subclass's `create_id`.
 
-    Set `is_lockable` if commands that write to other streams depend on this aggregate (`UnitOfWork.lock_aggregate_version`). Its
-    own writers then wait for those commands.
+    A subclass may set two flags:
 
-    Set `is_cached` if many commands read the aggregate. The process then caches it and replays only newer events. Each
-    command gets a copy of the mutable state. That state must consist of dicts, lists, sets and dataclasses, and none of
-    them may be referenced twice or sit inside a frozen object. The cache holds the aggregate as the last command left
-    it, so its state must come from its events only. `created_on` and `modified_on` are meaningless.
+    - `is_lockable`: a command that only reads this aggregate may lock it with `UnitOfWork.lock_aggregate_version`.
+      Commands that change the aggregate then wait for that command.
+    - `is_cached`: the process caches the aggregate and replays only newer events. Use it if many commands read the
+      aggregate.
+
+    Each command gets a copy of a cached aggregate's mutable state. For the copy to work, that state must consist of
+    dicts, lists, sets and dataclasses. None of them may be referenced twice or sit inside a frozen object.
+
+    Change a cached aggregate only through events, because the cache keeps it as the last command left it. Do not use
+    the inherited `created_on` and `modified_on`: their values are meaningless.
     """
 
     is_lockable = False

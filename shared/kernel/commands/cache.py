@@ -1,8 +1,10 @@
-"""In-process cache of events and aggregates. Stored events are immutable, so each is validated once.
+"""In-process cache of events and aggregates. Stored events never change, so each is validated only once.
 
-Cached entries contain decrypted personal data. An entry is returned only to a caller that currently holds the same
-keys, so an erased person's data cannot be read. The cache is cleared when an erasure is announced. Entries that are not
-read for a minute expire, even if the announcement is lost.
+Cached entries contain decrypted personal data. Three rules protect a person whose data was erased:
+
+- An entry is returned only to a caller that still holds the keys which decrypted it.
+- The cache is cleared when the process is notified of an erasure.
+- An entry that nobody reads for a minute expires, in case that notification is lost.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -20,12 +22,15 @@ from shared.kernel.store.vault import KeyRing, extract_person_ids
 
 EventT = TypeVar("EventT")
 CACHE_GENERATION_SECONDS = 30.0
-"""How often the cache is rotated (starts a new generation).
+"""How often unused entries are removed from the event and aggregate cache.
 
-An entry that is not read is dropped after two rotations.
+Each removal starts a new period (generation). An entry that nobody reads is dropped at the second removal.
 """
 MAX_CACHE_GENERATION_ENTRIES = 1_000
-"""The cache is rotated early when its current generation has this many entries. A cached event takes about 13 KB."""
+"""Unused cache entries are removed early if this many entries have been used since the last removal.
+
+This limits memory use. A cached event takes about 13 KB.
+"""
 
 EMPTY_KEY_RING = KeyRing({})
 BYPASS_CACHE = ContextVar("once", default=False)

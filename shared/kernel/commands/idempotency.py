@@ -21,7 +21,7 @@ class IdempotencyKey:
     scope: str
     """The account (`-` if anonymous), HTTP method and path. Keys of different accounts or routes never collide."""
     key: str
-    """A keyed digest of the header value, because callers sometimes build keys from personal identification numbers."""
+    """An HMAC of the Idempotency-Key header. The plain value is not stored, as it may contain a person's id number."""
     body_digest: str
     """A keyed digest of the request body, so that the stored row reveals nothing about the body."""
 

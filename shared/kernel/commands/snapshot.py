@@ -14,8 +14,8 @@ from shared.kernel.store.vault import KeyRing
 class AggregateSnapshot(NamedTuple):
     """An aggregate's state after the event `last_event_id`.
 
-    `persons` lists the people whose encrypted data appears in the aggregate's events. `keys` holds their encryption
-    keys, as far as these existed when the snapshot was taken.
+    - `persons`: the people whose encrypted data appears in the aggregate's events.
+    - `keys`: the encryption keys that these people had when the snapshot was taken.
     """
 
     aggregate: Aggregate

@@ -38,8 +38,12 @@ IntegrationEventT = TypeVar("IntegrationEventT", bound=PublicFact)
 
 @dataclass(frozen=True, slots=True)
 class EventActor:
-    """Who caused an event: the account, its role, its service provider (government office), and the person it acts for,
-    if any.
+    """The user who caused an event, or the system itself.
+
+    - `account`: the user's account, or None for the system.
+    - `role`: the role in which the user acted.
+    - `provider`: the government office in which the user has that role, if any.
+    - `on_behalf`: the person for whom the user acted, if any.
     """
 
     account: UUID | None
@@ -83,9 +87,10 @@ class ServiceDefinition:
 class UnitOfWork:
     """Collects what one command or event handler (reaction) reads and writes, and commits the writes atomically.
 
-    `now` is the time used for legal deadlines, read once. `cause` is the id of the event being handled.
-    `idempotency_key` is set until it has been checked for a duplicate. `loaded_subjects` holds the objects built from
-    integration events, such as cases, keyed by their id.
+    - `now`: the time used for legal deadlines. It is read once, at the start.
+    - `cause`: the id of the event being handled.
+    - `idempotency_key`: the command's key. It is cleared after the check for a duplicate command.
+    - `loaded_subjects`: objects built from integration events, such as cases, keyed by id.
     """
 
     store: EventStore
@@ -172,9 +177,10 @@ class UnitOfWork:
                 await self._fetch_events([], [stream])
 
     async def load_events(self, subject: str) -> list[EventRow]:
-        """Return all of this service's integration events about one subject, such as an application.
+        """Return all integration events in this service's event store about one subject, such as an application.
 
-        This also remembers the stream version after which the service's own new events about that subject are appended.
+        The unit of work also remembers the last version that this service wrote about the subject. New events about the
+        subject are appended after that version.
         """
         if subject not in self._prefetched:
             await self._fetch_events([subject], [])
@@ -280,10 +286,9 @@ class UnitOfWork:
                 cache.cache_committed_aggregate(aggregate, rows, self._keys)
 
     async def require_events_loaded_before_write(self) -> None:
-        """Raise ExistingEventsNotReadBeforeWrite if an event was recorded for an existing subject (such as an
-        application) as if it were new.
+        """Check that the command read a subject's existing events (such as an application's) before adding new ones.
 
-        This is a bug in the handler, so a retry would not help.
+        Raises ExistingEventsNotReadBeforeWrite otherwise. That is a bug in the handler, so a retry would not help.
         """
         if self._assumed_new_streams and (
             existing_stream := await self.store.find_existing_stream(self._assumed_new_streams)
@@ -317,9 +322,9 @@ class UnitOfWork:
     # -- internals
 
     def _take_event_prefetch_hint(self, stream: str) -> PrefetchHint:
-        """Return what to load in advance together with this stream.
+        """Return the streams and subjects that an earlier command read along with this stream, to load them together.
 
-        Only the first stream that a unit of work reads gets such a hint. Later streams get an empty one.
+        The result is empty unless this is the first stream that the unit of work reads.
         """
         if self._first_stream:
             return PrefetchHint()

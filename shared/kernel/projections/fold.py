@@ -25,8 +25,8 @@ ESCAPED_NUL = "\\u0000"
 WORKER_GC_THRESHOLD = 500_000
 """How many objects a read model rebuild worker allocates before it collects garbage.
 
-The objects for one chunk of events stay in use until the whole chunk is processed. Collecting earlier frees nothing,
-and took a seventh of the time.
+The value is high because all objects for a chunk of events stay in use until the chunk is finished. Earlier collections
+freed nothing and took about 14% of the running time.
 """
 
 JsonRows = list[str]
@@ -46,7 +46,7 @@ def compute_read_model_rows_from_events(
 ) -> tuple[JsonRows, EventHoldBackRequest | None]:
     """Compute the read model rows of one subject (such as an application) from its events, and return them as JSON.
 
-    If they cannot be computed, return a EventHoldBackRequest with the reason instead.
+    If the rows cannot be computed, return an EventHoldBackRequest with the reason instead.
     """
     try:
         return _serialize_rows(fold(subject, sorted(rows, key=lambda r: (r.stream, r.version)), context)), None

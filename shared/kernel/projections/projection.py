@@ -49,17 +49,17 @@ async def load_empty_projection_context(_log: EventStore, _vault: KeyVault, _row
 class Projection:
     """The definition of one read model. Its rows are computed per subject, such as an application or an account.
 
-    `table_ddl` creates its table, which needs a `subject` column. Write {table} for the table's name and {name} in
-    index names. `person_column` is the uuid column that says whose personal data a row holds, if any.
-
-    `is_relevant` selects the events that belong to its subjects. `fold` computes a subject's rows from its events; it
-    is pure and may raise EventDependencyMissing. `prepare` loads what `fold` needs, such as encryption keys and editions of
-    regulations, once for many subjects.
-
-    Increase `fold_version` whenever `fold` writes different values into the same columns; the next start then rebuilds
-    the read model. `inputs_version` identifies any other input of the rows, and a change in it also causes a rebuild.
-
-    Set `stream_kind` if the subjects are the service's own aggregate streams: `organisation` for `organisation:…`.
+    - `table_ddl`: SQL that creates the table, which needs a `subject` column. Write {table} for the table's name and
+      {name} in index names.
+    - `is_relevant`: selects the events that belong to this read model's subjects.
+    - `prepare`: loads what `fold` needs, such as encryption keys and editions of regulations, once for many subjects.
+    - `fold`: a pure function that computes a subject's rows from its events. It may raise EventDependencyMissing.
+    - `person_column`: the uuid column that says whose personal data a row holds, if any.
+    - `fold_version`: increase it when `fold` starts to write different values. The next start then rebuilds the read
+      model.
+    - `inputs_version`: returns the version of any other data that the rows depend on. A change also causes a rebuild.
+    - `stream_kind`: set it if the subjects are the service's own aggregates, such as `organisation` for streams named
+      `organisation:…`.
     """
 
     name: str
@@ -76,8 +76,8 @@ class Projection:
     def event_filter(self) -> str:
         """The SQL condition that selects the events which this projection's subscription reads.
 
-        A projection of aggregate streams reads all domain events, so that its checkpoint also moves past the irrelevant
-        ones.
+        A projection built from aggregates reads the domain events of all aggregate types. Its checkpoint then keeps
+        moving, even while only other aggregates change.
         """
         return DOMAIN_EVENTS_SQL_FILTER if self.stream_kind else INTEGRATION_EVENTS_FILTER
 

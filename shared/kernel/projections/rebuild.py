@@ -39,14 +39,14 @@ Fewer rows are computed faster than the workers can start.
 
 
 async def ensure_read_model_built(projector: Projector) -> None:
-    """Build the read model if its table is missing or its fingerprint has changed. Concurrent calls take turns."""
+    """Build the read model if its table is missing or its definition has changed. Concurrent calls take turns."""
     async with _hold_read_model_rebuild_lock(projector):
         if not await is_read_model_built(projector):
             await _build_and_swap_read_model(projector)
 
 
 async def is_read_model_built(projector: Projector) -> bool:
-    """Return True if the live table exists and was built with the projection's current fingerprint."""
+    """Return True if the read model's table exists and was built from the projection's current definition."""
     return bool(
         await projector.store.pool.fetchval(SELECT_PROJECTION_FINGERPRINT_SQL, projector.projection.name)
         == projector.projection.definition_fingerprint

@@ -46,10 +46,12 @@ MOVE_CHECKPOINTS_SQL = """with ready as (
   delete from held using unnest($6::text[], $7::text[]) folded(reader, subject)
   where (held.reader, held.subject) = (folded.reader, folded.subject) and exists(select from moved)
 )"""
-"""SQL that moves the checkpoints of several subscriptions, either all or none.
+"""SQL that moves the checkpoints of several subscriptions: either all of them or none.
 
-If none moves, the rest of the statement writes nothing. A concurrent writer of the same read model rows is detected
-because it always changes the checkpoint's row version (`xmin`), even if the position stays the same.
+More SQL is appended to write the read model rows. That part writes nothing if the checkpoints did not move.
+
+Every writer of read model rows also updates the checkpoint's row, even if the position stays the same. This SQL
+compares that row's version (`xmin`) to detect a concurrent writer.
 """
 REPLACE_READ_MODEL_ROWS_SQL = """, gone_{view} as (
   delete from views.{view} where subject = any(${gone}::text[]) and exists(select from moved) returning true
@@ -110,10 +112,7 @@ async def run_projections(projectors: Sequence[Projector], reactor: EventHandler
 async def _apply_batch_to_read_models(
     store: EventStore, projectors: Sequence[Projector], batch: SubscriptionBatch, held_back: Sequence[HeldBackEvent]
 ) -> None:
-    """Update these read models with a batch of events.
-
-    The same commit moves the checkpoints of all subscriptions that the batch was read for.
-    """
+    """Update these read models with a batch of events, and move the subscriptions' checkpoints in the same commit."""
     with ExitStack() as spans:
         for projector in projectors:
             spans.enter_context(trace_each_event(f"view {projector.projection.name}", batch.rows))

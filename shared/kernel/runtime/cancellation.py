@@ -7,15 +7,16 @@ from typing import Any
 CANCEL_RETRY_SECONDS = 15.0
 """How long to wait before cancelling an asyncio task again.
 
-It is longer than the ten seconds that a client may wait for a running request while it closes.
+A second cancellation would interrupt the task's cleanup. Closing a network client during cleanup can take ten seconds,
+so this wait is longer.
 """
 
 
 def raise_if_cancelled() -> None:
     """Raise CancelledError if the current task is being cancelled.
 
-    Call this in loops that continue after any error. Cleanup in a cancelled task can fail, and that error then replaces
-    the cancellation.
+    Call this in loops that catch every error and continue. If cleanup fails in a cancelled task, the cleanup's error
+    replaces CancelledError. Without this call, the loop would catch that error and never stop.
     """
     if (task := asyncio.current_task()) and task.cancelling():
         raise asyncio.CancelledError
@@ -24,8 +25,8 @@ def raise_if_cancelled() -> None:
 async def cancel_and_wait(*tasks: "asyncio.Future[Any]") -> list[Any]:
     """Cancel the tasks, wait for them to end, and return their results or errors.
 
-    A library's `wait_for` can lose a cancellation (Python 3.11), so the cancellation is repeated. The repeat is
-    delayed, because it would interrupt the cleanup that the first one started.
+    On Python 3.11, `wait_for` inside a library can swallow a cancellation. A task that is still running is therefore
+    cancelled again, after a delay that lets its cleanup finish.
     """
     pending = set(tasks)
     while pending:

@@ -16,9 +16,9 @@ INSERT_EVENTS_SQL = f"insert into events({EVENT_COLUMNS}) %s"
 EVENT_COLUMN_COUNT = UNNEST_EVENTS_SQL.count("$")
 IDEMPOTENCY_RECORD_COLUMN_COUNT = UNNEST_IDEMPOTENCY_RECORDS_SQL.count("$")
 MAX_EVENTS_WITHOUT_SQL_ARRAYS = 8
-"""Up to this many events are passed as plain SQL parameters.
+"""An insert of up to this many events passes each value as a separate SQL parameter.
 
-Arrays cost the client and the server more, but one statement then fits any number of events.
+A larger insert passes arrays. Arrays are slower, but one statement with arrays works for any number of events.
 """
 SqlValues = tuple[Any, ...]
 

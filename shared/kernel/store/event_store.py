@@ -145,8 +145,9 @@ class IdempotencyRecord(NamedTuple):
 class EventStoreReadRequest(NamedTuple):
     """Everything that a command reads from the event store in one query.
 
-    `subjects` lists ids, such as application ids, whose integration events are all read. `streams` maps aggregate
-    streams to the first version to read. `key` is the scope and key of the idempotency record to look up.
+    - `subjects`: ids, such as application ids. All integration events about them are read.
+    - `streams`: the first version to read from each aggregate stream.
+    - `key`: the scope and key of the idempotency record to look up.
     """
 
     subjects: Sequence[str]
@@ -186,11 +187,11 @@ async def append_event_batches(connection: DbPoolOrConnection, batches: Sequence
 
 
 class EventStore:
-    """One service's event store. It owns the connection pool, and wakes subscriptions and waiting requests after a
-    commit.
+    """One service's event store. It owns the connection pool and wakes waiting readers after each commit.
 
-    `subscriptions` lists this process's subscriptions by service and kind. Each value holds the store that keeps the
-    checkpoint, the checkpoint's name and the event filter.
+    `subscriptions` lists the subscriptions in this process that read this store, so that their lag can be measured. A
+    key is (subscribing service, kind of subscription). A value is (store that keeps the checkpoint, checkpoint name,
+    event filter).
     """
 
     def __init__(self, service: str, dsn: str, pool_size: int = 8) -> None:

@@ -6,9 +6,9 @@ Hints are keyed by the aggregate that a command loaded first or created.
 from dataclasses import dataclass, field
 
 MAX_ENTRIES_PER_PREFETCH_HINT = 20
-"""A prefetch hint that lists more streams and subjects than this is dropped.
+"""The most streams and subjects (such as applications) that a command loads in advance.
 
-It would load too much that may not be needed.
+If the previous command read more, nothing is loaded in advance, because much of it may not be needed.
 """
 MAX_PREFETCH_HINTS = 5_000
 """Prefetch hints, which say what to load in advance with an aggregate, are kept for at most this many aggregates."""
@@ -27,7 +27,10 @@ class PrefetchHint:
 
 
 class PrefetchHints:
-    """The most recent prefetch hints, by the stream of the aggregate that a command started with."""
+    """Remembers what recent commands read, so that the next command on the same aggregate can load it in one query.
+
+    Each entry is keyed by the stream of the aggregate that the command started with.
+    """
 
     def __init__(self) -> None:
         self._hints: dict[str, PrefetchHint] = {}

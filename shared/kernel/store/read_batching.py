@@ -14,10 +14,12 @@ ReadResultT = TypeVar("ReadResultT")
 
 
 class ReadBatcher(Generic[ReadRequestT, ReadResultT]):
-    """Combines concurrent read requests into one call of `fetch`. Each caller picks its own part of the shared result.
+    """Combines concurrent read requests into one call of `fetch`. Each caller picks its own part of the result.
 
-    A single caller is served at once, unless the last batch had several: commands that commit together tend to read
-    together. A caller never joins a query that has already started, so it never sees stale data.
+    A caller that is alone normally reads at once. If the previous batch had several callers, it first lets other
+    callers join: commands that committed together usually read together next.
+
+    A caller never joins a query that has already started, so it never sees stale data.
     """
 
     def __init__(self, fetch: Callable[[Sequence[ReadRequestT]], Awaitable[ReadResultT]]) -> None:

@@ -11,9 +11,9 @@ READ_MODEL_HAS_VERSION_SQL = (
 
 
 async def has_reached_stream_version(store: EventStore, projection_name: str | None, stream: str, version: int) -> bool:
-    """Return True if the read model has all of the stream's events up to `version`.
+    """Return True if the named read model has processed all of the stream's events up to `version`.
 
-    Without a read model, check the store.
+    If `projection_name` is None, return True if the event store contains those events.
     """
     if projection_name is None:
         return bool(await store.pool.fetchval(STORE_HAS_VERSION_SQL, stream, version))

@@ -3,7 +3,7 @@
 from shared.refusal import RequestBodyTooLarge
 
 MAX_EVENT_BYTES = 256 * 1024
-"""A size that every Kafka broker accepts."""
+"""The maximum size of an integration event's body. It is small enough for every Kafka broker to accept."""
 
 
 def check_event_size(data: str) -> None:

@@ -82,10 +82,10 @@ def get_event_dependency_keys(rows: Iterable[EventRow]) -> set[str]:
 async def find_held_back_events_to_recheck(
     store: EventStore, subscriptions: Sequence[str], arrived_keys: Iterable[str]
 ) -> list[HeldBackEvent]:
-    """Return the held-back events that these subscriptions should look at again because new events have arrived.
+    """Return the postponed events that these subscriptions should retry because new events have arrived.
 
-    These are the held-back events of every subject (such as an application) that is in `arrived_keys` or waits for one
-    of them.
+    `arrived_keys` holds the ids of the new events and of their subjects, such as applications. A subject's postponed
+    events are returned if the subject has a new event, or if it was waiting for one of these ids.
     """
     return [
         _parse_held_back_event(r)

@@ -39,7 +39,8 @@ UnitOfWorkFactory = Callable[[], Awaitable[UnitOfWork]]
 class _EventBatchMustRestart(Exception):
     """Signals that a batch of events must be handled again in a new unit of work.
 
-    Either a failed event handler (reaction) has already changed the current one, or it needs to read fresh data.
+    This happens when an event handler (reaction) failed after it had already changed the current unit of work. It also
+    happens when the handler must run again with fresh data.
     """
 
 

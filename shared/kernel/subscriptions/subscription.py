@@ -47,9 +47,12 @@ POLL_EVENTS_SQL = (
     f"select facts.*, hidden, holding from ({HAS_EVENTS_BEHIND_OPEN_TRANSACTION_SQL}) h cross join ({HAS_HELD_BACK_EVENTS_SQL}) o"
     f" left join ({READ_AFTER_POSITION_SQL}) facts on true order by tx, position"
 )
-"""SQL that reads the next events, and whether any events are held back or hidden by an open transaction.
+"""SQL that reads a subscription's next events, along with two flags.
 
-It uses one database snapshot, so a committed event that cannot be read yet is always reported as hidden.
+- `holding`: the processing of some events has been postponed.
+- `hidden`: some committed events cannot be read yet, because an older transaction is still open.
+
+All parts use one database snapshot, so the `hidden` flag cannot miss an event.
 """
 MIN_POLL_SECONDS = 0.001
 MAX_POLL_SECONDS = 0.25
@@ -148,9 +151,10 @@ class _Backoff:
         return await _get_or_create_checkpoints(target, names)
 
     def on_commit(self) -> None:
-        """Reset the backoff and double the batch size, up to the limit.
+        """After a successful commit, reset the subscription's waiting times and double its batch size, up to the limit.
 
-        A successful commit also confirms the checkpoint, so it counts as freshly read.
+        The commit proves that the checkpoint in memory is current, so the timer for re-reading the checkpoint restarts
+        too.
         """
         self.checkpoints_read_at = monotonic()
         self.batch_size, self.poll_seconds, self.retry_seconds, self.conflict_count = (
@@ -203,11 +207,12 @@ async def run_subscription(
     span_name: str | None = None,
     writes_events: bool = True,
 ) -> None:
-    """Pass the events of the store `source` to the handler, in order, starting after the checkpoint `name`.
+    """Pass the events in the event store `source` to the handler, in order, starting after the checkpoint `name`.
 
-    The checkpoint is stored in `target`, which defaults to `source`. `span_name` names the tracing span of each event;
-    omit it if the handler creates its own spans. `writes_events` says whether the handler appends events to the target,
-    so that the target's other subscriptions must be woken.
+    - `target`: the event store that keeps the checkpoint. The default is `source`.
+    - `span_name`: the name of each event's tracing span. Omit it if the handler creates its own spans.
+    - `writes_events`: True if the handler appends events to `target`. The subscriptions of `target` are then woken
+      after each commit.
 
     The loop ends only when the handler raises a non-transient error or a version conflict persists.
     """
@@ -281,7 +286,7 @@ async def _poll_and_process_batch(
 
 
 def _register_subscriptions(source: EventStore, target: EventStore, names: Sequence[str], event_filter: str) -> None:
-    """List the subscriptions in the source store, so that their lag can be measured."""
+    """Register the subscriptions with the event store that they read, so that metrics can report their lag."""
     for name in names:
         source.subscriptions[target.service, name.partition(":")[0]] = target, name, event_filter
 

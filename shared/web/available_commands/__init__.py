@@ -33,11 +33,10 @@ The command is still available.
 async def filter_available_commands(
     request: Request, offers: Iterable[CandidateCommand], *cases: Case, zone: ZoneInfo | None = None
 ) -> list[AvailableCommandResponse]:
-    """Return the commands to show to the caller: those that would change something now, and those that are temporarily
-    blocked.
+    """Return the commands to show to the caller: those that would change something now, or are temporarily blocked.
 
-    `cases` are the cases whose steps the commands perform. If there is no case yet, pass the regulation's time zone as
-    `zone`.
+    `cases` are the cases that the commands apply to. They provide the deadlines and the time zone. If there is no case
+    yet, pass the regulation's time zone as `zone`.
     """
     language = choose_locale(request.headers.get("accept-language"))
     zone = cases[0].calendar.zone if cases else zone

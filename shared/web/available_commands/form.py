@@ -1,6 +1,6 @@
-"""Build a command's form: the JSON Schema of its request body, with references inlined and with translated texts.
+"""Build a command's form: the JSON Schema of its request body, with references inlined.
 
-The translated texts are titles, hints and choices.
+Field labels, hints and the labels of selectable options are in the user's language.
 """
 
 from collections.abc import Callable, Mapping
@@ -21,9 +21,10 @@ JsonSchemaDict = dict[str, Any]
 
 
 def build_command_form(offer: CandidateCommand, language: Language) -> JsonSchemaDict:
-    """Build the form of an available command.
+    """Return the JSON Schema of the form that a user fills in to run a command.
 
-    Preset fields become a `const`. `required` also gives the order of the fields.
+    A field whose value is fixed in advance becomes a `const`. The schema's `required` list also gives the order in
+    which fields are shown.
     """
     schema = get_request_body_schema(offer.endpoint)
     all_properties = {**schema["properties"], **offer.schema}

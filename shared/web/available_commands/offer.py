@@ -15,23 +15,21 @@ APPLICANT_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE)
 class CandidateCommand:
     """A command that a user might be able to run on one resource. A dry run decides whether the user sees it.
 
-    `name` identifies the command for translations and frontends. `path_params` holds the parameters of the route's
-    path.
-
-    `preset_fields` presets the fields that have only one valid value, so the user is not asked for them. `choices` maps
-    a field to its options, as {value: title} or as the URL of a list. `schema` describes fields that the route does not
-    fully define, such as a procedure's data. These are required, except for a group whose `required` is []. `example`
-    gives values for the dry run where the minimal ones might be refused.
-
-    `step_kind` is the kind of procedure step that the command performs. `step` gives that step directly when no case
-    has it. `item` identifies the target when the same command is listed several times, for example once per application
-    on a commission's agenda, or once per seat.
-
-    `summary_values` holds the values that the user agrees to, by field, shown before submitting. `documents_to_sign`
-    lists the documents to sign, as (kind, URL) pairs.
-
-    If `explain_any_refusal` is set, a refused command is shown with the reason. Otherwise it is hidden, unless time or
-    other people will make it possible.
+    - `name`: identifies the command for translations and frontends.
+    - `path_params`: the parameters of the route's path.
+    - `preset_fields`: values of the fields that have only one valid value. The user is not asked for them.
+    - `choices`: each field's options, as {value: label} or as the URL of a list.
+    - `step_kind`: the kind of procedure step that the command performs.
+    - `example`: values for the dry run, for fields where generated values might be refused.
+    - `item`: the command's target if the command is listed several times, such as one application on an agenda or one
+      seat in a commission.
+    - `schema`: JSON Schemas of fields that the route does not fully define, such as a procedure's data. Each such field
+      is required, unless its own schema has `required: []`.
+    - `summary_values`: values, by field, that the user sees and agrees to before submitting.
+    - `documents_to_sign`: the documents to sign, as (kind, URL) pairs.
+    - `step`: the procedure step to show, if it cannot be found in a case.
+    - `explain_any_refusal`: show a refused command with the reason. By default, a refused command is shown only if the
+      refusal is temporary.
     """
 
     name: str

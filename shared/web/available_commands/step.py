@@ -29,8 +29,8 @@ def describe_open_step(
 ) -> StepShown | None:
     """Describe the unfinished procedure step of this kind and its deadline, or return None if there is none.
 
-    If `item` is an application id, look only in that application's case. If it is None, as for a command about a whole
-    commission sitting, look in all the cases.
+    If `item` is an application id, search only that application's case. If `item` is None, search all the cases. For
+    example, a command about a whole commission sitting has no `item`.
     """
     relevant_cases = [c for c in cases if item in (None, c.subject)]
     candidates = ((c, o) for c in relevant_cases for o in c.progress.open_steps if o.step.kind == kind)

@@ -146,8 +146,11 @@ async def _get_event_digest(
 ) -> Section:
     """Return a hash of a range of events, to compare with another service's copy.
 
-    The range starts after `after`. It ends at `until`, or else after `limit` events. `of` names the service that
-    published the events: this service, or one that it receives events from. With `listed`, the events are listed too.
+    - `of`: the service that published the events. It is this service or one that this service receives events from.
+    - `after`: the cursor after which the range starts.
+    - `until`: the cursor at which the range ends.
+    - `limit`: the maximum number of events if `until` is not given.
+    - `listed`: whether to list the events too.
     """
     event_range = await read_event_range(
         get_service_node(request).store,
