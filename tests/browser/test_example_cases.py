@@ -32,10 +32,9 @@ ALL_COUNTER_CASES = [
 ]
 """All example cases that start at the counter. Online filing is covered by test_filing.py."""
 CASE_WITHOUT_JAVASCRIPT = ("karaganda-2019/new-business-ideas", "granted")
-ASSISTANCE = ("sozak-2015/hardship", "granted")
 REFUSED = ("karaganda-2019/new-business-ideas", "refused")
 CASES_BY_KEYBOARD = [REFUSED, ("shymkent-2019/new-business-ideas", "granted")]
-EMBEDDED_SAMPLE = [CASE_WITHOUT_JAVASCRIPT, ASSISTANCE, REFUSED]
+EMBEDDED_SAMPLE = [CASE_WITHOUT_JAVASCRIPT, REFUSED]
 """`make test` clicks through this sample. `make test-all` clicks through every case in both modes."""
 
 

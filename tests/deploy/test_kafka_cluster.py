@@ -56,6 +56,7 @@ class TestSingleBrokerRestart:
             restarted.restart_broker(0)
             assert await read_first_values(admin, "kept", 1) == [b"one"]
 
+    @pytest.mark.exhaustive
     async def test_wiped_cluster_gets_new_id_at_the_same_address(self, tmp_path: Path) -> None:
         with BrokerCluster(tmp_path, 1, PASSWORD) as brokers:
             admin, original_id = get_admin_settings(brokers), await cluster_id(get_admin_settings(brokers))

@@ -14,7 +14,7 @@ from tests.faults.journal import Journal
 from tests.faults.stack import StackProcess
 from tests.faults.stack_chaos import Operation, StackChaosRun, keep_down, rolling_restart, scale_workers
 
-pytestmark = pytest.mark.alone
+pytestmark = [pytest.mark.alone, pytest.mark.exhaustive]  # `make test` kills the embedded system, in test_killed.py
 
 KILL_COUNT = 12
 OPERATIONS: tuple[Operation, ...] = (
@@ -25,14 +25,14 @@ OPERATIONS: tuple[Operation, ...] = (
 
 
 async def test_random_stack_kills_lose_no_command_and_every_case_ends_as_expected(
-    tmp_path: Path, exhaustive: bool
+    tmp_path: Path,
 ) -> None:
     seed = int(os.environ.get("FAULTS_SEED") or time.time())
     print(f"FAULTS_SEED={seed}")
     with StackProcess(tmp_path / "home") as stack, Journal(tmp_path / "journal") as journal:
         chaos_run = StackChaosRun(stack, journal, random.Random(seed))
         print(f"ready after {await stack.wait_until_ready():.0f} s")
-        await chaos_run.run(KILL_COUNT if exhaustive else KILL_COUNT // 2, OPERATIONS)
+        await chaos_run.run(KILL_COUNT, OPERATIONS)
         problems = await chaos_run.find_damage()
         print(
             f"killed {dict(chaos_run.kills)}, the longest recovery {max(chaos_run.recoveries):.1f} s;"

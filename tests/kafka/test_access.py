@@ -382,6 +382,7 @@ class TestMisconfiguredTopics:
         assert await list_unmet_requirements(settings) == {}
 
 
+@pytest.mark.exhaustive
 class TestRestrictedAdministrator:
     """On a hosted Kafka, the administrator may only see topics. Topics, users and ACLs are created elsewhere."""
 

@@ -223,6 +223,7 @@ async def fetch_metadata(cluster: KafkaCluster, topics: list[str]) -> dict[str, 
         await admin.close()
 
 
+@pytest.mark.exhaustive
 class TestOneOfThreeBrokersDown:
     async def test_topics_get_three_replicas_and_dead_broker_catches_up_later(
         self, three_brokers: BrokerCluster
@@ -268,6 +269,7 @@ class TestOneOfThreeBrokersDown:
         assert len(sent_requests) > 1
 
 
+@pytest.mark.exhaustive
 class TestLeaderKilled:
     async def test_all_events_arrive_in_order_when_leader_is_killed(
         self, intake: EventStore, commission: EventStore, cipher: DeadLetterCipher, three_brokers: BrokerCluster

@@ -290,6 +290,7 @@ class TestImportTemplate:
         assert build_import_template("kk") == first
 
 
+@pytest.mark.exhaustive
 def test_long_cells_are_not_cached(tmp_path: Path) -> None:
     """Each of the 60 cells holds 700 distinct indicators. Caching their parsed values would take about 20 MB."""
     rows = [make_row(bin=n, indicators=f"{n}: 1: 2: more is better; " * 700) for n in make_bins(60)]

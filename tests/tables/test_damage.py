@@ -106,7 +106,7 @@ class TestOversizedSheet:
 
     def test_list_of_merged_cells_is_capped(self, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         for module in (check, archive):
-            monkeypatch.setattr(module, "MAX_PROBLEMS", 5)
+            monkeypatch.setattr(module, "MAX_REPORTED_TABLE_ERRORS", 5)
         merged = "".join(f'<mergeCell ref="A{n}:B{n}"/>' for n in range(2, 1000)) + "</mergeCells>"
         file = write_patched_workbook(
             tmp_path / "parcels.xlsx", SHEET_PATH, rb"</sheetData>", rb"</sheetData><mergeCells>" + merged.encode()
