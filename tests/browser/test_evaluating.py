@@ -46,7 +46,7 @@ async def test_evaluation_runs_from_a_new_body_to_the_comparison(installation: I
             await click_link(page, "Compare bodies and years")
             await expect(page.locator("li", has_text=BODY_NAME)).to_contain_text("6 / 10")
     finally:
-        await clock.set_to(before)
+        await clock.set_time(before)
         await visitors.close()
 
 

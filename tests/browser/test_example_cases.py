@@ -56,12 +56,12 @@ def slow_time() -> Iterator[None]:
     async def now(_: DemonstrationClock) -> datetime:
         return moved["to"] + (datetime.now(UTC) - moved["since"]) / 100
 
-    async def set_to(_: DemonstrationClock, moment: datetime) -> None:
+    async def set_time(_: DemonstrationClock, moment: datetime) -> None:
         moved.update(to=moment.astimezone(UTC), since=datetime.now(UTC))
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(DemonstrationClock, "now", now)
-        patch.setattr(DemonstrationClock, "set_time", set_to)
+        patch.setattr(DemonstrationClock, "set_time", set_time)
         yield
 
 
