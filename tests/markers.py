@@ -19,7 +19,8 @@ SERVER_PROGRAMS = {"initdb", "postgres", "java", "mvn", "docker", "node"}
 """Playwright starts the browser through `node`."""
 SERVER_COMMANDS = {"run", "demo", "stack", "serve", "restore"}
 """Subcommands of `reglament` that start a server."""
-SLOW_FOLDERS = ("tests/stack/", "tests/faults/", "tests/reglament/", "tests/browser/", "tests/journeys/")
+LAST_FOLDERS = ("tests/browser/", "tests/journeys/")
+"""Their shared installations keep running until the session ends. They would slow down and disturb any later test."""
 
 _servers_forbidden = False
 
@@ -40,7 +41,7 @@ def pytest_configure() -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None, None, None]:
-    """Derive markers before `-m` is applied. Afterwards, drop exhaustive tests and put slow folders first."""
+    """Derive markers before `-m` is applied. Afterwards, drop exhaustive tests and put `LAST_FOLDERS` last."""
     for item in items:
         if SERVER_FIXTURES.intersection(getattr(item, "fixturenames", ())) or item.get_closest_marker("alone"):
             item.add_marker("server")
@@ -50,7 +51,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if not config.getoption("exhaustive"):
         config.hook.pytest_deselected(items=[item for item in items if item.get_closest_marker("exhaustive")])
         items[:] = [item for item in items if not item.get_closest_marker("exhaustive")]
-    items.sort(key=lambda item: not item.nodeid.startswith(SLOW_FOLDERS))  # so that both workers finish together
+    items.sort(key=lambda item: item.nodeid.startswith(LAST_FOLDERS))
     if groups_file := getattr(config, "workerinput", {}).get("groups_file"):
         Path(groups_file).write_text(json.dumps({item.nodeid: _group(item) for item in items}))
 

@@ -10,9 +10,10 @@ READ_BROWSER_STORAGE_JS = (
 
 
 async def test_session_secrets_are_only_in_http_only_cookies(
-    visitors: Visitors, all_pages: dict[str, SamplePage]
+    visitors: Visitors, all_pages: dict[str, SamplePage], exhaustive: bool
 ) -> None:
-    for sample_page in all_pages.values():
+    one_page_per_visitor = {page.visitor: page for page in all_pages.values()}
+    for sample_page in (all_pages if exhaustive else one_page_per_visitor).values():
         async with visitors.page(sample_page.visitor, DisplaySettings()) as page:
             await page.goto(sample_page.address)
             cookies = {c["name"]: c for c in await page.context.cookies()}

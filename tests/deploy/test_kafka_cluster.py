@@ -71,6 +71,7 @@ class TestSingleBrokerRestart:
             BrokerCluster(tmp_path, 3, PASSWORD).start()
 
 
+@pytest.mark.exhaustive
 class TestLeaderFailure:
     async def test_remaining_brokers_keep_every_acknowledged_record(self, tmp_path: Path) -> None:
         with BrokerCluster(tmp_path, 3, PASSWORD) as brokers:

@@ -18,6 +18,7 @@ from tests.faults.crashing import (
 )
 from tests.faults.recording import CIPHER
 from tests.kafka.running import KafkaLink
+from tests.support.variations import exhaustive_case
 
 EVENTS_PER_CASE = 8
 """Twenty crashes with two commands each give 40 commands, spread over five cases."""
@@ -28,7 +29,7 @@ EXPECTED_EVENT_COUNTS = {build_case_id(n): EVENTS_PER_CASE for n in range(CASE_C
 
 
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")  # a killed process closes nothing
-@pytest.mark.parametrize("over_kafka", [False, True], ids=["of the kernel", "of the transport"])
+@pytest.mark.parametrize("over_kafka", [False, exhaustive_case(True)], ids=["of the kernel", "of the transport"])
 async def test_crash_at_any_failpoint_changes_nothing(
     over_kafka: bool, postgres: EmbeddedPostgres, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:

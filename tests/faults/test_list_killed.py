@@ -20,10 +20,9 @@ from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import make_valid_iin_or_bin
 from reglament.storage.home import InstallationHome
 from tests.faults.process import SystemProcess
-from tests.support.variations import exhaustive_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
-pytestmark = pytest.mark.server
+pytestmark = [pytest.mark.server, pytest.mark.exhaustive]
 
 IINS = sorted({make_valid_iin_or_bin(f"900101{path:05d}") for path in range(30_000, 31_500)})[:1204]
 """The list is processed in thirteen parts, and the last part has four people."""
@@ -66,7 +65,7 @@ async def read_reserved_amount(stage: DemoEnvironment) -> Decimal:
     )
 
 
-@pytest.mark.parametrize("mode", ["embedded", exhaustive_case("kafka")])
+@pytest.mark.parametrize("mode", ["embedded", "kafka"])
 async def test_each_person_on_a_list_is_paid_once_despite_kills(mode: str, tmp_path: Path) -> None:
     """5 MCI in 2016 are 10 605 tenge. Of 1 204 people, three have died, one has moved away and two are paid by another
     list.

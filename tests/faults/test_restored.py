@@ -215,6 +215,7 @@ class TestRestoreFromOldBackup:
         assert ("notification", stream_version, "the copy differs from the original in commission") in report
 
 
+@pytest.mark.exhaustive
 class TestRestoreWithWriteAheadLog:
     async def test_case_ends_normally_after_restore_with_full_wal(
         self, installation: Installation, tmp_path: Path

@@ -1,10 +1,9 @@
 """Fixtures that run intake on a fresh event store per test, with all procedures published and a shared key vault."""
 
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator
 
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
-from fastapi import FastAPI
 
 from deploy.postgres.embedded import EmbeddedPostgres
 from reglament.demo.certificate_authority import DemoCertificateAuthority
@@ -15,7 +14,10 @@ from shared.kernel.store.vault import KeyVault
 from shared.procedure.editions import PublishedEdition, load_all_editions
 from tests.intake.intake_client import MONDAY, SECRET, IntakeClient
 from tests.intake.online_applicant import OnlineApplicant
+from tests.support.apis import reuse_routes
 from tests.support.stores import FixedClock, open_empty_store, open_empty_vault
+
+SIGNING_KEY = Ed25519PrivateKey.generate()
 
 
 @pytest.fixture(scope="session")
@@ -43,29 +45,10 @@ async def node(
     await store.close()
 
 
-@pytest.fixture(scope="session")
-def build_api() -> Callable[[ServiceNode], FastAPI]:
-    """A function that returns intake's API with fresh state for a node.
-
-    All tests share one FastAPI object, because analysing its routes takes longer than most tests do.
-    """
-    signing_key = Ed25519PrivateKey.generate()
-    shared_api: FastAPI | None = None
-
-    def build_with_fresh_state(node: ServiceNode) -> FastAPI:
-        nonlocal shared_api
-        fresh_api = app(node, signing_key, SECRET)
-        shared_api = shared_api or fresh_api
-        shared_api.state = fresh_api.state
-        return shared_api
-
-    return build_with_fresh_state
-
-
 @pytest.fixture
-async def counter(node: ServiceNode, build_api: Callable[[ServiceNode], FastAPI]) -> AsyncIterator[IntakeClient]:
+async def counter(node: ServiceNode) -> AsyncIterator[IntakeClient]:
     """A REST client for the intake service."""
-    async with IntakeClient.connect(build_api(node), node) as counter:
+    async with IntakeClient.connect(reuse_routes(app(node, SIGNING_KEY, SECRET)), node) as counter:
         yield counter
 
 

@@ -2,13 +2,9 @@
 
 import asyncio
 
-import pytest
-
 from tests.journeys.filing import CABINET, INTAKE, NOTIFICATION, create_decided_sitting, create_registered_application
 from tests.journeys.installation import Installation
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
-
-pytestmark = pytest.mark.both_modes
 
 NAME = "Алия Серікқызы"
 REASONS = "Топтамада бизнес-жоспардың сметасы жоқ."

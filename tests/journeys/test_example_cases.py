@@ -43,7 +43,6 @@ EMBEDDED_SAMPLE = {
 KAFKA_CASES = variations(
     ALL_EXAMPLE_CASES,
     always=[
-        ("karaganda-2019/infrastructure", "refused"),
         ("karaganda-2019/innovation-projects", "granted"),
         ("sozak-2015/hardship", "granted"),
     ],
