@@ -34,7 +34,7 @@ class PortalStepTransition(RegulationModel):
 
     @classmethod
     def __get_pydantic_json_schema__(cls, core: Any, handler: GetJsonSchemaHandler) -> dict[str, Any]:
-        return {"type": "string", "pattern": STEP_OUTCOME_PATTERN, "description": cls.__doc__ or ""}
+        return {"type": "string", "pattern": STEP_OUTCOME_PATTERN, "description": inspect.cleandoc(cls.__doc__ or "")}
 
     def __str__(self) -> str:
         return f"{self.step}.{self.answer}" if self.answer else self.step
