@@ -4,6 +4,7 @@ limits.
 See docs/decisions/0002-time-limits-name-their-start.md.
 """
 
+import inspect
 from functools import cached_property
 from typing import Annotated, Any, Literal, Self
 

@@ -2,6 +2,7 @@
 paragraph.
 """
 
+import inspect
 from typing import Any, Literal, Self
 
 from pydantic import GetJsonSchemaHandler, model_validator
