@@ -12,7 +12,7 @@ help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
 
 $(VENV)/.installed: requirements.lock pyproject.toml
-	@$(BIN)/python $(IS_SUPPORTED_PYTHON) 2>/dev/null || deploy/environment.sh $(VENV) $(PYTHON)
+	@$(BIN)/python $(IS_SUPPORTED_PYTHON) 2>/dev/null || deploy/environment.sh $(VENV) "$(PYTHON)"
 	@echo "Installing Reglament into $(VENV) …"
 	@$(PIP) install --require-hashes --no-deps -r requirements.lock
 	@$(PIP) install --no-deps --no-build-isolation -e .
@@ -55,7 +55,7 @@ test-all: EXHAUSTIVE := --exhaustive
 test-all: test ## run `make test` including the exhaustive variations
 
 prerequisites: ## install the system packages that the tests need, or print the command that does
-	@tests/prerequisites.sh $(VENV) $(PYTHON)
+	@tests/prerequisites.sh $(VENV) "$(PYTHON)"
 
 browser: prerequisites $(VENV)/.installed-test ## download Chromium for the browser tests if the system has none
 	@$(BIN)/python -m tests.browser.chromium

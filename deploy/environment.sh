@@ -34,7 +34,11 @@ find_fastest_python() {
 python=${2:-$(find_fastest_python)}
 if ! "$python" -c "$check_suitable" 2>/dev/null; then
     echo "Reglament needs Python 3.11 to 3.14 with the venv module." >&2
-    echo "On Debian or Ubuntu, run: sudo apt-get update && sudo apt-get install python3-venv" >&2
+    if [ -n "$2" ]; then
+        echo "PYTHON=$2 is missing, has another version, or lacks that module." >&2
+    else
+        echo "On Debian 12 or Ubuntu 24.04 and later, run: sudo apt-get update && sudo apt-get install python3-venv" >&2
+    fi
     echo "To use a specific interpreter, run: make PYTHON=/path/to/python3 ..." >&2
     exit 1
 fi

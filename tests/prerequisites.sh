@@ -49,6 +49,11 @@ print_missing_packages() {
     fi
 }
 
+# No package can repair an interpreter that the user chose.
+if [ -n "$python" ] && ! has_python; then
+    exec "$find_python" --find "$python"
+fi
+
 missing=$(echo $(print_missing_packages))
 [ -n "$missing" ] || exit 0
 
@@ -60,7 +65,8 @@ elif [ "$(id -u)" = 0 ]; then
 elif sudo -n true 2>/dev/null; then
     sudo="sudo -n"
 else
-    echo "The tests need system packages that are not installed. Run this command, then try again:" >&2
+    echo "The tests need Python 3.11 to 3.14, Java 17 or later and some other system packages." >&2
+    echo "On Debian 12 or Ubuntu 24.04 and later, run this command, then try again:" >&2
     echo "  sudo apt-get update && sudo apt-get install --yes --no-install-recommends $missing" >&2
     exit 1
 fi

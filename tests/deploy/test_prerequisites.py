@@ -44,9 +44,11 @@ class FakeMachine:
         for name in INSTALLED_PROGRAMS.keys() - missing:
             self.add_program(name, INSTALLED_PROGRAMS[name])
 
-    def check(self, **variables: str) -> subprocess.CompletedProcess[str]:
+    def check(self, python: str = "", **variables: str) -> subprocess.CompletedProcess[str]:
         environment = {"PATH": str(self.folder / "bin"), "OS_RELEASE": "os-release", **variables}
-        return subprocess.run([SCRIPT, ".venv"], cwd=self.folder, env=environment, capture_output=True, text=True)
+        return subprocess.run(
+            [SCRIPT, ".venv", python], cwd=self.folder, env=environment, capture_output=True, text=True
+        )
 
     def apt_calls(self) -> list[str]:
         return (self.folder / "apt.log").read_text().splitlines()
@@ -66,7 +68,7 @@ def test_does_nothing_when_everything_is_installed(machine: FakeMachine) -> None
 def test_prints_one_command_when_it_may_not_install(machine: FakeMachine) -> None:
     result = machine.check()
     assert (result.returncode, machine.apt_calls()) == (1, [])
-    assert result.stderr.splitlines()[1:] == [f"  sudo apt-get update && sudo apt-get {INSTALL} {ALL_PACKAGES}"]
+    assert result.stderr.splitlines()[2:] == [f"  sudo apt-get update && sudo apt-get {INSTALL} {ALL_PACKAGES}"]
 
 
 @pytest.mark.parametrize(("program", "script"), [("id", "echo 0"), ("sudo", 'shift; [ "$1" = true ] || "$@"')])
@@ -88,6 +90,14 @@ def test_old_java_counts_as_missing(machine: FakeMachine) -> None:
     machine.install_all_except("java")
     machine.add_program("java", "echo 'openjdk version \"11.0.2\"' >&2")
     assert machine.check().stderr.endswith(f"{INSTALL} default-jre-headless\n")
+
+
+def test_a_missing_chosen_interpreter_is_named_and_nothing_is_installed(machine: FakeMachine) -> None:
+    machine.install_all_except()
+    machine.add_program("id", "echo 0")
+    result = machine.check(python="/no such/python3")
+    assert (result.returncode, machine.apt_calls()) == (1, [])
+    assert "PYTHON=/no such/python3 is missing" in result.stderr
 
 
 def test_chromium_variable_replaces_the_package(machine: FakeMachine) -> None:
