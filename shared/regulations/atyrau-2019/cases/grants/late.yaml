@@ -1,5 +1,5 @@
 # The executor is named half an hour late and refuses a day late; it counts all the same. Atyrau, UTC+5.
-title: {kk: Мерзім өтіп кетті, ru: Срок пропущен, en: Terms are missed}
+title: {kk: Мерзім өтіп кетті, ru: Срок пропущен, en: Deadlines are missed}
 channel: paper
 acts:
   - {do: register, receipt: "2019-11-18 10:00", at: "2019-11-18 10:10"}

@@ -1,5 +1,5 @@
 # The executor prepares the extract and issues it. Atyrau, UTC+5; Monday 2 December 2019 is a day off.
-title: {kk: Нәтиже берілді, ru: Результат предоставлен, en: The result is given}
+title: {kk: Нәтиже берілді, ru: Результат предоставлен, en: The result is issued}
 channel: paper
 acts:
   - {do: register, receipt: "2019-11-25 10:00", at: "2019-11-25 10:10"}

@@ -1,5 +1,5 @@
 # Registered five minutes late and refused a day late; it counts all the same. Atyrau, UTC+5.
-title: {kk: Мерзім өтіп кетті, ru: Срок пропущен, en: Terms are missed}
+title: {kk: Мерзім өтіп кетті, ru: Срок пропущен, en: Deadlines are missed}
 channel: paper
 acts:
   - {do: register, receipt: "2019-11-25 10:00", at: "2019-11-25 10:25"}

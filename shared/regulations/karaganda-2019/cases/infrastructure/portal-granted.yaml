@@ -2,7 +2,7 @@
 title:
   kk: "Нәтиже берілді (портал арқылы)"
   ru: "Результат предоставлен (через портал)"
-  en: "The result is given (through the portal)"
+  en: "The result is issued (through the portal)"
 channel: portal
 acts:
   - {do: register, at: "2019-11-25 10:10"}

@@ -1,6 +1,6 @@
 # The institute concludes two days after its term; the commission refuses in time. Karaganda, UTC+6. Days off on the way: Monday
 # 2, Monday 16 and Tuesday 17 December 2019.
-title: {kk: "Сараптама кешікті", ru: "Опоздала экспертиза", en: "The expertise comes late"}
+title: {kk: "Сараптама кешікті", ru: "Опоздала экспертиза", en: "The expert review is late"}
 channel: paper
 acts:
   - {do: register, receipt: "2019-09-02 10:00", at: "2019-09-02 10:10"}

@@ -1,5 +1,5 @@
 # Registered ten minutes late and checked two days late; the refusal counts all the same. Karaganda, UTC+6.
-title: {kk: Мерзім өтіп кетті, ru: Срок пропущен, en: Terms are missed}
+title: {kk: Мерзім өтіп кетті, ru: Срок пропущен, en: Deadlines are missed}
 channel: paper
 acts:
   - {do: register, receipt: "2019-09-02 10:00", at: "2019-09-02 10:30"}

@@ -1,6 +1,6 @@
 # The sitting is a day late; the protocol was drawn in time but entered a day after its term, so that its escalation is
 # withdrawn. Karaganda, UTC+6. Days off on the way: Monday 2, Monday 16 and Tuesday 17 December 2019.
-title: {kk: "Отырыс пен хаттама кешікті", ru: "Опоздали заседание и протокол", en: "Sitting and protocol come late"}
+title: {kk: "Отырыс пен хаттама кешікті", ru: "Опоздали заседание и протокол", en: "The sitting and its protocol are late"}
 channel: paper
 acts:
   - {do: register, receipt: "2019-11-25 10:00", at: "2019-11-25 10:10"}

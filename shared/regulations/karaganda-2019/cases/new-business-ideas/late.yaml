@@ -1,5 +1,5 @@
 # The check comes a day late; the refusal counts all the same. Karaganda, UTC+6.
-title: {kk: Мерзім өтіп кетті, ru: Срок пропущен, en: Terms are missed}
+title: {kk: Мерзім өтіп кетті, ru: Срок пропущен, en: Deadlines are missed}
 channel: paper
 acts:
   - {do: register, receipt: "2019-11-25 10:00", at: "2019-11-25 10:10"}

@@ -1,5 +1,5 @@
 # The protocol is signed without an approval; the executor sends the extract. Shymkent, UTC+6; Monday 2 December 2019 is a day off.
-title: {kk: Нәтиже берілді, ru: Результат предоставлен, en: The result is given}
+title: {kk: Нәтиже берілді, ru: Результат предоставлен, en: The result is issued}
 channel: paper
 acts:
   - {do: register, receipt: "2019-11-25 10:00", at: "2019-11-25 10:10"}

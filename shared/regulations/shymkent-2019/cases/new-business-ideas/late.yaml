@@ -1,5 +1,5 @@
 # The executor is named late and refuses two days late; it counts all the same. Shymkent, UTC+6.
-title: {kk: Мерзім өтіп кетті, ru: Срок пропущен, en: Terms are missed}
+title: {kk: Мерзім өтіп кетті, ru: Срок пропущен, en: Deadlines are missed}
 channel: paper
 acts:
   - {do: register, receipt: "2019-11-04 10:00", at: "2019-11-04 10:15"}

@@ -1,4 +1,4 @@
-title: {kk: "Өтініш әкімге берілді", ru: "Заявление подано акиму", en: "Handed in at the akim's"}
+title: {kk: "Өтініш әкімге берілді", ru: "Заявление подано акиму", en: "Filed at the akim's office"}
 channel: paper
 acts:
   - {do: register, receipt: "2015-11-23 10:10", at: "2015-11-23 10:20", counter: akim}

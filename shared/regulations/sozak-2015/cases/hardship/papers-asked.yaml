@@ -1,4 +1,4 @@
-title: {kk: "Жетіспеген құжат басқа органнан сұратылды", ru: "Недостающий документ запросили в другом органе", en: "A missing paper was asked of another body"}
+title: {kk: "Жетіспеген құжат басқа органнан сұратылды", ru: "Недостающий документ запросили в другом органе", en: "A missing document is requested from another office"}
 channel: paper
 acts:
   - {do: register, receipt: "2015-11-23 10:10", at: "2015-11-23 10:20"}
