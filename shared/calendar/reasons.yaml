@@ -23,23 +23,23 @@ sentences:
   term-minutes:
     kk: "Мерзімі: {count:minutes}"
     ru: "Срок: {count:minutes}"
-    en: "Time limit: {count:minutes}"
+    en: "Term: {count:minutes}"
   term-hours:
     kk: "Мерзімі: {count:hours-count}"
     ru: "Срок: {count:hours-count}"
-    en: "Time limit: {count:hours-count}"
+    en: "Term: {count:hours-count}"
   term-working-days:
     kk: "Мерзімі: {count:working-days}"
     ru: "Срок: {count:working-days}"
-    en: "Time limit: {count:working-days}"
+    en: "Term: {count:working-days}"
   term-days:
     kk: "Мерзімі: {count:days-count}, демалыс күндері де есептеледі"
     ru: "Срок: {count:days-count}, выходные тоже считаются"
-    en: "Time limit: {count:days-count}, including days off"
+    en: "Term: {count:days-count}, days off count too"
   term-months:
     kk: "Мерзімі: {count:months}"
     ru: "Срок: {count:months}"
-    en: "Time limit: {count:months}"
+    en: "Term: {count:months}"
   until-day:
     kk: "Мына күнге дейін: {days:days}"
     ru: "Не позднее дня: {days:days}"
@@ -55,7 +55,7 @@ sentences:
   month-too-short:
     kk: "Айда мұндай күн жоқ, айдың соңғы күні алынады: {days:days}"
     ru: "В месяце нет такого числа, взят его последний день: {days:days}"
-    en: "The month has no such day, so its last day is used: {days:days}"
+    en: "The month has no such day, its last day is taken: {days:days}"
   weekend:
     kk: "Апталық демалыс күндері есептелмейді: {count:days-count} ({days:days})"
     ru: "Выходные дни недели не считаются: {count:days-count} ({days:days})"
@@ -87,7 +87,7 @@ sentences:
   paused:
     kk: "Мерзім тоқтатыла тұрған уақыт есептелмейді: {start:instant} – {end:instant}"
     ru: "Приостановка не считается: {start:instant} – {end:instant}"
-    en: "Paused, not counted: {start:instant} – {end:instant}"
+    en: "Time stopped, not counted: {start:instant} – {end:instant}"
   extended:
     kk: "Мерзім ұзартылды, ұзартылған сәті: {at:instant}; бұрынғы мерзімнің соңы: {was:instant}"
     ru: "Срок продлён, момент продления: {at:instant}; прежний срок истекал: {was:instant}"
@@ -111,11 +111,11 @@ sentences:
   calendar:
     kk: "Күнтізбе: {version}; жұмыс уақыты мен есептеу тәртібі актілерде айтылмаған, болжам ретінде алынды"
     ru: "Календарь: {version}; рабочее время и порядок отсчёта в актах не указаны, приняты как допущение"
-    en: "Calendar: {version}; the acts state no working hours and no counting rules, so these are assumed"
+    en: "Calendar: {version}; the acts state no working hours and no rules of counting, these are assumed"
   calendar-hours-stated:
     kk: "Күнтізбе: {version}; есептеу тәртібі актілерде айтылмаған, болжам ретінде алынды"
     ru: "Календарь: {version}; порядок отсчёта в актах не указан, принят как допущение"
-    en: "Calendar: {version}; the acts state no counting rules, so these are assumed"
+    en: "Calendar: {version}; the acts state no rules of counting, these are assumed"
   provisional:
     kk: "Алдын ала есептелген мерзім: күнтізбе тек мына кезеңге расталған: {confirmed:days}"
     ru: "Срок предварительный: календарь подтверждён только за период {confirmed:days}"
@@ -123,20 +123,20 @@ sentences:
   recomputed:
     kk: "Мерзім қайта есептелді: бұрын {was:instant} деп есептелген, күнтізбе: {version}"
     ru: "Срок пересчитан: прежде выходило {was:instant}, календарь: {version}"
-    en: "Recalculated: the earlier deadline was {was:instant}, by the calendar {version}"
+    en: "Worked out anew: before it was {was:instant}, by the calendar {version}"
   # Shorter forms of the sentences above, for people.
   days-off:
     kk: "Есептелмейтін демалыс күндері: {count:days-count}"
     ru: "Выходные за это время не считаются: {count:days-count}"
-    en: "Days off in this period, not counted: {count:days-count}"
+    en: "Days off within it, not counted: {count:days-count}"
   days-off-and-holidays:
     kk: "Есептелмейтін демалыс және мереке күндері: {count:days-count} ({holidays:holidays})"
     ru: "Выходные и праздники за это время не считаются: {count:days-count} ({holidays:holidays})"
-    en: "Days off and holidays in this period, not counted: {count:days-count} ({holidays:holidays})"
+    en: "Days off and holidays within it, not counted: {count:days-count} ({holidays:holidays})"
   by-paragraph:
     kk: "Негізі: {paragraph:paragraph}"
     ru: "Основание: {paragraph:paragraph}"
-    en: "Legal basis: {paragraph:paragraph}"
+    en: "Ground: {paragraph:paragraph}"
 
 none: {kk: жоқ, ru: нет, en: none}
 units:

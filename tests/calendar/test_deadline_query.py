@@ -29,7 +29,7 @@ class TestDeadlineQuery:
         assert result["due"] == "2019-03-13T18:30:00+06:00"
         assert result["because"][:4] == [
             "Counted from 7 March 2019, 11:00",
-            "Time limit: 3 working days",
+            "Term: 3 working days",
             "The day it starts on is not counted: 7 March 2019",
             "Holiday, not counted: 8 March 2019, International Women's Day",
         ]

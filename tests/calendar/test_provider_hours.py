@@ -54,7 +54,7 @@ class TestProviderHours:
         assert deadline.at == september_time(9, 17)
         reasons = [reason.render("en", stated.zone) for reason in deadline.because]
         assert "Working time of the office (§4): 08:00–17:00, break 12:00–13:00" in reasons
-        assert f"Calendar: {stated.version}; the acts state no counting rules, so these are assumed" in reasons
+        assert f"Calendar: {stated.version}; the acts state no rules of counting, these are assumed" in reasons
 
     def test_explanation_with_default_hours_mentions_no_provider(self) -> None:
         deadline = compute_deadline(september_time(6, 10), Term(working_days=2), get_calendar("Asia/Almaty"))

@@ -70,7 +70,7 @@ class TestReasonWithNumber:
     def test_number_uses_the_plural_form_of_the_language(self, count: str, ru: str, en: str) -> None:
         reason = DeadlineReason(code="term-working-days", params={"count": count})
         assert render_plain(reason, "ru") == f"Срок: {ru}"
-        assert render_plain(reason, "en") == f"Time limit: {en}"
+        assert render_plain(reason, "en") == f"Term: {en}"
         assert render_plain(reason, "kk") == f"Мерзімі: {count} жұмыс күні"
 
 

@@ -68,7 +68,7 @@ class TestCorrectionRequest:
         # paused on Tuesday 26 and Wednesday 27: Thursday 28, Friday 29
         [opened] = state["open"]
         assert opened["due"] == "2019-11-29T18:30:00+06:00"
-        assert any(sentence.startswith("Paused, not counted") for sentence in opened["because"])
+        assert any(sentence.startswith("Time stopped, not counted") for sentence in opened["because"])
 
     async def test_overall_deadline_moves_by_the_paused_days(
         self, harness: NotificationHarness, story: CaseStory
@@ -89,7 +89,5 @@ class TestCalendarChange:
         state = await harness.cabinet_state(story, "en", harness.clock.at)
         # 29 working days from Monday 25 November 2019: Monday 13 January 2020; the registration had said the 10th
         assert state["total_due"] == "2020-01-13T18:30:00+06:00"
-        expected = (
-            "Recalculated: the earlier deadline was 10 January 2020, 18:30, by the calendar kz-2015.0+holidays.0.1"
-        )
+        expected = "Worked out anew: before it was 10 January 2020, 18:30, by the calendar kz-2015.0+holidays.0.1"
         assert state["total_because"][-1] == expected

@@ -48,7 +48,7 @@ def test_reason_placeholder_is_rendered_with_its_parameters() -> None:
                 [DeadlineReason(code="term-working-days", params={"count": "2"})]
             )
         }
-    ) == {"because": ["Time limit: 2 working days"]}
+    ) == {"because": ["Term: 2 working days"]}
 
 
 @pytest.mark.parametrize(("instant", "passed"), [(utc(12, 1, 11), True), (NOON, False), (utc(12, 1, 13), False)])

@@ -89,15 +89,13 @@ class TestEventWithoutStep:
 class TestExplainOutput:
     def test_explain_indents_details_and_names_the_calendar_once(self) -> None:
         output = StringIO()
-        line = (
-            "Time limit: 2 working days; Calendar: of this country, with hours and rules of counting that are assumed"
-        )
+        line = "Term: 2 working days; Calendar: of this country, with hours and rules of counting that are assumed"
         event = {"at": "2024-10-16T09:30:00+05:00", "event": "ApplicationAdmitted", "paragraph": "§5", "lines": [line]}
         events = [{**event, "place": place} for place in (1, 2)]
-        explain.show({**CASE_STATE, "facts": events}, Console(file=output, width=66))
+        explain.show({**CASE_STATE, "facts": events}, Console(file=output, width=60))
         lines = output.getvalue().splitlines()[1:]
         assert [printed_line.strip() for printed_line in lines if "Calendar" in printed_line] == [
-            "Time limit: 2 working days; Calendar: of this country, with"
+            "Term: 2 working days; Calendar: of this country, with"
         ]
         assert {printed_line[:7].strip() for printed_line in lines if "Admitted" not in printed_line} == {""}
 

@@ -21,7 +21,7 @@ class TestDueWithArguments:
         """From 12:50 in Almaty, ten minutes pass before the lunch break and ten after it."""
         output = run_due("2019-09-02T12:50+06:00", "20m").stdout.splitlines()
         assert output[0] == "2019-09-02T14:40:00+06:00"
-        assert "  Time limit: 20 minutes" in output
+        assert "  Term: 20 minutes" in output
 
     def test_due_uses_bundled_time_zones_not_the_systems(self, tmp_path: Path) -> None:
         """Simulate outdated system data: until March 2024, Almaty had the offset that Omsk still has."""
