@@ -23,7 +23,9 @@ class Show:
     def __call__(self, state: dict[str, Any]) -> None:
         if not self.told:
             self._print_line(f"\n[bold]{state['number']}[/]  {state['procedure']['title']}")
-            self._print_line(f"[dim]{state['provider']['title']}; final deadline {_format_time(state['total_due'])}[/]\n")
+            self._print_line(
+                f"[dim]{state['provider']['title']}; final deadline {_format_time(state['total_due'])}[/]\n"
+            )
         for _, duplicates in groupby(self._find_unprinted_timeline_entries(state), _get_timeline_action_grouping_key):
             entry, *others = duplicates
             times = f" ×{len(others) + 1}" if others else ""

@@ -52,16 +52,17 @@ class TestEveryPage:
     async def test_page_fits_the_screen_in_every_language_and_is_accessible(
         self, visitors: Visitors, sample_page: SamplePage, exhaustive: bool
     ) -> None:
-        """`make test` checks each page in one language, and its accessibility at one width. The choice varies by page."""
+        """`make test` checks each page's layout in one language, and every second page's accessibility at one width."""
         audited_language = LANGUAGES[len(sample_page.name) % 3]
         audited_width = list(VIEWPORT_HEIGHT_BY_WIDTH)[len(sample_page.name) % len(VIEWPORT_HEIGHT_BY_WIDTH)]
+        is_sampled = [page.name for page in SAMPLE_PAGES].index(sample_page.name) % 2 == 0
         for language in LANGUAGES if exhaustive else [audited_language]:
             async with visitors.page(sample_page.visitor, DisplaySettings(language, 360)) as page:
                 await page.goto(sample_page.address)
                 for width, height in VIEWPORT_HEIGHT_BY_WIDTH.items():
                     await page.set_viewport_size({"width": width, "height": height})
                     assert await page.evaluate(FIND_OVERFLOW_JS) == [], (language, width)
-                    if language == audited_language and (exhaustive or width == audited_width):
+                    if language == audited_language and (exhaustive or (is_sampled and width == audited_width)):
                         assert await find_accessibility_violations(page) == [], (language, width)
 
     async def test_page_loads_with_one_small_request_and_shows_typed_markup_as_text(

@@ -15,6 +15,7 @@ pytestmark = pytest.mark.server
 UNSHARE_COMMAND = ["unshare", "--mount"] if os.geteuid() == 0 else ["unshare", "--map-root-user", "--mount"]
 
 
+@pytest.mark.exhaustive
 def test_system_recovers_from_a_full_disk_without_damage(tmp_path: Path) -> None:
     if subprocess.run([*UNSHARE_COMMAND, "mount", "-t", "tmpfs", "tmpfs", "/mnt"], capture_output=True).returncode:
         pytest.skip("A FULL DISK ISN'T TRIED: neither root's mounts nor user namespaces are allowed here")

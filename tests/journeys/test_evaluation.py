@@ -7,15 +7,11 @@ import json
 from dataclasses import dataclass
 from typing import Any
 
-import pytest
-
 from reglament.client.client import Client
 from reglament.demo import evaluation as demonstration
 from reglament.demo.people import DEMO_PASSWORD
 from tests.journeys.installation import Installation, Json
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
-
-pytestmark = pytest.mark.both_modes
 
 SCORING = "/api/scoring/v1"
 INTAKE = "/api/intake/v1"

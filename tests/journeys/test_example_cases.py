@@ -35,11 +35,11 @@ PORTAL_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name.startsw
 BASIC_CASES = [(code, name) for code, name in ALL_EXAMPLE_CASES if name in ("granted", "refused")]
 AT_THE_COUNTER = [case for case in ALL_EXAMPLE_CASES if case not in PORTAL_CASES]
 EMBEDDED_SAMPLE = {
-    *((code, name) for code, name in ALL_EXAMPLE_CASES if name == "granted"),
+    *{code.partition("/")[2]: (code, name) for code, name in ALL_EXAMPLE_CASES if name == "granted"}.values(),
     *{name: (code, name) for code, name in AT_THE_COUNTER}.values(),
     ("karaganda-2019/new-business-ideas", "refused"),
 }
-"""`make test` plays the granted case of every procedure, and each other kind of case in one procedure."""
+"""`make test` plays the granted case of each kind of procedure, and each other kind of case once."""
 KAFKA_CASES = variations(
     ALL_EXAMPLE_CASES,
     always=[

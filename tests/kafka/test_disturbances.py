@@ -27,6 +27,7 @@ from tests.kafka.running import (
     wait_until,
 )
 from tests.kafka.sample_events import append_sample_events
+from tests.support.variations import variations
 
 CASE_EVENTS = ("ApplicationRegistered", "ExecutorAssigned", "ApplicationAdmitted")
 TOPIC = "ApplicationAdmitted"
@@ -94,7 +95,7 @@ DISTURBANCES = [
 
 
 class TestDisturbedKafka:
-    @pytest.mark.parametrize("disturb", DISTURBANCES, ids=lambda d: d.__name__)
+    @pytest.mark.parametrize("disturb", variations(DISTURBANCES, always=DISTURBANCES[:2]), ids=lambda d: d.__name__)
     async def test_received_events_match_an_undisturbed_run(
         self, intake: EventStore, commission: EventStore, link: KafkaLink, disturb: Disturbance
     ) -> None:

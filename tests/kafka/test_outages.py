@@ -70,6 +70,7 @@ async def assert_all_received(store: EventStore, rows: list[NewEventRow]) -> Non
     assert await list_dead_letters(store) == []
 
 
+@pytest.mark.exhaustive
 class TestFrozenBroker:
     async def test_relay_restarts_after_broker_freeze_and_delivers_once(
         self,

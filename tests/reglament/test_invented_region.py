@@ -13,8 +13,6 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.variations import exhaustive_case
-
 pytestmark = pytest.mark.server
 
 CLI_SCRIPT = "from reglament.cli import main; main()"
@@ -74,9 +72,10 @@ class TestDistrictWithoutCommission:
 
 
 class TestFictionalRegion:
+    @pytest.mark.exhaustive
     @pytest.mark.parametrize(
         ("case", "outcome"),
-        [("granted", "extract"), exhaustive_case("refused", "refused"), exhaustive_case("corrected", "refused")],
+        [("granted", "extract"), ("refused", "refused"), ("corrected", "refused")],
     )
     def test_tobyl_example_case_runs_to_its_expected_outcome(self, act_folder: Path, case: str, outcome: str) -> None:
         result = run_reglament(act_folder, "demo", "--json", "--procedure", PROCEDURE, "--case", case)
