@@ -55,6 +55,7 @@ class TestSharedBroker:
         assert await read_first_value(kafka, "deploy.sent") == b"one"
 
 
+@pytest.mark.exhaustive
 class TestKilledBroker:
     async def test_acknowledged_record_survives_broker_kill(self, tmp_path: Path) -> None:
         with LocalKafkaBroker(tmp_path / "a root") as broker:

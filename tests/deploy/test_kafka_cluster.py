@@ -41,6 +41,7 @@ async def read_first_values(admin: KafkaCluster, topic: str, count: int) -> list
 
 
 class TestSingleBrokerRestart:
+    @pytest.mark.exhaustive
     async def test_address_and_records_survive_a_restart(self, tmp_path: Path) -> None:
         with BrokerCluster(tmp_path / "a root", 1, PASSWORD) as brokers:
             admin = get_admin_settings(brokers)

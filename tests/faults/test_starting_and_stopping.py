@@ -14,7 +14,7 @@ from reglament.storage.home import InstallationHome
 from tests.faults.process import SystemProcess, find_free_port
 from tests.support.waiting import eventually
 
-pytestmark = pytest.mark.alone
+pytestmark = [pytest.mark.alone, pytest.mark.exhaustive]  # `make test` checks the same for the stack
 
 
 @pytest.fixture

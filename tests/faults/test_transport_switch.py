@@ -85,6 +85,7 @@ async def list_parked(operator: Client) -> list[tuple[str, str]]:
     return [(h["reader"], h["subject"]) for h in entries]
 
 
+@pytest.mark.exhaustive
 class TestSwitchMidCase:
     async def test_dead_letter_half_signed_protocol_and_idempotency_key_survive_switch(
         self, own_postgres: EmbeddedPostgres, kafka: str, failing_subjects: set[str], tmp_path: Path

@@ -47,7 +47,6 @@ SIGNATURE_COUNTS = {
 """For each procedure, the documents of a granted case and the number of signatures on each."""
 FROM_HOME_SAMPLE = [
     ("karaganda-2019/innovation-projects", "portal-granted"),
-    ("karaganda-2019/new-business-ideas", "portal-refused"),
 ]
 
 

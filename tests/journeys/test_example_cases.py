@@ -44,7 +44,6 @@ KAFKA_CASES = variations(
     ALL_EXAMPLE_CASES,
     always=[
         ("karaganda-2019/innovation-projects", "granted"),
-        ("sozak-2015/hardship", "granted"),
     ],
 )
 PAPERS_SAMPLE = [

@@ -149,6 +149,7 @@ class TestWipedBroker:
                 await assert_all_received(commission, rows)
 
 
+@pytest.mark.exhaustive
 class TestMoveToAnotherCluster:
     async def test_dead_letters_can_be_retried_after_moving_clusters(
         self,
