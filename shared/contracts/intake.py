@@ -156,6 +156,18 @@ class FigureSet(PublicFact):
     source: str
 
 
+class PolicySet(PublicFact):
+    """The operator switched a policy on or off for a service provider.
+
+    The event's `subject` is `policies`. `policy` is a name such as `four-eyes`; later releases may add others. A policy
+    that was never set is off.
+    """
+
+    provider: str
+    policy: str
+    on: bool
+
+
 class CalendarPublished(PublicFact):
     """New working-day calendar data was published, and open deadlines are recalculated with it.
 

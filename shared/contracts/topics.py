@@ -34,6 +34,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         intake.ApplicantErased,
         intake.ActPapersPublished,
         intake.FigureSet,
+        intake.PolicySet,
     ),
     "expertise": (
         expertise.ExpertsNamed,

@@ -70,6 +70,7 @@ PersonStruck: {kk: Адам тізімнен шығарылды, ru: Челов�
 PeopleGranted: {kk: Тізімдегі адамдарға көмек тағайындалды, ru: Людям из списка назначена помощь, en: The people on the list were granted the benefit}
 ListPaid: {kk: Тізім бойынша төленді, ru: По списку выплачено, en: The list was paid}
 FigureSet: {kk: Есептік көрсеткіш енгізілді, ru: Внесён расчётный показатель, en: A figure was entered}
+PolicySet: {kk: Бақылау ережесі қосылды немесе өшірілді, ru: Правило контроля включено или выключено, en: A policy was switched on or off}
 ActPapersPublished: {kk: Актінің өз құжат үлгілері жарияланды, ru: Опубликованы собственные бланки акта, en: An act's own document templates were published}
 NewWorkDelivered: {kk: Лауазымды тұлғаға жаңа жұмыс туралы хат жіберілді, ru: Должностному лицу отправлено письмо о новых делах, en: An official was e-mailed about new work}
 NewWorkNotDelivered: {kk: Жаңа жұмыс туралы хат жіберілмеді, ru: Письмо о новых делах не удалось отправить, en: The e-mail about new work couldn't be sent}

@@ -1,0 +1,42 @@
+"""Policies: stricter rules of work that the operator switches on for one service provider.
+
+A policy refuses work that earlier releases accepted, so it is off until it is set. It is not part of any edition of a
+regulation, and it applies to running cases at once.
+"""
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+from shared.contracts.intake import PolicySet
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+POLICIES_SUBJECT = "policies"
+"""The subject of all `PolicySet` events. There are few, so one stream holds those of every provider."""
+
+
+class Policy(StrEnum):
+    FOUR_EYES = "four-eyes"
+    SEPARATE_DUTIES = "separate-duties"
+    STRONG_LOGIN = "strong-login"
+
+
+@dataclass(frozen=True, slots=True)
+class PolicySettings:
+    """The latest `PolicySet` event for each pair of a provider's code and a policy's name."""
+
+    latest_events: dict[tuple[str, str], PolicySet]
+
+    def is_on(self, policy: Policy, provider: str) -> bool:
+        event = self.latest_events.get((provider, policy))
+        return event is not None and event.on
+
+    def is_on_anywhere(self, policy: Policy) -> bool:
+        """Return whether any provider has the policy on. This governs roles that belong to no provider."""
+        return any(event.on for event in self.latest_events.values() if event.policy == policy)
+
+
+async def load_policies(work: UnitOfWork) -> PolicySettings:
+    """Return the policies of all providers, as this service knows them. Each call costs one query."""
+    rows = sorted(await work.load_events(POLICIES_SUBJECT), key=lambda row: row.version)
+    events = (work.parse_event(PolicySet, row) for row in rows)
+    return PolicySettings({(event.provider, event.policy): event for event in events})
