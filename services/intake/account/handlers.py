@@ -32,6 +32,7 @@ from services.intake.account.refusals import (
     UnknownAccount,
 )
 from services.intake.numbers import find_application_by_number
+from services.intake.strong_login.password_rule import reject_weak_password
 from shared.case.loading import load_case
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.case.representation import get_representative, is_filed_by_representative
@@ -253,7 +254,7 @@ async def change_password(work: UnitOfWork, acting: ActorContext, command: Chang
     if not aggregate.credential:  # the session is the only proof of identity, and a token can outlive its session
         await sessions.fetch_account_id(work.store.pool, acting.caller.session)
     reject_guessable_password(command.new, "/new")
-    await _set_password(work, aggregate, command.new)
+    await _set_password(work, aggregate, command.new, "/new")
     await sessions.keep_session_after_password_change(
         work.store.pool, aggregate.account, acting.caller.session, aggregate.credential
     )
@@ -329,8 +330,9 @@ async def _is_password_correct(work: UnitOfWork, account: Account, password: str
     return await verify_password(await credentials.fetch_password_hash(work.store.pool, account.credential), password)
 
 
-async def _set_password(work: UnitOfWork, account: Account, password: str) -> None:
+async def _set_password(work: UnitOfWork, account: Account, password: str, field: str = "/password") -> None:
     """Store the password hash, then record its id in the account. The hash takes effect when that event commits."""
+    await reject_weak_password(work, account, password, field)
     password_hash = await hash_password(password)
     account.set_password(
         await credentials.store_password_hash(work.store.pool, account.account, password_hash, account.credential)

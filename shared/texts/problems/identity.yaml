@@ -127,7 +127,7 @@ own-role:
 password-guessable:
   title: {kk: Бұл құпиясөзді табу оңай, ru: Такой пароль легко угадать, en: That password is easy to guess}
   detail:
-    kk: Тек цифрлар, қатар тұрған пернелер, қайталау және «құпиясөз» сияқты сөздер жарамайды.
-    ru: Не подходят одни цифры, клавиши подряд, повторы и слова вроде «пароль».
-    en: Digits only, keyboard sequences, repetitions and words like “password” are not accepted.
+    kk: Кең тараған құпиясөздер, ЖСН, телефон нөмірі, өз атыңыз, қатар тұрған пернелер мен қайталаулар оңай табылады.
+    ru: Легко подобрать распространённые пароли, ИИН, номер телефона, ваше имя, клавиши подряд и повторы.
+    en: Common passwords, an IIN, a phone number, your own name, keyboard sequences and repetitions are guessed first.
   fix: {kk: Өзара байланыссыз бірнеше сөз алыңыз., ru: Возьмите несколько не связанных между собой слов., en: Use a few unrelated words.}
