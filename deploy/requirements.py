@@ -22,6 +22,8 @@ class ServerRequirement:
     """A message that gives the actual value, the required value and how to set it."""
     to_start: bool = True
     """True if the installation cannot start while this requirement is not met. Otherwise it only causes a warning."""
+    warning: bool = False
+    """True if the requirement is met, but the message names a choice of the operator that weakens the protection."""
 
 
 class RequirementsNotMet(Exception):

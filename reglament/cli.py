@@ -20,6 +20,7 @@ from reglament.operate import (
     health,
     installation,
     parked,
+    policies,
     processes,
 )
 from reglament.output import JsonOutputOption
@@ -45,7 +46,11 @@ _add_help_section("Cases", cases.app)
 _add_help_section("Cases", documents.app)
 _add_help_section("Regulations", law.app, procedures=law.procedures_app, act=acts.app)
 _add_help_section(
-    "Accounts and organisations", account=accounts.app, provider=bodies.service_provider_cli_app, body=bodies.app
+    "Accounts and organisations",
+    account=accounts.app,
+    provider=bodies.service_provider_cli_app,
+    body=bodies.app,
+    policy=policies.app,
 )
 _add_help_section("Installation", installation.app, clock=clock.app, evaluation=evaluations.app)
 _add_help_section("Health and diagnostics", health.app, parked=parked.app, eds=eds.app)

@@ -7,6 +7,7 @@ from pathlib import Path
 from deploy.kafka import requirements as kafka
 from deploy.postgres import requirements as postgres
 from deploy.requirements import ServerRequirement, check_open_file_limit
+from reglament.policies_check import check_policies
 from reglament.settings import Settings
 from reglament.stack.control import StackNotRunning, read_stack_state
 from reglament.storage.home_folder import InstallationHomeUnusable
@@ -29,6 +30,7 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
         try:
             with open_postgres(home) as cluster:
                 requirements += await postgres.check_postgres_requirements(cluster, DATABASES)
+                requirements += await check_policies(cluster)
         except InstallationHomeUnusable as unusable:
             requirements.append(ServerRequirement("PostgreSQL", "installation", False, str(unusable)))
     if brokers := os.environ.get("KAFKA_BOOTSTRAP") or _find_local_brokers(home):

@@ -10,6 +10,7 @@ from reglament.output import JsonOutputOption, print_result
 from reglament.storage.home_folder import find_data_folder
 
 if TYPE_CHECKING:
+    from deploy.requirements import ServerRequirement
     from reglament.client.client import Client
 
 app = typer.Typer(no_args_is_help=True)
@@ -60,14 +61,23 @@ def stuck(as_json: JsonOutputOption = False) -> None:
 
 @app.command()
 def check(as_json: JsonOutputOption = False) -> None:
-    """Check that PostgreSQL, Kafka and this machine meet the requirements. Exit code 1 if they do not."""
+    """Check that PostgreSQL, Kafka and this machine meet the requirements. Exit code 1 if they do not.
+
+    Lines marked with `!`, such as policies that are off, are warnings and do not change the exit code.
+    """
     from reglament.requirements_check import check_requirements
 
     requirements = run_async_or_exit_on_error(check_requirements(find_data_folder()), "Checking the servers …")
-    lines = [f"{'✓' if need.met else '✗'} {need.server}, {need.name}: {need.says}" for need in requirements]
+    lines = [f"{_get_requirement_symbol(need)} {need.server}, {need.name}: {need.says}" for need in requirements]
     print_result([asdict(need) for need in requirements], as_json, lambda _: "\n".join(lines))
     if not all(need.met for need in requirements):
         raise typer.Exit(EXIT_CHECK_FAILED)
+
+
+def _get_requirement_symbol(requirement: "ServerRequirement") -> str:
+    if not requirement.met:
+        return "✗"
+    return "!" if requirement.warning else "✓"
 
 
 def _format_verification_summary(report: dict[str, Any]) -> str:

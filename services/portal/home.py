@@ -15,6 +15,7 @@ from services.portal.evaluation.evaluations import evaluations_page
 from services.portal.formatting import PageFormatter
 from services.portal.money.pages import PAYMENTS_PATH
 from services.portal.operator.audit import audit_page
+from services.portal.operator.policies import fetch_recently_switched_off_policies
 from services.portal.operator.system import system_status_page
 from services.portal.visit import PortalRequestContext
 
@@ -50,7 +51,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     part, cursor = query.get("part", ""), query.get("from")
     part = part if part in TASK_URGENCY_BY_QUEUE_TAB else "all"
-    queue, waiting, sittings, payers, applications = await asyncio.gather(
+    queue, waiting, sittings, payers, applications, switched_off = await asyncio.gather(
         none_if_forbidden_or_not_found(
             visit.api.get("/api/notification/v1/work", part=part, cursor=cursor, limit=ROWS_PER_PAGE)
         ),
@@ -59,6 +60,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/sittings")),
         none_if_forbidden_or_not_found(visit.api.get(PAYMENTS_PATH)),
         _fetch_own_applications(visit),
+        fetch_recently_switched_off_policies(visit),
     )
     queue = queue or {"items": [], "next": None, "counts": dict.fromkeys(TASK_URGENCY_BY_QUEUE_TAB, 0)}
     at_sittings = group_commission_sitting_tasks_by_tab(visit, (waiting or {"items": []})["items"])
@@ -74,6 +76,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         next=queue["next"],
         sittings=coming,
         payers=payers or [],
+        switched_off=switched_off,
         applications=applications["items"],
     )
 

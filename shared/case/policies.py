@@ -4,6 +4,7 @@ A policy refuses work that earlier releases accepted, so it is off until it is s
 regulation, and it applies to running cases at once.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -26,6 +27,11 @@ class PolicySettings:
 
     latest_events: dict[tuple[str, str], PolicySet]
 
+    @classmethod
+    def from_events(cls, events: Iterable[PolicySet]) -> "PolicySettings":
+        """Build the settings from events in the order in which they were published."""
+        return cls({(event.provider, event.policy): event for event in events})
+
     def is_on(self, policy: Policy, provider: str) -> bool:
         event = self.latest_events.get((provider, policy))
         return event is not None and event.on
@@ -38,5 +44,4 @@ class PolicySettings:
 async def load_policies(work: UnitOfWork) -> PolicySettings:
     """Return the policies of all providers, as this service knows them. Each call costs one query."""
     rows = sorted(await work.load_events(POLICIES_SUBJECT), key=lambda row: row.version)
-    events = (work.parse_event(PolicySet, row) for row in rows)
-    return PolicySettings({(event.provider, event.policy): event for event in events})
+    return PolicySettings.from_events(work.parse_event(PolicySet, row) for row in rows)

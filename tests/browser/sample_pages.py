@@ -62,6 +62,7 @@ SAMPLE_PAGES = (
     SamplePage("account", "member-1", "/account"),
     SamplePage("first-operator", "", "/operator"),
     SamplePage("system", "operator", "/system"),
+    SamplePage("policies", "operator", "/policies"),
     SamplePage("staff", "operator", "/people"),
     SamplePage("new-person", "operator", "/people/open-account"),
     SamplePage("person", "operator", "/people/{executor}"),

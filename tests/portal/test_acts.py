@@ -29,7 +29,7 @@ RUSSIAN = {"Accept-Language": "ru"}
 
 
 def operator_browser(**answers):
-    api, requests = stub_api(**answers)
+    api, requests = stub_api(**{"policies": [], **answers})
     return portal_browser(api, session=fake_token(role="operator")), requests
 
 

@@ -132,6 +132,7 @@ HEALTHY_SYSTEM_RESPONSES = {
     "posts": [],
     "bodies": [],
     "commands": [],
+    "policies": [],
 }
 
 

@@ -44,7 +44,7 @@ def stub_api(**responses):
         return JSONResponse(configured)
 
     requests = []
-    app = Starlette(routes=[Route("/{path:path}", endpoint, methods=["GET", "POST"])])
+    app = Starlette(routes=[Route("/{path:path}", endpoint, methods=["GET", "POST", "PUT"])])
     return httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://interface"), requests
 
 

@@ -149,6 +149,20 @@ class TestDiagnosticCommands:
         needs = {(need["server"], need["name"]): need["met"] for need in demo.run_json("check")}
         assert needs["PostgreSQL", "version"]
 
+    async def test_check_names_the_policies_that_are_off_and_still_succeeds(self, demo: RunningDemo) -> None:
+        switched = demo.run("policy", "set", "karaganda-region", "four-eyes", "on")
+        assert switched.stdout == "four-eyes is on for karaganda-region.\n"
+        try:
+            on = [(policy["provider"], policy["name"]) for policy in demo.run_json("policy", "list") if policy["on"]]
+            result = demo.run("check")
+        finally:
+            demo.run_json("policy", "set", "karaganda-region", "four-eyes", "off")
+        assert on == [("karaganda-region", "four-eyes")]
+        assert result.returncode == 0
+        (line,) = (line for line in result.stdout.splitlines() if line.startswith("! Policies, four-eyes: off for"))
+        assert "sozak-social" in line
+        assert "karaganda-region" not in line
+
     async def test_trace_shows_events_as_a_tree(self, demo: RunningDemo) -> None:
         (registered,) = demo.run_json("trace", CASE_NUMBER)["facts"]
         assert (registered["type"], registered["service"]) == ("ApplicationRegistered", "intake")

@@ -1,6 +1,8 @@
 """REST routes to validate, publish and download legal acts as ZIP archives, and to announce calls for applications."""
 
-from fastapi import APIRouter, Depends, Request, Response, UploadFile
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Form, Request, Response, UploadFile
 
 from services.intake.access import INTAKE_API_PREFIX, OperatorCaller, OperatorCommandRequest
 from services.intake.act import handlers
@@ -14,6 +16,7 @@ from services.intake.act.schemas import (
     LegalActValidationResponse,
     build_act_validation_response,
 )
+from shared.case.policies import Policy
 from shared.identity.roles import Role
 from shared.refusal import NotFound
 from shared.web import openapi
@@ -58,7 +61,12 @@ async def validate_act_archive(file: UploadFile, language: RequestLanguage) -> L
     dependencies=[ACT_PARSING_CONCURRENCY_LIMIT],
 )
 async def publish_act_archive(
-    file: UploadFile, by: OperatorCommandRequest, language: RequestLanguage
+    file: UploadFile,
+    by: OperatorCommandRequest,
+    language: RequestLanguage,
+    policies: Annotated[
+        list[Policy] | None, Form(description="Policies to switch on for the provider, if the act is new")
+    ] = None,
 ) -> LegalActPublishedResponse:
     """Publish a legal act from a ZIP archive of its files.
 
@@ -67,7 +75,7 @@ async def publish_act_archive(
     """
     archive = await file.read()
     act = await parse_act_archive(archive)
-    accepted = await by.execute(handlers.publish_legal_act, act, archive)
+    accepted = await by.execute(handlers.publish_legal_act, act, archive, policies or ())
     return LegalActPublishedResponse(
         **accepted.model_dump(), **build_act_validation_response(act, language).model_dump()
     )

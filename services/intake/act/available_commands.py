@@ -7,10 +7,12 @@ from zoneinfo import ZoneInfo
 
 from services.intake.act import api
 from services.intake.act.figures import find_missing_reference_amount_date, list_reference_amount_codes
+from shared.case.policies import Policy
 from shared.procedure.act import LegalAct, RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.procedure.figures import OperatorEnteredReferenceAmounts, get_reference_amount_title
 from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.form import get_request_body_schema
 from shared.web.available_commands.offer import CandidateCommand
 
@@ -68,9 +70,12 @@ def _build_copy_act_for_region_command(
         api.publish_regional_copy_of_act,
         {"act": act, "procedure": procedure},
         preset_fields={name: default for name, default in OPTIONAL_FIELD_DEFAULTS.items() if name not in schemas},
-        choices={"also": others},
+        choices={
+            "also": others,
+            "policies": {policy: get_display_name_for_code("policies", policy, language) for policy in Policy},
+        },
         example={"code": act},  # this act already exists, so a dry run writes nothing
-        schema=schemas,
+        schema=schemas | {"policies": {"type": "array", "default": [*Policy]}},
     )
 
 

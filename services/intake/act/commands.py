@@ -16,6 +16,7 @@ from services.intake.act.refusals import (
 from services.intake.act.units import parse_towns_and_villages
 from shared.calendar.calendar import UnknownTimeZone as NoZone
 from shared.calendar.calendar import get_time_zone
+from shared.case.policies import Policy
 from shared.contracts.schema_names import published_as
 from shared.procedure.basics import Code, TrilingualName
 from shared.web.commands import (
@@ -63,6 +64,9 @@ class CopyLegalActForRegion(Command):
         examples=["Ақсуат / Аксуат / Aksuat"],
     )
     offices: dict[Code, TrilingualName] = Field({}, description="New names for the act's region-wide offices")
+    policies: tuple[Policy, ...] = Field(
+        (), max_length=len(Policy), description="Policies to switch on for the provider"
+    )
 
     @field_validator("registered")
     @classmethod

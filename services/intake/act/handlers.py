@@ -39,8 +39,10 @@ from services.intake.edition.editions import (
 )
 from services.intake.edition.refusals import LegalActNotInForce
 from services.intake.numbers import list_providers_that_issued_numbers
+from services.intake.policy.handlers import record_policy_changes
 from shared.case.figures import make_reference_amounts_event_subject
 from shared.case.loading import load_regulation_edition_contents
+from shared.case.policies import Policy
 from shared.contracts.intake import ActPapersPublished, FigureSet
 from shared.contracts.personal import Personal
 from shared.documents.published import (
@@ -90,7 +92,7 @@ async def adapt_act_for_region(
         await asyncio.to_thread(write_regional_copy_of_act, source, procedure, command, target)
         archive = pack_act_archive(target)
     try:
-        return await publish_legal_act(work, acting, await parse_act_archive(archive), archive)
+        return await publish_legal_act(work, acting, await parse_act_archive(archive), archive, command.policies)
     except ApplicationNumberPrefixTaken as refused:
         raise RequestedNumberPrefixAlreadyInUse(provider=refused.params["provider"]) from None
 
@@ -111,8 +113,12 @@ async def _locate_act_folder(work: UnitOfWork, code: str, temp_dir: Path) -> Pat
     return temp_dir / "act"
 
 
-async def publish_legal_act(work: UnitOfWork, _: ActorContext, act: ParsedLegalAct, archive: bytes) -> str:
+async def publish_legal_act(
+    work: UnitOfWork, _: ActorContext, act: ParsedLegalAct, archive: bytes, policies: Sequence[Policy]
+) -> str:
     """Publish all editions and document templates of a legal act atomically.
+
+    `policies` are switched on for the act's providers if the act is new. Amending an act never changes them.
 
     Raise CodeReservedByBuiltInLegalAct if a built-in act has the same code. Raise ApplicationNumberPrefixTaken or
     OfficeCodeAlreadyInUse if another service provider uses its number prefix or office code.
@@ -121,9 +127,10 @@ async def publish_legal_act(work: UnitOfWork, _: ActorContext, act: ParsedLegalA
         LegalActAggregate, LegalActAggregate.create_id(act.code)
     ) or LegalActAggregate(act.code)
     await _require_unique_act_identifiers(work, act)
-    offices = [
-        derive_provider_encryption_key_id(located.published.edition.procedure.provider.code) for located in act.editions
-    ]
+    providers = [located.published.edition.procedure.provider.code for located in act.editions]
+    if policies and act.code not in {e.act.code for e in await load_regulation_edition_contents(work.store)}:
+        await record_policy_changes(work, providers, policies, on=True)
+    offices = [derive_provider_encryption_key_id(provider) for provider in providers]
     await work.vault.create_keys(offices)
     await work.load_person_keys(offices)
     for edition in (located.published.edition for located in act.editions):

@@ -9,6 +9,7 @@ from starlette.datastructures import UploadFile
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.operator.policies import POLICIES_API_PATH
 from services.portal.visit import PortalRequestContext
 
 LEGAL_ACTS_API_PATH = f"{INTAKE_API_PATH}/acts"
@@ -23,21 +24,26 @@ async def legal_acts_page(visit: PortalRequestContext) -> Response:
         return await _render_legal_acts_page(visit)
     async with visit.request.form() as form:
         upload, key, only_check = form.get("file"), str(form.get("key", "")), "check" in form
+        policies = {"policies": form.getlist("policies")}
         file = {"file": (upload.filename, await upload.read())} if isinstance(upload, UploadFile) else None
     try:
         if only_check:
             checked = await visit.api.send_request("POST", f"{LEGAL_ACTS_API_PATH}/checks", files=file)
-            return await _render_legal_acts_page(visit, checked=checked.json())
-        result = await visit.api.send_command("POST", LEGAL_ACTS_API_PATH, key, files=file)
+            return await _render_legal_acts_page(visit, checked=checked.json(), chosen=policies["policies"])
+        result = await visit.api.send_command("POST", LEGAL_ACTS_API_PATH, key, files=file, data=policies)
     except ApiError as problem:
         if problem.status == 401:
             raise
-        return await _render_legal_acts_page(visit, problem.status, problem=visit.describe_error(problem))
+        return await _render_legal_acts_page(
+            visit, problem.status, problem=visit.describe_error(problem), chosen=policies["policies"]
+        )
     return visit.redirect_with_message(visit.translate("publish-act"), f"/acts/{result['act']}")
 
 
 async def _render_legal_acts_page(visit: PortalRequestContext, status: int = 200, **values: Any) -> Response:
-    return visit.render_page("operator/acts.html", status, acts=await visit.api.get(LEGAL_ACTS_API_PATH), **values)
+    acts, policies = await asyncio.gather(visit.api.get(LEGAL_ACTS_API_PATH), visit.api.get(POLICIES_API_PATH))
+    policy_titles = {policy["name"]: policy["title"] for policy in policies}
+    return visit.render_page("operator/acts.html", status, acts=acts, policy_titles=policy_titles, **values)
 
 
 async def legal_act_page(visit: PortalRequestContext) -> Response:

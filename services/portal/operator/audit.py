@@ -9,6 +9,7 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, none_if_forbidden_or_not_found
+from services.portal.operator.policies import fetch_recently_switched_off_policies
 from services.portal.visit import PortalRequestContext
 
 ACCESS_LOG_BATCH_SIZE = 100
@@ -17,7 +18,7 @@ ACCESS_LOG_BATCH_SIZE = 100
 
 async def audit_page(visit: PortalRequestContext) -> Response:
     """Show the auditor's start page, with a search for a case or a person."""
-    return visit.render_page("operator/audit.html")
+    return visit.render_page("operator/audit.html", switched_off=await fetch_recently_switched_off_policies(visit))
 
 
 async def case_history_page(visit: PortalRequestContext) -> Response:

@@ -14,6 +14,7 @@ from services.portal.formatting import PageFormatter
 from services.portal.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH, find_understaffed_commissions
 from services.portal.operator.outages import none_if_service_down
 from services.portal.operator.people import find_roles_with_no_user
+from services.portal.operator.policies import POLICIES_API_PATH
 from services.portal.visit import PortalRequestContext
 
 ServiceStatus = dict[str, Any]
@@ -28,12 +29,13 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
         f"{INTAKE_API_PATH}/posts",
         COMMISSIONS_AND_COUNCILS_API_PATH,
         f"{COMMISSIONS_AND_COUNCILS_API_PATH}/commands",
+        POLICIES_API_PATH,
     )
     services, lists = await asyncio.gather(
         asyncio.gather(*(_fetch_service_status(visit, name) for name in ALL_SERVICES)),
         asyncio.gather(*(none_if_service_down(visit.api.get(path)) for path in paths)),
     )
-    acts, posts, bodies, to_form = (items or [] for items in lists)
+    acts, posts, bodies, to_form, policies = (items or [] for items in lists)
     stuck = sorted((item for s in services for item in s["standing"]), key=lambda item: item["since"] or "")
     formatter = PageFormatter(visit.language, visit.api.now, {})
     current = [p for act in acts for p in act["procedures"] if p["in_force"] or formatter.is_not_yet_in_force(p)]
@@ -44,6 +46,7 @@ async def system_status_page(visit: PortalRequestContext) -> Response:
         "incomplete": find_understaffed_commissions(bodies),
     }
     values = {"services": services, "standing": stuck, "acts": current, "lacking": missing_setup}
+    values["policies_off"] = [policy for policy in policies if policy["is_provider_active"] and not policy["on"]]
     return visit.render_page("operator/system.html", 200, known=bool(acts), **values)
 
 

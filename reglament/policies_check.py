@@ -1,0 +1,43 @@
+"""The lines of `reglament check` that name the policies that are off.
+
+They are read from intake's database, because the command also works while the services are stopped.
+"""
+
+import asyncpg
+
+from deploy.postgres.provision import PostgresCluster, get_database_name
+from deploy.postgres.session import open_session
+from deploy.requirements import ServerRequirement
+from shared.case.loading import PUBLISHED_EDITIONS_SQL
+from shared.case.policies import POLICIES_SUBJECT, Policy, PolicySettings
+from shared.contracts.intake import EditionPublished, PolicySet
+from shared.procedure.editions import parse_edition
+
+SELECT_POLICY_EVENTS_SQL = "select data from events where subject = $1 order by version"
+
+
+async def check_policies(cluster: PostgresCluster) -> list[ServerRequirement]:
+    """Return one line for each policy. A policy that is off is the operator's choice, so it is only a warning.
+
+    Return nothing if intake's database cannot be read. Other lines of the check then give the reason.
+    """
+    try:
+        async with open_session(cluster.build_database_dsn(get_database_name("intake"))) as connection:
+            edition_rows = await connection.fetch(PUBLISHED_EDITIONS_SQL)
+            policy_rows = await connection.fetch(SELECT_POLICY_EVENTS_SQL, POLICIES_SUBJECT)
+    except (OSError, asyncpg.PostgresError, asyncpg.InterfaceError):
+        return []
+    editions = (parse_edition(EditionPublished.model_validate_json(row["data"]).edition) for row in edition_rows)
+    providers = sorted({published.edition.procedure.provider.code for published in editions})
+    settings = PolicySettings.from_events(PolicySet.model_validate_json(row["data"]) for row in policy_rows)
+    return [_describe_policy(policy, providers, settings) for policy in Policy if providers]
+
+
+def _describe_policy(policy: Policy, providers: list[str], settings: PolicySettings) -> ServerRequirement:
+    off = [provider for provider in providers if not settings.is_on(policy, provider)]
+    message = (
+        f"off for {', '.join(off)}; switch it on with `reglament policy set PROVIDER {policy} on`"
+        if off
+        else "on for every provider"
+    )
+    return ServerRequirement("Policies", policy, True, message, to_start=False, warning=bool(off))

@@ -1,0 +1,41 @@
+"""REST routes that list and switch the policies of service providers."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Request
+
+from services.intake.access import INTAKE_API_PREFIX, OperatorRequestWithoutDryRun
+from services.intake.policy import handlers
+from services.intake.policy.commands import SwitchPolicy
+from services.intake.policy.queries import list_provider_policies
+from services.intake.policy.schemas import ProviderPolicyResponse
+from shared.case.policies import Policy
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.web.access import allow_roles
+from shared.web.command_execution import CommandAcceptedResponse
+from shared.web.command_request import begin_unit_of_work_for_reading
+from shared.web.language import RequestLanguage
+
+router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["policies"])
+
+
+@router.get("/policies", summary="List the policies of service providers")
+async def list_policies(
+    request: Request,
+    caller: Annotated[Caller, Depends(allow_roles(Role.OPERATOR, Role.AUDITOR, Role.HEAD))],
+    language: RequestLanguage,
+) -> list[ProviderPolicyResponse]:
+    """Operators and auditors get the policies of all providers. A head gets those of their own provider."""
+    policies = await list_provider_policies(await begin_unit_of_work_for_reading(request, caller), language)
+    if caller.has_role(Role.OPERATOR) or caller.has_role(Role.AUDITOR):
+        return policies
+    return [policy for policy in policies if caller.has_role(Role.HEAD, provider=policy.provider)]
+
+
+@router.put("/providers/{provider}/policies/{name}", summary="Switch a provider's policy on or off")
+async def switch_policy(
+    provider: str, name: Policy, by: OperatorRequestWithoutDryRun, command: SwitchPolicy
+) -> CommandAcceptedResponse:
+    """The change applies to running cases too. The provider's head and the auditors are told if a policy goes off."""
+    return await by.execute(handlers.switch_policy, provider, name, command)

@@ -1,0 +1,32 @@
+"""Command handlers that switch a service provider's policies on or off."""
+
+from collections.abc import Iterable
+
+from services.intake.policy.commands import SwitchPolicy
+from shared.case.loading import load_regulation_edition_contents
+from shared.case.policies import POLICIES_SUBJECT, Policy, load_policies
+from shared.case.providers import UnknownServiceProvider
+from shared.contracts.intake import PolicySet
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
+
+
+async def switch_policy(work: UnitOfWork, _: ActorContext, provider: str, policy: Policy, command: SwitchPolicy) -> str:
+    """Switch one policy of a service provider. Raise UnknownServiceProvider if no procedure names that provider."""
+    known = {edition.procedure.provider.code for edition in await load_regulation_edition_contents(work.store)}
+    if provider not in known:
+        raise UnknownServiceProvider(known=sorted(known))
+    await record_policy_changes(work, [provider], [policy], on=command.on)
+    return provider
+
+
+async def record_policy_changes(
+    work: UnitOfWork, providers: Iterable[str], policies: Iterable[Policy], *, on: bool
+) -> None:
+    """Publish `PolicySet` for each of these policies at each of these providers, unless it is already set that way."""
+    current = await load_policies(work)
+    for provider in sorted(set(providers)):
+        for policy in sorted(set(policies)):
+            if current.is_on(policy, provider) != on:
+                event = PolicySet(happened_at=work.now, provider=provider, policy=policy, on=on)
+                work.record_integration_event(POLICIES_SUBJECT, event)

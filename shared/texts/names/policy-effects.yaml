@@ -1,0 +1,13 @@
+# What changes for the officials of a service provider while a policy is on.
+four-eyes:
+  kk: Шотты өзгерту, банктің төлемді қайтаруы және төлем ведомосы екінші қызметкер растағаннан кейін ғана күшіне енеді.
+  ru: Смена счёта, возврат выплаты банком и платёжная ведомость действуют только после подтверждения вторым сотрудником.
+  en: A changed bank account, a payment returned by the bank and a pay list count only after a second official confirms them.
+separate-duties:
+  kk: Өтінімді тіркеген немесе тексерген адам шешім қабылдамайды, шешім қабылдаған адам төлемейді. Ешкім өзіне рөл немесе комиссиядағы орын бермейді, ал комиссия тым шағын бола алмайды.
+  ru: Кто регистрировал или проверял заявку, тот не решает, а кто решал, тот не платит. Никто не даёт роль или место в комиссии самому себе, и комиссия не может быть слишком малой.
+  en: An official who registered or checked an application does not decide it, and one who decided does not pay. Nobody grants themselves a role or a seat, and a commission has a minimum size.
+strong-login:
+  kk: Қызметкерлер ЭЦҚ арқылы немесе құпиясөзбен және телефондағы қосымшаның кодымен кіреді. Бұл операторлар мен аудиторларға да қатысты. Кең тараған құпиясөздер қабылданбайды.
+  ru: Сотрудники входят по ЭЦП либо по паролю и коду из приложения на телефоне. Это касается и операторов с аудиторами. Распространённые пароли не принимаются.
+  en: Officials log in by certificate, or by password and a code from an app on their phone. This includes operators and auditors. Common passwords are refused.
