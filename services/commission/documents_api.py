@@ -61,7 +61,7 @@ async def list_printable_documents(
 ) -> list[PrintableDocumentListItem]:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    is_applicant = can_act_for_applicant(case, caller.account, work.now)
+    is_applicant = can_act_for_applicant(case, caller, work.now)
     kinds_and_urls = [
         *await _list_protocol_documents(work, case, caller),
         *await _list_contract_documents(work, case, caller, is_applicant),

@@ -58,7 +58,7 @@ async def list_printable_documents(
 @router.get("/reports/{step}/paper", name="paper", summary="A report as a PDF", **PDF_ROUTE_OPTIONS)
 async def download_report(request: Request, application: UUID, step: str, caller: CallerWithReadAccess) -> Response:
     work, case = await _load_case_with_read_access(request, application, caller)
-    if not can_act_for_applicant(case, caller.account, work.now):
+    if not can_act_for_applicant(case, caller, work.now):
         await log_data_access(request, caller, [application])
     location = build_document_location(
         "report", application, step, version=len(_get_report_history(case, step).versions)

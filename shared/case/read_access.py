@@ -34,11 +34,7 @@ async def require_read_access(store: EventStore, case: Case, caller: Caller, now
     Raises CallerLacksRoleInGovernmentOffice for an official of another provider, and UnknownApplication for any other
     caller without access.
     """
-    if (
-        can_act_for_applicant(case, caller.account, now)
-        or caller.has_role(Role.AUDITOR)
-        or is_involved_official(case, caller)
-    ):
+    if can_act_for_applicant(case, caller, now) or caller.has_role(Role.AUDITOR) or is_involved_official(case, caller):
         return
     if any(caller.has_role(role) for role in DECIDING_BODY_ROLES) and caller.account in await _load_invited_members(
         store, case

@@ -1,11 +1,14 @@
 """Decides who may act for an applicant: the applicant, and a representative until the power of attorney expires."""
 
+from collections.abc import Iterator
 from datetime import datetime, time, timedelta
-from uuid import UUID
 
+from shared.case.assignment import get_involved_offices
 from shared.case.case import Case
 from shared.case.refusals import UnknownApplication
 from shared.contracts.intake import Representative, RepresentativeNamed
+from shared.identity.counter_scope import CounterScope
+from shared.identity.tokens import Caller
 from shared.refusal import Forbidden
 
 
@@ -65,8 +68,30 @@ def get_power_of_attorney_end(case: Case, representative: Representative) -> dat
     return datetime.combine(representative.until + timedelta(days=1), time(), case.calendar.zone)
 
 
-def can_act_for_applicant(case: Case, account: UUID, now: datetime) -> bool:
-    """Return whether the account is the applicant's, or that of a representative with a valid power of attorney."""
+def is_case_in_scope(case: Case, scope: CounterScope | None) -> bool:
+    """Return whether a login with this scope reaches the case. A login without a scope is not limited."""
+    return scope is None or scope.covers_application(case.application, _iter_reading_offices(case))
+
+
+def require_case_in_scope(case: Case, caller: Caller) -> None:
+    """Raise UnknownApplication if the caller's password came from the counter of an office that cannot read the case."""
+    if not is_case_in_scope(case, caller.counter_scope):
+        raise UnknownApplication
+
+
+def _iter_reading_offices(case: Case) -> Iterator[str]:
+    yield case.registered.provider
+    yield from get_involved_offices(case)
+
+
+def can_act_for_applicant(case: Case, caller: Caller, now: datetime) -> bool:
+    """Return whether the caller is the applicant, or a representative with a valid power of attorney.
+
+    A caller whose password came from another office's counter is treated as a stranger.
+    """
+    account = caller.account
+    if not is_case_in_scope(case, caller.counter_scope):
+        return False
     if account == case.registered.applicant.account:
         return True
     representative = get_representative(case)
@@ -78,14 +103,15 @@ def can_act_for_applicant(case: Case, account: UUID, now: datetime) -> bool:
     return end is not None and now < end
 
 
-def require_can_act_for_applicant(case: Case, account: UUID, now: datetime, *, signing: bool = False) -> None:
-    """Check that the account may act for the applicant.
+def require_can_act_for_applicant(case: Case, caller: Caller, now: datetime, *, signing: bool = False) -> None:
+    """Check that the caller may act for the applicant.
 
     Raises PowerOfAttorneyExpired or UnknownApplication. With `signing`, raises RepresentativeMayNotSignContract if the
     representative may not sign.
     """
-    representative = get_representative(case)
-    if not can_act_for_applicant(case, account, now):
+    account, representative = caller.account, get_representative(case)
+    require_case_in_scope(case, caller)
+    if not can_act_for_applicant(case, caller, now):
         if representative and representative.account == account and representative.until:
             raise PowerOfAttorneyExpired(until=representative.until)
         raise UnknownApplication

@@ -20,6 +20,7 @@ from cryptography.hazmat.primitives.serialization import (
 from jwt.types import Options
 from pydantic import BaseModel, ConfigDict, ValidationError
 
+from shared.identity.counter_scope import CounterScope
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.refusal import Forbidden, Unauthenticated
 from shared.texts.languages import Language
@@ -72,6 +73,7 @@ class Caller(BaseModel):
     - `session`: the login session that issued the token.
     - `holder`: a hash of the user's personal or business id number (IIN or BIN). It is used to check that a signing
       certificate belongs to this user.
+    - `counter_scope`: set if the user's password came from a counter clerk's code, and so opens only some of their cases.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -82,6 +84,7 @@ class Caller(BaseModel):
     expires_at: datetime
     session: UUID | None = None
     holder: str | None = None
+    counter_scope: CounterScope | None = None
 
     def has_role(self, role: Role, provider: str | None = None, body: UUID | None = None) -> bool:
         """Return True if the caller has this role.
@@ -116,6 +119,7 @@ def issue_token(
     lifetime: timedelta,
     session: UUID | None = None,
     holder: str | None = None,
+    counter_scope: CounterScope | None = None,
 ) -> str:
     """Return a signed access token for the account, valid for `lifetime` from now (system time)."""
     now = datetime.now(UTC)
@@ -128,6 +132,7 @@ def issue_token(
         "grants": [grant.model_dump(mode="json", exclude_none=True) for grant in grants],
         **({"sid": str(session)} if session else {}),
         **({"holder": holder} if holder else {}),
+        **({"counter": counter_scope.model_dump(mode="json")} if counter_scope else {}),
     }
     return jwt.encode(claims, key, algorithm=_JWT_ALGORITHM)
 
@@ -159,6 +164,7 @@ def _decode_signed_token(public_key: bytes, token: str) -> Caller:
                 "expires_at": datetime.fromtimestamp(claims["exp"], UTC),
                 "session": claims.get("sid"),
                 "holder": claims.get("holder"),
+                "counter_scope": claims.get("counter"),
             }
         )
     except (jwt.InvalidTokenError, ValidationError, ValueError, OverflowError, TypeError) as error:

@@ -11,7 +11,7 @@ from services.commission.contract.domain import GrantContract, GrantContractTerm
 from services.commission.contract.refusals import NotAContractParty
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.representation import get_representative, require_can_act_for_applicant
+from shared.case.representation import get_representative, require_can_act_for_applicant, require_case_in_scope
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
@@ -134,6 +134,7 @@ async def _load_contract_and_case(
     work: UnitOfWork, acting: ActorContext, application: UUID
 ) -> tuple[GrantContract, Case]:
     case = await load_case(work, application)
+    require_case_in_scope(case, acting.caller)
     contract = await work.load_aggregate(GrantContract, contract_stream_id(application))
     acting.require_current_version(contract)
     return contract, case
@@ -148,7 +149,7 @@ def _is_acting_as_representative(work: UnitOfWork, acting: ActorContext, case: C
     applicant, representative = case.registered.applicant.account, get_representative(case)
     if acting.account == applicant or representative is None or representative.account != acting.account:
         return False
-    require_can_act_for_applicant(case, acting.account, work.now, signing=True)
+    require_can_act_for_applicant(case, acting.caller, work.now, signing=True)
     work.actor = replace(work.actor, on_behalf=applicant)
     return True
 

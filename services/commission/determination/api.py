@@ -85,7 +85,7 @@ async def replace_decision_with_refusal(
 async def download_decision(application: UUID, request: Request, caller: DecisionReaderCaller) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    if not can_act_for_applicant(case, caller.account, work.now):
+    if not can_act_for_applicant(case, caller, work.now):
         require_involved_official(case, caller)
         await log_data_access(request, caller, [application])
     elif not is_visible_to_applicant(case):

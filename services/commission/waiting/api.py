@@ -18,6 +18,8 @@ from services.commission.sitting.access import load_sittings
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.tasks import SittingTask, iter_pending_tasks
 from services.commission.waiting.schemas import PendingCommissionTask, build_task_response
+from shared.case.loading import load_case
+from shared.case.representation import is_case_in_scope
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -57,6 +59,7 @@ async def list_my_tasks(
             language,
         )
         for party, e in await query_unsigned_contracts(work.store, caller)
+        if caller.counter_scope is None or is_case_in_scope(await load_case(work, e.application), caller.counter_scope)
     ]
     for sitting, entries in await _load_open_sittings(work, caller):
         day = sitting.to_local_date(work.now)

@@ -180,7 +180,7 @@ async def load_case_with_access_check(request: Request, application: UUID, calle
     case = await read_case(request, application)
     now = await get_service_node(request).clock.now()
     await require_read_access(get_service_node(request).store, case, caller, now)
-    if not can_act_for_applicant(case, caller.account, now):
+    if not can_act_for_applicant(case, caller, now):
         await log_data_access(request, caller, [application])
     return case
 

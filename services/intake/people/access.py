@@ -25,11 +25,7 @@ def require_recipient_list_access(case: Case, caller: Caller, now: datetime) -> 
 
     If not, raise CallerLacksRoleInGovernmentOffice for an official, or UnknownApplication for anyone else.
     """
-    if (
-        caller.has_role(Role.AUDITOR)
-        or is_involved_official(case, caller)
-        or can_act_for_applicant(case, caller.account, now)
-    ):
+    if caller.has_role(Role.AUDITOR) or is_involved_official(case, caller) or can_act_for_applicant(case, caller, now):
         return
     role = next((role for role in OFFICIAL_ROLES if caller.has_role(role)), None)
     raise CallerLacksRoleInGovernmentOffice(role=role) if role else UnknownApplication

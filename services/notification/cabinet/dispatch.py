@@ -14,6 +14,7 @@ from services.notification.cabinet import projections
 from services.notification.cabinet.mailbox import WebSocketOutgoingQueue
 from services.notification.cabinet.projections import ApplicationStateRow
 from shared.calendar.clock import Clock
+from shared.identity.counter_scope import CounterScope
 from shared.kernel.store.event_store import START_POSITION, EventStore, EventStorePosition
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
@@ -28,13 +29,18 @@ class ApplicationUpdatesSubscriber:
     """One WebSocket's subscription to all applications of an account, or to a single application.
 
     `reader` is the account of the applicant or representative who subscribes to a single application. That account's
-    access is checked again for every change.
+    access is checked again for every change. `counter_scope` limits a subscriber whose password came from a counter.
     """
 
     mailbox: WebSocketOutgoingQueue
     account: UUID | None = None
     application: str | None = None
     reader: UUID | None = None
+    counter_scope: CounterScope | None = None
+
+    def enqueue_changes(self, rows: Iterable[ApplicationStateRow], position: EventStorePosition) -> None:
+        """Queue the changed rows that the subscriber's login reaches."""
+        self.mailbox.enqueue_newer_application_states((r for r in rows if r.is_in_scope(self.counter_scope)), position)
 
     def select_relevant_changes(self, changes: "ChangedApplicationsIndex") -> list[ApplicationStateRow]:
         """Return the changed rows that this subscriber should receive."""
@@ -97,7 +103,7 @@ class ApplicationUpdatesDispatcher:
             self._subscribers.add(subscriber)
         try:
             after, now = subscriber.mailbox.cursor.position, await self.clock.now()
-            subscriber.mailbox.enqueue_newer_application_states(
+            subscriber.enqueue_changes(
                 *await projections.fetch_changed_applications(
                     self.store, after, now, subscriber.account, subscriber.application
                 )
@@ -138,5 +144,5 @@ class ApplicationUpdatesDispatcher:
         rows, position = await projections.fetch_changed_applications(self.store, self._position, now)
         changes = ChangedApplicationsIndex(rows, now)
         for subscriber in self._subscribers if rows or position != self._position else ():
-            subscriber.mailbox.enqueue_newer_application_states(subscriber.select_relevant_changes(changes), position)
+            subscriber.enqueue_changes(subscriber.select_relevant_changes(changes), position)
         self._position = position

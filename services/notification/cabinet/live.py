@@ -98,7 +98,7 @@ async def serve_application_updates_socket(websocket: WebSocket) -> None:
         return
     store_id = str(await shared.node.store.pool.fetchval(SELECT_EVENT_STORE_ID_SQL))[:8]
     subscriber = ApplicationUpdatesSubscriber(
-        WebSocketOutgoingQueue(decode_cursor_text(hello.cursor, store_id)), *scope
+        WebSocketOutgoingQueue(decode_cursor_text(hello.cursor, store_id)), *scope, caller.counter_scope
     )
     sender = ApplicationStateSender(socket, shared, subscriber.mailbox, store_id, hello.language or caller.language)
     with OPEN_SOCKETS_GAUGE.track_inprogress():
@@ -125,7 +125,7 @@ async def _authorise_subscription(
     row = await projections.find_application(shared.node.store, application)
     if row is None:
         raise NotFound
-    if not row.is_visible_to_account(caller.account, await shared.node.clock.now()):
+    if not row.is_in_cabinet_of(caller, await shared.node.clock.now()):
         if not any(caller.has_role(role) for role in APPLICATION_READER_ROLES):
             raise NotFound
         require_read_access(caller, row)

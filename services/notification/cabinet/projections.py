@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from uuid import UUID
 
-from pydantic_core import to_json
+from pydantic_core import from_json, to_json
 
 from services.notification.cabinet.messages import build_applicant_messages
 from services.notification.cabinet.state import build_application_state
@@ -17,6 +17,8 @@ from shared.case.assignment import get_responsible_executor
 from shared.case.loading import load_regulation_editions
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.case.representation import get_power_of_attorney_end, get_representative
+from shared.identity.counter_scope import CounterScope
+from shared.identity.tokens import Caller
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore, EventStorePosition
 from shared.procedure.display_names import compute_display_names_digest
@@ -100,6 +102,18 @@ class ApplicationStateRow:
         represents = account == self.representative and self.represented_until and now < self.represented_until
         return account == self.account or bool(represents)
 
+    def is_in_scope(self, scope: CounterScope | None) -> bool:
+        """Return whether a login with this scope reaches the application. A login without a scope is not limited."""
+        return (
+            scope is None
+            or self.provider in scope.offices
+            or scope.covers_application(UUID(self.application), from_json(self.state)["offices"])
+        )
+
+    def is_in_cabinet_of(self, caller: Caller, now: datetime) -> bool:
+        """Return whether the caller may see the application as its applicant or representative."""
+        return self.is_visible_to_account(caller.account, now) and self.is_in_scope(caller.counter_scope)
+
 
 def project_application(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     """Build the read model row of one application.
@@ -156,11 +170,19 @@ async def find_application(store: EventStore, application: UUID) -> ApplicationS
 
 
 async def list_applications_for_account(
-    store: EventStore, account: UUID, after: tuple[datetime, str] | None, limit: int, now: datetime
+    store: EventStore, caller: Caller, after: tuple[datetime, str] | None, limit: int, now: datetime
 ) -> list[ApplicationStateRow]:
-    """Return the account's own applications and those for which it is currently a representative, newest first."""
-    rows = await store.pool.fetch(SELECT_BY_ACCOUNT_SQL, account, *(after or (None, None)), limit, now)
-    return await _to_application_state_rows(store, rows)
+    """Return the caller's own applications and those for which the caller is a representative now, newest first."""
+    visible: list[ApplicationStateRow] = []
+    while len(visible) < limit:
+        rows = await store.pool.fetch(SELECT_BY_ACCOUNT_SQL, caller.account, *(after or (None, None)), limit, now)
+        visible += [
+            row for row in await _to_application_state_rows(store, rows) if row.is_in_scope(caller.counter_scope)
+        ]
+        if len(rows) < limit:
+            break
+        after = rows[-1]["registered_at"], rows[-1]["subject"]
+    return visible[:limit]
 
 
 async def fetch_changed_applications(

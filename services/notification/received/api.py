@@ -14,6 +14,7 @@ from services.notification.received.schemas import (
 from shared.case.loading import load_case
 from shared.case.payment_status import get_granted_benefit
 from shared.case.refusals import UnknownApplication
+from shared.case.representation import is_case_in_scope
 from shared.kernel.subscriptions.subscription import EventDependencyMissing
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
@@ -40,6 +41,8 @@ async def list_my_benefits(
             UnknownApplication, EventDependencyMissing
         ):  # The application's registration has not arrived yet.
             case = await load_case(work, row["application"])
+            if not is_case_in_scope(case, caller.counter_scope):
+                continue
             if row["gives"]:
                 benefits.append(build_benefit_from_recipient_list(case, row, language))
             elif gives := get_granted_benefit(case):

@@ -1,0 +1,42 @@
+"""The limits of a password that was chosen with a counter clerk's code.
+
+The clerk saw the code and could have used it. So such a password opens only the cases that the clerk's office may read
+anyway, and the applications that were started with this password.
+"""
+
+import hashlib
+from collections.abc import Iterable
+from uuid import UUID, uuid4
+
+from pydantic import BaseModel, ConfigDict
+
+RANDOM_ID_PREFIX_BYTES = 10
+
+
+class CounterScope(BaseModel):
+    """What a password from a counter opens.
+
+    - `offices`: the providers and other offices whose clerks have identified the holder.
+    - `key`: identifies the password. It stays the same when the holder changes the password or an office is added.
+    """
+
+    model_config = ConfigDict(frozen=True, extra="ignore")
+
+    offices: tuple[str, ...]
+    key: UUID
+
+    def covers_application(self, application: UUID, offices: Iterable[str]) -> bool:
+        """Return whether the password opens an application that the given offices may read."""
+        return any(office in self.offices for office in offices) or application == self._mark_id(application)
+
+    def create_application_id(self) -> UUID:
+        """Return a new id for an application that is started with this password.
+
+        The id ends in a digest of its random beginning and `key`. Every service can therefore recognise the application
+        from the access token alone, even if the token is older than the application.
+        """
+        return self._mark_id(uuid4())
+
+    def _mark_id(self, application: UUID) -> UUID:
+        prefix = application.bytes[:RANDOM_ID_PREFIX_BYTES]
+        return UUID(bytes=prefix + hashlib.blake2b(prefix, key=self.key.bytes, digest_size=16 - len(prefix)).digest())
