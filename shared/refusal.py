@@ -143,6 +143,13 @@ class RequestBodyTooLarge(Refused, code="too-large"):
     param_names = ("megabytes",)
 
 
+class RequestNestedTooDeeply(Refused, code="nested-too-deeply"):
+    """The request's lists and objects are nested more than `levels` deep. It is reported as the cause of `malformed`."""
+
+    status = 400
+    param_names = ("levels",)
+
+
 class InvalidInput(Refused):
     """Fields of the request are missing or invalid. The response lists each of them."""
 

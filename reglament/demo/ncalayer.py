@@ -30,6 +30,7 @@ async def serve_ncalayer_socket(socket: WebSocket, authority: DemoCertificateAut
     except (
         WebSocketDisconnect,
         ValueError,
+        RecursionError,
         KeyError,
     ):  # The client disconnected or sent something other than JSON text.
         return

@@ -24,6 +24,7 @@ from services.portal.catalogue import catalogue_page, public_service_page
 from services.portal.command import command_form_page, download_document_to_sign, download_table_template
 from services.portal.demonstration import demonstration_page, detect_demo_installation
 from services.portal.evaluation import pages as evaluation
+from services.portal.form_limits import FormLimit, get_form_limit, refuse_oversized_form
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.home import home_page
 from services.portal.login import log_in, log_out
@@ -59,6 +60,7 @@ ROUTES: tuple[PageRoute, ...] = (
     *live.ROUTES,
     ("/", home_page, ()),
     ("/login", log_in, GET_AND_POST),
+    ("/login/resume", log_in, GET_AND_POST),
     ("/logout", log_out, ("POST",)),
     ("/account", account_page, GET_AND_POST),
     ("/papers", verify_document_page, GET_AND_POST),
@@ -87,8 +89,6 @@ ROUTES: tuple[PageRoute, ...] = (
     ),
 )
 """All routes of the portal. The first one that matches a request handles it."""
-MAX_FORM_BYTES = 100_000_000
-"""The size limit of a form including all its scans. The API also limits each scan."""
 KEEPALIVE_SECONDS = 3.0
 """How long the portal keeps an idle connection to the API open.
 
@@ -121,20 +121,18 @@ def create_portal_app(
 
 
 def _build_route(path: str, page: PageHandler, methods: tuple[str, ...]) -> Route:
-    return Route(path, _wrap_page_handler_as_endpoint(page), methods=methods or ("GET",))
+    return Route(path, _wrap_page_handler_as_endpoint(page, get_form_limit(path)), methods=methods or ("GET",))
 
 
-def _wrap_page_handler_as_endpoint(page: PageHandler) -> Callable[[Request], Awaitable[Response]]:
+def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormLimit) -> Callable[[Request], Awaitable[Response]]:
     async def handle_page_request(request: Request) -> Response:
         visit = PortalRequestContext.from_request(request)
         try:
             if request.method == "POST" and _is_cross_site(request):
                 raise ForgedForm
-            if _content_length(request) > MAX_FORM_BYTES:
-                return visit.render_page("problem.html", 413, problem=visit.build_portal_error("too-large"))
             await renew_session(visit)
             await detect_demo_installation(visit)
-            response = await page(visit)
+            response = await refuse_oversized_form(visit, limit) or await page(visit)
         except ApiError as problem:
             query = request.url.query
             if problem.status == 401 and request.method != "POST":
@@ -162,17 +160,6 @@ async def _not_found_page(visit: PortalRequestContext) -> Response:
 async def _server_error_page(request: Request, _: Exception) -> Response:
     visit = PortalRequestContext.from_request(request)
     return visit.render_page("problem.html", 500, problem=visit.build_portal_error("no-answer"))
-
-
-def _content_length(request: Request) -> int:
-    """Return the length of the request body in bytes.
-
-    A chunked body has no declared length, so a value above the size limit is returned and the request is rejected.
-    Browsers always declare the length of a form.
-    """
-    return (
-        MAX_FORM_BYTES + 1 if "transfer-encoding" in request.headers else int(request.headers.get("content-length", 0))
-    )
 
 
 def _is_cross_site(request: Request) -> bool:

@@ -39,8 +39,7 @@ def build(store: EventStore, vault: KeyVault, clock: Clock) -> ServiceNode:
 
 def app(node: ServiceNode, public_key: Ed25519PublicKey, secret: bytes) -> FastAPI:
     """Build the scoring service's REST API."""
-    body_limits = imports.REQUEST_BODY_LIMITS_BY_PATH
-    api = create_app("Scoring", "1", API_PREFIX, public_key, secret, larger_bodies=body_limits)
+    api = create_app("Scoring", "1", API_PREFIX, public_key, secret)
     api.state.node, api.state.readiness = node, node.check_readiness
     for router in (
         bodies.router,

@@ -1,87 +1,182 @@
-"""Read each request body once, up to a size limit, before any route sees it."""
+"""Read each request body once and bound it, before the route parses it.
 
+A JSON route's size limit follows from its request model. An upload route declares its limit with `limit_upload`.
+"""
+
+import json
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from math import ceil
 from typing import Any
 
-from starlette.datastructures import Headers
-from starlette.requests import ClientDisconnect
+from fastapi import FastAPI
+from fastapi.exceptions import RequestValidationError
+from fastapi.params import Form
+from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
+from pydantic import TypeAdapter
+from starlette.requests import ClientDisconnect, Request
+from starlette.responses import Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from shared.refusal import RequestBodyTooLarge
-from shared.web.problem import build_problem_response
+from shared.refusal import InvalidInput, MalformedRequestBody, RequestBodyTooLarge, RequestNestedTooDeeply
+from shared.texts.languages import choose_locale
+from shared.web.access import RoleGuard, find_token_error
+from shared.web.body_bounds import MAX_NESTING_LEVELS, ValueBounds, derive_value_bounds, find_excess_entries
+from shared.web.field_errors import describe_refusal_as_field_error, translate_validation_errors
+from shared.web.problem import MAX_REPORTED_FIELD_ERRORS, build_problem_response
+from shared.web.route_inspection import iter_dependencies
 
+BYTES_PER_KILOBYTE = 1000
 BYTES_PER_MEGABYTE = 1_000_000
-MAX_BODY_DRAIN_AS_MULTIPLE_OF_LIMIT = 10
-FORM_OVERHEAD_MEGABYTES = 1
+DEFAULT_MAX_BODY_BYTES = BYTES_PER_MEGABYTE
+"""The limit where neither the route nor its model sets a lower one."""
+WHITESPACE_ALLOWANCE_BYTES = 2000
+"""Added to the size that a model allows, for blanks around the values."""
+FORM_OVERHEAD_BYTES = BYTES_PER_MEGABYTE
 """Extra size allowed for the multipart form around an uploaded file."""
+MAX_DISCARDED_BYTES = 200 * BYTES_PER_MEGABYTE
+"""How much of a refused body is read and discarded. A client that is still sending would not see the error."""
+MAX_BODY_BYTES_EXTENSION = "x-max-body-bytes"
+"""The field of an OpenAPI operation that states its size limit."""
+
+
+def limit_upload(megabytes: int) -> dict[str, int]:
+    """Return the `openapi_extra` of a route that accepts a file of up to this size."""
+    return {MAX_BODY_BYTES_EXTENSION: megabytes * BYTES_PER_MEGABYTE}
+
+
+@dataclass
+class RouteBodyRules:
+    """What one route accepts as a body. Each rule is derived when a request first needs it."""
+
+    route: RouteContext
+
+    @cached_property
+    def path_pattern(self) -> re.Pattern[str]:
+        pattern: re.Pattern[str] = self.route.path_regex
+        return pattern
+
+    @cached_property
+    def requires_login(self) -> bool:
+        return any(isinstance(call, RoleGuard) for call in iter_dependencies(self.route.dependant))
+
+    @cached_property
+    def json_bounds(self) -> ValueBounds | None:
+        """The bounds of the route's JSON body, or None if the route takes a form or no body."""
+        body = self.route.body_field
+        if body is None or isinstance(body.field_info, Form):
+            return None
+        schema = TypeAdapter(body.field_info.annotation).json_schema()
+        return derive_value_bounds(schema, schema.get("$defs", {}))
+
+    @cached_property
+    def max_bytes(self) -> int:
+        if declared := (self.route.openapi_extra or {}).get(MAX_BODY_BYTES_EXTENSION):
+            return int(declared)
+        if self.json_bounds is None:
+            return DEFAULT_MAX_BODY_BYTES
+        size = min(self.json_bounds.max_bytes + WHITESPACE_ALLOWANCE_BYTES, DEFAULT_MAX_BODY_BYTES)
+        return ceil(size / BYTES_PER_KILOBYTE) * BYTES_PER_KILOBYTE
+
+
+def list_route_body_rules(app: FastAPI) -> Mapping[str, list[RouteBodyRules]]:
+    """Return the rules of the app's HTTP routes by method, in the order in which the router tries the routes."""
+    rules: dict[str, list[RouteBodyRules]] = {}
+    for route in iter_route_contexts(app.routes):
+        if isinstance(route.original_route, APIRoute):
+            for method in route.methods or ():
+                rules.setdefault(method, []).append(RouteBodyRules(route))
+    return rules
 
 
 class BodyLimitMiddleware:
-    """Rejects an oversized body with RequestBodyTooLarge, and stores an accepted body in `request.state.body`.
+    """Rejects a body that exceeds its route's bounds, and stores an accepted body in `request.state.body`.
 
-    The default limit is `megabytes`. `limits_by_path` maps path patterns, such as document uploads, to higher limits
-    that apply only to authenticated callers. If the client disconnects before the body is complete, the request is
+    If the route requires a login and the caller has no valid token, the body is discarded. The route then refuses the
+    caller as usual, with nothing to parse. If the client disconnects before the body is complete, the request is
     dropped.
     """
 
-    def __init__(
-        self,
-        app: ASGIApp,
-        megabytes: int = 1,
-        limits_by_path: Mapping[str, int] | None = None,
-        is_authenticated: Callable[[Scope], bool] = lambda _: True,
-    ) -> None:
-        self.app, self.is_authenticated = app, is_authenticated
-        self.megabytes = megabytes
-        self.limits_by_path = limits_by_path or {}
+    def __init__(self, app: ASGIApp, api: FastAPI) -> None:
+        self.app, self.api = app, api
+
+    @cached_property
+    def _rules_by_method(self) -> Mapping[str, list[RouteBodyRules]]:
+        return list_route_body_rules(self.api)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
             return await self.app(scope, receive, send)
-        megabytes = self._get_limit_megabytes(scope)
-        form_overhead = FORM_OVERHEAD_MEGABYTES if megabytes > self.megabytes and _is_multipart_form(scope) else 0
+        request = Request(scope)
+        rules = self._find_rules(scope)
+        is_anonymous = rules is not None and rules.requires_login and find_token_error(request) is not None
+        max_bytes = rules.max_bytes if rules else DEFAULT_MAX_BODY_BYTES
         try:
-            body = await _read_request_body(receive, (megabytes + form_overhead) * BYTES_PER_MEGABYTE)
+            body = await _read_request_body(receive, 0 if is_anonymous else _add_form_overhead(request, max_bytes))
         except ClientDisconnect:
             return None
-        if body is None:
-            refusal = build_problem_response(
-                scope, RequestBodyTooLarge(megabytes=megabytes), headers={"Connection": "close"}
-            )
+        if body is None and not is_anonymous:
+            too_large = RequestBodyTooLarge(megabytes=f"{max_bytes / BYTES_PER_MEGABYTE:g}")
+            refusal: Response | None = build_problem_response(scope, too_large, headers={"Connection": "close"})
+        else:
+            refusal = _check_json(request, body, rules.json_bounds) if body and rules and rules.json_bounds else None
+        if refusal:
+            scope["route"] = rules and rules.route.original_route  # the request log needs the route
             return await refusal(scope, receive, send)
         state = scope.setdefault("state", {})
-        state["body"] = body
+        state["body"] = body or b""
         del body
         return await self.app(scope, _build_asgi_receive_replaying_body(state, receive), send)
 
-    def _get_limit_megabytes(self, scope: Scope) -> int:
-        limits = [limit for pattern, limit in self.limits_by_path.items() if re.fullmatch(pattern, scope["path"])]
-        return limits[0] if limits and self.is_authenticated(scope) else self.megabytes
+    def _find_rules(self, scope: Scope) -> RouteBodyRules | None:
+        """Return the rules of the route that will handle the request. GET routes parse no body, so they have none."""
+        candidates = () if scope["method"] == "GET" else self._rules_by_method.get(scope["method"], ())
+        return next((rules for rules in candidates if rules.path_pattern.match(scope["path"])), None)
 
 
-def _is_multipart_form(scope: Scope) -> bool:
-    return Headers(scope=scope).get("content-type", "").startswith("multipart/")
+def _add_form_overhead(request: Request, max_bytes: int) -> int:
+    is_upload = max_bytes > DEFAULT_MAX_BODY_BYTES and request.headers.get("content-type", "").startswith("multipart/")
+    return max_bytes + FORM_OVERHEAD_BYTES if is_upload else max_bytes
 
 
-async def _read_request_body(receive: Receive, limit: int) -> bytes | None:
-    """Return the whole request body, or None if it exceeds the size limit.
+def _check_json(request: Request, body: bytes, bounds: ValueBounds) -> Response | None:
+    """Return the refusal of a JSON body that has too many entries or is nested too deeply, or else None.
 
-    An oversized body is still read and discarded, up to MAX_BODY_DRAIN_AS_MULTIPLE_OF_LIMIT times the limit. Otherwise a
-    client that is still sending would not see the error.
+    Most bodies have too few commas and brackets for either, and are not parsed here.
     """
+    if body.count(b",") < MAX_REPORTED_FIELD_ERRORS and body.count(b"[") + body.count(b"{") <= MAX_NESTING_LEVELS:
+        return None
+    language = choose_locale(request.headers.get("accept-language"))
+    try:
+        value = json.loads(body)
+        errors = find_excess_entries(value, bounds)
+    except ValueError:
+        return None  # The route reports invalid JSON.
+    except (RecursionError, RequestNestedTooDeeply):
+        cause = describe_refusal_as_field_error(RequestNestedTooDeeply(levels=MAX_NESTING_LEVELS), language)
+        return build_problem_response(request.scope, MalformedRequestBody(), errors=[cause])
+    if not errors:
+        return None
+    translated = translate_validation_errors(RequestValidationError(errors, body=value), language)
+    return build_problem_response(request.scope, InvalidInput(), errors=translated)
+
+
+async def _read_request_body(receive: Receive, max_bytes: int) -> bytes | None:
+    """Return the whole request body, or None if it exceeds the size limit."""
     chunks: list[bytes] = []
     length, has_more = 0, True
-    while has_more and length <= MAX_BODY_DRAIN_AS_MULTIPLE_OF_LIMIT * limit:
+    while has_more and length <= MAX_DISCARDED_BYTES:
         message = await receive()
         if message["type"] == "http.disconnect":
             raise ClientDisconnect
         chunk = message.get("body", b"")
         length += len(chunk)
-        if length <= limit:
+        if length <= max_bytes:
             chunks.append(chunk)
         has_more = message.get("more_body", False)
-    return b"".join(chunks) if length <= limit else None
+    return b"".join(chunks) if length <= max_bytes else None
 
 
 def _build_asgi_receive_replaying_body(state: dict[str, Any], receive: Receive) -> Receive:

@@ -1,7 +1,8 @@
 """Translate validation errors into per-field messages in the caller's language."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import islice
 from typing import Any
 
 from fastapi.exceptions import RequestValidationError
@@ -10,12 +11,12 @@ from shared.refusal import Refused
 from shared.texts.commands import get_invalid_format_message
 from shared.texts.languages import Language
 from shared.texts.texts import render_field_error_text, render_problem_text
-from shared.web.problem import RequestFieldError
+from shared.web.problem import MAX_REPORTED_FIELD_ERRORS, RequestFieldError
 
 
 def translate_validation_errors(error: RequestValidationError, language: Language) -> list[RequestFieldError]:
-    """Return the location, the error and the fix for every invalid field. Submitted values are never echoed."""
-    errors = error.errors()
+    """Return the location, the error and the fix for the first invalid fields. Submitted values are never echoed."""
+    errors = error.errors()[:MAX_REPORTED_FIELD_ERRORS]
     return [
         _translate_error(item, error.body, language)
         for item in errors
@@ -86,20 +87,27 @@ For example, `minLength` maps to the error `string_too_short` and its parameter 
 
 
 def list_field_errors_of_refusal(refused: Refused, language: Language) -> list[RequestFieldError]:
-    """Return the errors in individual request fields that a `Refused` exception describes.
+    """Return the first errors in individual request fields that a `Refused` exception describes.
 
     The exception may carry further refusals in `other_refusals`. Their field errors are included too.
     """
-    schema_problems = [_translate_schema_error(*schema_error, language) for schema_error in refused.schema_violations]
+    return list(islice(_iter_field_errors_of_refusal(refused, language), MAX_REPORTED_FIELD_ERRORS))
+
+
+def _iter_field_errors_of_refusal(refused: Refused, language: Language) -> Iterator[RequestFieldError]:
+    for schema_error in refused.schema_violations:
+        yield _translate_schema_error(*schema_error, language)
     if refused.field:
-        text = render_problem_text(refused.code(), language, refused.params)
-        what = f"{text.title}. {text.detail.rstrip('.')}" if text.detail else text.title
-        schema_problems.append(
-            RequestFieldError(place="body", pointer=refused.field, what=what, how=text.fix, code=refused.code())
-        )
-    return schema_problems + [
-        problem for other in refused.other_refusals for problem in list_field_errors_of_refusal(other, language)
-    ]
+        yield describe_refusal_as_field_error(refused, language)
+    for other in refused.other_refusals:
+        yield from _iter_field_errors_of_refusal(other, language)
+
+
+def describe_refusal_as_field_error(refused: Refused, language: Language) -> RequestFieldError:
+    """Describe a refusal as an error in the body's field `refused.field`, or in the whole body if that is empty."""
+    text = render_problem_text(refused.code(), language, refused.params)
+    what = f"{text.title}. {text.detail.rstrip('.')}" if text.detail else text.title
+    return RequestFieldError(place="body", pointer=refused.field, what=what, how=text.fix, code=refused.code())
 
 
 def _translate_schema_error(pointer: str, rule: str, allowed: object, language: Language) -> RequestFieldError:

@@ -10,6 +10,7 @@ from pydantic import BaseModel
 from shared.contracts.schema_names import apply_pinned_names
 from shared.texts.texts import load_problem_texts
 from shared.web.access import allow_anyone
+from shared.web.body_limit import MAX_BODY_BYTES_EXTENSION, list_route_body_rules
 from shared.web.idempotency import DRY_RUN_HEADER, IDEMPOTENCY_KEY_HEADER
 from shared.web.legal_time import OFFICIAL_CLOCK_TIME_HEADER
 from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
@@ -74,10 +75,19 @@ def customize_openapi(app: FastAPI) -> None:
                 set(find_routes_without_dependency(app, lambda call: call is allow_anyone)),
                 app.state.messages,
             )
+            _add_body_size_limits(description, app)
             app.openapi_schema = apply_pinned_names(description)
         return app.openapi_schema
 
     app.openapi = openapi  # type: ignore[method-assign]
+
+
+def _add_body_size_limits(description: dict[str, Any], app: FastAPI) -> None:
+    for method, routes in list_route_body_rules(app).items():
+        for rules in routes:
+            operation = description["paths"].get(rules.route.path_format, {}).get(method.lower(), {})
+            if "requestBody" in operation:
+                operation[MAX_BODY_BYTES_EXTENSION] = rules.max_bytes
 
 
 def _add_shared_schemas_headers_and_errors(

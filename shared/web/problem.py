@@ -20,6 +20,8 @@ from shared.texts.languages import choose_locale
 from shared.texts.texts import render_problem_text
 
 PROBLEM_MEDIA_TYPE = "application/problem+json"
+MAX_REPORTED_FIELD_ERRORS = 100
+"""A response lists at most this many of a request's invalid fields."""
 
 _EXAMPLE_PROBLEM_RESPONSE: JsonDict = {
     "type": "urn:reglament:problem:not-your-provider",

@@ -1,21 +1,16 @@
 """Create a service's FastAPI app with the middleware, error handling and probes that all services share."""
 
-from collections.abc import Awaitable, Callable, Mapping
-from functools import partial
+from collections.abc import Awaitable, Callable
 from typing import Any
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 from fastapi import APIRouter, Depends, FastAPI, Request, Response
 from pydantic import BaseModel, Field
-from starlette.datastructures import Headers
-from starlette.types import Scope
 
 from shared.address import get_public_base_url
 from shared.contracts.schema_names import published_as
 from shared.eds.notary import SignatureVerifier
 from shared.eds.trust import EMPTY_TRUST_CONFIG
-from shared.identity.tokens import verify_token
-from shared.refusal import Unauthenticated
 from shared.web.access import allow_anyone
 from shared.web.body_limit import BodyLimitMiddleware
 from shared.web.exception_handlers import add_exception_handlers
@@ -45,20 +40,11 @@ class ReadinessResponse(BaseModel):
     failing: dict[str, str] = Field(examples=[{}])
 
 
-def create_app(
-    title: str,
-    version: str,
-    prefix: str,
-    public_key: Ed25519PublicKey,
-    secret: bytes,
-    *,
-    larger_bodies: Mapping[str, int] | None = None,
-) -> FastAPI:
+def create_app(title: str, version: str, prefix: str, public_key: Ed25519PublicKey, secret: bytes) -> FastAPI:
     """Create an app with OpenAPI docs under `prefix`, problem+json errors, /health and /ready.
 
-    Include routers afterwards, each with the full prefix, so that logs show complete route templates. `larger_bodies`
-    maps path patterns to size limits in megabytes, for uploads. The service sets `app.state.readiness` to an async
-    function that returns its failing checks; by default there are none.
+    Include routers afterwards, each with the full prefix, so that logs show complete route templates. The service
+    sets `app.state.readiness` to an async function that returns its failing checks; by default there are none.
     """
     get_public_base_url()  # fail at startup on an invalid ADDRESS, not when the first document is rendered
     app = FastAPI(
@@ -74,9 +60,7 @@ def create_app(
     app.state.readiness, app.state.sockets = _always_ready, WebSocketTimingSettings()
     customize_openapi(app)
     add_exception_handlers(app)
-    app.add_middleware(
-        BodyLimitMiddleware, limits_by_path=larger_bodies, is_authenticated=partial(_is_authenticated, public_key)
-    )
+    app.add_middleware(BodyLimitMiddleware, api=app)
     app.add_middleware(ResponseDefaultsMiddleware)
     app.add_middleware(OfficialClockHeaderMiddleware)
     app.add_middleware(RequestContextMiddleware)
@@ -94,15 +78,6 @@ def create_health_and_metrics_app() -> FastAPI:
     app.include_router(_build_health_check_router(""))
     app.include_router(metrics)
     return app
-
-
-def _is_authenticated(public_key: Ed25519PublicKey, scope: Scope) -> bool:
-    """Return True if the request has a valid token from this installation."""
-    try:
-        verify_token(public_key, Headers(scope=scope).get("authorization", "").removeprefix("Bearer "))
-    except Unauthenticated:
-        return False
-    return True
 
 
 def _build_health_check_router(prefix: str) -> APIRouter:

@@ -157,7 +157,8 @@ async def test_password_form_gets_a_new_idempotency_key_after_key_reuse():
 
 async def test_oversized_form_field_gets_an_error_page():
     form = {"reasons": (None, "ұ" * 600_000)}
-    response = await portal_browser(stub_api()[0], session=fake_token()).post(f"/cases/{CASE_ID}/refuse", files=form)
+    api, _ = stub_api(me={})
+    response = await portal_browser(api, session=fake_token()).post(f"/cases/{CASE_ID}/refuse", files=form)
     assert response.status_code == 400
     assert "Пішін оқылмады" in response.text
 

@@ -44,7 +44,7 @@ class TestOversizedForm:
         async with portal.create_http_client(unreachable_url) as interfaces:
             pages = httpx.ASGITransport(portal.create_portal_app(interfaces, b"secret"))
             async with httpx.AsyncClient(transport=pages, base_url="http://test") as http:
-                refused = await http.post("/login", headers={**header, "Accept-Language": "ru"})
+                refused = await http.post("/acts", headers={**header, "Accept-Language": "ru"})
         assert refused.status_code == 413
         assert "Файлы слишком большие" in refused.text
 

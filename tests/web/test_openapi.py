@@ -102,3 +102,19 @@ def test_request_schemas_reject_what_the_service_would_refuse(
     descriptions: Json, schema: str, value: object, taken: bool
 ) -> None:
     assert is_valid_by_schema(descriptions["intake"], schema, value) == taken
+
+
+def test_every_route_with_a_body_states_its_size_limit(descriptions: Json) -> None:
+    operations = {name: operation for name, operation in iter_operations(descriptions) if "requestBody" in operation}
+    assert len(operations) > 100
+    for name, operation in operations.items():
+        is_json = "application/json" in operation["requestBody"]["content"]
+        assert 0 < operation["x-max-body-bytes"] <= (1_000_000 if is_json else 60_000_000), name
+
+
+def test_routes_without_a_login_take_a_few_kilobytes(descriptions: Json) -> None:
+    limits = {name: o.get("x-max-body-bytes", 0) for name, o in iter_operations(descriptions) if o["security"] == []}
+    assert {name: limit for name, limit in limits.items() if limit > 10_000} == {
+        "POST /api/intake/v1/sessions/certificate": 215_000,  # A signature may have 100,000 characters.
+        "POST /api/intake/v1/papers/checks": 1_000_000,
+    }

@@ -28,6 +28,7 @@ from shared.telemetry.correlation import get_current_correlation_id
 from shared.telemetry.log import JsonLinesFormatter, log
 from shared.telemetry.tracing import current_traceparent
 from shared.web.access import allow_anyone, allow_roles, find_routes_without_access_rule
+from shared.web.body_limit import limit_upload
 from shared.web.etag import ExpectedVersions, format_etag, require_expected_version
 from shared.web.idempotency import (
     allow_without_idempotency_key,
@@ -64,7 +65,7 @@ async def give_order(case: int, order: Order, caller: Executor, key: Key) -> Kep
     return Kept(scope=key.scope, key=key.key, digest=key.body_digest)
 
 
-@router.post("/documents")
+@router.post("/documents", openapi_extra=limit_upload(25))
 async def take_document(file: UploadFile, caller: Executor, key: Key) -> Kept:
     assert len(await file.read()) == file.size
     return Kept(scope=key.scope, key=key.key, digest=key.body_digest)
@@ -103,9 +104,7 @@ async def tell_context() -> dict[str, str | None]:
 
 
 def make_app() -> FastAPI:
-    app = create_app(
-        "Trial", "1", PREFIX, load_public_key(PUBLIC_PEM), b"secret", larger_bodies={f"{PREFIX}/documents": 25}
-    )
+    app = create_app("Trial", "1", PREFIX, load_public_key(PUBLIC_PEM), b"secret")
     app.include_router(router)
     return app
 

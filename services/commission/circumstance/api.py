@@ -13,13 +13,14 @@ from services.commission.entitlement.api import EntitlementId, ExecutorCommandRe
 from services.commission.entitlement.commands import ResumePayments, StopPayments
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
+from shared.web.body_limit import limit_upload
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.language import RequestLanguage
 from shared.web.load_shedding import ConcurrencyLimit
 from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import build_cell_errors_response
 
-REQUEST_MEGABYTE_LIMITS_BY_PATH = {f"{COMMISSION_API_PREFIX}/payments/[^/]+/circumstances/tables": 60}
+MAX_SPREADSHEET_MEGABYTES = 60
 UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/payments/{provider}/circumstances", tags=["payments"])
@@ -42,6 +43,7 @@ async def report_reason_to_stop_benefits(
     status_code=201,
     summary="Record circumstances from a table",
     dependencies=[Depends(UPLOAD_CONCURRENCY_LIMIT)],
+    openapi_extra=limit_upload(MAX_SPREADSHEET_MEGABYTES),
 )
 async def import_benefit_stop_reason_table(
     provider: str,

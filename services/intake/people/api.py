@@ -33,6 +33,7 @@ from shared.refusal import NotFound
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
+from shared.web.body_limit import limit_upload
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, serve_pdf
@@ -42,7 +43,6 @@ from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import build_cell_errors_response
 
 MAX_SPREADSHEET_MEGABYTES = 60
-UPLOAD_LIMITS_MEGABYTES = {f"{INTAKE_API_PREFIX}/applications/[^/]+/people": MAX_SPREADSHEET_MEGABYTES}
 UPLOAD_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
 """Limits how many lists of benefit recipients one process imports at a time.
 
@@ -60,6 +60,7 @@ router = APIRouter(prefix=INTAKE_API_PREFIX + "/applications/{application}", tag
     status_code=201,
     summary="Send the list of people as XLSX or CSV",
     dependencies=[Depends(UPLOAD_CONCURRENCY_LIMIT)],
+    openapi_extra=limit_upload(MAX_SPREADSHEET_MEGABYTES),
 )
 async def upload_recipient_list(
     application: UUID, request: Request, by: OfficialCommandRequest, table: Annotated[UploadFile, File()]

@@ -22,6 +22,7 @@ from services.scoring.reporting import handlers
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
+from shared.web.body_limit import limit_upload
 from shared.web.command_execution import get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading
 from shared.web.language import RequestLanguage
@@ -30,7 +31,6 @@ from shared.web.openapi import describe_file_response
 from shared.web.table_uploads import build_cell_errors_response
 
 MAX_UPLOAD_MEGABYTES = 60
-REQUEST_BODY_LIMITS_BY_PATH = {f"{API_PREFIX}/evaluations/[^/]+/imports": MAX_UPLOAD_MEGABYTES}
 IMPORT_LIMITER = ConcurrencyLimit(2, retry_after_seconds=10)
 """Limit on concurrent imports per process. Each import uses a CPU core for minutes and disk space for its file."""
 DRY_RUN_IMPORT_SUMMARY = ImportedFileSummary(file="", rows=0, organisations=0, facts=0, new=0)
@@ -43,6 +43,7 @@ router = APIRouter(prefix=API_PREFIX + "/evaluations/{evaluation}/imports", tags
     "",
     summary="Import facts from XLSX or CSV: the whole file, or nothing and a list of errors",
     dependencies=[Depends(IMPORT_LIMITER)],
+    openapi_extra=limit_upload(MAX_UPLOAD_MEGABYTES),
 )
 async def import_file(
     evaluation: UUID, request: Request, by: DataReporterCommandRequest, file: Annotated[UploadFile, File()]

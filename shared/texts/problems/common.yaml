@@ -129,9 +129,16 @@ too-large:
   title: {kk: "Жіберілген мәлімет тым үлкен", ru: "Отправлено слишком много данных", en: "The request is too large"}
   detail: {kk: "Ең үлкен көлем: {megabytes} МБ.", ru: "Наибольший объём: {megabytes} МБ.", en: "At most {megabytes} MB can be sent."}
   fix:
-    kk: "Файлды кішірейтіңіз немесе бірнеше құжатқа бөліңіз."
-    ru: "Уменьшите файл или разделите его на несколько документов."
-    en: "Make the file smaller or split it into several documents."
+    kk: "Мәтінді қысқартыңыз немесе файлды кішірейтіңіз."
+    ru: "Сократите текст или уменьшите файл."
+    en: "Shorten the text or make the file smaller."
+nested-too-deeply:
+  title: {kk: "Мәліметтер бір-біріне тым терең салынған", ru: "Слишком глубокая вложенность данных", en: "The data is nested too deeply"}
+  detail: {kk: "Ең көбі {levels} деңгей болуы мүмкін.", ru: "Наибольшее число уровней: {levels}.", en: "At most {levels} levels are allowed."}
+  fix:
+    kk: "Артық деңгейлерді алып тастаңыз."
+    ru: "Уберите лишние уровни."
+    en: "Remove the extra levels."
 invalid-input:
   title: {kk: "Кейбір жерлері дұрыс толтырылмаған", ru: "Не всё заполнено верно", en: "Something isn't filled in correctly"}
   fix: {kk: "Белгіленген жерлерді түзетіңіз.", ru: "Исправьте отмеченные места.", en: "Correct the marked fields."}

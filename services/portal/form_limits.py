@@ -1,0 +1,61 @@
+"""The size limit of each form. It is checked before the form is read."""
+
+from typing import NamedTuple
+
+from starlette.responses import Response
+
+from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.session import render_login
+from services.portal.visit import PortalRequestContext
+
+
+class FormLimit(NamedTuple):
+    """The greatest size of a form, the translation key of the error, and whether only a logged-in user may use it all."""
+
+    max_bytes: int
+    error: str = "not-read"
+    requires_login: bool = False
+
+
+MAX_TYPED_FORM_BYTES = 250_000
+"""Enough for the texts of a command. They are read even after the session has ended, so that the user loses nothing."""
+DEFAULT_FORM_LIMIT = FormLimit(24_000)
+"""Enough for a few short fields and an electronic signature with its certificates."""
+FORM_LIMIT_BY_PATH_ENDING = {
+    "/{command}": FormLimit(100_000_000, "too-large", requires_login=True),
+    "/acts": FormLimit(100_000_000, "too-large", requires_login=True),
+    "/login/resume": FormLimit(2 * MAX_TYPED_FORM_BYTES),
+    "/papers": FormLimit(1_000_000, "too-large-to-check"),
+}
+"""The forms that may be larger than the default. The API also limits each file."""
+
+
+def get_form_limit(route_path: str) -> FormLimit:
+    """Return the size limit of the form that is sent to the route with this path template."""
+    limits = (limit for ending, limit in FORM_LIMIT_BY_PATH_ENDING.items() if route_path.endswith(ending))
+    return next(limits, DEFAULT_FORM_LIMIT)
+
+
+async def refuse_oversized_form(visit: PortalRequestContext, limit: FormLimit) -> Response | None:
+    """Return the page that refuses the form because of its size, or None if the form may be read.
+
+    A chunked body has no declared length, so it is refused. Browsers always declare the length of a form.
+    """
+    headers = visit.request.headers
+    length = int(headers.get("content-length", 0))
+    if "transfer-encoding" in headers or length > limit.max_bytes:
+        return visit.render_page("problem.html", 413, problem=visit.build_portal_error(limit.error))
+    if limit.requires_login and length > MAX_TYPED_FORM_BYTES and not await _is_logged_in(visit):
+        return await render_login(visit, 401, to=visit.request.url.path)
+    return None
+
+
+async def _is_logged_in(visit: PortalRequestContext) -> bool:
+    """Ask the API whether the user's token is valid, because the portal cannot verify it."""
+    try:
+        await visit.api.get(f"{INTAKE_API_PATH}/accounts/me")
+    except ApiError as problem:
+        if problem.status != 401:
+            raise
+        return False
+    return True

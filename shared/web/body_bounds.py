@@ -1,0 +1,135 @@
+"""Derive from a request body's JSON Schema how large a valid body can be, and find the part of a body that is larger.
+
+Validation costs time for every wrong item and unknown field, so these bounds are checked before it.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import islice
+from math import inf
+from typing import Any
+
+from shared.refusal import RequestNestedTooDeeply
+from shared.web.problem import MAX_REPORTED_FIELD_ERRORS
+
+MAX_NESTING_LEVELS = 32
+MAX_ENTRIES_WITHOUT_STATED_LIMIT = 5000
+"""The most entries in a list or mapping whose model states no maximum."""
+MAX_BYTES_PER_CHARACTER = 12
+"""JSON may write one character as two escapes, such as `\\ud83d\\ude00`."""
+MAX_BYTES_PER_BASE64_CHARACTER = 2
+"""JSON writers escape only a few characters of base64, such as `/` and line breaks."""
+MAX_SCALAR_BYTES = 100
+"""Enough for a number, a boolean, an id or a date."""
+LAYOUT_BYTES_PER_ENTRY = 64
+"""Room for the quotes, separators and indentation around one field or item."""
+SHORT_STRING_FORMATS = ("uuid", "date", "date-time", "time")
+FIXED_LENGTH_PATTERN = re.compile(r"\^\[[^\]]+\]\{(?:\d+,)?(\d+)\}\$")
+"""Matches a regular expression such as `^[0-9]{12}$`, and captures the greatest length that it allows."""
+
+JsonSchema = Mapping[str, Any]
+ValidationErrorDetails = dict[str, Any]
+"""One validation error in pydantic's format."""
+
+
+@dataclass(frozen=True, slots=True)
+class ValueBounds:
+    """Upper bounds of a valid JSON value.
+
+    - `max_bytes`: the size of its JSON text. It is infinite if the schema sets no bound.
+    - `max_entries`: the number of items in a list, or of freely named entries in a mapping.
+    - `fields`: the bounds of an object's declared fields. It is empty for other values.
+    - `entry`: the bounds of each item or freely named entry, if they are known.
+    """
+
+    max_bytes: float = inf
+    max_entries: int = MAX_ENTRIES_WITHOUT_STATED_LIMIT
+    fields: Mapping[str, "ValueBounds"] = field(default_factory=dict)
+    entry: "ValueBounds | None" = None
+
+
+UNKNOWN_VALUE_BOUNDS = ValueBounds()
+
+
+def derive_value_bounds(schema: JsonSchema, definitions: Mapping[str, JsonSchema]) -> ValueBounds:
+    """Return the bounds of the values that a schema accepts. `definitions` holds the schemas that `$ref` names."""
+    if "$ref" in schema:
+        name = schema["$ref"].rpartition("/")[2]
+        return derive_value_bounds(definitions[name], {**definitions, name: {}})  # A recursive model has no bound.
+    if "type" not in schema and (variants := schema.get("anyOf") or schema.get("oneOf")):
+        return _merge_bounds([derive_value_bounds(variant, definitions) for variant in variants])
+    match schema.get("type"):
+        case "object":
+            return _derive_object_bounds(schema, definitions)
+        case "array":
+            item = derive_value_bounds(schema.get("items", {}), definitions)
+            size = schema.get("maxItems", inf) * (item.max_bytes + LAYOUT_BYTES_PER_ENTRY)
+            return ValueBounds(size, schema.get("maxItems", MAX_ENTRIES_WITHOUT_STATED_LIMIT), entry=item)
+        case "string":
+            return ValueBounds(_calculate_max_string_bytes(schema), 0)
+        case "integer" | "number" | "boolean" | "null":
+            return ValueBounds(MAX_SCALAR_BYTES, 0)
+    return UNKNOWN_VALUE_BOUNDS
+
+
+def _derive_object_bounds(schema: JsonSchema, definitions: Mapping[str, JsonSchema]) -> ValueBounds:
+    fields = {name: derive_value_bounds(inner, definitions) for name, inner in schema.get("properties", {}).items()}
+    other_entries = schema.get("additionalProperties", True)
+    if other_entries is False and "patternProperties" not in schema:
+        size = sum(len(name) + bounds.max_bytes + LAYOUT_BYTES_PER_ENTRY for name, bounds in fields.items())
+        return ValueBounds(size, 0, fields)
+    entry = derive_value_bounds(other_entries, definitions) if isinstance(other_entries, Mapping) else None
+    return ValueBounds(inf, schema.get("maxProperties", MAX_ENTRIES_WITHOUT_STATED_LIMIT), fields, entry)
+
+
+def _calculate_max_string_bytes(schema: JsonSchema) -> float:
+    if choices := [schema["const"]] if "const" in schema else schema.get("enum"):
+        return max(map(len, choices)) * MAX_BYTES_PER_CHARACTER
+    if schema.get("format") in SHORT_STRING_FORMATS:
+        return MAX_SCALAR_BYTES
+    fixed_length = FIXED_LENGTH_PATTERN.fullmatch(schema.get("pattern", ""))
+    length: float = schema.get("maxLength", int(fixed_length[1]) if fixed_length else inf)
+    return length * (MAX_BYTES_PER_BASE64_CHARACTER if schema.get("format") == "signature" else MAX_BYTES_PER_CHARACTER)
+
+
+def _merge_bounds(variants: Sequence[ValueBounds]) -> ValueBounds:
+    """Return bounds that hold for every variant of a union."""
+    names = {name for variant in variants for name in variant.fields}
+    entries = [variant.entry for variant in variants if variant.entry]
+    return ValueBounds(
+        max(variant.max_bytes for variant in variants),
+        max(variant.max_entries for variant in variants),
+        {name: _merge_bounds([v.fields[name] for v in variants if name in v.fields]) for name in names},
+        _merge_bounds(entries) if entries else None,
+    )
+
+
+def find_excess_entries(body: object, bounds: ValueBounds) -> list[ValidationErrorDetails]:
+    """Return the errors of a body that has an overlong list or very many unknown fields, or else an empty list.
+
+    A few unknown fields are left to validation, which reports them together with the other mistakes. Raises
+    RequestNestedTooDeeply.
+    """
+    errors = list(islice(_iter_excess_entries(body, bounds, ("body",)), MAX_REPORTED_FIELD_ERRORS))
+    is_excessive = len(errors) == MAX_REPORTED_FIELD_ERRORS or any(error["type"] == "too_long" for error in errors)
+    return errors if is_excessive else []
+
+
+def _iter_excess_entries(
+    value: object, bounds: ValueBounds, location: tuple[str | int, ...]
+) -> Iterator[ValidationErrorDetails]:
+    if not isinstance(value, list | dict):
+        return
+    if len(location) > MAX_NESTING_LEVELS:
+        raise RequestNestedTooDeeply(levels=MAX_NESTING_LEVELS)
+    has_fixed_fields = isinstance(value, dict) and bool(bounds.fields) and not bounds.max_entries
+    max_entries = bounds.max_entries or MAX_ENTRIES_WITHOUT_STATED_LIMIT
+    if not has_fixed_fields and len(value) > max_entries:
+        yield {"type": "too_long", "loc": location, "input": value, "ctx": {"max_length": max_entries}}
+        return
+    for key, inner in value.items() if isinstance(value, dict) else enumerate(value):
+        if has_fixed_fields and key not in bounds.fields:
+            yield {"type": "extra_forbidden", "loc": (*location, key), "input": None}
+        inner_bounds = bounds.fields.get(str(key)) or bounds.entry or UNKNOWN_VALUE_BOUNDS
+        yield from _iter_excess_entries(inner, inner_bounds, (*location, key))
