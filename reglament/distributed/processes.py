@@ -31,6 +31,8 @@ from services.intake.main import begin
 from services.portal.main import create_http_client
 from shared.calendar.clock import Clock, SystemClock
 from shared.contracts.topics import SERVICES, topics_read_by
+from shared.identity.digests import derive_portal_key
+from shared.identity.source_address import SourceAddressMiddleware
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.restore_guard import RestoredBehind
 from shared.kernel.subscriptions.notify import send_and_receive_commit_notifications
@@ -144,7 +146,8 @@ async def run_gateway(settings: Settings) -> None:
         own = dict.fromkeys(
             NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app(clock, settings, proxy.find_unready_services, operator)
         )
-        await _serve_http(settings, PrefixRouter(add_cors({**proxy.api_proxies_by_prefix, **own}), proxy.portal_proxy))
+        router = PrefixRouter(add_cors({**proxy.api_proxies_by_prefix, **own}), proxy.portal_proxy)
+        await _serve_http(settings, SourceAddressMiddleware(router, derive_portal_key(settings.secret).encode()))
 
 
 async def run_portal(settings: Settings) -> None:

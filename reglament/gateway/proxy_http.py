@@ -11,6 +11,7 @@ from starlette.types import Message, Receive, Scope, Send
 
 from reglament.gateway.proxy_socket import proxy_websocket
 from reglament.gateway.upstreams import UpstreamUrls
+from shared.identity.source_address import SOURCE_ADDRESS_HEADER, build_source_address_headers
 from shared.kernel.checks.finding import CONSISTENCY_CHECK_TIMEOUT_SECONDS
 from shared.kernel.runtime.cancellation import cancel_and_wait
 from shared.refusal import DatabaseUnavailable
@@ -30,6 +31,7 @@ HOP_BY_HOP_HEADERS = {
 }
 REQUEST_HEADERS_NOT_FORWARDED = HOP_BY_HOP_HEADERS | {
     b"expect",
+    SOURCE_ADDRESS_HEADER,
     b"x-forwarded-for",
     b"x-forwarded-host",
     b"x-forwarded-proto",
@@ -123,7 +125,7 @@ def choose_timeouts(scope: Scope) -> dict[str, float]:
 
 
 def build_forwarded_headers(scope: Scope) -> RawHttpHeaders:
-    """Return the headers to send upstream: without hop-by-hop headers, and with X-Forwarded-* headers added."""
+    """Return the headers to send upstream: without hop-by-hop headers, and with X-Forwarded-* and the source address."""
     received: RawHttpHeaders = [(name.lower(), value) for name, value in scope["headers"]]
     connection_headers = {
         n.strip().lower() for name, value in received if name == b"connection" for n in value.split(b",")
@@ -142,6 +144,7 @@ def build_forwarded_headers(scope: Scope) -> RawHttpHeaders:
         b"x-forwarded-host": host,
     }
     forwarding_headers[b"x-forwarded-for"] = client[0].encode() if client else None
+    headers += build_source_address_headers()
     return [*headers, *((name, value) for name, value in forwarding_headers.items() if value)]
 
 

@@ -13,7 +13,7 @@ from uuid import UUID
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 
 from reglament.storage.home_folder import InstallationHomeUnusable, find_data_folder, write_owner_only_file
-from shared.identity.digests import compute_keyed_digest
+from shared.identity.digests import derive_portal_key
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import create_key_pair, issue_token, load_private_key
 
@@ -92,11 +92,11 @@ class InstallationHome:
 
     @property
     def portal_form_signing_key(self) -> str:
-        """The key with which the portal signs its forms, and nothing else.
+        """The key with which the portal signs its forms and its users' source addresses.
 
         It is the same in single-process and distributed mode.
         """
-        return compute_keyed_digest(self.secret, "portal")
+        return derive_portal_key(self.secret)
 
     def issue_operator_token(self, lifetime: timedelta = OPERATOR_TOKEN_LIFETIME) -> str:
         """Issue an operator and auditor token for the local command line."""

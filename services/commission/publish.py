@@ -1,11 +1,13 @@
 """Routes each domain event to the publisher of its aggregate.
 
-Membership changes of a commission or council are not published.
+Membership changes of a commission or council are not published. They go to the security log.
 """
 
 from collections.abc import Iterable
 from typing import Any
 
+from services.commission.body.domain import DecidingBody
+from services.commission.body.security_entries import record_seat_security_entry
 from services.commission.contract.domain import GrantContract
 from services.commission.contract.publish import publish_contract_event
 from services.commission.determination.domain import OfficialDecision
@@ -41,5 +43,8 @@ def publish_commission_event(event: DomainEvent, aggregate: Any, work: UnitOfWor
             return publish_contract_event(event, aggregate, work)
         case ResultDocuments():
             return publish_result_event(event, aggregate, work)
+        case DecidingBody():
+            record_seat_security_entry(event, aggregate, work)
+            return ()
         case _:
             return ()

@@ -9,6 +9,7 @@ from typing import Any
 
 from services.intake.absence.domain import ExecutorAbsences
 from services.intake.account.domain import Account
+from services.intake.account.security_entries import record_account_security_entry
 from services.intake.application.domain import Application
 from services.intake.application.publish import application_event_to_integration_events
 from services.intake.people.domain import BenefitRecipientList, RecipientListBatch
@@ -32,6 +33,8 @@ def translate_to_integration_events(
         subject = str(aggregate.application)
         for stored_event in application_event_to_integration_events(event, aggregate, get_loaded_case(work, subject)):
             yield subject, stored_event
+    if isinstance(aggregate, Account):
+        record_account_security_entry(event, aggregate, work)
     if isinstance(aggregate, Account) and isinstance(event, Account.ContactDetailsSet):
         contact_event = ContactGiven(happened_at=work.now, email=event.email, language=event.language)
         yield str(aggregate.account), contact_event

@@ -8,6 +8,8 @@ from typing import Any, TypeVar
 
 import httpx
 
+from shared.identity.source_address import build_source_address_headers
+
 ResultT = TypeVar("ResultT")
 INTAKE_API_PATH = "/api/intake/v1"
 """The base path of the intake API, which also serves accounts and sessions."""
@@ -121,6 +123,7 @@ class ApiClient:
         self, method: str, path: str, headers: Mapping[str, str] | None = None, **request_args: Any
     ) -> httpx.Response:
         all_headers = {"Accept-Language": self.language, "User-Agent": self.browser, **(headers or {})}
+        all_headers |= {name.decode(): value.decode() for name, value in build_source_address_headers()}
         if self.token:
             all_headers["Authorization"] = f"Bearer {self.token}"
         try:

@@ -9,6 +9,7 @@ import websockets
 from starlette.responses import Response, StreamingResponse
 
 from services.portal.visit import PAGE_RESPONSE_HEADERS, PageRoute, PortalRequestContext
+from shared.identity.source_address import build_source_address_headers
 
 LiveUpdateFingerprintFunction = Callable[[str], object]
 """A function that returns a fingerprint of a WebSocket frame, used to detect changed data.
@@ -48,8 +49,9 @@ async def _relay_changes_as_server_sent_events(
     address: str, hello: dict[str, str | None], extract_marker: LiveUpdateFingerprintFunction
 ) -> AsyncIterator[str]:
     """Yield an event for each change, and a comment for each heartbeat so that proxies keep the connection open."""
+    headers = {name.decode(): value.decode() for name, value in build_source_address_headers()}
     with suppress(websockets.WebSocketException, OSError):
-        async with websockets.connect(address, proxy=None, max_size=None) as socket:
+        async with websockets.connect(address, additional_headers=headers, proxy=None, max_size=None) as socket:
             await socket.send(json.dumps(hello))
             async for frame in socket:
                 marker = extract_marker(str(frame))

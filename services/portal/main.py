@@ -35,6 +35,7 @@ from services.portal.search import application_list_page
 from services.portal.session import renew_session
 from services.portal.sitting import commission_sitting_page, download_commission_sitting_minutes
 from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
+from shared.identity.source_address import SourceAddressMiddleware
 
 PAGE_PATHS_WITH_COMMAND_FORMS = (
     "/services/{act}/{procedure}",
@@ -117,6 +118,7 @@ def create_portal_app(
     )
     portal.state.http, portal.state.seal, portal.state.encrypted = http, FormSigner(secret), encrypted
     portal.state.trace_viewer = trace_viewer
+    portal.add_middleware(SourceAddressMiddleware, key=secret)
     return portal
 
 

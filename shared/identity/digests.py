@@ -40,6 +40,11 @@ def compute_person_pseudonym(secret: bytes, number: str) -> str:
     return compute_keyed_digest(secret, "mark", number)
 
 
+def derive_portal_key(secret: bytes) -> str:
+    """Derive the key that signs the portal's forms and source addresses. The portal gets no other secret."""
+    return compute_keyed_digest(secret, "portal")
+
+
 def derive_one_time_code(secret: bytes, subject_id: UUID) -> str:
     """Derive the 65-bit code for an application's receipt or a password setup, such as `7K3QD-M0XRT-9AB`.
 

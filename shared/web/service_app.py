@@ -11,6 +11,8 @@ from shared.address import get_public_base_url
 from shared.contracts.schema_names import published_as
 from shared.eds.notary import SignatureVerifier
 from shared.eds.trust import EMPTY_TRUST_CONFIG
+from shared.identity.digests import derive_portal_key
+from shared.identity.source_address import SourceAddressMiddleware
 from shared.web.access import allow_anyone
 from shared.web.body_limit import BodyLimitMiddleware
 from shared.web.exception_handlers import add_exception_handlers
@@ -63,6 +65,7 @@ def create_app(title: str, version: str, prefix: str, public_key: Ed25519PublicK
     app.add_middleware(BodyLimitMiddleware, api=app)
     app.add_middleware(ResponseDefaultsMiddleware)
     app.add_middleware(OfficialClockHeaderMiddleware)
+    app.add_middleware(SourceAddressMiddleware, key=derive_portal_key(secret).encode())
     app.add_middleware(RequestContextMiddleware)
     app.add_middleware(LoadSheddingMiddleware)
     app.include_router(_build_health_check_router(prefix))

@@ -56,7 +56,13 @@ def test_services_import_nothing_of_the_command_line_or_the_deployment() -> None
 def test_frontend_imports_only_text_date_and_digest_helpers_from_shared(frontend: str) -> None:
     """Everything else that a frontend shows must come from the public API."""
     forbidden = ("shared", "services", "asyncpg", "aiokafka", "faststream", "eventsourcing")
-    allowed = (f"services.{frontend}", "shared.texts", "shared.calendar.reason", "shared.identity.digests")
+    allowed = (
+        f"services.{frontend}",
+        "shared.texts",
+        "shared.calendar.reason",
+        "shared.identity.digests",
+        "shared.identity.source_address",
+    )
     violations = {
         str(s): forbidden_imports(s, *forbidden, allowed=allowed) for s in list_sources(f"services/{frontend}")
     }

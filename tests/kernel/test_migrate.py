@@ -16,6 +16,7 @@ KERNEL_MIGRATIONS = [
     "kernel/0002_missing.sql",
     "kernel/0003_held_by_what_it_awaits.sql",
     "kernel/0004_openings_by_subject.sql",
+    "kernel/0005_security_log.sql",
 ]
 
 

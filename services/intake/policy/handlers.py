@@ -8,6 +8,7 @@ from shared.case.policies import POLICIES_SUBJECT, Policy, load_policies
 from shared.case.providers import UnknownServiceProvider
 from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.security_log import SecurityEntryKind
 from shared.web.commands import ActorContext
 
 
@@ -30,3 +31,5 @@ async def record_policy_changes(
             if current.is_on(policy, provider) != on:
                 event = PolicySet(happened_at=work.now, provider=provider, policy=policy, on=on)
                 work.record_integration_event(POLICIES_SUBJECT, event)
+                kind = SecurityEntryKind.POLICY_ON if on else SecurityEntryKind.POLICY_OFF
+                work.record_security_entry(kind, provider=provider, policy=policy)

@@ -25,6 +25,7 @@ from shared.kernel.store import documents
 from shared.kernel.store.event_store import EventAppendBatch, EventRow, EventStore, IdempotencyRecord, NewEventRow
 from shared.kernel.store.hash_chain import StreamHead, compute_event_hash, get_stream_head
 from shared.kernel.store.prefetch import PrefetchHint
+from shared.kernel.store.security_log import LoginWay, SecurityEntry, SecurityEntryKind, build_security_entry
 from shared.kernel.store.size_limit import check_event_size
 from shared.kernel.store.stream_locks import StreamLock
 from shared.kernel.store.vault import KeyRing, KeyVault
@@ -104,6 +105,7 @@ class UnitOfWork:
     loaded_subjects: dict[str, Any] = field(default_factory=dict)
     pending_rows: list[NewEventRow] = field(default_factory=list)
     _pending_documents: list[tuple[UUID, bytes]] = field(default_factory=list)
+    _security_entries: list[SecurityEntry] = field(default_factory=list)
     _stream_heads: dict[str, StreamHead] = field(default_factory=dict)
     _keys: KeyRing = field(default_factory=lambda: KeyRing({}))
     _aggregates: dict[str, Aggregate | None] = field(default_factory=dict)
@@ -257,6 +259,12 @@ class UnitOfWork:
             cast("EventObserver", self.loaded_subjects[subject]).add_event(row.id, row.version, event)
         return row.id
 
+    def record_security_entry(
+        self, kind: SecurityEntryKind, *, subject: UUID | None = None, way: LoginWay | None = None, **details: object
+    ) -> None:
+        """Queue a security log entry in the actor's name. It is committed together with the events, or not at all."""
+        self._security_entries.append(build_security_entry(kind, self.actor.account, subject, way, details))
+
     def add_document(self, person: UUID, document: bytes) -> None:
         """Queue a person's document, to be stored before the events that refer to it.
 
@@ -277,7 +285,7 @@ class UnitOfWork:
             None, (self._first_stream, *(a.id for a in cacheable if a.id not in self._prefetch_hint.streams))
         ):
             self.store.prefetch_hints.remember_prefetch_hint(stream, self._prefetch_hint)
-        if self.pending_rows or idempotency_record:
+        if self.pending_rows or idempotency_record or self._security_entries:
             await self.store.append(self.build_append_batch(idempotency_record))
         for aggregate in cacheable:
             if not aggregate.pending_events and (
@@ -310,6 +318,7 @@ class UnitOfWork:
             tuple(self.pending_rows),
             (idempotency_record,) if idempotency_record else (),
             tuple(sorted(self._stream_locks, key=str)),
+            tuple(self._security_entries),
         )
 
     def build_consistency_token(self) -> str:

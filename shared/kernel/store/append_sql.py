@@ -1,9 +1,11 @@
-"""Build the single SQL statement that appends events together with their commands' idempotency records."""
+"""Build the single SQL statement that appends events with their idempotency records and security log entries."""
 
 from collections.abc import Sequence
 from functools import cache
 from itertools import chain, count
 from typing import Any
+
+from shared.kernel.store.security_log import INSERT_SECURITY_ENTRIES_SQL, SecurityEntry, serialize_security_entries
 
 EVENT_COLUMNS = "id, stream, version, subject, type, data, meta, at, origin"
 UNNEST_EVENTS_SQL = (
@@ -23,8 +25,20 @@ A larger insert passes arrays. Arrays are slower, but one statement with arrays 
 SqlValues = tuple[Any, ...]
 
 
-def build_append_query(rows: Sequence[SqlValues], idempotency_records: Sequence[SqlValues]) -> SqlValues:
+def build_append_query(
+    rows: Sequence[SqlValues], idempotency_records: Sequence[SqlValues], security_entries: Sequence[SecurityEntry]
+) -> SqlValues:
     """Return the insert statement followed by its arguments."""
+    query = _build_events_query(rows, idempotency_records)
+    if not security_entries:
+        return query
+    statement, *arguments = query
+    logged = f"with logged as ({INSERT_SECURITY_ENTRIES_SQL % (len(arguments) + 1)})"
+    rest = f", {statement.removeprefix('with ')}" if statement.startswith("with ") else f" {statement}"
+    return logged + rest, *arguments, serialize_security_entries(security_entries)
+
+
+def _build_events_query(rows: Sequence[SqlValues], idempotency_records: Sequence[SqlValues]) -> SqlValues:
     if 0 < len(rows) <= MAX_EVENTS_WITHOUT_SQL_ARRAYS and len(idempotency_records) <= 1:
         return _build_append_sql_without_arrays(len(rows), bool(idempotency_records)), *chain(
             *rows, *idempotency_records

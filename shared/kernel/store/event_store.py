@@ -23,6 +23,7 @@ from shared.kernel.store.group_commit import GroupCommit
 from shared.kernel.store.prefetch import PrefetchHints
 from shared.kernel.store.read_batching import ReadBatcher
 from shared.kernel.store.read_sql import READ_EVENTS_BY_SUBJECT_SQL, SELECT_EVENTS_SQL, build_read_query
+from shared.kernel.store.security_log import SecurityEntry
 from shared.kernel.store.stream_locks import StreamLock, lock_and_check_versions, open_transaction_if_locking
 from shared.telemetry.metrics import EVENT_APPEND_SECONDS_HISTOGRAM
 from shared.telemetry.spans import start_child_span
@@ -165,6 +166,7 @@ class EventAppendBatch:
     rows: tuple[NewEventRow, ...]
     idempotency_records: tuple[IdempotencyRecord, ...] = ()
     stream_locks: tuple[StreamLock, ...] = ()
+    security_entries: tuple[SecurityEntry, ...] = ()
 
 
 async def append_event_batches(connection: DbPoolOrConnection, batches: Sequence[EventAppendBatch]) -> None:
@@ -181,7 +183,8 @@ async def append_event_batches(connection: DbPoolOrConnection, batches: Sequence
     try:
         if stream_locks and not await lock_and_check_versions(connection, stream_locks):
             raise Conflict
-        await connection.execute(*build_append_query(rows, idempotency_records))
+        security_entries = [entry for batch in batches for entry in batch.security_entries]
+        await connection.execute(*build_append_query(rows, idempotency_records, security_entries))
     except CONFLICT_ERRORS:
         raise Conflict from None
 

@@ -1,0 +1,130 @@
+"""The security log: logins, refusals and changes of rights, with who, when and from where.
+
+Each service keeps its own entries. They are not events, because they must be deleted after their retention period and
+because a refused attempt commits no event. The service's database role can only append them.
+"""
+
+from collections.abc import Iterable
+from datetime import UTC, datetime, timedelta
+from enum import StrEnum
+from functools import cache
+from math import ceil
+from pathlib import Path
+from typing import NamedTuple
+from uuid import UUID, uuid4
+
+import yaml
+from pydantic_core import to_json
+
+from shared.identity.source_address import get_source_address
+from shared.kernel.postgres.pool import DbPool
+from shared.telemetry.correlation import get_current_correlation_id
+
+INSERT_SECURITY_ENTRIES_SQL = (
+    "insert into security_log select * from jsonb_populate_recordset(null::security_log, $%d::text::jsonb)"
+)
+DAYS_PER_YEAR = 365.25
+
+
+class SecurityEntryKind(StrEnum):
+    """What an entry of the security log records. The values are stored, so never change one."""
+
+    LOGIN = "login"
+    LOGIN_FAILED = "login-failed"
+    LOCKED_OUT = "locked-out"
+    LOGOUT = "logout"
+    SESSION_ENDED = "session-ended"
+    ACCESS_REFUSED = "access-refused"
+    ROLE_GRANTED = "role-granted"
+    ROLE_REVOKED = "role-revoked"
+    SEAT_GRANTED = "seat-granted"
+    SEAT_REVOKED = "seat-revoked"
+    CODE_ISSUED = "code-issued"
+    PASSWORD_SET = "password-set"  # noqa: S105 - not a password
+    PASSWORD_VOIDED = "password-voided"  # noqa: S105 - not a password
+    SECOND_FACTOR_SET = "second-factor-set"
+    SECOND_FACTOR_REMOVED = "second-factor-removed"
+    POLICY_ON = "policy-on"
+    POLICY_OFF = "policy-off"
+    ACCOUNT_ERASED = "account-erased"
+
+
+class LoginWay(StrEnum):
+    """How a user proved, or tried to prove, who they are. The values are stored, so never change one."""
+
+    PASSWORD = "password"  # noqa: S105 - not a password
+    CERTIFICATE = "certificate"
+    CODE = "code"
+    TOTP = "totp"
+    RECOVERY_CODE = "recovery-code"
+    REFRESH_TOKEN = "refresh-token"  # noqa: S105 - not a token
+
+
+class SecurityEntry(NamedTuple):
+    """A row of the security log.
+
+    - `at`: system time, also in a demo.
+    - `actor`: the account that acted. It is None for the system and for a caller who is not logged in.
+    - `subject`: the account that the entry is about.
+    - `details`: codes and ids, such as the role that was granted. Never a name, an IIN or text that a user typed.
+    """
+
+    id: UUID
+    at: datetime
+    keep_until: datetime
+    kind: SecurityEntryKind
+    actor: UUID | None
+    subject: UUID | None
+    source: str | None
+    way: LoginWay | None
+    details: dict[str, str]
+    correlation: UUID | None
+
+
+@cache
+def get_security_log_retention() -> timedelta:
+    years = yaml.safe_load(Path(__file__).with_name("security_log.yaml").read_text())["retention"]["years"]
+    return timedelta(days=ceil(years * DAYS_PER_YEAR))
+
+
+def build_security_entry(
+    kind: SecurityEntryKind, actor: UUID | None, subject: UUID | None, way: LoginWay | None, details: dict[str, object]
+) -> SecurityEntry:
+    """Build an entry with the time, source address and correlation id of the current request."""
+    now = datetime.now(UTC)
+    present_details = {name: str(value) for name, value in details.items() if value is not None}
+    source, correlation = get_source_address(), get_current_correlation_id()
+    return SecurityEntry(
+        uuid4(),
+        now,
+        now + get_security_log_retention(),
+        kind,
+        actor,
+        subject,
+        source,
+        way,
+        present_details,
+        correlation,
+    )
+
+
+def serialize_security_entries(entries: Iterable[SecurityEntry]) -> str:
+    """Return the entries as the argument of `INSERT_SECURITY_ENTRIES_SQL`."""
+    return to_json([entry._asdict() for entry in entries], fallback=str).decode()
+
+
+async def write_security_entry(
+    pool: DbPool,
+    kind: SecurityEntryKind,
+    *,
+    actor: UUID | None = None,
+    subject: UUID | None = None,
+    way: LoginWay | None = None,
+    **details: object,
+) -> None:
+    """Write an entry at once, for something that commits no event, such as a login or a refused attempt.
+
+    A command handler uses `UnitOfWork.record_security_entry` instead, because it may run twice or as a dry run.
+    """
+    entry = build_security_entry(kind, actor, subject, way, details)
+    await pool.execute(INSERT_SECURITY_ENTRIES_SQL % 1, serialize_security_entries([entry]))

@@ -1,0 +1,19 @@
+# Titles of the security log's kinds of entries.
+login: {kk: Жүйеге кіру, ru: Вход, en: Login}
+login-failed: {kk: Сәтсіз кіру әрекеті, ru: Неудачная попытка входа, en: Failed login}
+locked-out: {kk: Кіру уақытша бұғатталды, ru: Вход временно заблокирован, en: Lock-out}
+logout: {kk: Жүйеден шығу, ru: Выход, en: Logout}
+session-ended: {kk: Сеанс аяқталды, ru: Сеанс завершён, en: Session ended}
+access-refused: {kk: Қол жеткізуге рұқсат берілмеді, ru: Отказано в доступе, en: Access refused}
+role-granted: {kk: Рөл берілді, ru: Выдана роль, en: Role granted}
+role-revoked: {kk: Рөл қайтарып алынды, ru: Отозвана роль, en: Role revoked}
+seat-granted: {kk: Құрамға енгізілді, ru: Включение в состав, en: Seat granted}
+seat-revoked: {kk: Құрамнан шығарылды, ru: Исключение из состава, en: Seat removed}
+code-issued: {kk: Бір реттік код берілді, ru: Выдан одноразовый код, en: One-time code issued}
+password-set: {kk: Құпиясөз орнатылды, ru: Установлен пароль, en: Password set}
+password-voided: {kk: Құпиясөздің күші жойылды, ru: Пароль аннулирован, en: Password voided}
+second-factor-set: {kk: Екінші фактор қосылды, ru: Подключён второй фактор, en: Second factor set up}
+second-factor-removed: {kk: Екінші фактор өшірілді, ru: Отключён второй фактор, en: Second factor removed}
+policy-on: {kk: Саясат қосылды, ru: Политика включена, en: Policy switched on}
+policy-off: {kk: Саясат өшірілді, ru: Политика выключена, en: Policy switched off}
+account-erased: {kk: Дербес деректер жойылды, ru: Персональные данные удалены, en: Personal data erased}
