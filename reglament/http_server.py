@@ -7,6 +7,8 @@ from contextlib import asynccontextmanager
 
 import uvicorn
 
+from shared.web.security_headers import SecurityHeadersMiddleware
+
 
 def bind_socket(host: str, port: int) -> socket.socket:
     """Return a TCP socket bound to the address. Raises OSError if the address is in use."""
@@ -24,9 +26,12 @@ def bind_socket(host: str, port: int) -> socket.socket:
 
 @asynccontextmanager
 async def serve_app(app: object, listener: socket.socket) -> AsyncIterator["asyncio.Future[None]"]:
-    """Serve the app inside the `async with` block. The yielded future completes on Ctrl-C or SIGTERM."""
+    """Serve the app, with security headers, inside the `async with` block.
+
+    The yielded future completes on Ctrl-C or SIGTERM.
+    """
     config = uvicorn.Config(
-        app,  # type: ignore[arg-type]
+        SecurityHeadersMiddleware(app),  # type: ignore[arg-type]
         log_config=None,
         access_log=False,
         # h11 is strict and limits incomplete requests. The C parser, the default if installed, is not and does not.

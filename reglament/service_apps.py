@@ -13,7 +13,7 @@ from services.intake import main as intake
 from services.notification import main as notification
 from services.portal import main as portal
 from services.scoring import main as scoring
-from shared.address import get_public_base_url
+from shared.address import is_public_address_https
 from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import ServiceNode
 from shared.telemetry.service import use_service_name
@@ -73,9 +73,8 @@ def _create_apps(node: ServiceNode, keys: TokenSigningKeys) -> dict[str, FastAPI
 
 def build_portal_app(http: httpx.AsyncClient, secret: str) -> ASGIApp:
     """Build the portal's app, with the same request logging and metrics as a service. `http` calls the public APIs."""
-    encrypted = (get_public_base_url() or "").startswith("https:")
     instrumented = RequestContextMiddleware(
-        portal.create_portal_app(http, secret.encode(), encrypted, get_trace_viewer_url())
+        portal.create_portal_app(http, secret.encode(), is_public_address_https(), get_trace_viewer_url())
     )
 
     async def portal_app(scope: Scope, receive: Receive, send: Send) -> None:

@@ -17,3 +17,8 @@ def get_public_base_url() -> str | None:
     if url and not PUBLIC_URL_PATTERN.fullmatch(url):
         raise ConfigurationError("ADDRESS: write it as https://grants.example.kz, without anything behind the name")
     return url or None
+
+
+def is_public_address_https() -> bool:
+    """Return True if browsers reach the installation by HTTPS."""
+    return (get_public_base_url() or "").startswith("https:")

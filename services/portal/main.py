@@ -5,6 +5,7 @@ from collections.abc import Awaitable, Callable
 import httpx
 from starlette.applications import Starlette
 from starlette.exceptions import HTTPException
+from starlette.middleware import Middleware
 from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
@@ -22,6 +23,7 @@ from services.portal.case import (
 )
 from services.portal.catalogue import catalogue_page, public_service_page
 from services.portal.command import command_form_page, download_document_to_sign, download_table_template
+from services.portal.cookies import HostCookiesMiddleware
 from services.portal.demonstration import demonstration_page, detect_demo_installation
 from services.portal.evaluation import pages as evaluation
 from services.portal.form_limits import FormLimit, get_form_limit, refuse_oversized_form
@@ -114,6 +116,7 @@ def create_portal_app(
     """
     portal = Starlette(
         routes=[_build_route(*page) for page in (*ROUTES, ("/{nowhere:path}", _not_found_page, GET_AND_POST))],
+        middleware=[Middleware(HostCookiesMiddleware)],
         exception_handlers={500: _server_error_page},
     )
     portal.state.http, portal.state.seal, portal.state.encrypted = http, FormSigner(secret), encrypted

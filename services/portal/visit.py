@@ -17,6 +17,7 @@ from starlette.responses import HTMLResponse, RedirectResponse, Response
 
 from services.portal import formatting
 from services.portal.api_client import ApiClient, ApiError, read_token_claims
+from services.portal.cookies import HOST_COOKIE_PREFIX, is_https_request
 from services.portal.form_signing import ForgedForm, FormSigner
 from shared.texts.languages import Language
 
@@ -264,11 +265,11 @@ class PortalRequestContext:
         return self.redirect(path, done=self.signer.sign(self.account_id, message), **query)
 
     def apply_cookies(self, response: Response) -> None:
-        schemes = self.request.url.scheme, self.request.headers.get("x-forwarded-proto")
-        secure = self.request.app.state.encrypted or "https" in schemes
+        secure = is_https_request(self.request.scope)
+        prefix = HOST_COOKIE_PREFIX if secure else ""
         for name, cookie in self.cookies.items():
             value, seconds = cookie or ("", 0)
-            response.set_cookie(name, value, max_age=seconds, httponly=True, samesite="lax", secure=secure)
+            response.set_cookie(prefix + name, value, max_age=seconds, httponly=True, samesite="lax", secure=secure)
 
 
 def _api_base_url(request: Request) -> str:

@@ -14,6 +14,7 @@ from shared.eds.trust import EMPTY_TRUST_CONFIG
 from shared.identity.digests import derive_portal_key
 from shared.identity.source_address import SourceAddressMiddleware
 from shared.web.access import allow_anyone
+from shared.web.api_docs import build_api_docs_router
 from shared.web.body_limit import BodyLimitMiddleware
 from shared.web.exception_handlers import add_exception_handlers
 from shared.web.legal_time import OfficialClockHeaderMiddleware
@@ -53,7 +54,7 @@ def create_app(title: str, version: str, prefix: str, public_key: Ed25519PublicK
         title=title,
         version=version,
         openapi_url=f"{prefix}/openapi.json",
-        docs_url=f"{prefix}/docs",
+        docs_url=None,
         redoc_url=None,
         redirect_slashes=False,
     )
@@ -71,6 +72,7 @@ def create_app(title: str, version: str, prefix: str, public_key: Ed25519PublicK
     app.include_router(_build_health_check_router(prefix))
     app.include_router(_build_health_check_router(""), include_in_schema=False)
     app.include_router(metrics, include_in_schema=False)
+    app.include_router(build_api_docs_router(title, prefix))
     return app
 
 

@@ -50,7 +50,7 @@ def stub_api(**responses):
 
 def portal_browser(api, **cookies):
     transport = httpx.ASGITransport(main.create_portal_app(api, b"secret"))
-    return httpx.AsyncClient(transport=transport, base_url="https://portal", cookies=cookies)
+    return httpx.AsyncClient(transport=transport, base_url="http://portal", cookies=cookies)
 
 
 @pytest.mark.parametrize(
@@ -102,10 +102,17 @@ async def test_expiring_token_is_refreshed_before_the_page_is_built():
 
 async def test_session_cookies_are_httponly_secure_and_samesite():
     api, _ = stub_api(sessions={"token": fake_token(), "renewal": "r"}, me={"name": "Асель"})
-    response = await portal_browser(api).post("/login", data={"number": "1", "password": "2"})
-    cookies = [c for c in response.headers.get_list("set-cookie") if c.startswith(("session", "renewal", "name"))]
-    assert len(cookies) == 3
-    assert all("HttpOnly" in c and "Secure" in c and "SameSite=lax" in c for c in cookies)
+    response = await portal_browser(api).post("https://portal/login", data={"number": "1", "password": "2"})
+    cookies = response.headers.get_list("set-cookie")
+    assert {c.partition("=")[0] for c in cookies} >= {"__Host-session", "__Host-renewal", "__Host-name"}
+    assert all("HttpOnly" in c and "Secure" in c and "SameSite=lax" in c and "Path=/;" in c for c in cookies)
+
+
+@pytest.mark.parametrize(("name", "is_accepted"), [("__Host-session", True), ("session", False)])
+async def test_only_a_cookie_of_this_very_host_is_a_session_over_https(name, is_accepted):
+    api, requests = stub_api()
+    await portal_browser(api, **{name: fake_token()}).get("https://portal/services")
+    assert any("authorization" in headers for _, _, headers in requests) == is_accepted
 
 
 async def test_expired_session_shows_login_and_keeps_the_form_input():
