@@ -34,9 +34,7 @@ def known() -> tuple[str, str]:
 
     Raises NotServing if there is neither.
     """
-    login = find_data_folder() / LOGIN
-    if login.exists():
-        session: dict[str, str] = json.loads(login.read_text())
+    if session := _read_saved_session():
         return session["url"], session["token"]
     if (find_data_folder() / "installation.json").exists() and (
         serving := InstallationHome.open(find_data_folder()).read_running_server_info()
@@ -122,10 +120,23 @@ async def has_another(token: str) -> bool:
 
 async def _refresh_token_if_expiring(http: httpx.AsyncClient) -> None:
     """Refresh the access token saved by `reglament login` if it is about to expire."""
-    login = find_data_folder() / LOGIN
-    session = json.loads(login.read_text()) if login.exists() else {}
+    session = _read_saved_session()
     if "renewal" in session and datetime.fromisoformat(session["expires_at"]) < datetime.now(UTC) + NEARLY_OVER:
         _save_session(session["url"], await Client(http).session("/renewals", renewal=session["renewal"]))
+
+
+def _read_saved_session() -> dict[str, str]:
+    """Return the session saved by `reglament login`, or an empty dict. Raises NotServing if its file is damaged."""
+    login = find_data_folder() / LOGIN
+    if not login.exists():
+        return {}
+    with suppress(ValueError, KeyError, TypeError):
+        session: dict[str, str] = json.loads(login.read_text())
+        if "renewal" in session:
+            datetime.fromisoformat(session["expires_at"])
+        if isinstance(session["url"], str) and isinstance(session["token"], str):
+            return session
+    raise NotServing(f"{login} is damaged; run `reglament login` again, or `reglament logout` to remove it")
 
 
 def _save_session(url: str, session: dict[str, str]) -> None:

@@ -7,7 +7,7 @@ from deploy.child import ServerStartFailed
 from deploy.postgres.embedded import PostgresAlreadyRunning
 from reglament.client.client import Answered
 from reglament.client.connection import NotServing, UnknownNumber
-from reglament.storage.backup import BackupOrRestoreError
+from reglament.storage.backup_encryption import BackupOrRestoreError
 from reglament.storage.home_folder import InstallationHomeUnusable
 from shared.environment import ConfigurationError
 

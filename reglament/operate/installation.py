@@ -1,4 +1,4 @@
-"""Commands for a whole installation: `login`, `logout`, `rebuild`, `backup` and `restore`."""
+"""Commands for a whole installation: `login`, `logout`, `rebuild`, `backup-key`, `backup` and `restore`."""
 
 from pathlib import Path
 from typing import Annotated
@@ -14,6 +14,9 @@ app = typer.Typer(no_args_is_help=True)
 MISSING_EVENTS_WARNING = """
 It takes no commands: other services have {missing} of its events that the backup lacks. `reglament verify` lists them.
 Restore a later backup, or one that holds the complete event store."""
+BACKUP_KEY_ADVICE = """\
+The secret key is in {file}. Keep two copies, away from the server and the backups: without it, nobody can restore them.
+On the server, run: reglament backup FOLDER --encrypt-to {public_key}"""
 
 
 def _parse_service_name(name: str) -> str:
@@ -59,6 +62,20 @@ def logout(as_json: JsonOutputOption = False) -> None:
     print_result({}, as_json, lambda _: "Logged out.")
 
 
+@app.command("backup-key")
+def create_backup_key(
+    file: Annotated[Path, typer.Argument(help="New file for the secret key. Keep it away from the server.")],
+    as_json: JsonOutputOption = False,
+) -> None:
+    """Create a key for encrypted backups, and print its public key. Run this on another machine than the server."""
+    import asyncio
+
+    from reglament.storage.backup_encryption import create_key_file
+
+    public_key = run_async_or_exit_on_error(asyncio.to_thread(create_key_file, file))
+    print_result({"file": str(file), "public_key": public_key}, as_json, lambda t: BACKUP_KEY_ADVICE.format(**t))
+
+
 @app.command()
 def backup(
     to: Annotated[Path, typer.Argument(help="Target folder. An older backup is replaced once this one is complete.")],
@@ -66,13 +83,18 @@ def backup(
         list[str] | None,
         typer.Option("--service", parser=_parse_service_name, metavar="SERVICE", help="Only this service. Repeatable."),
     ] = None,
+    encrypt_to: Annotated[
+        list[str] | None,
+        typer.Option(metavar="PUBLIC_KEY", help="Encrypt for this key from `reglament backup-key`. Repeatable."),
+    ] = None,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Back up every service's database and the key vault to a folder. The installation may be running."""
     from reglament.storage import backup as backups
 
     files = run_async_or_exit_on_error(
-        backups.create_backup(find_data_folder(), to, tuple(service or SERVICES)), "Backing up; writes are paused …"
+        backups.create_backup(find_data_folder(), to, tuple(service or SERVICES), encrypt_to or ()),
+        "Backing up; writes are paused …",
     )
     print_result([str(f) for f in files], as_json, "\n".join)
 
@@ -81,15 +103,20 @@ def backup(
 def restore(
     source: Annotated[Path, typer.Argument(help="Folder written by `reglament backup`.")],
     service: Annotated[Service | None, typer.Option(help="Restore only this service.")] = None,
+    key: Annotated[Path | None, typer.Option(metavar="FILE", help="Secret key of an encrypted backup.")] = None,
     as_json: JsonOutputOption = False,
 ) -> None:
     """Restore a full backup into a new REGLAMENT_HOME, or restore one service of a stopped installation."""
     from reglament.storage import restore as restoring
 
     if service is None:
-        names = run_async_or_exit_on_error(restoring.restore_full_backup(find_data_folder(), source), "Restoring …")
+        names = run_async_or_exit_on_error(
+            restoring.restore_full_backup(find_data_folder(), source, key), "Restoring …"
+        )
         return print_result(names, as_json, lambda t: "\n".join(f"restored {name}" for name in t))
-    missing = run_async_or_exit_on_error(restoring.restore_service(find_data_folder(), source, service), "Restoring …")
+    missing = run_async_or_exit_on_error(
+        restoring.restore_service(find_data_folder(), source, service, key), "Restoring …"
+    )
     result = {"restored": service, "missing": missing}
     return print_result(
         result, as_json, lambda t: f"restored {t['restored']}" + (MISSING_EVENTS_WARNING.format(**t) if missing else "")

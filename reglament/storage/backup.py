@@ -9,13 +9,26 @@ import contextlib
 import json
 import shutil
 import subprocess
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable, Sequence
 from datetime import UTC, datetime
+from io import BytesIO
 from pathlib import Path
+from subprocess import DEVNULL, PIPE
+from tempfile import TemporaryFile
+from typing import IO
+
+from pyrage.x25519 import Recipient
 
 from deploy.postgres.binaries import build_client_command
 from deploy.postgres.provision import PostgresCluster, get_database_name
 from deploy.postgres.session import open_session
+from reglament.storage.backup_encryption import (
+    BackupOrRestoreError,
+    add_encrypted_suffix,
+    encrypt_to_file,
+    parse_public_keys,
+)
+from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.postgres import open_postgres
 from shared.contracts.services import SERVICES
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
@@ -23,37 +36,58 @@ from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
 SECRET_FILES = ("installation.json", "secret", "signing-key.pem")
 BACKUP_TIME_FILE = "taken.json"
 LOCK_EVENTS_SQL = f"{DISABLE_TIMEOUTS_SQL}; begin; lock table events in exclusive mode"
+PipeUser = Callable[[IO[bytes]], None]
 
 
-class BackupOrRestoreError(Exception):
-    """A backup or restore cannot proceed. The message says how to fix the problem."""
-
-
-async def create_backup(home: Path, folder: Path, services: tuple[str, ...] = SERVICES) -> list[Path]:
+async def create_backup(
+    home: Path, folder: Path, services: tuple[str, ...] = SERVICES, encrypt_to: Sequence[str] = ()
+) -> list[Path]:
     """Dump the services' databases and return the files. A full backup includes the vault. The installation may be
     running.
 
-    An older backup is replaced only after all files are written. Raises BackupOrRestoreError if there is nothing to back up.
+    `encrypt_to` holds the public keys for which every file is encrypted. An older backup is replaced only after all
+    files are written. Raises BackupOrRestoreError.
     """
     if not (home / "installation.json").exists():
         raise BackupOrRestoreError(f"{home} holds no installation")
+    keys, is_full = parse_public_keys(encrypt_to), set(services) == set(SERVICES)
+    _require_matching_encryption(folder, is_encrypted=bool(keys), is_full=is_full)
     staging = folder / "unfinished"
     shutil.rmtree(staging, ignore_errors=True)
     try:
         with open_postgres(home) as cluster:
             async with _block_writes(cluster, services):
-                files = [_dump_database(cluster, service, staging / "services") for service in services]
-                if set(services) == set(SERVICES):
-                    files += [
-                        _dump_database(cluster, name, staging / "services") for name in _list_demo_clock_databases(home)
-                    ]
-                    files.append(_dump_database(cluster, "vault", staging / "vault"))
-                    copy_secrets(home, staging / "vault")
-                    _write_backup_time(staging / "vault")
+                names = [*services, *(_list_demo_clock_databases(home) if is_full else ())]
+                files = [_dump_database(cluster, name, staging / "services", keys) for name in names]
+                if is_full:
+                    files.append(_dump_database(cluster, "vault", staging / "vault", keys))
+                    _write_vault_files(home, staging / "vault", keys)
         _replace_old_backup_files(staging, folder)
+        for unencrypted in _list_backup_files(folder) if keys else ():
+            unencrypted.unlink(missing_ok=True)
     finally:
         shutil.rmtree(staging, ignore_errors=True)
     return [folder / file.relative_to(staging) for file in files]
+
+
+def _list_backup_files(folder: Path) -> list[Path]:
+    """Return the path of every file that an unencrypted backup may have."""
+    dumps = [folder / "services" / f"{name}.dump" for name in (*SERVICES, "demonstration")]
+    return [*(folder / "vault" / name for name in (BACKUP_TIME_FILE, "vault.dump", *SECRET_FILES)), *dumps]
+
+
+def is_encrypted_backup(folder: Path) -> bool:
+    return any(add_encrypted_suffix(file).exists() for file in _list_backup_files(folder))
+
+
+def _require_matching_encryption(folder: Path, *, is_encrypted: bool, is_full: bool) -> None:
+    """Raise BackupOrRestoreError if the new backup would leave unencrypted files beside encrypted ones."""
+    if not is_encrypted and is_encrypted_backup(folder):
+        raise BackupOrRestoreError(f"{folder} holds an encrypted backup; add --encrypt-to, or choose another folder")
+    if is_encrypted and not is_full and any(file.exists() for file in _list_backup_files(folder)):
+        raise BackupOrRestoreError(
+            f"{folder} holds an unencrypted backup; back up all services, or choose another folder"
+        )
 
 
 def _replace_old_backup_files(staging: Path, folder: Path) -> None:
@@ -62,9 +96,9 @@ def _replace_old_backup_files(staging: Path, folder: Path) -> None:
     The timestamp file is deleted first and moved last. Restore requires it, so a half-replaced backup is never
     restored.
     """
-    time_file = staging / "vault" / BACKUP_TIME_FILE
-    if time_file.exists():
-        (folder / "vault" / BACKUP_TIME_FILE).unlink(missing_ok=True)
+    time_file = next(staging.glob(f"vault/{BACKUP_TIME_FILE}*"), None)
+    if time_file:
+        (folder / "vault" / time_file.name).unlink(missing_ok=True)
     for file in sorted(staging.glob("*/*"), key=lambda file: file == time_file):
         destination = folder / file.relative_to(staging)
         destination.parent.mkdir(mode=0o700, exist_ok=True)
@@ -83,14 +117,17 @@ async def _block_writes(cluster: PostgresCluster, services: tuple[str, ...]) -> 
         yield
 
 
-def _dump_database(cluster: PostgresCluster, name: str, folder: Path) -> Path:
+def _dump_database(cluster: PostgresCluster, name: str, folder: Path, public_keys: Sequence[Recipient]) -> Path:
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     file = folder / f"{name}.dump"
     exclusions = ("--exclude-schema=views", *(f"--exclude-table-data={name}" for name in ("sessions", "challenges")))
-    run_postgres_tool(
-        "pg_dump", cluster.build_database_dsn(get_database_name(name)), "--format=custom", *exclusions, f"--file={file}"
-    )
-    file.chmod(0o600)
+    command = ("pg_dump", cluster.build_database_dsn(get_database_name(name)), "--format=custom", *exclusions)
+    if public_keys:
+        file = add_encrypted_suffix(file)
+        run_postgres_tool(*command, read_output=lambda pipe: encrypt_to_file(pipe, file, public_keys))
+    else:
+        run_postgres_tool(*command, f"--file={file}")
+        file.chmod(0o600)
     return file
 
 
@@ -99,22 +136,45 @@ def _list_demo_clock_databases(home: Path) -> list[str]:
     return ["demonstration"] if json.loads((home / "installation.json").read_text())["demonstration"] else []
 
 
-def _write_backup_time(folder: Path) -> None:
-    (folder / BACKUP_TIME_FILE).write_text(json.dumps({"at": datetime.now(UTC).isoformat()}))
+def _write_vault_files(home: Path, folder: Path, public_keys: Sequence[Recipient]) -> None:
+    """Write the installation's secrets and the time of the backup."""
+    contents = {name: (home / name).read_bytes() for name in SECRET_FILES}
+    contents[BACKUP_TIME_FILE] = json.dumps({"at": datetime.now(UTC).isoformat()}).encode()
+    for name, content in contents.items():
+        if public_keys:
+            encrypt_to_file(BytesIO(content), add_encrypted_suffix(folder / name), public_keys)
+        else:
+            write_owner_only_file(folder / name, content.decode())
 
 
-def copy_secrets(source: Path, target: Path) -> None:
-    target.mkdir(mode=0o700, parents=True, exist_ok=True)
-    for name in SECRET_FILES:
-        shutil.copy2(source / name, target / name)
+def run_postgres_tool(
+    program: str, dsn: str, *arguments: str, write_input: PipeUser | None = None, read_output: PipeUser | None = None
+) -> None:
+    """Run a PostgreSQL client program, such as pg_dump, against a database. Raises BackupOrRestoreError if it fails.
 
-
-def run_postgres_tool(program: str, dsn: str, *arguments: str) -> None:
-    """Run a PostgreSQL client program, such as pg_dump, against a database. Raises BackupOrRestoreError if it fails."""
+    `write_input` is called with the program's standard input, and `read_output` with its standard output.
+    """
     try:
         command, environment = build_client_command(program, dsn)
     except FileNotFoundError as missing:
         raise BackupOrRestoreError(str(missing)) from None
-    result = subprocess.run([*command, *arguments], env=environment, capture_output=True, text=True)
-    if result.returncode:
-        raise BackupOrRestoreError(f"{program}: {result.stderr.strip()[:500]}")
+    with TemporaryFile() as messages:
+        process = subprocess.Popen(
+            [*command, *arguments],
+            env=environment,
+            stdin=PIPE,
+            stdout=PIPE if read_output else DEVNULL,
+            stderr=messages,
+        )
+        try:
+            with process:
+                if write_input and process.stdin:
+                    write_input(process.stdin)
+                if read_output and process.stdout:
+                    read_output(process.stdout)
+        except (BackupOrRestoreError, BrokenPipeError):
+            if not (write_input and process.returncode):  # Otherwise the program's own message names the cause.
+                raise
+        if process.returncode:
+            messages.seek(0)
+            raise BackupOrRestoreError(f"{program}: {messages.read().decode(errors='replace').strip()[:500]}")

@@ -1,6 +1,5 @@
 """Restore a backup: either all services into a new installation, or one service of a stopped installation."""
 
-import json
 import os
 import shutil
 from collections.abc import AsyncIterator
@@ -20,13 +19,9 @@ from deploy.postgres.provision import (
 )
 from deploy.postgres.session import open_session
 from reglament.storage import stores
-from reglament.storage.backup import (
-    BACKUP_TIME_FILE,
-    SECRET_FILES,
-    BackupOrRestoreError,
-    copy_secrets,
-    run_postgres_tool,
-)
+from reglament.storage.backup import BACKUP_TIME_FILE, SECRET_FILES
+from reglament.storage.backup_encryption import BackupOrRestoreError
+from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.home import SAMPLE_CASE_PLAYED_MARKER_FILE, InstallationHome
 from reglament.storage.home_folder import write_owner_only_file
 from reglament.storage.moved_stores import reapply_personal_data_erasures, repair_event_store_after_cluster_move
@@ -37,21 +32,22 @@ from shared.contracts.topics import READERS, SERVICES
 RESET_DELIVERY_CHECKPOINTS_SQL = "delete from cursors where name = $1 or name like 'kafka:%'"
 
 
-async def restore_full_backup(home: Path, folder: Path) -> list[str]:
+async def restore_full_backup(home: Path, folder: Path, key_file: Path | None = None) -> list[str]:
     """Create a new installation in `home` from a full backup, and return the names of the restored databases.
 
     The databases go into `home`, or onto the server in POSTGRES_HOST. The folder is built under a temporary name and
-    renamed at the end, so a failure leaves nothing behind. Raises BackupOrRestoreError.
+    renamed at the end, so a failure leaves nothing behind. `key_file` opens an encrypted backup. Raises BackupOrRestoreError.
     """
     _require_empty_data_folder(home)
-    files = _find_dump_files(folder)
-    require_recent_backup(folder / "vault", datetime.now(UTC))
+    backup = BackupFolder.open(folder, key_file)
+    files = _find_dump_files(backup)
+    require_recent_backup(backup, datetime.now(UTC))
     staging = home.with_name(f"{home.name}.restoring")
     shutil.rmtree(staging, ignore_errors=True)
     try:
-        copy_secrets(folder / "vault", staging)
+        _restore_secrets(backup, staging)
         with open_postgres(staging, new=True) as cluster:
-            await _restore_databases(cluster, files)
+            await _restore_databases(cluster, backup, files)
         write_owner_only_file(staging / SAMPLE_CASE_PLAYED_MARKER_FILE, "")
         staging.rename(home)
     finally:
@@ -59,7 +55,7 @@ async def restore_full_backup(home: Path, folder: Path) -> list[str]:
     return list(files)
 
 
-async def restore_service(home: Path, folder: Path, service: str) -> int:
+async def restore_service(home: Path, folder: Path, service: str, key_file: Path | None = None) -> int:
     """Restore one service's database in a stopped installation. Raises BackupOrRestoreError.
 
     Return the number of lost events: public events of this service that are missing from the backup, although other
@@ -68,9 +64,10 @@ async def restore_service(home: Path, folder: Path, service: str) -> int:
     """
     if host := os.environ.get("POSTGRES_HOST"):
         raise BackupOrRestoreError(f"a single service can be restored only on the embedded PostgreSQL, not at {host}")
-    file = folder / "services" / f"{service}.dump"
-    if not file.exists():
-        raise BackupOrRestoreError(f"the backup holds no {service}; missing: {file}")
+    backup, file = BackupFolder.open(folder, key_file), f"services/{service}.dump"
+    if not backup.locate_file(file).exists():
+        raise BackupOrRestoreError(f"the backup holds no {service}; missing: {backup.locate_file(file)}")
+    backup.require_intact_files([file])
     if not (home / "installation.json").exists():
         raise BackupOrRestoreError(f"{home} holds no installation; restore all services into it")
     postgres = EmbeddedPostgres(home)
@@ -78,21 +75,25 @@ async def restore_service(home: Path, folder: Path, service: str) -> int:
         raise BackupOrRestoreError(f"{home} is in use by a running installation (process {pid}); stop it first")
     with postgres:
         await stores.create_databases(postgres)
-        await _replace_database(postgres, service, file)
+        await _replace_database(postgres, service, backup, file)
         for neighbour in (s for s in SERVICES if s == service or service in READERS[s]):
             async with open_session(postgres.build_database_dsn(get_database_name(neighbour))) as connection:
                 await connection.execute(RESET_DELIVERY_CHECKPOINTS_SQL, f"copy:{service}")
         return (await stores.prepare_databases(postgres, InstallationHome.open(home).demonstration))[service]
 
 
-async def _replace_database(postgres: EmbeddedPostgres, service: str, file: Path) -> None:
+async def _replace_database(postgres: EmbeddedPostgres, service: str, backup: BackupFolder, file: str) -> None:
     """Restore the dump into a new database, then swap it with the old one in a single transaction."""
     name, staging, old = (get_database_name(n) for n in (service, f"{service}_restored", f"{service}_replaced"))
     async with open_session(postgres.build_database_dsn("postgres")) as admin:
         for leftover in (staging, old):
             await admin.execute(f"drop database if exists {leftover}")
         await admin.execute(CREATE_DATABASE_SQL.format(name=staging, owner=get_owner_role(service)))
-        run_postgres_tool("pg_restore", postgres.build_database_dsn(staging), "--exit-on-error", str(file))
+        try:
+            backup.restore_dump(file, postgres.build_database_dsn(staging))
+        except BackupOrRestoreError:
+            await admin.execute(f"drop database {staging} with (force)")
+            raise
         await repair_event_store_after_cluster_move(
             postgres.build_database_dsn(staging, get_owner_role(service)), service
         )
@@ -103,26 +104,31 @@ async def _replace_database(postgres: EmbeddedPostgres, service: str, file: Path
         await ensure_database(admin, service)
 
 
-def _find_dump_files(folder: Path) -> dict[str, Path]:
-    """Return the dump file of each database. Raises BackupOrRestoreError if a dump or a secret is missing."""
-    if not (folder / "vault" / BACKUP_TIME_FILE).exists():
-        raise BackupOrRestoreError(f"{folder / 'vault'} holds no backup of the vault: back up all services together")
-    files = {name: folder / "services" / f"{name}.dump" for name in SERVICES}
-    files["vault"] = folder / "vault" / "vault.dump"
-    clock = folder / "services" / "demonstration.dump"
-    required = [*files.values(), *(folder / "vault" / name for name in SECRET_FILES)]
-    if missing := [str(path) for path in required if not path.exists()]:
-        raise BackupOrRestoreError(f"the backup is incomplete; missing: {', '.join(missing)}")
-    return files | ({"demonstration": clock} if clock.exists() else {})
+def _find_dump_files(backup: BackupFolder) -> dict[str, str]:
+    """Return the dump file of each database. Raises BackupOrRestoreError if a dump or a secret is missing or damaged."""
+    if not backup.locate_file(f"vault/{BACKUP_TIME_FILE}").exists():
+        raise BackupOrRestoreError(
+            f"{backup.path / 'vault'} holds no backup of the vault: back up all services together"
+        )
+    files = {name: f"services/{name}.dump" for name in SERVICES} | {"vault": "vault/vault.dump"}
+    if backup.locate_file(clock := "services/demonstration.dump").exists():
+        files["demonstration"] = clock
+    backup.require_intact_files([*(f"vault/{name}" for name in (BACKUP_TIME_FILE, *SECRET_FILES)), *files.values()])
+    return files
 
 
-async def _restore_databases(cluster: PostgresCluster, files: dict[str, Path]) -> None:
+def _restore_secrets(backup: BackupFolder, home: Path) -> None:
+    home.mkdir(mode=0o700, parents=True)
+    for name in SECRET_FILES:
+        (home / name).touch(mode=0o600)
+        (home / name).write_bytes(backup.read_file(f"vault/{name}"))
+
+
+async def _restore_databases(cluster: PostgresCluster, backup: BackupFolder, files: dict[str, str]) -> None:
     async with _drop_databases_on_failure(cluster):
         await stores.create_databases(cluster)
         for name, file in files.items():
-            run_postgres_tool(
-                "pg_restore", cluster.build_database_dsn(get_database_name(name)), "--exit-on-error", str(file)
-            )
+            backup.restore_dump(file, cluster.build_database_dsn(get_database_name(name)))
         for service in SERVICES:
             await repair_event_store_after_cluster_move(
                 cluster.build_database_dsn(get_database_name(service), get_owner_role(service)),
@@ -158,15 +164,16 @@ def _require_empty_data_folder(home: Path) -> None:
         raise BackupOrRestoreError(f"{home} is not empty; restore into a new REGLAMENT_HOME")
 
 
-def require_recent_backup(vault: Path, now: datetime) -> None:
+def require_recent_backup(backup: BackupFolder, now: datetime) -> None:
     """Raise BackupOrRestoreError if the backup of the key vault is older than the limit in `backup.yaml`.
 
     An old backup may hold the encryption keys of people whose data has since been erased. A demo's backup never
     expires, because its people are fictional.
     """
-    if json.loads((vault / "installation.json").read_text())["demonstration"]:
+    is_demo, taken_at = backup.read_description()
+    if is_demo:
         return
     days = yaml.safe_load((Path(__file__).parent / "backup.yaml").read_text())["vault_days"]["value"]
-    age = now - datetime.fromisoformat(json.loads((vault / BACKUP_TIME_FILE).read_text())["at"])
+    age = now - taken_at
     if age > timedelta(days=days):
         raise BackupOrRestoreError(f"the vault's backup is {age.days} days old; the limit is {days} days")

@@ -6,15 +6,17 @@ from pathlib import Path
 
 import pytest
 
-from reglament.storage.backup import BackupOrRestoreError
+from reglament.storage.backup_encryption import BackupOrRestoreError
+from reglament.storage.backup_folder import BackupFolder
 from reglament.storage.restore import require_recent_backup
 
 
-def write_vault_backup(folder: Path, demonstration: bool) -> Path:
+def write_vault_backup(folder: Path, demonstration: bool) -> BackupFolder:
     """Write the metadata of a vault backup taken on 18 December 2026."""
-    (folder / "installation.json").write_text(json.dumps({"demonstration": demonstration}))
-    (folder / "taken.json").write_text(json.dumps({"at": "2026-12-18T10:00:00+00:00"}))
-    return folder
+    (folder / "vault").mkdir()
+    (folder / "vault" / "installation.json").write_text(json.dumps({"demonstration": demonstration}))
+    (folder / "vault" / "taken.json").write_text(json.dumps({"at": "2026-12-18T10:00:00+00:00"}))
+    return BackupFolder(folder)
 
 
 def test_demo_backup_never_expires(tmp_path: Path) -> None:

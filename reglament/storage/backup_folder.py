@@ -1,0 +1,84 @@
+"""Read the files of a backup, whether it is encrypted or not."""
+
+import json
+import os
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from io import BytesIO
+from pathlib import Path
+from typing import Self
+
+from pyrage.x25519 import Identity
+
+from reglament.storage.backup import BACKUP_TIME_FILE, is_encrypted_backup, run_postgres_tool
+from reglament.storage.backup_encryption import (
+    BackupOrRestoreError,
+    add_encrypted_suffix,
+    decrypt_file,
+    read_secret_keys,
+)
+
+
+@dataclass(frozen=True)
+class BackupFolder:
+    """A backup to restore from. `secret_keys` is empty if it is not encrypted.
+
+    Files are named by their path in an unencrypted backup, such as `vault/vault.dump`.
+    """
+
+    path: Path
+    secret_keys: Sequence[Identity] = ()
+
+    @classmethod
+    def open(cls, path: Path, key_file: Path | None) -> Self:
+        """Open the backup in this folder. Raises BackupOrRestoreError if there is none, or if it needs a key."""
+        if not path.is_dir():
+            raise BackupOrRestoreError(f"there is no folder {path}; name the folder that `reglament backup` wrote")
+        if not ((path / "services").is_dir() or (path / "vault").is_dir()):
+            raise BackupOrRestoreError(f"{path} holds no backup; name the folder that `reglament backup` wrote")
+        is_encrypted = is_encrypted_backup(path)
+        if is_encrypted and key_file is None:
+            raise BackupOrRestoreError(f"the backup in {path} is encrypted; give its secret key with --key FILE")
+        if key_file and not is_encrypted:
+            raise BackupOrRestoreError(f"the backup in {path} is not encrypted; if you expect that, leave out --key")
+        return cls(path, read_secret_keys(key_file) if key_file else ())
+
+    def locate_file(self, name: str) -> Path:
+        return add_encrypted_suffix(self.path / name) if self.secret_keys else self.path / name
+
+    def require_intact_files(self, names: Sequence[str]) -> None:
+        """Raise BackupOrRestoreError if a file is missing or empty, or if it cannot be decrypted to its end."""
+        files = [self.locate_file(name) for name in names]
+        if missing := [str(file) for file in files if not file.exists()]:
+            raise BackupOrRestoreError(f"the backup is incomplete; missing: {', '.join(missing)}")
+        if empty := [str(file) for file in files if not file.stat().st_size]:
+            raise BackupOrRestoreError(f"the backup is incomplete; empty: {', '.join(empty)}")
+        with Path(os.devnull).open("wb") as nowhere:
+            for file in files if self.secret_keys else ():
+                decrypt_file(file, nowhere, self.secret_keys)
+
+    def read_file(self, name: str) -> bytes:
+        if not self.secret_keys:
+            return self.locate_file(name).read_bytes()
+        decrypt_file(self.locate_file(name), content := BytesIO(), self.secret_keys)
+        return content.getvalue()
+
+    def read_description(self) -> tuple[bool, datetime]:
+        """Return whether this is the backup of a demo, and when it was taken. Raises BackupOrRestoreError."""
+        try:
+            is_demo = bool(json.loads(self.read_file("vault/installation.json"))["demonstration"])
+            return is_demo, datetime.fromisoformat(json.loads(self.read_file(f"vault/{BACKUP_TIME_FILE}"))["at"])
+        except (ValueError, KeyError, TypeError):
+            raise BackupOrRestoreError(
+                f"installation.json or {BACKUP_TIME_FILE} in {self.path / 'vault'} is damaged; use another copy of the backup"
+            ) from None
+
+    def restore_dump(self, name: str, dsn: str) -> None:
+        """Load a dump into a database. Raises BackupOrRestoreError."""
+        file = self.locate_file(name)
+        if not self.secret_keys:
+            return run_postgres_tool("pg_restore", dsn, "--exit-on-error", str(file))
+        return run_postgres_tool(
+            "pg_restore", dsn, "--exit-on-error", write_input=lambda pipe: decrypt_file(file, pipe, self.secret_keys)
+        )

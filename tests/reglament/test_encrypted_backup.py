@@ -1,0 +1,160 @@
+"""Encrypted backups, and the messages for backups and saved logins that cannot be used."""
+
+import json
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from typer.testing import CliRunner, Result
+
+from deploy.postgres.embedded import EmbeddedPostgres
+from deploy.postgres.provision import get_database_name
+from deploy.postgres.session import open_session
+from reglament.cli import app
+from reglament.storage import stores
+from reglament.storage.backup import SECRET_FILES, create_backup
+from reglament.storage.backup_encryption import BackupOrRestoreError, create_key_file
+from reglament.storage.home import InstallationHome
+from reglament.storage.restore import restore_full_backup, restore_service
+
+AGE_HEADER = b"age-encryption.org/v1\n"
+AGE_CHUNK_BYTES = 65_552
+SCAN_SQL = "select md5(sealed) from documents"
+INSERT_SCAN_SQL = (
+    "insert into documents(person, digest, media_type, size, sealed) select gen_random_uuid(), 'd', 'image/png', 1,"
+    " string_agg(sha256(n::text::bytea), '') from generate_series(1, 10000) n"
+)
+
+
+def run_reglament(home: Path, *arguments: object) -> Result:
+    return CliRunner().invoke(app, list(map(str, arguments)), env={"REGLAMENT_HOME": str(home)})
+
+
+def list_files(folder: Path) -> list[Path]:
+    return sorted(path for path in folder.rglob("*") if path.is_file())
+
+
+async def read_scan_digest(home: Path) -> str:
+    with EmbeddedPostgres(home) as postgres:
+        async with open_session(postgres.build_database_dsn(get_database_name("intake"))) as connection:
+            return str(await connection.fetchval(SCAN_SQL))
+
+
+@pytest.fixture(scope="module")
+async def kept(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A folder with `home`, `key`, an unencrypted backup `plain`, and `backup`, which replaced a copy of that."""
+    folder = tmp_path_factory.mktemp("kept")
+    home = InstallationHome.open(folder / "home")
+    with EmbeddedPostgres(home.path) as postgres:
+        await stores.prepare_databases(postgres, home.demonstration)
+        async with open_session(postgres.build_database_dsn(get_database_name("intake"))) as connection:
+            await connection.execute(INSERT_SCAN_SQL)
+        await create_backup(home.path, folder / "plain")
+        shutil.copytree(folder / "plain", folder / "backup")
+        public_keys = [create_key_file(folder / "spare-key"), create_key_file(folder / "key")]
+        await create_backup(home.path, folder / "backup", encrypt_to=public_keys)
+    return folder
+
+
+def change_one_byte(content: bytes) -> bytes:
+    return content[:-100] + bytes([content[-100] ^ 1]) + content[-99:]
+
+
+def cut_after_whole_chunk(content: bytes) -> bytes:
+    """Cut the file where a chunk ends, so that everything before the cut can be decrypted."""
+    return content[: content.index(b"\n", content.index(b"\n--- ") + 1) + 1 + 16 + AGE_CHUNK_BYTES]
+
+
+@pytest.mark.server
+class TestEncryptedBackup:
+    def test_no_file_is_left_unencrypted(self, kept: Path) -> None:
+        files = list_files(kept / "backup")
+        assert [file.name for file in files] == [f"{file.name}.age" for file in list_files(kept / "plain")]
+        assert all(file.read_bytes().startswith(AGE_HEADER) for file in files)
+
+    async def test_restore_brings_back_data_and_secrets(self, kept: Path, tmp_path: Path) -> None:
+        await restore_full_backup(tmp_path / "new", kept / "backup", kept / "key")
+        assert await read_scan_digest(tmp_path / "new") == await read_scan_digest(kept / "home") != "None"
+        for name in SECRET_FILES:
+            assert (tmp_path / "new" / name).read_bytes() == (kept / "home" / name).read_bytes()
+
+    @pytest.mark.exhaustive
+    async def test_one_service_is_restored_with_the_spare_key(self, kept: Path) -> None:
+        before = await read_scan_digest(kept / "home")
+        assert await restore_service(kept / "home", kept / "backup", "intake", kept / "spare-key") == 0
+        assert await read_scan_digest(kept / "home") == before
+
+    @pytest.mark.parametrize("service", [(), ("--service", "intake")], ids=["all", "one service"])
+    @pytest.mark.parametrize(
+        ("key", "message"),
+        [
+            (None, "is encrypted; give its secret key with --key FILE"),
+            ("other", "it was encrypted for another key"),
+            ("empty", "holds no secret key"),
+            ("lost", "No such file or directory"),
+        ],
+    )
+    def test_wrong_or_missing_key_is_named(
+        self, kept: Path, tmp_path: Path, service: tuple[str, ...], key: str | None, message: str
+    ) -> None:
+        create_key_file(tmp_path / "other")
+        (tmp_path / "empty").touch()
+        options = ("--key", tmp_path / key) if key else ()
+        result = run_reglament(tmp_path / "new", "restore", kept / "backup", *options, *service)
+        assert (result.exit_code, message in result.stderr, list(tmp_path.glob("new*"))) == (2, True, [])
+
+    @pytest.mark.parametrize(
+        "damage",
+        [change_one_byte, cut_after_whole_chunk, lambda file: file[:-1], lambda file: file[:30], lambda f: f + b"x"],
+    )
+    def test_cut_or_changed_file_is_named(self, kept: Path, tmp_path: Path, damage: Callable[[bytes], bytes]) -> None:
+        file = shutil.copytree(kept / "backup", tmp_path / "backup") / "services" / "intake.dump.age"
+        file.write_bytes(damage(file.read_bytes()))
+        result = run_reglament(tmp_path / "new", "restore", tmp_path / "backup", "--key", kept / "key")
+        assert f"{file} is cut off or was changed" in result.stderr
+        assert (result.exit_code, list(tmp_path.glob("new*"))) == (2, [])
+
+    async def test_encrypted_and_unencrypted_files_are_never_mixed(self, kept: Path, tmp_path: Path) -> None:
+        with pytest.raises(BackupOrRestoreError, match="holds an encrypted backup"):
+            await create_backup(kept / "home", kept / "backup")
+        with pytest.raises(BackupOrRestoreError, match="holds an unencrypted backup"):
+            await create_backup(kept / "home", kept / "plain", ("intake",), [create_key_file(tmp_path / "key")])
+
+    def test_secret_key_is_not_taken_or_shown_as_a_public_key(self, kept: Path, tmp_path: Path) -> None:
+        secret_key = (kept / "key").read_text().split()[-1]
+        result = run_reglament(kept / "home", "backup", tmp_path, "--encrypt-to", secret_key)
+        assert (result.exit_code, "needs a public key" in result.stderr, secret_key in result.output) == (
+            2,
+            True,
+            False,
+        )
+
+
+@pytest.mark.server
+@pytest.mark.parametrize("content", [b"", b"[]"])
+@pytest.mark.parametrize("name", ["installation.json", "taken.json"])
+def test_damaged_file_of_an_unencrypted_backup_is_named(kept: Path, tmp_path: Path, name: str, content: bytes) -> None:
+    (shutil.copytree(kept / "plain", tmp_path / "backup") / "vault" / name).write_bytes(content)
+    result = run_reglament(tmp_path / "new", "restore", tmp_path / "backup")
+    assert (result.exit_code, name in result.stderr, list(tmp_path.glob("new*"))) == (2, True, [])
+
+
+def test_missing_backup_folder_is_named(tmp_path: Path) -> None:
+    result = run_reglament(tmp_path / "new", "restore", tmp_path / "nowhere")
+    assert (result.exit_code, f"there is no folder {tmp_path / 'nowhere'}" in result.stderr) == (2, True)
+
+
+def test_backup_key_is_private_and_never_overwritten(tmp_path: Path) -> None:
+    created = json.loads(run_reglament(tmp_path, "backup-key", tmp_path / "key", "--json").stdout)
+    assert run_reglament(tmp_path, "backup-key", tmp_path / "key").exit_code == 2
+    assert (tmp_path / "key").read_text().startswith(f"# public key: {created['public_key']}\nAGE-SECRET-KEY-1")
+    assert (tmp_path / "key").stat().st_mode & 0o777 == 0o600
+
+
+@pytest.mark.parametrize("content", ["", "[]", '{"url": "http://127.0.0.1:1"}'])
+def test_damaged_login_file_is_named_and_removed_by_logout(tmp_path: Path, content: str) -> None:
+    (tmp_path / "login.json").write_text(content)
+    result = run_reglament(tmp_path, "stuck")
+    assert (result.exit_code, "login.json is damaged" in result.stderr) == (2, True)
+    assert (run_reglament(tmp_path, "logout").exit_code, list_files(tmp_path)) == (0, [])
