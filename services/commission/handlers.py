@@ -6,8 +6,10 @@ from services.commission.body.access import load_deciding_body
 from services.commission.body.commands import AppointToDecidingBody
 from services.commission.body.domain import DecidingBody
 from services.commission.body.refusals import UnknownPerson
+from services.commission.duties import are_duties_separated
 from services.commission.sitting.domain import Sitting
-from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_official_name
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_official_name, load_official_numbers
+from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
@@ -19,6 +21,7 @@ async def appoint_to_deciding_body(
     """Appoint a person to a commission or council and invite them to its upcoming sittings. Raises UnknownPerson."""
     body = await load_deciding_body(work, body_id)
     acting.require_current_version(body)
+    await _require_no_self_appointment(work, acting, body, command.account)
     await work.load_person_keys([command.account])
     if not work.key_ring.has_key(command.account):  # every account has an encryption key
         raise UnknownPerson
@@ -33,6 +36,16 @@ async def appoint_to_deciding_body(
         await _invite_to_sitting(work, body, sitting, command.account)
     work.save_aggregate(body)
     return str(body.body)
+
+
+async def _require_no_self_appointment(
+    work: UnitOfWork, acting: ActorContext, body: DecidingBody, account: UUID
+) -> None:
+    """Raise SelfGrantForbidden if the caller appoints themselves where duties are separated."""
+    if await are_duties_separated(work, body.provider):
+        numbers = (await load_official_numbers(work, [account])).values()
+        if account == acting.account or any(map(acting.identity.has_number, numbers)):
+            raise SelfGrantForbidden().attach_to_field("/account")
 
 
 async def _invite_to_sitting(work: UnitOfWork, body: DecidingBody, sitting_id: UUID, account: UUID) -> None:

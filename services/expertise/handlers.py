@@ -23,7 +23,7 @@ from services.expertise.refusals import (
 )
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.representation import list_representatives
+from shared.case.parties import filter_parties
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
@@ -158,26 +158,16 @@ def _build_findings(case: Case, command: SubmitExpertFindings) -> ExpertFindings
 async def _require_eligible_experts(work: UnitOfWork, case: Case, accounts: Sequence[UUID]) -> None:
     """Check that these accounts may act as experts on the case.
 
-    Each account must exist (it has an encryption key). It must not belong to the applicant, a representative, or a
+    Each account must exist (it has an encryption key). It must not belong to a party to the case or to a
     person who will vote on the case. Raises NoSuchExpert, ExpertIsApplicantOrRepresentative or ExpertIsMemberOfDecidingBody.
     """
-    if get_applicant_and_representative_accounts(case) & set(accounts):
+    if await filter_parties(work, case, accounts):
         raise ExpertIsApplicantOrRepresentative
     if deciding := await filter_deciding_body_members(work.store.pool, case.registered, accounts):
         raise ExpertIsMemberOfDecidingBody(experts=deciding)
     await work.load_person_keys(accounts)
     if not all(map(work.key_ring.has_key, accounts)):
         raise NoSuchExpert
-
-
-def get_applicant_and_representative_accounts(case: Case) -> set[UUID]:
-    """Return the known accounts of the applicant and of the applicant's representatives."""
-    representatives = {
-        representative.account
-        for representative in list_representatives(case)
-        if representative and representative.account
-    }
-    return {case.registered.applicant.account, *representatives}
 
 
 async def _sign_conclusion_and_save(

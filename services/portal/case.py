@@ -19,11 +19,14 @@ async def case_page(visit: PortalRequestContext) -> Response:
         fetch_expert_opinions(visit, application),
         fetch_case_documents(visit, application),
     )
+    barred = [c for c in commands if c["blocked"] and c["blocked"].get("barred")]
+    commands = [c for c in commands if c not in barred]
     step_commands, other_commands = [c for c in commands if c["step"]], [c for c in commands if not c["step"]]
     contract = await _fetch_signed_contract(visit, state)
     return visit.render_page(
         "case.html",
         state=state,
+        barred=barred,
         mine=step_commands,
         others=other_commands,
         opinions=opinions,

@@ -19,13 +19,15 @@ async def commission_sitting_page(visit: PortalRequestContext) -> Response:
     vote = next((c for c in current_commands if c["name"] == "vote" and not c["blocked"]), None)
     form = await prepare_command_form(visit, vote) if vote else {}
     conclusions = await _fetch_expert_conclusions(visit, path, current_item["application"]) if current_item else []
-    others = [c for c in current_commands if c is not vote]
+    barred = [c for c in current_commands if c["blocked"] and c["blocked"].get("barred")]
+    others = [c for c in current_commands if c is not vote and c not in barred]
     values = {
         "sitting": details,
         "items": items,
         "now": current_item,
         "conclusions": conclusions,
         "commands": others,
+        "barred": barred,
         "vote": vote,
     }
     return visit.render_page("sitting.html", **values, **form)

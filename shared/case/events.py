@@ -5,6 +5,8 @@ from datetime import UTC, datetime
 from functools import cached_property
 from uuid import UUID
 
+from pydantic_core import from_json
+
 from shared.contracts.common import CaseFact
 
 
@@ -15,13 +17,19 @@ class CaseEvent:
     A projection reads these attributes hundreds of times, so they are computed once. Instances compare by identity.
     """
 
-    __slots__ = ("at", "body", "id", "name", "position", "source", "step", "version")
+    __slots__ = ("at", "body", "id", "meta", "name", "position", "source", "step", "version")
 
-    def __init__(self, id: UUID, source: str, version: int, name: str, body: CaseFact) -> None:
+    def __init__(self, id: UUID, source: str, version: int, name: str, body: CaseFact, meta: str = "{}") -> None:
         self.id, self.source, self.version, self.name, self.body = id, source, version, name, body
-        self.position, self.step = (source, version), body.step
+        self.position, self.step, self.meta = (source, version), body.step, meta
         # Use Python's own UTC: pydantic's time zone object is asked for its offset at every comparison.
         self.at = (self.step or body).happened_at.astimezone(UTC)
+
+    @property
+    def author(self) -> UUID | None:
+        """The account that caused the event, or None if the system did."""
+        account = from_json(self.meta).get("account")
+        return UUID(account) if account else None
 
 
 def get_event_time_sort_key(event: CaseEvent) -> tuple[datetime, tuple[str, int]]:

@@ -32,7 +32,7 @@ def parse_case_event(row: EventRow, keys: KeyRing | None) -> CaseEvent | None:
     if not issubclass(event_type, CaseFact):
         return None
     body = get_cached_or_parse_event(row, keys, lambda: event_type.model_validate_json(row.data, context=keys))
-    return CaseEvent(row.id, row.source_service, row.version, row.type, body)
+    return CaseEvent(row.id, row.source_service, row.version, row.type, body, row.meta)
 
 
 def build_case(

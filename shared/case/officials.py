@@ -1,4 +1,4 @@
-"""Names of officials, as published by the intake service, for use in documents."""
+"""Names and IINs of officials, as published by the intake service."""
 
 from collections.abc import Collection
 from uuid import UUID
@@ -42,3 +42,15 @@ async def load_official_name(work: UnitOfWork, account: UUID | None) -> str | No
         if rows
         else UNKNOWN_NAME_PLACEHOLDER
     )
+
+
+async def load_official_numbers(work: UnitOfWork, accounts: Collection[UUID]) -> dict[UUID, str]:
+    """Load the IINs of these officials in one query. An account is left out if its IIN was erased or not published."""
+    await work.prefetch_events(map(str, accounts))
+    numbers = {}
+    for account in accounts:
+        rows = [row for row in await work.load_events(str(account)) if row.type == OfficialNamed.name()]
+        number = work.parse_event(OfficialNamed, max(rows, key=lambda row: row.version)).number if rows else None
+        if number and number.text:
+            numbers[account] = number.text
+    return numbers

@@ -10,6 +10,7 @@ from enum import StrEnum
 
 from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import Refused
 
 POLICIES_SUBJECT = "policies"
 """The subject of all `PolicySet` events. There are few, so one stream holds those of every provider."""
@@ -45,3 +46,9 @@ async def load_policies(work: UnitOfWork) -> PolicySettings:
     """Return the policies of all providers, as this service knows them. Each call costs one query."""
     rows = sorted(await work.load_events(POLICIES_SUBJECT), key=lambda row: row.version)
     return PolicySettings.from_events(work.parse_event(PolicySet, row) for row in rows)
+
+
+class SelfGrantForbidden(Refused, code="self-grant"):
+    """Under the policy `separate-duties`, nobody grants themselves a role or a seat."""
+
+    status = 422

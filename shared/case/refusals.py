@@ -1,6 +1,6 @@
 """Errors that say why a step of a case cannot be done now. All services share them."""
 
-from shared.refusal import NotFound, Refused
+from shared.refusal import Forbidden, NotFound, Refused
 
 
 class UnknownApplication(NotFound):
@@ -134,3 +134,22 @@ class UnknownRefusalGround(Refused, code="unknown-ground"):
 
     status = 422
     field = "/ground"
+
+
+class OfficialBarredFromCase(Forbidden):
+    """The base class of refusals for an official who has the right role but may not do this in this case.
+
+    Other refusals with status 403 hide a command. These are explained on the page.
+    """
+
+
+class OfficialIsPartyToCase(OfficialBarredFromCase, code="own-case"):
+    """The caller is the applicant, a household member, a current or former representative, or on the case's list."""
+
+
+class CheckerMayNotDecide(OfficialBarredFromCase):
+    """The caller registered or checked the case, and its provider separates duties."""
+
+
+class DeciderMayNotPay(OfficialBarredFromCase):
+    """The caller decided the case or voted on it, and its provider separates duties."""

@@ -373,10 +373,12 @@ class OfficialNamed(PublicFact):
     """The name of an official or of a commission or council member was recorded, as it is printed in documents.
 
     The event's `subject` is the account's id. `offices`, if present, lists all roles that the person now holds.
+    `number` is the IIN, by which a service recognises the official among the parties to a case.
     """
 
     called: Personal
     offices: tuple[Office, ...] | None = None
+    number: Personal | None = None
 
 
 class ApplicantErased(PublicFact):

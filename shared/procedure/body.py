@@ -56,12 +56,23 @@ class MinutesSignersRule(RuleWithLegalSource):
         }
 
 
+class MinimumBodySizeRule(RuleWithLegalSource):
+    """The fewest voting members that a commission or council may have under the policy `separate-duties`."""
+
+    members: int = Field(ge=1)
+
+
+ASSUMED_MINIMUM_BODY_SIZE = MinimumBodySizeRule(members=3, assumed=True)
+"""Applies if the act names no size. Three is the smallest body in which two members can outvote the chair."""
+
+
 @published_as("Body")
 class DecisionMakingBody(RegulationModel):
     """The commission or council that decides in a procedure, with its voting rules and the signers of its minutes.
 
     Set `secretary_signs` if the secretary also signs the protocol (minutes). If the procedure has no step for approving
-    the protocol, the signatures alone complete it.
+    the protocol, the signatures alone complete it. Set `minimum_size` if the act names one; otherwise three members
+    are assumed.
     """
 
     kind: Literal["competition-commission", "regional-coordination-council", "special-commission"]
@@ -69,3 +80,8 @@ class DecisionMakingBody(RegulationModel):
     rules: QuorumAndVotingRules
     signers: MinutesSignersRule
     secretary_signs: RuleWithLegalSource | None = None
+    minimum_size: MinimumBodySizeRule | None = None
+
+    @property
+    def minimum_size_rule(self) -> MinimumBodySizeRule:
+        return self.minimum_size or ASSUMED_MINIMUM_BODY_SIZE

@@ -27,6 +27,7 @@ from shared.web.idempotency import (
     require_idempotency_key,
     require_idempotency_key_unless_dry_run,
 )
+from shared.web.own_case_guard import OwnCaseGuard
 
 HandlerParams = ParamSpec("HandlerParams")
 
@@ -42,6 +43,7 @@ class CommandRequest:
     optional_key: IdempotencyKey | None
     actor_context: ActorContext
     roles: tuple[Role, ...]
+    is_own_case_allowed: bool = False
 
     @property
     def idempotency_key(self) -> IdempotencyKey:
@@ -59,16 +61,24 @@ class CommandRequest:
         *args: HandlerParams.args,
         **kwargs: HandlerParams.kwargs,
     ) -> CommandAcceptedResponse:
-        """Run the handler once per idempotency key. A dry run that would be accepted raises DryRunSucceeded instead."""
+        """Run the handler once per idempotency key. A dry run that would be accepted raises DryRunSucceeded instead.
+
+        Raises OfficialIsPartyToCase if the command is an official's step in their own case.
+        """
 
         async def run_command_handler(work: UnitOfWork) -> str:
-            return await handler(work, self.actor_context, *args, **kwargs)
+            running = handler(work, self.actor_context, *args, **kwargs)
+            return await (running if self.is_own_case_allowed else self.own_case_guard.run_handler(work, running))
 
         if self.optional_key is None:
             raise DryRunSucceeded(
                 would_write=await get_service_node(self.request).dry_run_command(run_command_handler, self.event_actor)
             )
         return await execute_command(self.request, self.optional_key, self.event_actor, run_command_handler)
+
+    @property
+    def own_case_guard(self) -> OwnCaseGuard:
+        return OwnCaseGuard(self.actor_context.identity, self.request.path_params, Role.APPLICANT in self.roles)
 
     @property
     def document_issuer(self) -> DocumentIssuer:
@@ -94,6 +104,10 @@ class CommandRequest:
         """
         return build_event_actor(self.actor_context.caller, *self.roles)
 
+    def allow_own_case(self) -> "CommandRequest":
+        """Return a copy of this request that a party to the case may send, for a command that only steps aside."""
+        return replace(self, is_own_case_allowed=True)
+
     def with_role(self, role: Role | None) -> "CommandRequest":
         """Return a copy of this command request in which the caller must act in the given role.
 
@@ -114,7 +128,7 @@ def command_request_for_roles(*roles: Role) -> Any:
         key: Annotated[IdempotencyKey | None, Depends(require_idempotency_key_unless_dry_run)],
         expected: ExpectedVersions,
     ) -> CommandRequest:
-        return CommandRequest(request, key, ActorContext(caller, expected), roles)
+        return CommandRequest(request, key, ActorContext(caller, expected, request.app.state.secret), roles)
 
     return Depends(build_command_request)
 
@@ -129,7 +143,7 @@ def command_request_without_dry_run(*roles: Role) -> Any:
         caller: Annotated[Caller, Depends(allow_roles(*roles))],
         key: Annotated[IdempotencyKey, Depends(require_idempotency_key)],
     ) -> CommandRequest:
-        return CommandRequest(request, key, ActorContext(caller), roles)
+        return CommandRequest(request, key, ActorContext(caller, None, request.app.state.secret), roles)
 
     return Depends(build_command_request)
 

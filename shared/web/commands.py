@@ -1,7 +1,7 @@
 """Building blocks of commands: field types, base models for request bodies, and the acting caller."""
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
 from typing import Annotated
 from uuid import UUID
@@ -11,6 +11,7 @@ from pydantic_core import PydanticCustomError
 
 from shared.case.assignment import resolve_executor_replaced_by_deputy
 from shared.case.case import Case
+from shared.case.parties import CallerIdentity
 from shared.case.refusals import StatedTimeInFuture
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -87,10 +88,18 @@ class BackdatableCommand(Command):
 
 @dataclass(frozen=True, slots=True)
 class ActorContext:
-    """The user who sent a command, and the resource versions that the user expects (If-Match), if any."""
+    """The user who sent a command, and the resource versions that the user expects (If-Match), if any.
+
+    `secret` is the installation's secret, which is needed to recognise the user's IIN.
+    """
 
     caller: Caller
     expected_versions: ETagVersions | None = None
+    secret: bytes = field(default=b"", repr=False)
+
+    @property
+    def identity(self) -> CallerIdentity:
+        return CallerIdentity(self.caller, self.secret)
 
     @property
     def account(self) -> UUID:

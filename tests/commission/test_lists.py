@@ -27,15 +27,18 @@ async def provider(shared_office: CommissionDriver) -> str:
     return name
 
 
-async def test_list_is_granted_even_if_its_people_arrive_after_the_approval(
+async def test_list_cannot_be_approved_until_its_people_have_arrived(
     shared_office: CommissionDriver, provider: str
 ) -> None:
+    """One of the missing people might be the approver."""
     people = await PeopleList.register(shared_office, provider, "aigul", "bekzat")
     await people.admit(2)
+    shared_office.clock.at = APPROVED_AT
+    shared_office.grants[HEAD] = (AccountRoleGrant(role=Role.HEAD, provider="akimat"),)
+    for deliver in (people.deliver_proposal, people.deliver_people):
+        assert await shared_office.post_refused(HEAD, f"/determinations/{people.application}/grant") == "not-open-yet"
+        await deliver()
     await people.approve()
-    assert await people.get_granted_names() is None
-    await people.deliver_people()
-    await people.deliver_proposal()
     assert await people.get_granted_names() == {"aigul", "bekzat"}
 
 
@@ -44,7 +47,6 @@ async def test_bank_table_is_refused_while_the_list_has_not_arrived(
 ) -> None:
     people = await PeopleList.register(shared_office, provider, "aigul")
     await people.admit(1)
-    await people.approve()
     shared_office.grants[EXECUTOR] = (AccountRoleGrant(role=Role.EXECUTOR, provider=provider),)
     assert await shared_office.get_refused(EXECUTOR, f"/lists/{people.application}/pay-list.xlsx") == "not-paid-yet"
 
@@ -117,6 +119,8 @@ async def test_approver_of_a_list_is_not_asked_to_choose_the_benefit(
 async def test_list_can_only_be_granted_its_own_benefit(shared_office: CommissionDriver, provider: str) -> None:
     """The list is for five MCI to people equated to war veterans. The head can repeat that but cannot change it."""
     people = await PeopleList.register(shared_office, provider, "aigul")
+    await people.deliver_proposal()
+    await people.deliver_people()
     await people.admit(1)
     shared_office.clock.at = APPROVED_AT
     shared_office.grants[HEAD] = (AccountRoleGrant(role=Role.HEAD, provider="akimat"),)

@@ -71,6 +71,7 @@ INVALID_VALUES = {
     "pet": {"kind": "cow"},
 }
 REFUSALS_WITHOUT_FIELD = {
+    *("BodyTooSmall", "NobodyMayPreside", "SecretaryIsParty", "OwnBenefit", "SelfGrantForbidden"),  # several commands
     *("InvalidInput", "InvalidApplicationFormAnswers"),  # each of its errors names its own field
     "DateTooFarFromToday",  # the field is set where it is raised
     *("InvalidAccountActivationCode", "PasswordCodeNotAccepted"),  # does not reveal which of three fields is wrong

@@ -36,3 +36,10 @@ class WrongDecidingBodyForApplication(Refused, code="other-body"):
 
 class UnknownPerson(NotFound):
     """No account has this id, or its person was erased."""
+
+
+class BodyTooSmall(Refused):
+    """The commission or council has fewer voting members than the policy `separate-duties` requires."""
+
+    status = 422
+    param_names = ("members", "minimum")

@@ -6,6 +6,7 @@ Each reason is recorded once. The same commit stops all benefits that the person
 from collections.abc import AsyncIterator, Sequence
 
 from services.commission.circumstance.commands import CancelReasonToStopBenefits
+from services.commission.circumstance.own_benefits import require_no_own_benefit
 from services.commission.circumstance.registry import BenefitStopTableEntry
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.earlier_grants import require_no_overlapping_grant
@@ -39,6 +40,7 @@ async def record_reasons_to_stop_benefits(
     today = (await load_payer_and_check_benefit_stop_reason(work, acting, provider, ground)).today
     if any(entry.since > today for entry in entries):
         raise BenefitStopDateInFuture
+    await require_no_own_benefit(work, acting.identity, provider, [entry.iin for entry in entries])
     marks = [compute_person_pseudonym(secret, entry.iin) for entry in entries]
     recipients_by_mark = await load_recipients(work, provider, marks)
     for mark, entry in zip(marks, entries, strict=True):
@@ -66,6 +68,7 @@ async def cancel_reason_to_stop_benefits(
     Raises BenefitStopReasonNotRecorded, OverpaymentAlreadyRepaid, InsufficientBudget or MonthsAlreadyCoveredByLaterGrant.
     """
     await load_payer_and_check_benefit_stop_reason(work, acting, provider, command.ground)
+    await require_no_own_benefit(work, acting.identity, provider, [command.number])
     mark, mistaken = compute_person_pseudonym(secret, command.number), command.why == "mistaken"
     recipient = (await load_recipients(work, provider, [mark]))[mark]
     lifted = recipient.cancel_reason_to_stop_benefits(command.ground, mistaken, acting.account, work.now)

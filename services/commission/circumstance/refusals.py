@@ -31,3 +31,9 @@ class TableHeadingContradictsStopReason(TableImportError, code="of-another-groun
 
     For example, the user chose "moved away", but the table's date column is headed "date of death".
     """
+
+
+class OwnBenefit(Refused):
+    """A reason to stop benefits concerns the executor, or a case to which the executor is a party."""
+
+    status = 422

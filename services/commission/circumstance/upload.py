@@ -12,6 +12,7 @@ from tempfile import TemporaryDirectory
 from fastapi import UploadFile
 
 from services.commission.circumstance import handlers
+from services.commission.circumstance.own_benefits import require_no_own_benefit
 from services.commission.circumstance.registry import (
     BenefitStopTableEntry,
     get_date_headings_of_other_stop_reasons,
@@ -50,17 +51,13 @@ async def import_benefit_stop_table(
     with TemporaryDirectory(prefix="reglament-registry-") as folder:
         file, rows = Path(folder) / "table.xlsx", Path(folder) / "rows"
         await asyncio.to_thread(save_upload, upload.file, file)
+        headings = get_date_headings_of_other_stop_reasons(payer, ground)
         checked = await validate_table_in_subprocess(
-            partial(
-                validate_benefit_stop_table,
-                file,
-                payer.today,
-                get_date_headings_of_other_stop_reasons(payer, ground),
-                rows,
-            )
+            partial(validate_benefit_stop_table, file, payer.today, headings, rows)
         )
         if checked.problems:
             raise TableHasInvalidRows(checked)
+        await _require_no_own_benefit_in_table(by, provider, rows)
         batches = iter_batches(read_validated_rows(rows, BenefitStopTableEntry), ROWS_PER_BATCH)
         last = next(batches)
         for number, next_batch in enumerate(batches):
@@ -68,3 +65,10 @@ async def import_benefit_stop_table(
             await node.execute_command(partial(record, acting=by.actor_context, entries=last), by.event_actor, key)
             last = next_batch
     return await by.execute(record, entries=last)
+
+
+async def _require_no_own_benefit_in_table(by: CommandRequest, provider: str, rows: Path) -> None:
+    """Check all batches before the first is recorded, so that a refused table changes nothing."""
+    for batch in iter_batches(read_validated_rows(rows, BenefitStopTableEntry), ROWS_PER_BATCH):
+        work = await get_service_node(by.request).begin_unit_of_work(by.event_actor)
+        await require_no_own_benefit(work, by.actor_context.identity, provider, [entry.iin for entry in batch])

@@ -11,7 +11,12 @@ from services.commission.contract.domain import GrantContract, GrantContractTerm
 from services.commission.contract.refusals import NotAContractParty
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.representation import get_representative, require_can_act_for_applicant, require_case_in_scope
+from shared.case.representation import (
+    can_act_for_applicant,
+    get_representative,
+    require_can_act_for_applicant,
+    require_case_in_scope,
+)
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
@@ -106,10 +111,11 @@ async def decline_contract(work: UnitOfWork, acting: ActorContext, application: 
     at = command.resolve_action_time(work)
     contract, case = await _load_contract_and_case(work, acting, application)
     reason = Personal(person=case.person, text=command.reason) if command.reason else None
-    if acting.account != contract.applicant and acting.caller.has_role(Role.CHANCELLERY):
+    if acting.caller.has_role(Role.CHANCELLERY) and not can_act_for_applicant(case, acting.caller, work.now):
         _attribute_events_to_chancellery(work, acting, case)
         contract.record_contract_declined_in_person(reason, at)
     else:
+        work.actor = replace(work.actor, role=Role.APPLICANT, provider=None)
         contract.decline_contract_as_applicant(
             acting.account, reason, at, represents=_is_acting_as_representative(work, acting, case)
         )

@@ -21,6 +21,7 @@ from services.commission.determination.corrections import (
 )
 from services.commission.determination.domain import OfficialDecision
 from services.commission.determination.refusals import BenefitAmountChanged, BenefitToRenewNotSpecified
+from services.commission.duties import require_may_decide
 from services.commission.entitlement.calculation import validate_benefit_proposal
 from services.commission.entitlement.handlers import grant_benefit, revoke_benefit
 from services.commission.entitlement.refusals import (
@@ -111,6 +112,7 @@ async def _begin_official_decision(
         step.code, acting.caller, at, work.now
     )
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
+    await require_may_decide(work, case, acting.account)
     if mistaken:
         case.require_step_time_not_too_early(mistaken.happened_at, at, case.get_step_action(step.code))
         if mistaken.gives and case.procedure.gives:

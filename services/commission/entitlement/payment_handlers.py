@@ -4,6 +4,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from uuid import UUID
 
+from services.commission.duties import require_may_pay
 from services.commission.entitlement.commands import (
     CancelLastRepayment,
     RecordOverpaymentRepayment,
@@ -30,6 +31,7 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: R
     Raises NoPaymentDue, or ApplicantNotNotifiedYet if the applicant has not been notified.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        await require_may_pay(work, case, acting.account)
         today = case.calendar.to_local_date(work.now)
         if entitlement.get_months_due_for_payment(today) and not (case.progress.ended or entitlement.share):
             raise ApplicantNotNotifiedYet
@@ -40,6 +42,7 @@ async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: R
 async def set_bank_account(work: UnitOfWork, acting: ActorContext, key: UUID, command: SetBankAccount) -> str:
     """Set the recipient's bank account. Raises InvalidBankAccountNumber if the IBAN is invalid."""
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
+        await require_may_pay(work, case, acting.account)
         try:
             account = people.account(command.iban)
         except (people.CellIsNotKazakhIban, people.InvalidIbanCheckDigits) as error:

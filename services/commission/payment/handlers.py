@@ -6,9 +6,11 @@ payments were stopped.
 
 import asyncio
 from collections.abc import Sequence
+from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
+from services.commission.duties import require_may_pay
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payer import load_payer
@@ -19,6 +21,8 @@ from services.commission.payment import projections
 from services.commission.payment.commands import CreateBankPayList
 from services.commission.payment.domain import IssuedPayList, PayListLine, PayListRegister
 from shared.case.case import Case
+from shared.case.parties import require_caller_not_party
+from shared.case.refusals import OfficialBarredFromCase
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
@@ -27,9 +31,7 @@ async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, 
     """Pay the provider's due entitlements and return the number of the new pay list. Raises NoPaymentDue."""
     authorize_caller_as_executor(work, acting, provider)
     register, today, lines = await load_pay_list_register(work, provider), (await load_payer(work, provider)).today, []
-    for case, entitlement in await load_entitlements_with_cases(
-        work, await projections.query_entitlement_keys(work.store, provider, today, "due", command.most)
-    ):
+    for case, entitlement in await _load_entitlements_to_pay(work, acting, provider, today, command.most):
         if (months := entitlement.get_months_due_for_payment(today)) and not (
             payee := get_payee(case, entitlement)
         ).is_personal_data_erased:
@@ -53,6 +55,32 @@ async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, 
     work.save_aggregate(register)
     work.save_aggregate(IssuedPayList(provider, len(register.lists), tuple(lines)))
     return str(len(register.lists))
+
+
+async def _load_entitlements_to_pay(
+    work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
+) -> list[tuple[Case, Entitlement]]:
+    """Return up to `limit` due entitlements that the caller may pay. The others stay due for another executor.
+
+    Raises OfficialIsPartyToCase or DeciderMayNotPay if only such entitlements are due.
+    """
+    payable: list[tuple[Case, Entitlement]] = []
+    bars: list[OfficialBarredFromCase] = []
+    while len(payable) < limit:
+        wanted, seen = limit - len(payable), len(payable) + len(bars)
+        keys = await projections.query_entitlement_keys(work.store, provider, today, "due", wanted, seen)
+        for case, entitlement in await load_entitlements_with_cases(work, keys):
+            try:
+                await require_caller_not_party(work, acting.identity, case)
+                await require_may_pay(work, case, acting.account)
+                payable.append((case, entitlement))
+            except OfficialBarredFromCase as bar:
+                bars.append(bar)
+        if len(keys) < wanted:
+            break
+    if bars and not payable:
+        raise bars[0]
+    return payable
 
 
 async def load_pay_list_register(work: UnitOfWork, provider: str) -> PayListRegister:

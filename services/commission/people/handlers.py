@@ -5,6 +5,7 @@ payment.
 from decimal import Decimal
 from uuid import UUID
 
+from services.commission.duties import require_may_pay
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payment_handlers import authorize_caller_as_executor
 from services.commission.entitlement.updates import (
@@ -38,6 +39,7 @@ async def pay_approved_recipient_list(
     step = case.get_current_step(PAYMENT_STEP_KIND)
     case.require_open_step(step.code, acting.caller, at, work.now)
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
+    await require_may_pay(work, case, acting.account)
     if (due := await calculate_recipient_list_payment(work, case)) is None:
         raise RecipientListStillBeingProcessed
     payment = await load_recipient_list_payment(work, case)

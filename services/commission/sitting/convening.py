@@ -24,6 +24,7 @@ from services.commission.sitting.commands import (
     PostponeSitting,
 )
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
+from services.commission.sitting.conflicts import check_body_may_hear_cases
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.refusals import CannotMoveToSameSitting
 from services.commission.sitting.state import AgendaEntry
@@ -51,6 +52,7 @@ async def convene_sitting(work: UnitOfWork, acting: ActorContext, command: Conve
     validate_sitting_date(terms.to_local_time(command.starts_at), composition, at)
     entries = tuple(_build_agenda_entry(case) for case in cases)
     sitting = Sitting(sitting_id, body.body, command.starts_at, command.place, terms, entries, composition, at)
+    await check_body_may_hear_cases(work, sitting, composition, cases)
     await work.prepare_to_record_events(str(sitting_id))
     _save_sitting_and_deciding_body(work, sitting, body)
     return str(sitting_id)
@@ -82,6 +84,7 @@ async def add_agenda_item(work: UnitOfWork, acting: ActorContext, sitting_id: UU
         case.require_open_step(case.get_current_step("convene").code, acting.caller, at, work.now)
     await require_may_schedule_cases(work, acting, [case], at)
     sitting.add_agenda_item(_build_agenda_entry(case), get_sitting_rules(case), at)
+    await _check_body_may_hear_case(work, sitting, body, case)
     work.save_aggregate(sitting)
     return str(sitting_id)
 
@@ -114,9 +117,15 @@ async def move_item_to_another_sitting(
     await require_may_schedule_cases(work, acting, [case], work.now)
     sitting.remove_agenda_item(application, "moved", work.now, moved_to=command.sitting)
     target.add_agenda_item(_build_agenda_entry(case), get_sitting_rules(case), work.now)
+    await _check_body_may_hear_case(work, target, target_body, case)
     work.save_aggregate(sitting)
     work.save_aggregate(target)
     return str(command.sitting)
+
+
+async def _check_body_may_hear_case(work: UnitOfWork, sitting: Sitting, body: DecidingBody, case: Case) -> None:
+    composition = body.get_membership_on_day(sitting.terms.to_local_date(sitting.starts_at))
+    await check_body_may_hear_cases(work, sitting, composition, [case])
 
 
 def _require_case_movable_to_other_sitting(sitting: Sitting, target: Sitting, case: Case) -> None:

@@ -7,6 +7,7 @@ from uuid import UUID
 from services.commission.access import SITTING_PARTICIPANT_ROLES
 from services.commission.body.access import load_deciding_body
 from services.commission.contract.handlers import draft_contract
+from services.commission.duties import require_may_decide
 from services.commission.entitlement.calculation import validate_benefit_proposal
 from services.commission.sitting import documents
 from services.commission.sitting.access import (
@@ -28,9 +29,16 @@ from services.commission.sitting.commands import (
     VoteOnAgendaItem,
 )
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
+from services.commission.sitting.conflicts import (
+    check_body_may_hear_cases,
+    find_conflicts,
+    get_protocol_exclusions,
+    recuse_barred_members,
+)
 from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_text import build_protocol_text
 from shared.case.loading import load_case
+from shared.case.parties import require_caller_not_party
 from shared.case.refusals import NoSuchStep
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
@@ -45,7 +53,12 @@ async def record_roll_call(
 ) -> str:
     at = command.resolve_action_time(work)
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting)
-    sitting.take_roll_call(command.present, body.get_membership_on_day(sitting.terms.to_local_date(at)), at)
+    composition = body.get_membership_on_day(sitting.terms.to_local_date(at))
+    sitting.take_roll_call(command.present, composition, at)
+    if sitting.pending_events:
+        cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
+        conflicts = await check_body_may_hear_cases(work, sitting, composition, cases)
+        recuse_barred_members(sitting, conflicts, acting.caller.language)
     work.save_aggregate(sitting)
     return str(sitting_id)
 
@@ -109,6 +122,7 @@ async def vote_on_agenda_item(
         work, sitting_id, acting, *SITTING_PARTICIPANT_ROLES, only=[application]
     )
     await require_benefit_proposal(work, sitting, application)
+    await require_may_decide(work, await load_case(work, application), acting.account)
     sitting.cast_vote(application, acting.account, command.choice)
     work.save_aggregate(sitting)
     return str(sitting_id)
@@ -121,7 +135,10 @@ async def close_vote(
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     await require_benefit_proposal(work, sitting, application)
     reasons = sitting.as_personal_data(application, command.reasons)
-    latest_conclusion = get_latest_expert_conclusion_digest(await load_case(work, application))
+    case = await load_case(work, application)
+    conflicts = await find_conflicts(work, sitting.roll_call.composition, [case])
+    recuse_barred_members(sitting, conflicts, acting.caller.language)  # a conflict can arise after the roll call
+    latest_conclusion = get_latest_expert_conclusion_digest(case)
     sitting.close_vote(application, reasons, at, command.silent, latest_conclusion, command.conclusion)
     await _check_cases_and_save(work, sitting, "decide", at, [application])
     return str(sitting_id)
@@ -134,9 +151,13 @@ async def draft_protocol(
     sitting, body = await load_sitting_as_secretary(work, sitting_id, acting, only=())
     protocol = sitting.prepare_protocol(body.sittings[sitting_id].number)
     if sitting.protocol is None:
-        sitting.draft_protocol(
-            protocol.number, await documents.store_protocol_documents(work, issuer, sitting, protocol, body), at
-        )
+        cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
+        for case in cases:  # before the documents are stored, where a dry run ends
+            await require_caller_not_party(work, acting.identity, case)
+        excluded = get_protocol_exclusions(await find_conflicts(work, sitting.roll_call.composition, cases))
+        protocol = sitting.prepare_protocol(protocol.number, excluded)
+        files = await documents.store_protocol_documents(work, issuer, sitting, protocol, body)
+        sitting.draft_protocol(protocol.number, files, at, excluded)
     await _check_cases_and_save(work, sitting, "draw-protocol", at)
     return str(sitting_id)
 
@@ -179,6 +200,8 @@ async def approve_protocol(
         work, sitting_id, acting, Role.CHAIR, *SITTING_PARTICIPANT_ROLES, only=()
     )
     sitting.approve_protocol(acting.account, command.digest, at)
+    for case in await load_cases(work, [item.application for item in sitting.active_agenda_items]):
+        await require_may_decide(work, case, acting.account)
     await _record_digital_signature(work, issuer, sitting, command.signature)
     await _check_cases_and_save(work, sitting, "approve-protocol", at)
     await _draft_contracts(work, issuer, sitting, at)

@@ -111,6 +111,12 @@ class SittingMeeting(SittingAgenda):
         if member not in item.recused:
             self._record_member_recused(application, member, reason)
 
+    def bar_member(self, application: UUID, member: UUID, reason: Personal) -> None:
+        """Recuse a member who may not decide the item. A vote that the member has already cast is not counted."""
+        item = self.get_agenda_item(application)
+        if item.vote_count is None and member not in item.recused:
+            self._record_member_recused(application, member, reason)
+
     def discuss_agenda_item(
         self, application: UUID, note: Personal, at: datetime, conclusion: str | None = None
     ) -> None:
@@ -273,6 +279,7 @@ class SittingMeeting(SittingAgenda):
     @event(MemberRecused)
     def _record_member_recused(self, application: UUID, member: UUID, reason: Personal) -> None:
         self.items[application].recused[member] = reason
+        self.items[application].votes.pop(member, None)
 
     @event(AgendaItemDiscussed)
     def _record_agenda_item_discussed(

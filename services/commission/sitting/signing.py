@@ -2,7 +2,7 @@
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from dataclasses import replace
 from datetime import datetime
 from typing import Literal
@@ -26,7 +26,13 @@ from services.commission.sitting.refusals import (
     SittingDidNotTakePlace,
     SittingProtocolNotDrafted,
 )
-from services.commission.sitting.state import ProtocolSignatureOrRefusal, RollCall, SittingProtocol
+from services.commission.sitting.state import (
+    NO_EXCLUSIONS,
+    ProtocolExclusions,
+    ProtocolSignatureOrRefusal,
+    RollCall,
+    SittingProtocol,
+)
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate
@@ -70,7 +76,7 @@ class ProtocolSigning(SittingMeeting):
 
     # -- rules
 
-    def prepare_protocol(self, number: str) -> SittingProtocol:
+    def prepare_protocol(self, number: str, excluded: ProtocolExclusions = NO_EXCLUSIONS) -> SittingProtocol:
         """Return the protocol to be drafted, still without its digest. Every item must be decided or off the agenda.
 
         Raises SittingDidNotTakePlace, AgendaItemsStillUndecided, NoAgendaItemDecided or DecidingBodyHasNoChair.
@@ -80,14 +86,18 @@ class ProtocolSigning(SittingMeeting):
             raise AgendaItemsStillUndecided(undecided=len(undecided))
         if not self.active_agenda_items:
             raise NoAgendaItemDecided
-        return SittingProtocol(number, "", self._list_signers(), self._get_approver(), LATEST_PROTOCOL_FORMAT)
+        approver = self._get_approver(excluded.from_approving)
+        signers = self._list_signers({approver, *excluded.from_signing})
+        return SittingProtocol(number, "", signers, approver, LATEST_PROTOCOL_FORMAT)
 
-    def draft_protocol(self, number: str, files: Mapping[str, str], at: datetime) -> None:
+    def draft_protocol(
+        self, number: str, files: Mapping[str, str], at: datetime, excluded: ProtocolExclusions = NO_EXCLUSIONS
+    ) -> None:
         """Draft the sitting's protocol and freeze its text, which refers to its documents by digest.
 
         Does nothing if it is already drafted.
         """
-        protocol = self.prepare_protocol(number)
+        protocol = self.prepare_protocol(number, excluded)
         if self.protocol is None:
             digest = digest_of(build_protocol_text(self, replace(protocol, files=files)))
             self._record_protocol_drafted(
@@ -143,24 +153,24 @@ class ProtocolSigning(SittingMeeting):
             raise SittingDidNotTakePlace
         return self.roll_call
 
-    def _list_signers(self) -> tuple[UUID, ...]:
-        """Return the protocol's signers: all members or only those present, plus the secretary, as the rules say.
-
-        The approver is not a signer.
-        """
-        roll, approver = self.roll_call, self._get_approver()
+    def _list_signers(self, excluded: Container[UUID | None]) -> tuple[UUID, ...]:
+        """Return the protocol's signers: all members or only those present, plus the secretary, as the rules say."""
+        roll = self.roll_call
         members = roll.composition.members if self.terms.signers == "all" else roll.present
         secretary = roll.composition.secretary if self.terms.secretary_signs else None
-        return tuple(m for m in dict.fromkeys((*members, secretary)) if m and m != approver)
+        return tuple(m for m in dict.fromkeys((*members, secretary)) if m and m not in excluded)
 
-    def _get_approver(self) -> UUID | None:
+    def _get_approver(self, excluded: Container[UUID]) -> UUID | None:
         """Return the member who must approve the protocol, or None if no approval is needed.
 
-        It is the member who presided. If the chair and the deputy were both absent, it is the chair.
+        It is the member who presided. If the chair and the deputy were both absent, it is the chair. A barred
+        member is passed over. If both became barred after the roll call, the first other member present approves.
         """
         if not self.terms.approved:
             return None
-        approver = self.get_presiding_member() or self.roll_call.composition.chair
+        roll = self.roll_call
+        candidates = (self.get_presiding_member(), roll.composition.chair, roll.composition.deputy, *roll.present)
+        approver = next((member for member in candidates if member and member not in excluded), None)
         if approver is None:
             raise DecidingBodyHasNoChair
         return approver

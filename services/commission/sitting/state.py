@@ -76,6 +76,17 @@ class ProtocolSignatureOrRefusal:
     reason: Personal | None = None
 
 
+@dataclass(frozen=True, slots=True)
+class ProtocolExclusions:
+    """The participants who may not sign or approve a protocol, because they are barred from one of its cases."""
+
+    from_signing: frozenset[UUID] = frozenset()
+    from_approving: frozenset[UUID] = frozenset()
+
+
+NO_EXCLUSIONS = ProtocolExclusions()
+
+
 @dataclass(slots=True)
 class SittingProtocol:
     """The drafted protocol (minutes) of a sitting, with who has signed or refused to sign.

@@ -33,7 +33,7 @@ select distinct opened.stream from events granted
   join events opened on opened.stream = granted.stream and opened.type in ('account.opened', 'account.opened-anew')
   where granted.type = 'account.granted' and granted.data::jsonb #>> '{grant,role}' <> 'applicant' and not exists(
     select from events told where told.subject = opened.data::jsonb ->> 'account' and told.type = 'OfficialNamed'
-      and jsonb_typeof(told.data::jsonb -> 'offices') = 'array'
+      and jsonb_typeof(told.data::jsonb -> 'offices') = 'array' and jsonb_typeof(told.data::jsonb -> 'number') = 'object'
   )"""
 
 
@@ -97,7 +97,7 @@ async def fetch_staffing_status(pool: DbPool) -> tuple[bool, bool]:
 
 
 async def list_unpublished_officials(work: UnitOfWork) -> list[Account]:
-    """Return the current and former officials whose roles were never published in an `OfficialNamed` event."""
+    """Return the current and former officials whose roles or IIN were never published in an `OfficialNamed` event."""
     streams = [row["stream"] for row in await work.store.pool.fetch(UNPUBLISHED_OFFICIALS_SQL)]
     await work.prefetch_events((), streams)
     return [await work.load_aggregate(Account, stream) for stream in streams]

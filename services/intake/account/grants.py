@@ -1,12 +1,19 @@
-"""Validate where a granted role applies: at which service provider (government office) or evaluated state body.
+"""Validate a role grant: who gives it, and at which service provider or evaluated state body it applies.
 
 A role granted for the wrong organisation would create an account that can never do anything.
 """
 
+from collections.abc import Iterable
+
+from services.intake.account.domain import Account
 from services.intake.account.refusals import RoleRequiresServiceProvider, RoleRequiresStateBody
+from shared.case.loading import load_regulation_edition_contents
+from shared.case.policies import Policy, SelfGrantForbidden, load_policies
 from shared.case.providers import UnknownServiceProvider, load_deciding_body_kinds
 from shared.identity.number import InvalidIdentificationNumber, parse_bin
 from shared.identity.roles import AccountRoleGrant, Role
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventStore
 
 ROLES_REQUIRING_PROVIDER = {
@@ -57,3 +64,24 @@ async def validate_role_grant_scope(store: EventStore, grant: AccountRoleGrant, 
             await load_deciding_body_kinds(store, grant.provider)
         except UnknownServiceProvider as unknown_provider:
             raise unknown_provider.attach_to_field(field) from None
+
+
+async def require_no_self_grant(
+    work: UnitOfWork, caller: Caller, account: Account, grants: Iterable[AccountRoleGrant]
+) -> None:
+    """Raise SelfGrantForbidden if the caller gives themselves a new role where duties are separated.
+
+    The IIN is compared as well as the account, because an erased person gets a new account. A role that names no
+    provider, or names another office that takes part in cases, is covered once any provider has the policy on.
+    """
+    if caller.account != account.account and caller.holder != account.holder:
+        return
+    policies = await load_policies(work)
+    providers = {edition.procedure.provider.code for edition in await load_regulation_edition_contents(work.store)}
+    for grant in set(grants).difference(account.grants):
+        if (
+            policies.is_on(Policy.SEPARATE_DUTIES, grant.provider)
+            if grant.provider and grant.provider in providers
+            else policies.is_on_anywhere(Policy.SEPARATE_DUTIES)
+        ):
+            raise SelfGrantForbidden

@@ -19,7 +19,7 @@ from services.intake.account.commands import (
     SetPasswordWithOneTimeCode,
 )
 from services.intake.account.domain import Account, FirstOperatorAppointment
-from services.intake.account.grants import validate_role_grant_scope
+from services.intake.account.grants import require_no_self_grant, validate_role_grant_scope
 from services.intake.account.refusals import (
     AccountAlreadyExists,
     FirstOperatorAlreadyExists,
@@ -49,7 +49,7 @@ from shared.web.commands import ActorContext
 PASSWORD_CODE_LIFETIME = timedelta(days=7)
 
 
-async def open_account(work: UnitOfWork, _: ActorContext, secret: bytes, command: OpenAccount) -> str:
+async def open_account(work: UnitOfWork, acting: ActorContext, secret: bytes, command: OpenAccount) -> str:
     """Open or update an account.
 
     Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody for an invalid role grant. Raise
@@ -60,6 +60,8 @@ async def open_account(work: UnitOfWork, _: ActorContext, secret: bytes, command
     existing = await accounts.find_account_by_iin_or_bin(work, secret, command.number)
     if command.must_be_new and existing and not existing.erased:
         raise AccountAlreadyExists
+    if existing:
+        await require_no_self_grant(work, acting.caller, existing, command.grants)
     account = await accounts.get_or_open_account(work, secret, command.number)
     language = command.language or account.language
     account.set_name(Personal(person=account.account, text=command.name), language)
@@ -89,12 +91,13 @@ async def open_account_by_certificate(
     return str(account.account)
 
 
-async def grant_role(work: UnitOfWork, _: ActorContext, account: UUID, grant: AccountRoleGrant) -> str:
+async def grant_role(work: UnitOfWork, acting: ActorContext, account: UUID, grant: AccountRoleGrant) -> str:
     """Grant a role. Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody if the grant's
     scope is invalid.
     """
     await validate_role_grant_scope(work.store, grant)
     aggregate = await accounts.load_account_by_id(work, account)
+    await require_no_self_grant(work, acting.caller, aggregate, [grant])
     aggregate.grant_role(grant)
     await publish_name_of_official(work, aggregate)
     work.save_aggregate(aggregate)
@@ -315,9 +318,10 @@ async def publish_name_of_official(work: UnitOfWork, account: Account, *, held_o
     if account.name is None or account.name.text is None or not (account.official_roles or last or held_office):
         return
     offices = tuple(Office(role=g.role, provider=g.provider) for g in account.grants if g.provider)
-    if last is None or (last.called, last.offices) != (account.name, offices):
+    if last is None or (last.called, last.offices, last.number) != (account.name, offices, account.number):
         work.record_integration_event(
-            str(account.account), OfficialNamed(happened_at=work.now, called=account.name, offices=offices)
+            str(account.account),
+            OfficialNamed(happened_at=work.now, called=account.name, offices=offices, number=account.number),
         )
 
 

@@ -208,3 +208,10 @@ class InvalidLifeEventDate(Refused, code="no-such-day"):
 
     status = 422
     field = "/project/happened_on"
+
+
+class AssigneeIsParty(Refused):
+    """The chosen executor is a party to the case."""
+
+    status = 422
+    field = "/executor"

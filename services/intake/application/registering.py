@@ -33,6 +33,7 @@ from shared.case.case import Case
 from shared.case.date_plausibility import require_plausible_date
 from shared.case.events import CaseEvent
 from shared.case.loading import load_case
+from shared.case.parties import require_caller_not_party
 from shared.case.refusals import StatedTimeInFuture
 from shared.contracts.intake import AnyRegistered
 from shared.identity.tokens import Caller
@@ -48,6 +49,7 @@ async def register_application(
 ) -> str:
     """Register an application at the counter and return its id."""
     case, draft = await prepare_registration(work, secret, command, acting.caller)
+    await require_caller_not_party(work, acting.identity, case)  # before a number is used up
     return await complete_registration(work, secret, command, case, draft)
 
 

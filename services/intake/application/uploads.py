@@ -10,8 +10,9 @@ from services.intake.account import accounts, draft_store
 from services.intake.account.refusals import UnknownAccount
 from shared.case.loading import load_case
 from shared.case.read_access import require_read_access
-from shared.identity.roles import OFFICIAL_ROLES
-from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.case.representation import can_act_for_applicant
+from shared.identity.roles import OFFICIAL_ROLES, Role
+from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
 from shared.kernel.store import documents
 from shared.web.commands import ActorContext
 
@@ -36,6 +37,8 @@ async def store_scan_for_application(work: UnitOfWork, acting: ActorContext, app
     """Store a scan for the application's applicant and return its digest."""
     case = await load_case(work, application)
     await require_read_access(work.store, case, acting.caller, work.now)
+    if can_act_for_applicant(case, acting.caller, work.now):  # an official who applies uploads as the applicant
+        work.actor = EventActor(acting.account, Role.APPLICANT)
     return await store_scan(work, case.person, content)
 
 

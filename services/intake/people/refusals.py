@@ -1,6 +1,6 @@
 """Errors specific to lists of benefit recipients. Errors common to all spreadsheets are in `shared.tables.refusals`."""
 
-from shared.refusal import Refused
+from shared.refusal import Forbidden, Refused
 from shared.tables.refusals import TableImportError
 
 
@@ -49,3 +49,7 @@ class PersonNotOnRecipientList(Refused, code="not-on-the-list"):
 
 class RecipientAlreadyExcluded(Refused, code="struck-already"):
     """This person was already excluded from the list of benefit recipients."""
+
+
+class ListNamesUploader(Forbidden):
+    """The list of benefit recipients names the official who uploads it."""

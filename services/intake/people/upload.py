@@ -17,6 +17,7 @@ from fastapi import UploadFile
 from services.intake.people import handlers
 from services.intake.people.check import check_people_table, find_duplicate_people_positions, read_validated_people
 from services.intake.people.domain import RECIPIENTS_PER_BATCH
+from services.intake.people.refusals import ListNamesUploader
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.tables.check import TableHasInvalidRows, iter_batches
@@ -49,6 +50,8 @@ class RecipientListUpload:
             checked = await validate_table_in_subprocess(partial(check_people_table, file, today, rows_path))
             if checked.problems:
                 raise TableHasInvalidRows(checked)
+            if await asyncio.to_thread(self._names_uploader, rows_path):
+                raise ListNamesUploader
             list_args = (
                 file_digest,
                 checked.rows,
@@ -60,8 +63,13 @@ class RecipientListUpload:
                 await self._run_handler(handlers.import_recipient_batch, self.secret, self.application, number, part)
         return await self.by.execute(handlers.create_recipient_list, self.application, *list_args)
 
+    def _names_uploader(self, rows_path: Path) -> bool:
+        identity = self.by.actor_context.identity
+        return any(identity.has_number(person.number) for person in read_validated_people(rows_path))
+
     async def _run_handler(self, handler: object, *args: object) -> None:
         async def run_in_unit_of_work(work: UnitOfWork) -> str:
-            return await handler(work, self.by.actor_context, *args)  # type: ignore[no-any-return,operator]
+            running = handler(work, self.by.actor_context, *args)  # type: ignore[operator]
+            return await self.by.own_case_guard.run_handler(work, running)
 
         await get_service_node(self.by.request).execute_command(run_in_unit_of_work, self.by.event_actor)

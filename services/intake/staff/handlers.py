@@ -3,7 +3,7 @@
 from uuid import UUID
 
 from services.intake.account import accounts
-from services.intake.account.grants import validate_role_grant_scope
+from services.intake.account.grants import require_no_self_grant, validate_role_grant_scope
 from services.intake.account.handlers import issue_password_code_for_account, publish_name_of_official
 from services.intake.staff.commands import Call, ReplaceAccountRoles
 from services.intake.staff.refusals import CannotRevokeOwnOperatorRole
@@ -25,6 +25,7 @@ async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, c
     offices = [grant for grant in aggregate.grants if grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES]
     if account == acting.account and any(g.role is Role.OPERATOR and g not in command.grants for g in offices):
         raise CannotRevokeOwnOperatorRole
+    await require_no_self_grant(work, acting.caller, aggregate, command.grants)
     for index, grant in enumerate(command.grants):
         if grant not in offices and grant.role not in APPLICANT_AND_REPRESENTATIVE_ROLES:
             await validate_role_grant_scope(work.store, grant, f"/grants/{index}")

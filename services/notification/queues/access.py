@@ -1,7 +1,7 @@
 """Decides which tasks are in an official's work queue.
 
 These are the tasks of the official's roles, tasks assigned to them, and tasks of absent colleagues for whom they act as
-deputy.
+deputy. The tasks of a case to which the official is a party are left out.
 """
 
 from collections.abc import Iterable, Sequence
@@ -9,7 +9,10 @@ from uuid import UUID
 
 from services.notification.deadline.rules import load_escalation_rules
 from services.notification.queues.projections import UNASSIGNED_ACCOUNT_ID, OfficeRoleTaskSelector, WorkQueueFilter
+from shared.case.officials import load_official_numbers
+from shared.case.parties import find_lists_naming_person
 from shared.identity.roles import AccountRoleGrant, Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
 
 ROLES_WITH_WORK_QUEUE = (
     Role.CHANCELLERY,
@@ -24,10 +27,17 @@ ROLES_WITH_WORK_QUEUE = (
 )
 
 
+async def load_party_keys(work: UnitOfWork, account: UUID) -> list[str]:
+    """Return the values by which the column `parties` of a task can name this official."""
+    numbers = await load_official_numbers(work, [account])
+    return [str(account), *numbers.values(), *await find_lists_naming_person(work.store, account)]
+
+
 def build_work_queue_filter(
     account: UUID,
     grants: Iterable[AccountRoleGrant],
     colleagues: Iterable[UUID],
+    party_keys: Sequence[str],
     roles: Sequence[Role] = ROLES_WITH_WORK_QUEUE,
     *,
     include_sittings: bool = True,
@@ -41,13 +51,20 @@ def build_work_queue_filter(
     holders = (UNASSIGNED_ACCOUNT_ID, account, *colleagues)
     lanes = [OfficeRoleTaskSelector(office, role, holder) for office, role in office_roles for holder in holders]
     return WorkQueueFilter(
-        lanes, [office for office, role in office_roles if role == load_escalation_rules().to], include_sittings
+        lanes,
+        [office for office, role in office_roles if role == load_escalation_rules().to],
+        include_sittings,
+        party_keys,
     )
 
 
-def build_deputy_task_filter(grants: Iterable[AccountRoleGrant], colleagues: Iterable[UUID]) -> WorkQueueFilter:
+def build_deputy_task_filter(
+    grants: Iterable[AccountRoleGrant], colleagues: Iterable[UUID], party_keys: Sequence[str]
+) -> WorkQueueFilter:
     """Return a work queue filter that selects only the tasks assigned to these absent colleagues."""
     offices = [g.provider for g in grants if g.provider and g.role == Role.EXECUTOR]
     return WorkQueueFilter(
-        [OfficeRoleTaskSelector(office, Role.EXECUTOR, colleague) for office in offices for colleague in colleagues], []
+        [OfficeRoleTaskSelector(office, Role.EXECUTOR, colleague) for office in offices for colleague in colleagues],
+        [],
+        party_keys=party_keys,
     )

@@ -6,7 +6,7 @@ from typing import Literal
 from pydantic import AwareDatetime
 
 from services.notification.deputies.projections import fetch_absent_colleagues
-from services.notification.queues.access import build_deputy_task_filter, build_work_queue_filter
+from services.notification.queues.access import build_deputy_task_filter, build_work_queue_filter, load_party_keys
 from services.notification.queues.projections import FIRST_PAGE_KEY, NO_DEADLINE, count_tasks, fetch_open_tasks
 from services.notification.queues.schemas import (
     MyOpenTasksPage,
@@ -38,8 +38,9 @@ async def load_open_tasks_page(
     """
     now, day_ends = work.now, end_of_day(work.now)
     colleagues = await fetch_absent_colleagues(work.store, caller.account, now)
-    scope = build_work_queue_filter(caller.account, caller.grants, colleagues, include_sittings=False)
-    deputy_scope = build_deputy_task_filter(caller.grants, colleagues)
+    party_keys = await load_party_keys(work, caller.account)
+    scope = build_work_queue_filter(caller.account, caller.grants, colleagues, party_keys, include_sittings=False)
+    deputy_scope = build_deputy_task_filter(caller.grants, colleagues, party_keys)
     requested_scope = deputy_scope if part == "colleagues" else scope
     after = decode_cursor(cursor, tuple[AwareDatetime, str, str, str]) if cursor else None
     first = (now, "", "", "") if part == "today" else FIRST_PAGE_KEY

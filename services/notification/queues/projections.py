@@ -24,6 +24,7 @@ from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.case.outcome_deadlines import serialize_outcome_deadlines
 from shared.case.overdue import get_earliest_deadline, get_overdue_time
+from shared.case.parties import get_party_accounts, get_party_numbers
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.contracts.common import CaseFact
@@ -65,6 +66,7 @@ create table {table}(
   at_sitting boolean not null,
   came timestamptz not null, -- when what opened it was recorded, or who is to do it was named
   alarmed timestamptz, -- when it was recorded that it was escalated
+  parties text[] not null, -- the accounts and IINs of the parties, and the application for those on its list
   shown json not null,
   primary key (subject, step, part)
 );
@@ -82,19 +84,19 @@ create index on {table}(remind_at) where remind_at is not null;
 VISIBLE_TASKS_SQL_TEMPLATE = """(select row.* \
 from unnest($1::text[], $2::text[], $3::uuid[]) lane(office, role, holder), lateral (
   select * from views.queue q where q.office = lane.office and q.role = lane.role and q.holder = lane.holder
-    and not (at_sitting and $4) and {own} order by first, subject, step, part limit $5) row
+    and not (at_sitting and $4) and not parties && $7::text[] and {own} order by first, subject, step, part limit $5) row
   union all select row.* from unnest($6::text[]) told(provider), lateral (
-  select * from views.queue q where escalated and q.provider = told.provider and {escalated}
+  select * from views.queue q where escalated and q.provider = told.provider and not parties && $7::text[] and {escalated}
     and (office, role, holder) not in (select * from unnest($1::text[], $2::text[], $3::uuid[]))
     order by first, subject, step, part limit $5) row)"""
-PAGE_FILTER_SQL = "(first, subject, step, part) > ($7, $8, $9, $10) and first < $11"
+PAGE_FILTER_SQL = "(first, subject, step, part) > ($8, $9, $10, $11) and first < $12"
 SELECT_TASKS_SQL = (
     f"{VISIBLE_TASKS_SQL_TEMPLATE.format(own=PAGE_FILTER_SQL, escalated=PAGE_FILTER_SQL)}"
     " order by first, subject, step, part limit $5"
 )
 ALL_TASKS_FILTER_SQL = "true"
-OVERDUE_FILTER_SQL = "first < $7"
-DUE_TODAY_FILTER_SQL = "first >= $7 and first < $8"
+OVERDUE_FILTER_SQL = "first < $8"
+DUE_TODAY_FILTER_SQL = "first >= $8 and first < $9"
 COUNT_TASKS_SQL = (
     f"select (select count(*) from {VISIBLE_TASKS_SQL_TEMPLATE.format(own=ALL_TASKS_FILTER_SQL, escalated=ALL_TASKS_FILTER_SQL)}"
     " counted) as every,\n"
@@ -103,8 +105,8 @@ COUNT_TASKS_SQL = (
     f"  (select count(*) from {VISIBLE_TASKS_SQL_TEMPLATE.format(own=DUE_TODAY_FILTER_SQL, escalated=DUE_TODAY_FILTER_SQL)}"
     " counted) as today"
 )
-NEWLY_ESCALATED_FILTER_SQL = "alarmed > $7 and alarmed <= $8"
-NEW_TASK_FILTER_SQL = f"(came > $7 and came <= $8 or provider = any($6::text[]) and {NEWLY_ESCALATED_FILTER_SQL})"
+NEWLY_ESCALATED_FILTER_SQL = "alarmed > $8 and alarmed <= $9"
+NEW_TASK_FILTER_SQL = f"(came > $8 and came <= $9 or provider = any($6::text[]) and {NEWLY_ESCALATED_FILTER_SQL})"
 SELECT_NEW_TASKS_SQL = (
     f"select * from {VISIBLE_TASKS_SQL_TEMPLATE.format(own=NEW_TASK_FILTER_SQL, escalated=NEWLY_ESCALATED_FILTER_SQL)} new"
     " order by first, subject, step, part"
@@ -173,6 +175,7 @@ def _build_task_row(case: Case, opened: OpenStep, part: str, recorded: Mapping[U
         "alarmed": _get_latest_recording_time(recorded, _filter_case_events_by_type(case, ActionEscalated))
         if escalated
         else None,
+        "parties": sorted({case.subject, *map(str, get_party_accounts(case)), *get_party_numbers(case)}),
         "shown": _build_task_json(case, opened, part, role),
     }
 
@@ -257,7 +260,7 @@ WORK_QUEUE_PROJECTION = Projection(
     is_case_event,
     load_projection_context,
     build_task_read_model_rows,
-    fold_version=8,
+    fold_version=9,
     inputs_version=get_projection_inputs_version,
 )
 
@@ -275,17 +278,18 @@ class WorkQueueFilter:
     """Selects the tasks in one official's work queue.
 
     `escalation_providers` are the service providers whose escalated tasks the official also sees. `include_sittings`
-    includes tasks that are done at commission sittings.
+    includes tasks that are done at commission sittings. `party_keys` hides the official's own cases.
     """
 
     lanes: Sequence[OfficeRoleTaskSelector]
     escalation_providers: Sequence[str]
     include_sittings: bool = True
+    party_keys: Sequence[str] = ()
 
     def build_sql_query_args(self, limit: int) -> tuple[object, ...]:
-        """Return the first six parameters of a query that is built from VISIBLE_TASKS_SQL_TEMPLATE."""
+        """Return the first seven parameters of a query that is built from VISIBLE_TASKS_SQL_TEMPLATE."""
         offices, roles, holders = ([lane[n] for lane in self.lanes] for n in range(3))
-        return offices, roles, holders, not self.include_sittings, limit, self.escalation_providers
+        return offices, roles, holders, not self.include_sittings, limit, self.escalation_providers, self.party_keys
 
 
 class TaskCounts(NamedTuple):

@@ -11,7 +11,7 @@ no-such-expert:
     ru: "Выберите эксперта из списка или попросите оператора зарегистрировать его."
     en: "Choose an expert from the list, or ask the operator to register them."
 party-to-the-case:
-  title: {kk: "Өтініш беруші немесе оның өкілі сарапшы бола алмайды", ru: "Заявитель и его представитель не могут быть экспертами", en: "The applicant and their representative can't be experts"}
+  title: {kk: "Өтініш беруші, оның отбасы мүшесі немесе өкілі сарапшы бола алмайды", ru: "Заявитель, член его семьи и его представитель не могут быть экспертами", en: "The applicant, a household member or a representative can't be an expert"}
   fix: {kk: "Басқа сарапшыны көрсетіңіз.", ru: "Назовите другого эксперта.", en: "Choose somebody else."}
 decides-the-case:
   title:

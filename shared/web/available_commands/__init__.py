@@ -13,6 +13,7 @@ from fastapi import Request
 from fastapi.routing import iter_route_contexts
 
 from shared.case.case import Case
+from shared.case.refusals import OfficialBarredFromCase
 from shared.kernel.commands.dry_run import DryRunSucceeded
 from shared.refusal import Refused
 from shared.texts.languages import choose_locale
@@ -41,19 +42,26 @@ async def filter_available_commands(
     language = choose_locale(request.headers.get("accept-language"))
     zone = cases[0].calendar.zone if cases else zone
     routes = {r.endpoint: r for r in iter_route_contexts(request.app.routes) if r.endpoint}
-    commands = []
+    commands: list[AvailableCommandResponse] = []
     for offer in offers:
         route, form = routes[offer.endpoint], build_command_form(offer, language)
         result = await dry_run_command(request, offer, route, form)
-        is_shown_as_blocked = (
+        is_shown_as_blocked = isinstance(result, OfficialBarredFromCase) or (
             isinstance(result, Refused)
             and (result.is_temporary or offer.explain_any_refusal)
             and result.status not in HTTP_STATUSES_THAT_HIDE_COMMAND
         )
         blocker = result if isinstance(result, Refused) and is_shown_as_blocked else None
+        if isinstance(blocker, OfficialBarredFromCase) and _is_bar_explained(commands, offer):
+            continue
         if blocker or (
             result.would_write if isinstance(result, DryRunSucceeded) else result.status == INVALID_EXAMPLE_HTTP_STATUS
         ):
             form = apply_signature_policy(form, request.app.state.notary.trust.signatures)
             commands.append(build_command_response(offer, route, form, blocker, language, zone, cases))
     return commands
+
+
+def _is_bar_explained(commands: list[AvailableCommandResponse], offer: CandidateCommand) -> bool:
+    """Return whether a listed command already says why the caller is barred. The others are left out."""
+    return any(command.blocked and command.blocked.barred and command.item == offer.item for command in commands)

@@ -8,6 +8,7 @@ from pydantic import BaseModel, ConfigDict, Field
 from pydantic.config import JsonDict
 
 from shared.case.case import Case
+from shared.case.refusals import OfficialBarredFromCase
 from shared.contracts.schema_names import published_as
 from shared.identity.roles import Role
 from shared.refusal import Refused
@@ -55,6 +56,7 @@ class CommandBlockedReason(BaseModel):
     title: str
     detail: str | None
     fix: str
+    barred: bool = Field(False, description="True if waiting does not help, because another official must do it")
 
 
 @published_as("Said")
@@ -119,7 +121,10 @@ def build_command_response(
         zone=str(zone) if zone else None,
         item=offer.item,
         step=offer.step or describe_open_step(offer.step_kind, offer.item, cases, language),
-        blocked=CommandBlockedReason(**render_problem_text(blocker.code(), language, blocker.params)._asdict())
+        blocked=CommandBlockedReason(
+            **render_problem_text(blocker.code(), language, blocker.params)._asdict(),
+            barred=isinstance(blocker, OfficialBarredFromCase),
+        )
         if blocker
         else None,
         says=format_confirmation_values(offer.name, offer.summary_values, language),

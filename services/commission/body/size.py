@@ -1,0 +1,42 @@
+"""The minimum size of a commission or council, which applies under the policy `separate-duties`."""
+
+from collections.abc import Iterable
+from datetime import date
+
+from services.commission.body.domain import DecidingBody, DecidingBodyMembership
+from services.commission.body.refusals import BodyTooSmall
+from services.commission.duties import are_duties_separated
+from shared.case.loading import load_regulation_edition_contents
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.format import Procedure
+
+
+async def require_minimum_size(
+    work: UnitOfWork, provider: str, composition: DecidingBodyMembership, procedures: Iterable[Procedure]
+) -> None:
+    """Raise BodyTooSmall if the policy is on and these members are too few to decide in one of the procedures."""
+    for rule in (procedure.deciding_body.minimum_size_rule for procedure in procedures):
+        if len(composition.members) < rule.members and await are_duties_separated(work, provider):
+            raise BodyTooSmall(members=len(composition.members), minimum=rule.members, paragraph=rule.paragraph)
+
+
+def list_memberships_from(body: DecidingBody, day: date) -> dict[date, DecidingBodyMembership]:
+    """Return the body's membership on this day, and on each later day on which somebody leaves it."""
+    days = {day, *(tenure.until for tenure in body.tenures if tenure.until and tenure.until > day)}
+    return {each: body.get_membership_on_day(each) for each in days}
+
+
+async def require_size_kept(work: UnitOfWork, body: DecidingBody, before: dict[date, DecidingBodyMembership]) -> None:
+    """Raise BodyTooSmall if a removal takes the body below its minimum size on one of the days in `before`.
+
+    A body is formed empty and filled one seat at a time. While it is too small it cannot convene, and a mistaken
+    appointment can still be undone.
+    """
+    procedures = [
+        procedure
+        for procedure in (e.procedure for e in await load_regulation_edition_contents(work.store, work.now))
+        if procedure.body and (procedure.body.kind, procedure.provider.code) == (body.kind, body.provider)
+    ]
+    for day, earlier in before.items():
+        satisfied = [p for p in procedures if len(earlier.members) >= p.deciding_body.minimum_size_rule.members]
+        await require_minimum_size(work, body.provider, body.get_membership_on_day(day), satisfied)

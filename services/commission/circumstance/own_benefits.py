@@ -1,0 +1,29 @@
+"""Keeps an executor from recording or cancelling a reason to stop benefits in which the executor has an interest."""
+
+from collections.abc import Sequence
+
+from services.commission.circumstance.refusals import OwnBenefit
+from services.commission.entitlement.recipient import BenefitRecipient
+from shared.case.loading import load_case
+from shared.case.parties import CallerIdentity, is_caller_party
+from shared.identity.digests import compute_person_pseudonym
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+
+async def require_no_own_benefit(
+    work: UnitOfWork, identity: CallerIdentity, provider: str, numbers: Sequence[str]
+) -> None:
+    """Raise OwnBenefit if one of these IINs is the caller's, or has a benefit from a case to which the caller is a party.
+
+    The guard of all commands is not enough here. A recorded reason also affects benefits that are granted later, and a
+    table is recorded by several commands.
+    """
+    if any(map(identity.has_number, numbers)):
+        raise OwnBenefit
+    streams = [BenefitRecipient.create_id(provider, compute_person_pseudonym(identity.secret, n)) for n in numbers]
+    await work.prefetch_events((), streams)
+    recipients = list(filter(None, [await work.find_aggregate(BenefitRecipient, stream) for stream in streams]))
+    applications = {a for r in recipients for a in (*r.applications, *(entry.application for entry in r.lists))}
+    for application in applications:
+        if await is_caller_party(work, identity, await load_case(work, application)):
+            raise OwnBenefit

@@ -1,0 +1,94 @@
+"""Keeps members away from the agenda items that they may not decide, while the sitting can still finish.
+
+A party to a case is recused from its item, and neither signs nor approves the protocol. Under the policy
+`separate-duties`, a member who registered or checked a case is recused too. That member signs but does not approve.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from uuid import UUID
+
+from services.commission.body.domain import DecidingBodyMembership
+from services.commission.body.size import require_minimum_size
+from services.commission.duties import filter_barred_checkers
+from services.commission.sitting.domain import Sitting
+from services.commission.sitting.refusals import NobodyMayPreside, SecretaryIsParty
+from services.commission.sitting.state import ProtocolExclusions
+from shared.case.case import Case
+from shared.case.parties import filter_parties
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
+
+
+@dataclass(frozen=True, slots=True)
+class CaseConflicts:
+    """The participants of a sitting who are parties to one case, and the members who are barred as its checkers."""
+
+    case: Case
+    parties: set[UUID]
+    checkers: set[UUID]
+
+
+async def find_conflicts(
+    work: UnitOfWork, composition: DecidingBodyMembership, cases: Iterable[Case]
+) -> list[CaseConflicts]:
+    """Return the conflicts of those cases that have any."""
+    participants = {*composition.members, *filter(None, [composition.secretary])}
+    conflicts = [
+        CaseConflicts(
+            case,
+            await filter_parties(work, case, participants),
+            await filter_barred_checkers(work, case, composition.members),
+        )
+        for case in cases
+    ]
+    return [conflict for conflict in conflicts if conflict.parties or conflict.checkers]
+
+
+def get_protocol_exclusions(conflicts: list[CaseConflicts]) -> ProtocolExclusions:
+    """Return who may not sign and who may not approve. One protocol covers all cases of a sitting."""
+    parties = frozenset(account for conflict in conflicts for account in conflict.parties)
+    return ProtocolExclusions(parties, parties.union(*(conflict.checkers for conflict in conflicts)))
+
+
+async def check_body_may_hear_cases(
+    work: UnitOfWork, sitting: Sitting, composition: DecidingBodyMembership, cases: list[Case]
+) -> list[CaseConflicts]:
+    """Check that these members can decide the cases at this sitting, and return their conflicts.
+
+    Raises BodyTooSmall, SecretaryIsParty or NobodyMayPreside.
+    """
+    if cases:
+        await require_minimum_size(work, cases[0].registered.provider, composition, (c.procedure for c in cases))
+    conflicts = await find_conflicts(work, composition, cases)
+    _require_sitting_can_finish(sitting, composition, conflicts)
+    return conflicts
+
+
+def _require_sitting_can_finish(
+    sitting: Sitting, composition: DecidingBodyMembership, conflicts: list[CaseConflicts]
+) -> None:
+    """Check that somebody may keep, sign and approve the protocol. Raises SecretaryIsParty or NobodyMayPreside."""
+    for conflict in conflicts:
+        if composition.secretary in conflict.parties:
+            raise SecretaryIsParty(number=conflict.case.registered.number)
+    if not conflicts:
+        return
+    excluded = get_protocol_exclusions(conflicts)
+    chairs = set(filter(None, (composition.chair, composition.deputy)))
+    lacks_approver = sitting.terms.approved and chairs and chairs <= excluded.from_approving
+    if lacks_approver or excluded.from_signing.issuperset(composition.members):
+        raise NobodyMayPreside(numbers=[conflict.case.registered.number for conflict in conflicts])
+
+
+def recuse_barred_members(sitting: Sitting, conflicts: list[CaseConflicts], language: Language) -> None:
+    """Recuse each barred member from the item, with a reason in the language in which the secretary keeps the record."""
+    for conflict in conflicts:
+        application = conflict.case.application
+        for member in sitting.roll_call.composition.members:
+            if member in conflict.parties or member in conflict.checkers:
+                reason = load_display_names("recusals")["party" if member in conflict.parties else "checker"]
+                sitting.bar_member(
+                    application, member, sitting.as_personal_data(application, getattr(reason, language))
+                )

@@ -1,0 +1,101 @@
+"""Finds out whether an official is a party to a case, and therefore must take no official step in it.
+
+The parties are the applicant, the members of the household, every current or former representative, and the people on
+the case's list of benefit recipients. A person who was struck from the list remains a party.
+"""
+
+from collections.abc import Collection
+from dataclasses import dataclass, field
+from uuid import UUID
+
+from shared.case.case import Case
+from shared.case.officials import load_official_numbers
+from shared.case.refusals import OfficialIsPartyToCase
+from shared.case.representation import list_representatives
+from shared.contracts.intake import ApplicationAdmitted
+from shared.contracts.people import PeopleProposed, part_of
+from shared.identity.digests import compute_iin_or_bin_digest
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
+
+LISTS_NAMING_PERSON_SQL = (
+    "select distinct split_part(subject, ':', 1) as application from events where type = 'PeopleListed'"
+    " and jsonb_path_query_array(data::jsonb, '$.people[*].person') @> to_jsonb($1::text)"
+)
+COUNT_LIST_BATCHES_SQL = "select count(*) from events where subject = any($1::text[]) and type = 'PeopleListed'"
+
+
+@dataclass(frozen=True, slots=True)
+class CallerIdentity:
+    """Recognises the caller's own IIN by the digest in their access token, which needs no query."""
+
+    caller: Caller
+    secret: bytes = field(repr=False)
+
+    def has_number(self, number: str) -> bool:
+        return compute_iin_or_bin_digest(self.secret, number) == self.caller.holder
+
+
+def get_party_accounts(case: Case) -> set[UUID]:
+    """Return the accounts of the applicant and of those representatives who had one when they were named."""
+    return {case.registered.applicant.account, *(r.account for r in list_representatives(case) if r and r.account)}
+
+
+def get_party_numbers(case: Case) -> set[str]:
+    """Return the IINs of the parties whose accounts the case does not name, such as the members of the household."""
+    numbers = {member.number.text for member in case.registered.household}
+    numbers |= {r.number.text for r in list_representatives(case) if r and not r.account}
+    return {number for number in numbers if number}
+
+
+async def is_caller_party(work: UnitOfWork, identity: CallerIdentity, case: Case) -> bool:
+    """Return whether the caller is a party to the case. Only a case with a list of recipients costs queries."""
+    account = identity.caller.account
+    return (
+        account in get_party_accounts(case)
+        or any(map(identity.has_number, get_party_numbers(case)))
+        or bool(await _filter_listed_accounts(work, case, [account]))
+    )
+
+
+async def require_caller_not_party(work: UnitOfWork, identity: CallerIdentity, case: Case) -> None:
+    """Raise OfficialIsPartyToCase if the caller is a party to the case."""
+    if await is_caller_party(work, identity, case):
+        raise OfficialIsPartyToCase
+
+
+async def filter_parties(work: UnitOfWork, case: Case, officials: Collection[UUID]) -> set[UUID]:
+    """Return those of these officials' accounts that belong to parties to the case."""
+    parties = get_party_accounts(case).intersection(officials) | await _filter_listed_accounts(work, case, officials)
+    if party_numbers := get_party_numbers(case):
+        numbers = await load_official_numbers(work, officials)
+        parties |= {account for account, number in numbers.items() if number in party_numbers}
+    return parties
+
+
+async def find_lists_naming_person(store: EventStore, account: UUID) -> set[str]:
+    """Return the ids of the applications whose list of benefit recipients names this person."""
+    return {row["application"] for row in await store.pool.fetch(LISTS_NAMING_PERSON_SQL, str(account))}
+
+
+async def _filter_listed_accounts(work: UnitOfWork, case: Case, accounts: Collection[UUID]) -> set[UUID]:
+    if case.procedure.people is None:
+        return set()
+    await _require_whole_list_received(work, case)
+    return {account for account in accounts if case.subject in await find_lists_naming_person(work.store, account)}
+
+
+async def _require_whole_list_received(work: UnitOfWork, case: Case) -> None:
+    """Raise EventDependencyMissing until every batch of an admitted list has reached this service.
+
+    The admission can arrive before the batches, and a missing batch may be the one that names the official.
+    """
+    if case.get_latest_event(ApplicationAdmitted) is None:
+        return
+    if (listed := case.get_latest_event(PeopleProposed)) is None:
+        raise EventDependencyMissing(case.subject)
+    batches = [part_of(case.application, part) for part in range(1, listed.parts + 1)]
+    if await work.store.pool.fetchval(COUNT_LIST_BATCHES_SQL, batches) < listed.parts:
+        raise EventDependencyMissing(case.subject)

@@ -1,0 +1,71 @@
+"""The guard that refuses every official's command in a case to which the official is a party.
+
+`CommandRequest.execute` runs each handler inside it, so a new command is covered without any code of its own. The guard
+checks after the handler and before the commit, because only then are the caller's role and the affected cases known.
+"""
+
+from collections.abc import Awaitable, Mapping
+from dataclasses import dataclass
+from uuid import UUID
+
+from asyncpg import ReadOnlySQLTransactionError
+
+from shared.case.case import Case
+from shared.case.parties import CallerIdentity, require_caller_not_party
+from shared.case.representation import can_act_for_applicant
+from shared.identity.roles import Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import Forbidden, Refused
+
+UNGUARDED_ROLES = (Role.APPLICANT, Role.REPRESENTATIVE, Role.SYSTEM, Role.OPERATOR)
+"""The roles in which nobody takes an official step. The operator only erases the data of cases that have ended."""
+
+
+@dataclass(frozen=True, slots=True)
+class OwnCaseGuard:
+    """The guard of one request. `is_open_to_applicants` is true if the route also takes an applicant's own command."""
+
+    identity: CallerIdentity
+    path_params: Mapping[str, object]
+    is_open_to_applicants: bool
+
+    async def run_handler(self, work: UnitOfWork, handler: Awaitable[str]) -> str:
+        """Run a command's handler. Raise OfficialIsPartyToCase if the caller acted as an official in their own case.
+
+        This refusal replaces most others. Otherwise a party would be asked to correct or sign a command that they can
+        never send.
+        """
+        try:
+            result = await handler
+        except Forbidden:
+            raise
+        except (Refused, ReadOnlySQLTransactionError):  # a dry run ends at its first write
+            await self._require_no_own_case(
+                work, [case for case in self._list_affected_cases(work) if not self._may_be_applicant(work, case)]
+            )
+            raise
+        await self._require_no_own_case(work, self._list_affected_cases(work))
+        return result
+
+    async def _require_no_own_case(self, work: UnitOfWork, cases: list[Case]) -> None:
+        if work.actor.role not in UNGUARDED_ROLES:
+            for case in cases:
+                await require_caller_not_party(work, self.identity, case)
+
+    def _may_be_applicant(self, work: UnitOfWork, case: Case) -> bool:
+        """Return whether a handler that stopped early might have gone on to accept the caller as the applicant."""
+        return self.is_open_to_applicants and can_act_for_applicant(case, self.identity.caller, work.now)
+
+    def _list_affected_cases(self, work: UnitOfWork) -> list[Case]:
+        """Return the cases that the command is addressed to or writes about, but not those that it only consults.
+
+        The streams of a case have the application's id between colons in their names. The entitlement of a person on a
+        list has an id of its own, so a command on an entitlement affects the first case that it loads.
+        """
+        cases = [loaded for loaded in work.loaded_subjects.values() if isinstance(loaded, Case)]
+        ids = {part for row in work.pending_rows for part in row.stream.split(":")}
+        if "application" in self.path_params:
+            ids.add(str(UUID(str(self.path_params["application"]))))  # a URL can spell an id in several ways
+        if "entitlement" in self.path_params:
+            ids.update(case.subject for case in cases[:1])
+        return [case for case in cases if case.subject in ids]

@@ -1,0 +1,43 @@
+"""Tests that no command of an official can get round the guard against acting in one's own case."""
+
+import ast
+
+from tests.architecture.sources import list_sources
+
+RUN_COMMANDS_WITHOUT_GUARD = {
+    "shared.web.command_request": "it applies the guard",
+    "shared.web.command_execution": "it is called by the modules listed here",
+    "shared.web.documents": "the system records that a document was issued",
+    "services.commission.circumstance.upload": "its handler checks every person itself",
+    "services.commission.sitting.api": "it records that an invitation was shown",
+    "services.intake.people.upload": "it applies the guard to each batch",
+    "services.intake.draft.filing": "the applicant files",
+}
+"""The modules that know about cases and run a command other than through `CommandRequest.execute`, with the reason."""
+MODULES_WITHOUT_CASES = (
+    "services.scoring",
+    "services.intake.account",
+    "services.intake.main",
+    "services.notification.mail",
+    "shared.kernel",
+)
+
+
+def list_modules_calling(name: str) -> set[str]:
+    return {
+        source.module
+        for source in list_sources("services", "shared")
+        for node in ast.walk(source.tree)
+        if isinstance(node, ast.Call) and ast.unparse(node.func).rpartition(".")[2] == name
+    }
+
+
+def test_commands_run_inside_the_guard() -> None:
+    callers = {
+        module for module in list_modules_calling("execute_command") if not module.startswith(MODULES_WITHOUT_CASES)
+    }
+    assert callers == set(RUN_COMMANDS_WITHOUT_GUARD)
+
+
+def test_only_a_recusal_and_a_declared_conflict_are_allowed_in_ones_own_case() -> None:
+    assert list_modules_calling("allow_own_case") == {"services.commission.sitting.api", "services.expertise.api"}

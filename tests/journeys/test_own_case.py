@@ -1,0 +1,289 @@
+"""A party to a case takes no official step in it, and a colleague takes the step instead."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from fastapi.routing import iter_route_contexts
+
+from reglament.client.client import Client
+from shared.web.available_commands.example import build_example_from_schema, encode_request_body
+from shared.web.available_commands.form import get_request_body_media_type, get_request_body_schema
+from shared.web.available_commands.offer import CandidateCommand
+from tests.architecture.test_services import APPS
+from tests.journeys.conftest import EMBEDDED_ONLY
+from tests.journeys.filing import (
+    COMMISSION,
+    CONVENED_AT,
+    DECIDED_AT,
+    INTAKE,
+    NOTIFICATION,
+    REGISTERED_AT,
+    SITTING_STARTS_AT,
+    ApplicationDriver,
+    build_registration_request,
+    build_scan_upload,
+    convene_sitting,
+    create_admitted_application,
+    create_discussed_sitting,
+    create_registered_application,
+    form_separate_body,
+)
+from tests.journeys.installation import Installation, format_karaganda_time
+from tests.journeys.officials import (
+    HARDSHIP,
+    MEMORIAL_DAYS,
+    Person,
+    hire_for_case,
+    hire_official,
+    play_between,
+    prepare_example_case,
+)
+
+OWN_CASE: dict[str, Any] = {"code": "own-case", "status": 403}
+CASE_ROLES = ("chancellery", "executor", "head", "secretary", "institute-head", "institute-expert")
+PAYMENTS = f"{COMMISSION}/payments/sozak-social"
+NOT_ADDRESSED_TO_A_CASE = {
+    r"scoring/.*|\w+/v1/(parked|records|views)/.*": "they are not about cases",
+    r"intake/v1/(sessions|accounts|installation|persons|executors|providers|acts|procedures|papers)\b.*": "nor are these",
+    r"commission/v1/(bodies|budgets)\b.*": "nor are these",
+    r"intake/v1/(drafts.*|documents|applications/searches)": "no case exists yet, or nothing changes",
+    r"intake/v1/applications": "TestAtTheCounter",
+    r"commission/v1/sittings.*": "TestAtASitting",
+    r"commission/v1/payments/.*": "the pay list and the registry are tested with the household and the list",
+}
+"""The commands that the enumeration below does not send, each with the reason or the test that covers it."""
+COMMANDS_THAT_STEP_ASIDE = {"/api/expertise/v1/expertises/{application}/conflicts"}
+SCAN_FORM = {"properties": {"file": {"format": "file"}}}
+VALID_FIELDS = {
+    "digest": "0" * 64,
+    "ground": "death",
+    "step": "household",
+    "report": "household",
+    "party": "provider",
+    "term": {"days": 30},
+    "outcome": "positive",
+    "channel": "paper",
+    "documents": [{"code": "identity", "sheets": 1}],
+    "table": "ЖСН;Аты-жөні\n900101300017;Самат Оспанов",
+}
+"""Values for the required fields that have a pattern, which a generated example does not match."""
+
+
+def iter_case_commands() -> Iterator[Any]:
+    """Yield the route of every command that is not excused above. A new command is therefore included by default."""
+    for _, app in APPS:
+        for route in iter_route_contexts(app.routes):
+            path = str(route.path).removeprefix("/api/")
+            is_excused = any(re.fullmatch(pattern, path) for pattern in NOT_ADDRESSED_TO_A_CASE)
+            if set(route.methods or ()) - {"GET", "HEAD"} and not is_excused:
+                yield route
+
+
+async def send_example_command(installation: Installation, sender: Client, route: Any, application: str) -> str:
+    """Send a well-formed command about the case, and return the code of the refusal."""
+    form = get_request_body_schema(route.endpoint)
+    example = build_example_from_schema({**form, "type": "object"})
+    values = {name: VALID_FIELDS.get(name, value) for name, value in example.items()}
+    if route.path.endswith("/correction-requests"):
+        values["documents"] = ["identity"]
+    content, media_type = encode_request_body(
+        values, form, get_request_body_media_type(CandidateCommand("", route.endpoint, {}))
+    )
+    if route.path.endswith("}/documents"):
+        content, media_type = encode_request_body({"file": "%PDF-1.4"}, SCAN_FORM, "multipart/form-data")
+    path = re.sub(r"{\w+}", str(uuid4()), re.sub("{application}|{entitlement}", application, route.path))
+    answer = await installation.send(
+        sender, path, method=next(iter(route.methods)), content=content, headers={"Content-Type": media_type}
+    )
+    return str(answer.json().get("errors") or answer.json().get("code"))
+
+
+async def list_queued_cases(installation: Installation, sender: str | Client, application: str) -> set[str]:
+    await installation.wait_until_consistent(application)
+    client = await installation.stage.get_client(sender) if isinstance(sender, str) else sender
+    return {task["application"] async for page in client.pages(f"{NOTIFICATION}/work") for task in page["items"]}
+
+
+async def hire_in_karaganda(installation: Installation, *roles: str, number: str = "") -> Person:
+    return await hire_official(installation, roles, [installation.stage.provider_code], number)
+
+
+async def name_representative(filing: ApplicationDriver, number: str | None) -> None:
+    """Name a representative who acts only at the counter, or remove the current one."""
+    representative = number and {"number": number, "name": "Самат Оспанов", "power_of_attorney": "power-of-attorney"}
+    documents = [{"code": "power-of-attorney", "sheets": 1}] if number else []
+    await filing.installation.send_ok(
+        "clerk", f"{filing.path}/representative", {"representative": representative, "documents": documents}
+    )
+    await filing.installation.wait_until_consistent(filing.id)
+
+
+async def test_household_member_is_refused_every_command_and_colleagues_pay(installation: Installation) -> None:
+    case = await prepare_example_case(installation, HARDSHIP)
+    await play_between(case, "register", "inquire")
+    relative = await hire_for_case(installation, case, case.applicant.relative, *CASE_ROLES)
+    assert case.application in await list_queued_cases(installation, "executor", case.application)
+    assert case.application not in await list_queued_cases(installation, relative.client, case.application)
+    [offered] = await relative.client.get(f"/api/expertise/v1/applications/{case.application}/commands")
+    assert offered["blocked"]["barred"]
+    await play_between(case, "inquire")
+    await installation.wait_until_consistent(case.application)
+
+    codes = {
+        route.path: await send_example_command(installation, relative.client, route, case.application)
+        for route in iter_case_commands()
+        if route.path not in COMMANDS_THAT_STEP_ASIDE
+    }
+    assert set(codes.values()) == {"own-case"}, [item for item in codes.items() if item[1] != "own-case"]
+    death = {"number": case.applicant.number, "ground": "death", "since": "2015-12-05"}
+    await installation.send_refused(relative.client, f"{PAYMENTS}/circumstances", death, code="own-benefit", status=422)
+
+    other = await prepare_example_case(installation, HARDSHIP)
+    await play_between(other, "register")
+    account = {"iban": "KZ86125KZT5004100100"}
+    for each in (case, other):
+        await installation.wait_until_consistent(each.application)
+        path = f"{COMMISSION}/entitlements/{each.application}/account"
+        await installation.send_ok("executor", path, account, method="PUT")
+    done = await installation.send_ok(relative.client, f"{PAYMENTS}/pay-lists", {})
+    await installation.wait_until_consistent(other.application)
+    assert (await other.fetch_case_state(done["after"]))["given"]["payments"]
+    await installation.send_refused(relative.client, f"{PAYMENTS}/pay-lists", {"most": 1}, **OWN_CASE)
+    done = await installation.send_ok("executor", f"{PAYMENTS}/pay-lists", {})
+    assert (await case.fetch_case_state(done["after"]))["given"]["payments"]
+
+
+@EMBEDDED_ONLY
+class TestAtTheCounter:
+    async def test_clerk_cannot_register_own_application_but_acts_in_it_as_the_applicant(
+        self, installation: Installation
+    ) -> None:
+        clerk = await hire_in_karaganda(installation, "chancellery", "executor")
+        await installation.set_clock(REGISTERED_AT)
+        request = build_registration_request(clerk.number)
+        await installation.send_refused(clerk.client, f"{INTAKE}/applications", request, **OWN_CASE)
+        filing = await ApplicationDriver(installation, clerk.number).register()
+        both = (await hire_in_karaganda(installation, "applicant", number=clerk.number)).client
+        await installation.send_refused(both, f"{filing.path}/admission", {}, **OWN_CASE)
+        await installation.send_ok(both, f"{filing.path}/documents", files=build_scan_upload())
+        stale = {"If-Match": '"99"'}
+        await installation.send_refused(both, f"{filing.path}/withdrawal", {}, headers=stale, code="stale", status=412)
+        await installation.send_ok(both, f"{filing.path}/withdrawal", {})
+
+    async def test_former_representative_without_an_account_stays_barred(self, installation: Installation) -> None:
+        filing, number = await create_registered_application(installation), installation.new_iin()
+        await name_representative(filing, number)
+        await name_representative(filing, None)
+        former = await hire_in_karaganda(installation, "executor", number=number)
+        await installation.send_refused(former.client, f"{filing.path}/admission", {}, **OWN_CASE)
+        await filing.admit()
+
+    async def test_party_cannot_be_assigned(self, installation: Installation) -> None:
+        case = await prepare_example_case(installation, "shymkent-2019/new-business-ideas")
+        await play_between(case, "register", "assign")
+        applicant = await hire_for_case(installation, case, case.applicant.number, "executor")
+        path, request = f"{INTAKE}/applications/{case.application}/executor", {"executor": applicant.account}
+        await installation.send_refused("head", path, request, code="assignee-is-party", status=422)
+        await installation.send_ok("head", path, {"executor": case.stage.accounts["executor"]})
+
+
+async def test_person_on_a_list_neither_uploads_checks_decides_nor_pays_it(installation: Installation) -> None:
+    case = await prepare_example_case(installation, MEMORIAL_DAYS)
+    number = case.applicant.people[1][0]
+    await play_between(case, "register", "check")
+    listed = await hire_for_case(installation, case, number, "executor", "head")
+    path = f"{INTAKE}/applications/{case.application}"
+    table = {"table": ("list.csv", case.applicant.build_beneficiary_csv(), "text/csv")}
+    await installation.send_refused(
+        listed.client, f"{path}/people", files=table, code="list-names-uploader", status=403
+    )
+    await installation.send_refused(listed.client, f"{path}/admission", {}, **OWN_CASE)
+    assert case.application in await list_queued_cases(installation, "executor", case.application)
+    assert case.application not in await list_queued_cases(installation, listed.client, case.application)
+    await play_between(case, "check", "determine")
+    grant = f"{COMMISSION}/determinations/{case.application}/grant"
+    await installation.send_refused(listed.client, grant, {}, **OWN_CASE)
+    await play_between(case, "determine", "pay")
+    await installation.send_refused(listed.client, f"{COMMISSION}/lists/{case.application}/payment", {}, **OWN_CASE)
+    registry = {"table": ("registry.csv", f"ЖСН;Күні\n{number};01.04.2016".encode(), "text/csv")}
+    await installation.send_refused(
+        listed.client,
+        f"{PAYMENTS}/circumstances/tables",
+        data={"ground": "moved-away"},
+        files=registry,
+        code="own-benefit",
+        status=422,
+    )
+    await play_between(case, "pay")
+
+
+@EMBEDDED_ONLY
+class TestAtASitting:
+    async def test_chair_is_recused_and_the_deputy_approves(self, installation: Installation) -> None:
+        chair = await hire_in_karaganda(installation, "member", "chair")
+        await installation.stage.add_user("own-chair", chair.number, chair.account)
+        body = await form_separate_body(installation, ("own-chair", "member-1", "member-2"), chair="own-chair")
+        own = await (await ApplicationDriver(installation, chair.number).register()).admit()
+        other = await create_admitted_application(installation)
+        await installation.set_clock(CONVENED_AT)
+        agenda = {"body": body, "starts_at": format_karaganda_time(SITTING_STARTS_AT), "place": "-", "agenda": [own.id]}
+        await installation.send_refused(
+            "executor", f"{COMMISSION}/sittings", agenda, code="nobody-may-preside", status=422
+        )
+        deputy = {"account": installation.get_account_id("deputy"), "seat": "deputy", "since": "2019-01-01"}
+        await installation.send_ok(installation.operator, f"{COMMISSION}/bodies/{body}/appointments", deputy)
+        sitting = await convene_sitting(installation, own, other, body=body)
+        await (await sitting.call_roll(("own-chair", "deputy", "member-1", "member-2"))).discuss()
+
+        assert [list(item["recused"]) for item in (await sitting.get_details())["items"]] == [[chair.account], []]
+        await installation.send_refused(chair.client, f"{own.item_path}/votes", {"choice": "for"}, **OWN_CASE)
+        await sitting.vote({"own-chair": "for"}, other)
+        await sitting.vote({"deputy": "for", "member-1": "for", "member-2": "against"})
+        await sitting.decide(own, at=DECIDED_AT)
+        await sitting.decide(other)
+        protocol = await sitting.draft_protocol()
+        assert chair.account not in [protocol["approver"], *(signer["member"] for signer in protocol["signers"])]
+        await sitting.sign("member-1", "member-2")
+        await sitting.approve(by="deputy")
+
+    async def test_vote_of_a_member_who_becomes_a_party_is_not_counted(self, installation: Installation) -> None:
+        member = await hire_in_karaganda(installation, "member")
+        await installation.stage.add_user("own-member", member.number, member.account)
+        body = await form_separate_body(installation, ("chair", "member-1", "member-2", "own-member"))
+        sitting = await create_discussed_sitting(installation, ("chair", "member-1", "member-2", "own-member"), body)
+        await sitting.vote({"own-member": "for", "member-1": "against"})
+        [filing] = sitting.applications
+        await name_representative(filing, member.number)
+        undashed = replace(filing, id=filing.id.replace("-", ""))
+        await installation.send_refused(member.client, f"{undashed.item_path}/votes", {"choice": "for"}, **OWN_CASE)
+        await sitting.decide(silent=("chair", "member-2"))
+        count = await sitting.get_vote_count()
+        assert (count["in_favour"], count["against"]) == (0, 1)
+
+    @pytest.mark.parametrize("role", ["secretary", "executor"])
+    async def test_party_neither_convenes_nor_keeps_the_record(self, installation: Installation, role: str) -> None:
+        official = await hire_in_karaganda(installation, role)
+        body = await form_separate_body(installation, ("chair", "member-1", "member-2"))
+        own = await (await ApplicationDriver(installation, official.number).register()).admit()
+        sitting = await convene_sitting(installation, own, await create_admitted_application(installation), body=body)
+        if role == "executor":
+            await installation.send_refused(
+                official.client, f"{sitting.path}/cancellation", {"reason": "-"}, **OWN_CASE
+            )
+            await installation.send_refused(official.client, f"{own.item_path}/removal", {}, **OWN_CASE)
+            return
+        seats, day = f"{COMMISSION}/bodies/{body}", "2019-12-01"
+        relief = {"account": installation.get_account_id("secretary"), "seat": "secretary", "until": day}
+        await installation.send_ok(installation.operator, f"{seats}/reliefs", relief)
+        seat = {"account": official.account, "seat": "secretary", "since": day}
+        await installation.send_ok(installation.operator, f"{seats}/appointments", seat)
+        await installation.set_clock(SITTING_STARTS_AT)
+        roll = {"present": [installation.get_account_id(member) for member in ("chair", "member-1")]}
+        path = f"{sitting.path}/roll-call"
+        await installation.send_refused(official.client, path, roll, code="secretary-is-party", status=422)
+        await installation.send_ok("executor", f"{own.item_path}/removal", {})
+        await installation.send_ok(official.client, path, roll)

@@ -1,0 +1,138 @@
+"""The policy `separate-duties`: checking, deciding and paying take different people, and nobody appoints themselves."""
+
+from typing import Any
+
+import pytest
+
+from shared.identity.roles import AccountRoleGrant, Role
+from tests.journeys.conftest import EMBEDDED_ONLY
+from tests.journeys.filing import (
+    COMMISSION,
+    CONVENED_AT,
+    DECIDED_AT,
+    INTAKE,
+    SITTING_STARTS_AT,
+    convene_sitting,
+    create_admitted_application,
+    create_registered_application,
+    form_separate_body,
+)
+from tests.journeys.installation import Installation, format_karaganda_time
+from tests.journeys.officials import (
+    HARDSHIP,
+    MEMORIAL_DAYS,
+    hire_for_case,
+    hire_official,
+    play_between,
+    prepare_example_case,
+    separate_duties,
+)
+
+SOZAK, KARAGANDA = "sozak-social", "karaganda-region"
+SELF_GRANT: dict[str, Any] = {"code": "self-grant", "status": 422}
+TOO_SMALL: dict[str, Any] = {"code": "body-too-small", "status": 422}
+DECIDER: dict[str, Any] = {"code": "decider-may-not-pay", "status": 403}
+
+
+async def test_two_people_check_decide_and_pay_a_list(installation: Installation) -> None:
+    case = await prepare_example_case(installation, MEMORIAL_DAYS)
+    await play_between(case, "register", "check")
+    first, second = [await hire_for_case(installation, case, "", "executor", "head") for _ in range(2)]
+    grant = f"{COMMISSION}/determinations/{case.application}/grant"
+    payment = f"{COMMISSION}/lists/{case.application}/payment"
+    async with separate_duties(installation, SOZAK):
+        done = await installation.send_ok(first.client, f"{INTAKE}/applications/{case.application}/admission", {})
+        await case.wait_for_automatic_steps(done["after"])
+        await play_between(case, "determine", "determine")
+        await installation.send_refused(first.client, grant, {}, code="checker-may-not-decide", status=403)
+        await case.wait_for_automatic_steps((await installation.send_ok(second.client, grant, {}))["after"])
+        await play_between(case, "pay", "pay")
+        await installation.send_refused(second.client, payment, {}, **DECIDER)
+        await first.client.command(payment, {})
+
+
+@pytest.mark.exhaustive
+@EMBEDDED_ONLY
+async def test_one_person_may_check_and_decide_while_the_policy_is_off(installation: Installation) -> None:
+    case = await prepare_example_case(installation, MEMORIAL_DAYS)
+    await play_between(case, "register", "check")
+    official = await hire_for_case(installation, case, "", "executor", "head")
+    async with separate_duties(installation, KARAGANDA):
+        await installation.send_ok(official.client, f"{INTAKE}/applications/{case.application}/admission", {})
+        await installation.send_ok(official.client, f"{COMMISSION}/determinations/{case.application}/grant", {})
+
+
+@EMBEDDED_ONLY
+async def test_voter_does_not_pay_but_the_secretary_who_only_signed_may(installation: Installation) -> None:
+    case = await prepare_example_case(installation, HARDSHIP)
+    async with separate_duties(installation, SOZAK):
+        await play_between(case, "register")
+        await installation.wait_until_consistent(case.application)
+        voter, secretary = (
+            installation.make_client(case.stage.accounts[handle], AccountRoleGrant(role=Role.EXECUTOR, provider=SOZAK))
+            for handle in ("member-1", "secretary")
+        )
+        path, account = f"{COMMISSION}/entitlements/{case.application}", {"iban": "KZ86125KZT5004100100"}
+        await installation.send_refused(voter, f"{path}/account", account, method="PUT", **DECIDER)
+        await installation.send_ok(secretary, f"{path}/account", account, method="PUT")
+        await installation.send_refused(voter, f"{path}/payments", {}, **DECIDER)
+        await installation.send(voter, f"{COMMISSION}/payments/{SOZAK}/pay-lists", {})
+        await installation.send_ok(secretary, f"{path}/payments", {})
+
+
+@EMBEDDED_ONLY
+async def test_member_who_checked_is_recused_but_signs(installation: Installation) -> None:
+    checker = await hire_official(installation, ("executor", "member"), [KARAGANDA])
+    await installation.stage.add_user("checker", checker.number, checker.account)
+    body = await form_separate_body(installation, ("chair", "member-1", "member-2", "checker"))
+    filing = await create_registered_application(installation)
+    await installation.send_ok(checker.client, f"{filing.path}/admission", {})
+    async with separate_duties(installation, KARAGANDA):
+        sitting = await convene_sitting(installation, filing, body=body)
+        await (await sitting.call_roll(("chair", "member-1", "member-2", "checker"))).discuss()
+        await installation.send_refused(
+            checker.client, f"{filing.item_path}/votes", {"choice": "for"}, code="checker-may-not-decide", status=403
+        )
+        await sitting.vote({"chair": "for", "member-1": "for", "member-2": "for"})
+        await sitting.decide(at=DECIDED_AT)
+        await sitting.draft_protocol()
+        await sitting.sign("member-1", "member-2", "checker")
+        await sitting.approve()
+
+
+@EMBEDDED_ONLY
+async def test_operator_gives_roles_and_seats_only_to_others(installation: Installation) -> None:
+    operator, colleague = [await hire_official(installation, ["operator"], [None]) for _ in range(2)]
+    grants, head = f"{INTAKE}/accounts/{operator.account}/grants", {"role": "head", "provider": KARAGANDA}
+    seats = f"{COMMISSION}/bodies/{await form_separate_body(installation, ())}/appointments"
+    seat = {"account": operator.account, "seat": "member", "since": "2019-01-01"}
+    async with separate_duties(installation, KARAGANDA):
+        await installation.send_refused(operator.client, grants, head, **SELF_GRANT)
+        await installation.send_refused(operator.client, grants, {"role": "auditor"}, **SELF_GRANT)
+        roles = {"grants": [{"role": "operator"}, head]}
+        await installation.send_refused(operator.client, grants, roles, method="PUT", **SELF_GRANT)
+        account = {"number": operator.number, "name": "Самат Оспанов", "grants": [head]}
+        await installation.send_refused(operator.client, f"{INTAKE}/accounts", account, **SELF_GRANT)
+        await installation.send_refused(operator.client, seats, seat, **SELF_GRANT)
+        await installation.send_ok(colleague.client, grants, head)
+        await installation.send_ok(colleague.client, seats, seat)
+        await installation.send_ok(operator.client, grants, {"role": "head", "provider": SOZAK})
+    await installation.send_ok(operator.client, grants, {"role": "auditor"})
+
+
+@EMBEDDED_ONLY
+async def test_body_convenes_and_shrinks_only_with_three_members(installation: Installation) -> None:
+    body, filing = (
+        await form_separate_body(installation, ["chair", "member-1"]),
+        await create_admitted_application(installation),
+    )
+    path, member = f"{COMMISSION}/bodies/{body}", {"account": installation.get_account_id("member-2"), "seat": "member"}
+    agenda = {"body": body, "starts_at": format_karaganda_time(SITTING_STARTS_AT), "place": "-", "agenda": [filing.id]}
+    await installation.set_clock(CONVENED_AT)
+    async with separate_duties(installation, KARAGANDA):
+        await installation.send_refused("executor", f"{COMMISSION}/sittings", agenda, **TOO_SMALL)
+        await installation.send_ok(installation.operator, f"{path}/appointments", {**member, "since": "2019-01-01"})
+        await installation.send_ok("executor", f"{COMMISSION}/sittings", agenda)
+        relief = {**member, "until": "2019-12-01"}
+        await installation.send_refused(installation.operator, f"{path}/reliefs", relief, **TOO_SMALL)
+    await installation.send_ok(installation.operator, f"{path}/reliefs", relief)
