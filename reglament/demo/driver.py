@@ -212,6 +212,7 @@ class ExampleCaseDriver:
             extra_fields["household"] = [{"number": self.applicant.relative, "name": "Марат Серікқызы"}]
         package = {
             **extra_fields,
+            **self.applicant.build_payment_fields(edition.procedure),
             "procedure": self.stage.published.edition.code,
             "receipt": self.parse_local_time(act.receipt or act.at).isoformat(),
             "applicant": self.applicant.to_payload(),

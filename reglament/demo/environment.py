@@ -23,7 +23,9 @@ from reglament.demo.seed_data import (
     ensure_subsistence_minimum_is_set,
     list_provider_codes,
 )
+from shared.case.payment_details import pays_money_to_applicant
 from shared.procedure.editions import PublishedEdition
+from shared.procedure.format import Procedure
 
 BENEFICIARY_NAMES = ("Әбдіқадыр Сейітов", "Мария Ивановна Ким", "Зейнеп Оразбаева")
 LOGIN_REUSE_SECONDS = 600.0
@@ -113,8 +115,15 @@ class FictionalApplicant:
 
     def build_beneficiary_csv(self) -> bytes:
         """Return the list of beneficiaries as the CSV file that an organisation would send."""
-        rows = [f"{index};{number};{name};Таукент, 5-үй" for index, (number, name) in enumerate(self.people, 1)]
-        return "\n".join(["№;ЖСН;Аты-жөні;Мекенжайы", *rows]).encode()
+        rows = [
+            f"{index};{number};{name};Таукент, 5-үй;{make_fictional_iban(number)}"
+            for index, (number, name) in enumerate(self.people, 1)
+        ]
+        return "\n".join(["№;ЖСН;Аты-жөні;Мекенжайы;IBAN", *rows]).encode()
+
+    def build_payment_fields(self, procedure: Procedure) -> dict[str, Any]:
+        """Return the request field that names the applicant's account, if the procedure pays money to the applicant."""
+        return {"payment": {"iban": make_fictional_iban(self.number)}} if pays_money_to_applicant(procedure) else {}
 
     def to_payload(self) -> dict[str, Any]:
         contact = {"phone": "+77015550123", "email": "aliya@example.kz", "language": "kk"}
@@ -124,6 +133,12 @@ class FictionalApplicant:
 def _generate_iin(rng: random.Random) -> str:
     birth_date = f"{rng.randint(60, 99):02d}{rng.randint(1, 12):02d}{rng.randint(1, 28):02d}"
     return make_valid_iin_or_bin(f"{birth_date}{rng.choice((3, 4))}{rng.randint(0, 9999):04d}")
+
+
+def make_fictional_iban(number: str) -> str:
+    """Return an account with valid check digits that is unique to this IIN, at a bank that does not exist."""
+    digits = f"0000{number}"
+    return f"KZ{98 - int(digits + '203500') % 97:02d}{digits}"
 
 
 def make_scan_pdf(text: str) -> bytes:

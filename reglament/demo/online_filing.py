@@ -13,6 +13,7 @@ async def fill_draft_application(caller: Client, applicant: FictionalApplicant, 
     """Create a draft application, fill in all required data and attachments, and return the draft's id."""
     draft = str((await caller.command(DRAFTS_PATH, {"procedure": edition.code}))["id"])
     own_data = {name: value for name, value in applicant.to_payload().items() if name != "number"}
+    own_data |= applicant.build_payment_fields(edition.procedure)
     units = {"unit": next(iter(edition.act.units))} if edition.act.units else {}
     household = [{"number": applicant.relative, "name": "Марат Серікқызы"}] if edition.procedure.means else []
     await caller.command(f"{DRAFTS_PATH}/{draft}/own-data", {**own_data, **units, "household": household})

@@ -1,9 +1,11 @@
 """The commission service's handlers (reactions) for incoming integration events."""
 
+from services.commission.entitlement.corrections import when_payment_details_are_corrected_then_change_them
 from services.commission.people.granting import (
     when_recipient_batch_is_granted_then_grant_next,
     when_recipient_list_is_approved_then_grant_first_batch,
 )
+from services.commission.people.unbanked import when_list_is_paid_then_hold_next_batch
 from services.commission.sitting.access import load_sitting
 from shared.case.case import Case
 from shared.case.erasure import when_a_person_is_erased_then_remove_their_documents
@@ -11,7 +13,8 @@ from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, get_withdrawal_trigger_event_names
 from shared.contracts.commission import ApplicationDetermined, ApplicationScheduled
 from shared.contracts.intake import ApplicantErased
-from shared.contracts.people import PeopleGranted
+from shared.contracts.payment_details import ApplicantDetailsGiven
+from shared.contracts.people import ListPaid, PeopleGranted, PeopleHeld
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.reactions import Reaction
@@ -42,5 +45,7 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     **dict.fromkeys(get_withdrawal_trigger_event_names("commission"), when_case_changes_then_answer_withdrawal_request),
     ApplicationDetermined.name(): when_recipient_list_is_approved_then_grant_first_batch,
     PeopleGranted.name(): when_recipient_batch_is_granted_then_grant_next,
+    **dict.fromkeys((ListPaid.name(), PeopleHeld.name()), when_list_is_paid_then_hold_next_batch),
+    ApplicantDetailsGiven.name(): when_payment_details_are_corrected_then_change_them,
     ApplicantErased.name(): when_a_person_is_erased_then_remove_their_documents,
 }

@@ -128,15 +128,22 @@ async def download_attachment(visit: PortalRequestContext) -> Response:
 async def beneficiaries_page(visit: PortalRequestContext) -> Response:
     """Show one page of an application's list of benefit recipients.
 
-    The page shows all recipients, those of one village or town, those removed from the list, or the duplicates in the
-    uploaded spreadsheet.
+    The page shows all recipients, those of one village or town, those removed from the list, those without a bank
+    account, or the duplicates in the uploaded spreadsheet.
     """
     application, query = visit.request.path_params["application"], visit.request.query_params
     subset, unit = next((name for name in ("struck", "repeated") if name in query), ""), query.get("unit")
     path = f"{INTAKE_API_PATH}/applications/{application}/people/{subset}".rstrip("/")
-    beneficiaries, state = await asyncio.gather(
-        visit.api.get(path, unit=unit, page=query.get("page")), fetch_case_state(visit, application)
+    page, unbanked_page = (None, query.get("page")) if "unbanked" in query else (query.get("page"), None)
+    beneficiaries, state, unbanked = await asyncio.gather(
+        visit.api.get(path, unit=unit, page=page),
+        fetch_case_state(visit, application),
+        _none_if_unavailable(visit.api.get(f"/api/commission/v1/lists/{application}/unbanked", page=unbanked_page)),
     )
+    if unbanked and "unbanked" in query:
+        subset = "unbanked"
+        beneficiaries |= {"letters": 0, **{name: unbanked[name] for name in ("lines", "page", "pages")}}
+    beneficiaries["unbanked"] = unbanked["people"] if unbanked else 0
     return visit.render_page(
         "people.html", found=beneficiaries, state=state, case=f"/cases/{application}", which=subset, unit=unit
     )

@@ -53,6 +53,13 @@ class CaseAssignedToAnotherExecutor(Refused, code="assigned-to-another"):
     status = 403
 
 
+class InvalidBankAccountNumber(Refused, code="no-bank-account"):
+    """The value is not a Kazakhstan IBAN, or its check digits are wrong."""
+
+    status = 422
+    field = "/iban"
+
+
 class NoSuchStep(Refused):
     """The procedure has no step of this kind."""
 

@@ -10,6 +10,7 @@ from uuid import UUID
 from pydantic import Field
 
 from shared.contracts.common import CaseFact, Contract, Decision, Digest, Instant, PublicFact
+from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.personal import PaperCodes, Personal
 
 
@@ -141,10 +142,15 @@ class ApplicationDetermined(CaseFact):
 
 
 class PaymentMade(CaseFact):
-    """The granted benefit was paid for the listed months."""
+    """The provider released the granted benefit for the listed months. Whether it arrived is not known.
+
+    `to` says where the money was sent. It names neither an account nor cash if an official recorded a payment to a
+    person without payment details. It is null for goods, and in events of earlier releases.
+    """
 
     months: tuple[date, ...]
     sum: str
+    to: PaymentDetails | None = None
 
 
 class PaymentSentBack(CaseFact):

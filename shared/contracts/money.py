@@ -6,6 +6,7 @@ from uuid import UUID
 from pydantic import AwareDatetime
 
 from shared.contracts.common import CaseFact, Contract, PublicFact
+from shared.contracts.payment_details import PaymentDetails
 
 
 class Standing(Contract):
@@ -26,11 +27,16 @@ class GrantResumed(CaseFact):
 
 
 class ShareChanged(PublicFact):
-    """The benefit of one person on a list of benefit recipients was stopped, or the bank returned its payment.
+    """The benefit of one person on a list of benefit recipients changed: for example, it was stopped or the bank
+    returned its payment.
 
     From now on, this person's benefit is managed separately from the list, under the id in `entitlement`. If a person
     has several of these events, only the newest applies. The list is published in batches, and the event's `subject`
     identifies the batch that contains the person.
+
+    - `payment`: how the person is paid from now on, and `payment_changed_at`: when an official last changed that.
+    - `paid_to`: where the payment of `paid_at` was sent.
+    - `held`: the sum stays due until an official enters or confirms the payment details.
     """
 
     application: UUID
@@ -44,3 +50,7 @@ class ShareChanged(PublicFact):
     paid_at: AwareDatetime | None
     sent_back: bool
     standing: Standing
+    payment: PaymentDetails | None = None
+    payment_changed_at: AwareDatetime | None = None
+    paid_to: PaymentDetails | None = None
+    held: bool = False

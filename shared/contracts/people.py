@@ -5,11 +5,15 @@ its list (see `part_of`).
 """
 
 from datetime import date
+from typing import Literal
 from uuid import UUID
 
 from shared.contracts.commission import Giving
 from shared.contracts.common import CaseFact, Contract, PublicFact
 from shared.contracts.personal import Personal
+
+UnbankedPeopleRule = Literal["stay-due", "cash"]
+"""What happens to the people without a bank account when their list is paid."""
 
 
 def part_of(application: UUID, part: int) -> str:
@@ -85,7 +89,19 @@ class ListPaid(CaseFact):
 
     The payment covers everyone who was granted it, except people whose benefit is tracked separately (see
     ShareChanged).
+
+    `unbanked` says what happened to people without a bank account. If it is null, they are in the table of payees, and
+    nobody said how they get the money. `held` is the number of those who stay due.
     """
 
     people: int
     sum: str
+    unbanked: UnbankedPeopleRule | None = None
+    held: int = 0
+
+
+class PeopleHeld(PublicFact):
+    """In one batch of a paid list, each person who stays due for lack of an account now has a separate benefit."""
+
+    application: UUID
+    part: int

@@ -4,7 +4,18 @@ from dataclasses import dataclass
 
 from pydantic_core import from_json
 
-from shared.contracts import case, commission, expertise, intake, money, notification, people, result, scoring
+from shared.contracts import (
+    case,
+    commission,
+    expertise,
+    intake,
+    money,
+    notification,
+    payment_details,
+    people,
+    result,
+    scoring,
+)
 from shared.contracts.common import PublicFact
 from shared.contracts.services import SERVICES as SERVICES
 
@@ -15,6 +26,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         intake.ApplicationRegistered,
         intake.AnyRegistered,
         intake.RegistrationCorrected,
+        payment_details.ApplicantDetailsGiven,
         intake.CorrectionsAsked,
         intake.PackageCorrected,
         intake.PapersBrought,
@@ -54,6 +66,9 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         commission.ApplicationDetermined,
         people.PeopleGranted,
         people.ListPaid,
+        people.PeopleHeld,
+        payment_details.PaymentDetailsChanged,
+        payment_details.PaymentHeld,
         commission.PaymentMade,
         commission.PaymentSentBack,
         commission.GrantStopped,

@@ -138,19 +138,52 @@ determine-refused:
     ru: "Вам отказано в оказании государственной услуги. Номер заявки: {number}. Основание: {ground}. Причины: {reasons}"
     en: "You were refused the public service. Number of the application: {number}. Ground: {ground}. Reasons: {reasons}"
 payment-made:
-  values: [sum]
-  title: {kk: Ақша төленді, ru: Деньги выплачены, en: You were paid}
+  values: [sum, account]
+  title: {kk: Ақша банкке жіберілді, ru: Деньги отправлены в банк, en: The money was sent to the bank}
   text:
-    kk: "Төленген сома: {sum} теңге."
-    ru: "Выплачено: {sum} тенге."
-    en: "Paid: {sum} tenge."
+    kk: "Банкке жіберілген сома: {sum} теңге. Шоттың соңғы таңбалары: {account}. Ақша түспесе немесе шот сіздікі болмаса, бөлімге хабарласыңыз."
+    ru: "Отправлено в банк: {sum} тенге. Последние знаки счёта: {account}. Если деньги не поступят или счёт не Ваш, обратитесь в отдел."
+    en: "Sent to the bank: {sum} tenge. The account ends in {account}. If the money does not arrive or the account is not yours, contact the department."
+payment-in-cash:
+  values: [sum]
+  title: {kk: Ақша қолма-қол беруге жіберілді, ru: Деньги направлены на выдачу наличными, en: The money was released for payment in cash}
+  text:
+    kk: "Сомасы: {sum} теңге. Оны қайдан және қашан алуға болатынын бөлімнен біліңіз."
+    ru: "Сумма: {sum} тенге. Где и когда их получить, узнайте в отделе."
+    en: "Sum: {sum} tenge. Ask the department where and when to collect it."
+payment-recorded:
+  values: [sum]
+  title: {kk: Бөлім төлемді жібергенін белгіледі, ru: Отдел отметил отправку выплаты, en: The department recorded that it sent a payment}
+  text:
+    kk: "Сомасы: {sum} теңге. Ақшаны алмасаңыз, бөлімге хабарласыңыз."
+    ru: "Сумма: {sum} тенге. Если Вы не получите деньги, обратитесь в отдел."
+    en: "Sum: {sum} tenge. If you do not receive it, contact the department."
+payment-held:
+  title: {kk: Төлем үшін банк шотыңыз қажет, ru: Для выплаты нужен Ваш счёт, en: Your bank account is needed for the payment}
+  text:
+    kk: "Ақша тағайындалды, бірақ оны жіберетін шот көрсетілмеген. Бөлімге банк шотыңызды хабарлаңыз немесе қолма-қол төлеуді сұраңыз. Ақшаңыз сақталады."
+    ru: "Деньги назначены, но счёт для их отправки не указан. Сообщите в отдел свой счёт в банке или попросите выплату наличными. Деньги за Вами сохраняются."
+    en: "The money was granted, but there is no account to send it to. Give the department your bank account, or ask to be paid in cash. The money stays due to you."
+account-changed:
+  values: [account]
+  title: {kk: Төлем үшін шот жазылды, ru: Записан счёт для выплат, en: An account was recorded for your payments}
+  text:
+    kk: "Бұдан былай ақша соңғы таңбалары {account} болатын шотқа жіберіледі. Бұл шот сіздікі болмаса, дереу бөлім басшысына хабарлаңыз."
+    ru: "Теперь деньги будут отправлять на счёт, который оканчивается на {account}. Если это не Ваш счёт, сразу сообщите руководителю отдела."
+    en: "From now on, money is sent to the account that ends in {account}. If this is not your account, tell the head of the department at once."
+cash-chosen:
+  title: {kk: Ақша қолма-қол төленеді, ru: Выплата будет наличными, en: You will be paid in cash}
+  text:
+    kk: "Бұдан былай ақша шотқа жіберілмей, қолма-қол беріледі. Мұны сұрамаған болсаңыз, дереу бөлім басшысына хабарлаңыз."
+    ru: "Теперь деньги будут выдавать наличными, а не отправлять на счёт. Если Вы об этом не просили, сразу сообщите руководителю отдела."
+    en: "From now on, money is paid in cash instead of into an account. If you did not ask for this, tell the head of the department at once."
 payment-sent-back:
   values: [sum]
   title: {kk: Банк төлемді қайтарды, ru: Банк вернул выплату, en: The bank returned a payment}
   text:
-    kk: "{sum} теңге сізге жетпеді. Деректемелеріңізді нақтылау үшін бөлімге хабарласыңыз; ақша қайта төленеді."
-    ru: "Вам не дошло {sum} тенге. Обратитесь в отдел, чтобы уточнить реквизиты; деньги выплатят снова."
-    en: "{sum} tenge didn't reach you. Ask the department to check your bank details; it will be paid again."
+    kk: "{sum} теңге сізге жетпеді. Бөлімге хабарласып, шотыңызды растаңыз немесе жаңасын беріңіз; сізге тиесілі ақша содан кейін қайта жіберіледі."
+    ru: "До Вас не дошло {sum} тенге. Обратитесь в отдел, чтобы подтвердить счёт или указать новый; после этого причитающиеся деньги отправят снова."
+    en: "{sum} tenge didn't reach you. Contact the department to confirm your account or give a new one; whatever is due is then sent again."
 grant-stopped:
   values: [ground, owed]
   title: {kk: Төлем тоқтатылды, ru: Выплаты прекращены, en: The payments have stopped}

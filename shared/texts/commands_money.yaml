@@ -1,14 +1,21 @@
 commands:
+  choose-cash:
+    title: {kk: "Қолма-қол ақшамен төлеу", ru: "Платить наличными", en: "Pay in cash from now on"}
+    effect:
+      kk: Келесі төлем тізімдерінде шоттың орнына қолма-қол ақша көрсетіледі. Алушыға хабарланады.
+      ru: В следующих платёжных списках вместо счёта будет указана выдача наличными. Получателю сообщат.
+      en: Pay lists from now on say cash instead of an account. The recipient is notified.
   draw-pay-list:
     title: {kk: "Төлем тізімін жасау", ru: "Составить платёжный список", en: "Draw up the pay list"}
     effect:
-      kk: Бүгінге дейін төленуге тиістінің бәрі төленді деп саналады, алушыларға хабарланады. Содан кейін кестені жүктеп алып, банкке беріңіз. Бір тізімге мың алушыға дейін кіреді.
-      ru: Всё, что причитается по сегодняшний день, считается выплаченным, получателям сообщат. Затем скачайте таблицу и передайте её в банк. В один список входит до тысячи получателей.
-      en: Everything due by today counts as paid, and the recipients are notified. Then download the table and give it to the bank. One list holds up to a thousand recipients.
+      kk: Бүгінге дейін төленуге тиістінің бәрі тізімге кіреді, алушыларға ақшаның банкке жіберілгені хабарланады. Деректемесі жарамсыз адамдар тізімге кірмейді, олардың ақшасы сақталады. Содан кейін кестені жүктеп алып, банкке беріңіз. Бір тізімге мың алушыға дейін кіреді.
+      ru: Всё, что причитается по сегодняшний день, войдёт в список; получателям сообщат, что деньги отправлены в банк. Люди без годных реквизитов в список не войдут, их деньги сохранятся. Затем скачайте таблицу и передайте её в банк. В один список входит до тысячи получателей.
+      en: Everything due by today goes on the list, and the recipients are told that it was sent to the bank. People without usable payment details are left off and stay due. Then download the table and give it to the bank. One list holds up to a thousand recipients.
     fields:
       most: {title: {kk: "Ең көп дегенде", ru: "Не больше", en: "At most"}}
       recipients: {title: {kk: "Алушылар саны", ru: "Получателей", en: "Recipients"}}
-      unbanked: {title: {kk: "Оның ішінде шоты көрсетілмегені", ru: "Из них без счёта", en: "Of these, without a bank account"}}
+      unbanked: {title: {kk: "Кірмейді: шоты көрсетілмеген", ru: "Не войдут: счёт не указан", en: "Left off: no bank account"}}
+      returned: {title: {kk: "Кірмейді: банк ақшаны қайтарған", ru: "Не войдут: банк вернул выплату", en: "Left off: the bank returned a payment"}}
   tell-circumstance:
     title: {kk: "Бір адамның барлық төлемін тоқтату", ru: "Прекратить все выплаты человеку", en: "Stop all payments to a person"}
     effect:
@@ -55,9 +62,9 @@ commands:
   name-account:
     title: {kk: "Банк шотын көрсету", ru: "Указать счёт в банке", en: "Enter the bank account"}
     effect:
-      kk: Келесі төлем тізімдерінде осы шот тұрады.
-      ru: Этот счёт будет в следующих платёжных списках.
-      en: This account is used on pay lists from now on.
+      kk: Келесі төлем тізімдерінде осы шот тұрады, алушыға оның соңғы таңбалары хабарланады. Банк ақшаны қайтарған шот дұрыс болса, оны қайта енгізіп растаңыз.
+      ru: Этот счёт будет в следующих платёжных списках, получателю сообщат его последние знаки. Если банк вернул выплату, а счёт верен, подтвердите его, введя ещё раз.
+      en: This account is used on pay lists from now on, and the recipient is told its last digits. To confirm an account from which a payment came back, enter it again.
     fields:
       iban:
         title: {kk: "Алушының шоты", ru: "Счёт получателя", en: "The recipient's account"}
@@ -71,15 +78,24 @@ commands:
   record-share-sent-back:
     title: {kk: "Банк біреудің ақшасын қайтарды", ru: "Банк вернул чью-то выплату", en: "Record a person's payment returned by the bank"}
     effect:
-      kk: Бұл адам келесі төлем тізіміне кіреді. Оған дейін шотын нақтылаңыз.
-      ru: Этот человек войдёт в следующий платёжный список. До этого уточните его счёт.
-      en: This person is included in the next pay list. Check their bank account first.
+      kk: Ақша қайтадан төленуге тиіс болады. Бұл адам шоты қайта енгізілгеннен кейін төлем тізіміне кіреді.
+      ru: Сумма снова подлежит выплате. Человек войдёт в платёжный список, когда его счёт введут заново.
+      en: The sum becomes due again. This person goes on a pay list once their account has been entered again.
 fields:
+  payment:
+    title: {kk: "Ақшаны қалай алады", ru: "Как получить деньги", en: "How the money is to be paid"}
+    hint: {kk: "Көмек тағайындалса. Шотты көрсетіңіз немесе қолма-қол ақшаны таңдаңыз.", ru: "Если помощь назначат. Укажите счёт или выберите наличные.", en: "If money is granted. Enter an account or choose cash."}
+  iban:
+    title: {kk: "Өтініш берушінің банк шоты", ru: "Счёт заявителя в банке", en: "The applicant's bank account"}
+    hint: {kk: "Банк анықтамасындағыдай 20 таңба. Карта нөмірі емес.", ru: "20 знаков, как в справке банка. Не номер карты.", en: "20 characters, as in the bank's letter. Not the card number."}
+  cash: {title: {kk: "Шотсыз, қолма-қол ақшамен", ru: "Наличными, без счёта", en: "In cash, without an account"}}
   each: {title: {kk: "Алушыға", ru: "Получателю", en: "To the recipient"}}
   for_months: {title: {kk: "Қай айлар үшін", ru: "За какие месяцы", en: "For the months"}}
   for_day: {title: {kk: "Қай күнге", ru: "К какому дню", en: "For the day"}}
   recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground for stopping payments is recorded for the applicant"}}
   budget_year: {title: {kk: "Қай жылға", ru: "На какой год", en: "For the year"}}
 values:
+  cash: {kk: "Қолма-қол ақшамен", ru: "Наличными", en: "In cash"}
+  stay-due: {kk: "Шоты көрсетілгенше күтеді", ru: "Ждут, пока не укажут счёт", en: "They stay due until an account is entered"}
   mistaken: {kk: "Қате жазылған: тоқтатылғаны қайта төленеді", ru: "Записано по ошибке: прекращённое выплатят", en: "It was a mistake: the stopped payments are made"}
   no-longer-so: {kk: "Жағдай өзгерді: тоқтатылғаны сол күйі қалады", ru: "Больше не так: прекращённое не возобновляется", en: "It no longer applies: the stopped payments stay stopped"}

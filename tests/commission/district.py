@@ -8,8 +8,10 @@ from uuid import UUID, uuid4
 
 from openpyxl import load_workbook
 
+from reglament.demo.environment import make_fictional_iban
 from reglament.demo.people import make_valid_iin_or_bin
 from shared.contracts import intake
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
 from shared.contracts.people import ListedPerson, PeopleListed, PeopleProposed, part_of
 from shared.contracts.personal import Personal
 from shared.identity.digests import compute_person_pseudonym
@@ -61,6 +63,8 @@ class District:
     code: str = field(default_factory=lambda: f"district-{uuid4().hex[:8]}")
     act: str = "first"
     editions: dict[bool, str] = field(default_factory=dict)
+    unbanked: set[int] = field(default_factory=set)
+    """The people who give no account, in an application or on a list."""
 
     @property
     def payments_path(self) -> str:
@@ -103,6 +107,9 @@ class District:
         relatives = tuple(intake.Relative(**_build_person_fields(other, application)) for other in household)
         own = {"applicant": applicant, "household": relatives, "procedure": f"{self.code}-{self.act}/help"}
         await self._register_and_admit(application, registered.model_copy(update=own), 0)
+        if account := self._get_account(person_index, application):
+            given = ApplicantDetailsGiven(happened_at=RECEIVED_AT, payment=PaymentDetails(iban=account))
+            await self.office.deliver_event("intake", str(application), given, application)
         return application
 
     async def propose_list(self, *parts: list[int], **overrides: Any) -> UUID:
@@ -117,7 +124,11 @@ class District:
             persons = {uuid4(): person_index for person_index in part}
             await self.office.vault.create_keys(persons)
             listed = tuple(
-                ListedPerson(person=person, **_build_person_fields(person_index, person))
+                ListedPerson(
+                    person=person,
+                    account=self._get_account(person_index, person),
+                    **_build_person_fields(person_index, person),
+                )
                 for person, person_index in persons.items()
             )
             listed_event = PeopleListed(happened_at=RECEIVED_AT, application=application, part=place, people=listed)
@@ -129,6 +140,10 @@ class District:
         await self.office.post_ok(HEAD, f"/determinations/{application}/grant")
         await self.office.wait_until_processed()
         return application
+
+    def _get_account(self, person_index: int, person: UUID) -> Personal | None:
+        iban = make_fictional_iban(IINS[person_index])
+        return None if person_index in self.unbanked else Personal(person=person, text=iban)
 
     async def _register_and_admit(self, application: UUID, registered: intake.AnyRegistered, people: int) -> None:
         await self.office.vault.create_key(application)
@@ -156,7 +171,7 @@ class District:
         response = (await self.office.post(EXECUTOR, f"{self.payments_path}/pay-lists", **fields)).json()
         return (
             []
-            if response.get("code") == "nothing-due"
+            if response.get("code") in ("nothing-due", "nobody-can-be-paid")
             else await self.read_paid_sums(f"{self.payments_path}/pay-lists/{response['id']}")
         )
 

@@ -16,7 +16,7 @@ from services.commission.entitlement.calculation import (
     find_missed_application_deadline,
     validate_benefit_proposal,
 )
-from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.domain import Entitlement, PaymentDetailsChange
 from services.commission.entitlement.refusals import (
     BenefitAmountAboveMaximum,
     BenefitAmountFixedByLaw,
@@ -25,6 +25,7 @@ from services.commission.entitlement.refusals import (
     BudgetBelowReservedAmount,
     InsufficientBudget,
     NoPaymentDue,
+    PaymentCameBackFromAccount,
     RepaymentExceedsDebt,
     UnknownBenefit,
 )
@@ -33,6 +34,7 @@ from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.contracts.commission import Giving, Proposed
 from shared.contracts.intake import RegistrationCorrected
+from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.personal import Personal
 from shared.procedure.benefits import BenefitDefinition, BenefitRules
 from shared.procedure.editions import load_all_editions
@@ -41,6 +43,7 @@ from tests.commission.lists import build_list_registration
 OFFICIAL = UUID(int=1)
 NOW = datetime(2016, 1, 20, 5, tzinfo=UTC)
 REASON = Personal(person=OFFICIAL, text="Шот жабылған.")
+CASH_CHOSEN = PaymentDetailsChange(payment=PaymentDetails(cash=True), by=OFFICIAL, happened_at=NOW)
 
 
 def load_hardship_benefits() -> BenefitRules:
@@ -135,6 +138,16 @@ class TestPayments:
         entitlement.pay_due_months(date(2016, 2, 1), OFFICIAL, NOW)
         entitlement.record_payment_returned_by_bank(date(2016, 1, 1), REASON, OFFICIAL, NOW)
         assert entitlement.get_months_due_for_payment(date(2016, 2, 29)) == (date(2016, 1, 1),)
+        with pytest.raises(PaymentCameBackFromAccount):
+            entitlement.pay_due_months(date(2016, 2, 1), OFFICIAL, NOW)
+
+    def test_returned_payment_does_not_block_details_that_were_set_after_it_was_sent(self) -> None:
+        entitlement = build_monthly_entitlement()
+        entitlement.pay_due_months(date(2016, 1, 1), OFFICIAL, NOW)
+        entitlement.set_payment_details(CASH_CHOSEN)
+        entitlement.record_payment_returned_by_bank(date(2016, 1, 1), REASON, OFFICIAL, NOW)
+        entitlement.pay_due_months(date(2016, 1, 1), OFFICIAL, NOW)
+        assert [payment.to for payment in entitlement.sent_payments] == [None, CASH_CHOSEN.payment]
 
     def test_payment_cannot_be_both_sent_back_and_repaid(self) -> None:
         """January and February were paid and February was stopped. Of the overpaid 46 449.90, 40 000 was repaid."""
@@ -164,6 +177,7 @@ class TestPayments:
                 entitlement.stop_benefit("death", day, OFFICIAL, NOW, UTC)
             elif operation == "back" and entitlement.paid_months:
                 entitlement.record_payment_returned_by_bank(entitlement.paid_months[0], REASON, OFFICIAL, NOW)
+                entitlement.set_payment_details(CASH_CHOSEN)
             assert len(set(entitlement.paid_months)) == len(entitlement.paid_months)
             assert entitlement.overpaid_amount >= 0
 

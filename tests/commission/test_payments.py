@@ -73,6 +73,7 @@ class TestPayList:
     async def test_payees_without_a_bank_account_are_shown_before_paying(
         self, shared_office: CommissionDriver, district: District
     ) -> None:
+        district.unbanked = {0, 1}
         await shared_office.put(EXECUTOR, f"/entitlements/{await district.create_grant(0)}/account", iban=IBAN)
         await district.create_grant(1)
         await shared_office.wait_until_processed()
@@ -80,7 +81,8 @@ class TestPayList:
             "items"
         ]
         draw, *_ = await shared_office.get_json(EXECUTOR, f"{district.payments_path}/commands")
-        assert (lacks["iin"], [line["value"] for line in draw["says"]]) == (IINS[1], ["2", "1", "2000.00"])
+        assert (lacks["iin"], [line["value"] for line in draw["says"]]) == (IINS[1], ["1", "1", "0", "1000.00"])
+        assert await district.issue_pay_list() == [(0, "1000.00")]
 
     async def test_officials_of_other_providers_have_no_access_to_payments(
         self, shared_office: CommissionDriver, district: District

@@ -7,6 +7,7 @@ from collections.abc import AsyncIterator, Sequence
 
 from services.commission.circumstance.commands import CancelReasonToStopBenefits
 from services.commission.circumstance.own_benefits import require_no_own_benefit
+from services.commission.circumstance.refusals import GroundIsPermanent
 from services.commission.circumstance.registry import BenefitStopTableEntry
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.earlier_grants import require_no_overlapping_grant
@@ -65,11 +66,14 @@ async def cancel_reason_to_stop_benefits(
     """Cancel a recorded reason to stop a person's benefits. If it was a mistake, also resume the payments that it
     stopped.
 
-    Raises BenefitStopReasonNotRecorded, OverpaymentAlreadyRepaid, InsufficientBudget or MonthsAlreadyCoveredByLaterGrant.
+    Raises GroundIsPermanent, BenefitStopReasonNotRecorded, OverpaymentAlreadyRepaid, InsufficientBudget or
+    MonthsAlreadyCoveredByLaterGrant.
     """
-    await load_payer_and_check_benefit_stop_reason(work, acting, provider, command.ground)
+    payer = await load_payer_and_check_benefit_stop_reason(work, acting, provider, command.ground)
     await require_no_own_benefit(work, acting.identity, provider, [command.number])
     mark, mistaken = compute_person_pseudonym(secret, command.number), command.why == "mistaken"
+    if command.ground in payer.permanent_grounds and not mistaken:
+        raise GroundIsPermanent
     recipient = (await load_recipients(work, provider, [mark]))[mark]
     lifted = recipient.cancel_reason_to_stop_benefits(command.ground, mistaken, acting.account, work.now)
     work.save_aggregate(recipient)

@@ -15,6 +15,13 @@ class BenefitStopDateTooLongAgo(Refused, code="too-long-ago"):
     field = "/since"
 
 
+class GroundIsPermanent(Refused):
+    """A permanent reason to stop benefits, such as death, can have been a mistake but cannot cease to apply."""
+
+    status = 422
+    field = "/why"
+
+
 class InvalidRowsInBenefitStopTable(Refused, code="wrong-registry"):
     """The uploaded table of people who died or moved away has invalid rows.
 

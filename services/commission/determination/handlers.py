@@ -23,6 +23,7 @@ from services.commission.determination.domain import OfficialDecision
 from services.commission.determination.refusals import BenefitAmountChanged, BenefitToRenewNotSpecified
 from services.commission.duties import require_may_decide
 from services.commission.entitlement.calculation import validate_benefit_proposal
+from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.handlers import grant_benefit, revoke_benefit
 from services.commission.entitlement.refusals import (
     BenefitAmountFixedByLaw,
@@ -31,6 +32,7 @@ from services.commission.entitlement.refusals import (
     UnknownBenefit,
 )
 from services.commission.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
+from services.commission.entitlement.updates import tell_recipient_if_payment_is_held
 from services.commission.people.granting import grant_benefit_to_recipient_list
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -76,6 +78,9 @@ async def grant_application(
             application, "granted", None, by=acting.account, at=at, gives=gives, in_kind=in_kind, **common_fields
         )
     )
+    if gives and not case.procedure.people:
+        entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(application))
+        await tell_recipient_if_payment_is_held(work, case, entitlement)
     return case.subject
 
 

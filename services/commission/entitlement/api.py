@@ -15,6 +15,7 @@ from services.commission.entitlement import handlers, payment_handlers
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.commands import (
     CancelLastRepayment,
+    ChooseCashPayment,
     RecordOverpaymentRepayment,
     RecordPayment,
     RecordPaymentReturnedByBank,
@@ -93,4 +94,11 @@ async def cancel_last_repayment(
 async def set_bank_account(
     entitlement: EntitlementId, by: ExecutorCommandRequest, command: SetBankAccount
 ) -> CommandAcceptedResponse:
-    return await by.execute(payment_handlers.set_bank_account, entitlement, command)
+    return await by.execute(payment_handlers.set_payment_details, entitlement, command)
+
+
+@entitlement_router.put("/cash", summary="Pay the recipient in cash from now on")
+async def choose_cash_payment(
+    entitlement: EntitlementId, by: ExecutorCommandRequest, command: ChooseCashPayment
+) -> CommandAcceptedResponse:
+    return await by.execute(payment_handlers.set_payment_details, entitlement, command)

@@ -77,6 +77,10 @@ class SetBankAccount(Command):
     iban: str = Field(max_length=64, examples=["KZ86125KZT5004100100"])
 
 
+class ChooseCashPayment(Command):
+    """Records that the recipient is paid in cash instead of into a bank account."""
+
+
 @published_as("RecordReturn")
 class RecordOverpaymentRepayment(Command):
     """Records that the recipient repaid all or part of an overpayment."""

@@ -19,12 +19,14 @@ from services.commission.entitlement.refusals import (
     NoPaymentMadeForMonth,
     NoRepaymentToCancel,
     OverpaymentAlreadyRepaid,
+    PaymentCameBackFromAccount,
     RepaymentExceedsDebt,
 )
 from shared.calendar.deadline import add_months
 from shared.case.payment_status import list_payment_months
 from shared.contracts.commission import Giving
 from shared.contracts.money import Standing
+from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.people import ListedPerson
 from shared.contracts.personal import Personal
 from shared.kernel.commands.aggregate import Aggregate
@@ -36,7 +38,8 @@ class RecipientListPersonEntry(BaseModel):
 
     - `part`: the number of the batch that contains the person. Long lists are processed in batches.
     - `of`: the person.
-    - `paid_at`: when the whole list was paid, if it was.
+    - `paid_at`: when the whole list was paid, if it was and the payment included this person.
+    - `cash`: the list's people without a bank account were paid in cash.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -44,6 +47,31 @@ class RecipientListPersonEntry(BaseModel):
     part: int
     of: ListedPerson
     paid_at: datetime | None
+    cash: bool = False
+
+    @property
+    def payment_details(self) -> PaymentDetails | None:
+        return PaymentDetails(iban=self.of.account, cash=not self.of.account) if self.of.account or self.cash else None
+
+
+class PaymentDetailsChange(BaseModel):
+    """A change of how a recipient is paid. `PaymentDetailsChanged` describes the fields."""
+
+    model_config = ConfigDict(frozen=True, from_attributes=True)
+
+    payment: PaymentDetails
+    by: UUID
+    happened_at: datetime
+    confirmed_by: UUID | None = None
+    correction: UUID | None = None
+
+
+class SentPayment(NamedTuple):
+    """One month's payment as it was sent, even if it came back later. `to` is None if nobody recorded it."""
+
+    month: date
+    at: datetime
+    to: PaymentDetails | None
 
 
 class PaymentStop(NamedTuple):
@@ -93,24 +121,37 @@ class Entitlement(Aggregate):
         budget: str | None
 
     class BankAccountSet(Aggregate.Event):
-        """The recipient's bank account was recorded."""
+        """The recipient's bank account was recorded. Only earlier releases wrote this event."""
 
         account: Personal
         by: UUID
+        at: datetime
+
+    class PaymentDetailsSet(Aggregate.Event):
+        change: PaymentDetailsChange
+
+    class RecipientToldOfHold(Aggregate.Event):
+        """The recipient was told that their money stays due until they give usable payment details."""
+
         at: datetime
 
     class BenefitPaid(Aggregate.Event):
         months: tuple[date, ...]
         by: UUID
         at: datetime
+        to: PaymentDetails | None = None
 
     class PaymentReturnedByBank(Aggregate.Event):
-        """The bank sent a payment back, so that month is due again."""
+        """The bank sent a payment back, so that month is due again.
+
+        `details_changed` is true if the payment details were set anew after that payment, so they remain usable.
+        """
 
         month: date
         reason: Personal
         by: UUID
         at: datetime
+        details_changed: bool = False
 
     class BenefitStopped(Aggregate.Event):
         stop: PaymentStop
@@ -154,9 +195,13 @@ class Entitlement(Aggregate):
     ) -> None:
         self.application, self.gives, self.budget, self.share = application, gives, budget, share
         self.key, self.months = make_entitlement_key(application, share), list_payment_months(gives)
-        self.account = share.of.account if share else None
+        self.payment_details = share.payment_details if share else None
+        self.details_changes: list[PaymentDetailsChange] = []
+        self.has_returned_payment = self.is_recipient_told_of_hold = False
+        self.months_paid_before_change: tuple[date, ...] = ()
         self.paid_at = share.paid_at if share else None
         self.paid_months = tuple(self.months) if self.paid_at else ()
+        self.sent_payments = [SentPayment(m, self.paid_at, self.payment_details) for m in self.months if self.paid_at]
         self.stops: list[PaymentStop] = []
         self.repayments: list[Decimal] = []
         self.annulled = False
@@ -268,11 +313,18 @@ class Entitlement(Aggregate):
 
     # -- rules
 
-    def pay_due_months(self, until: date, by: UUID, at: datetime) -> None:
-        """Record payment of all months due up to `until`. Raises NoPaymentDue if there are none."""
+    def pay_due_months(self, until: date, by: UUID, at: datetime, to: PaymentDetails | None = None) -> None:
+        """Record payment of all months due up to `until`. Raises NoPaymentDue or PaymentCameBackFromAccount."""
         if not (months := self.get_months_due_for_payment(until)):
             raise NoPaymentDue
-        self._record_benefit_paid(months, by, at)
+        if self.has_returned_payment:
+            raise PaymentCameBackFromAccount
+        self._record_benefit_paid(months, by, at, to)
+
+    def tell_recipient_of_hold(self, at: datetime) -> None:
+        """Tell the recipient, once, that money cannot be sent without usable payment details."""
+        if self.get_months_due_for_payment(date.max) and not self.is_recipient_told_of_hold:
+            self._record_recipient_told_of_hold(at)
 
     def record_payment_returned_by_bank(self, month: date, reason: Personal, by: UUID, at: datetime) -> None:
         """Record that the bank sent back a month's payment.
@@ -283,7 +335,7 @@ class Entitlement(Aggregate):
             raise NoPaymentMadeForMonth
         if self._is_benefit_stopped_in_month(month) and self.calculate_sum_for_months([month]) > self.overpaid_amount:
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
-        self._record_payment_returned_by_bank(month, reason, by, at)
+        self._record_payment_returned_by_bank(month, reason, by, at, month in self.months_paid_before_change)
 
     def stop_benefit(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
         """Stop the benefit for a legal reason, such as death.
@@ -335,16 +387,35 @@ class Entitlement(Aggregate):
         self.gives, self.budget, self.months, self.annulled = gives, budget, list_payment_months(gives), False
 
     @event(BankAccountSet)
-    def set_bank_account(self, account: Personal, by: UUID, at: datetime) -> None:
-        self.account = account
+    def _replay_bank_account_set(self, account: Personal, by: UUID, at: datetime) -> None:
+        self._apply_details_change(PaymentDetailsChange(payment=PaymentDetails(iban=account), by=by, happened_at=at))
+
+    @event(PaymentDetailsSet)
+    def set_payment_details(self, change: PaymentDetailsChange) -> None:
+        self._apply_details_change(change)
+
+    def _apply_details_change(self, change: PaymentDetailsChange) -> None:
+        self.payment_details, self.months_paid_before_change = change.payment, self.paid_months
+        self.has_returned_payment = self.is_recipient_told_of_hold = False
+        self.details_changes.append(change)
+
+    @event(RecipientToldOfHold)
+    def _record_recipient_told_of_hold(self, at: datetime) -> None:
+        self.is_recipient_told_of_hold = True
 
     @event(BenefitPaid)
-    def _record_benefit_paid(self, months: tuple[date, ...], by: UUID, at: datetime) -> None:
+    def _record_benefit_paid(self, months: tuple[date, ...], by: UUID, at: datetime, to: PaymentDetails | None) -> None:
+        self.sent_payments += [SentPayment(month, at, to or self.payment_details) for month in months]
+        self.has_returned_payment = self.is_recipient_told_of_hold = False
         self.paid_months += months
         self.paid_at = at
 
     @event(PaymentReturnedByBank)
-    def _record_payment_returned_by_bank(self, month: date, reason: Personal, by: UUID, at: datetime) -> None:
+    def _record_payment_returned_by_bank(
+        self, month: date, reason: Personal, by: UUID, at: datetime, details_changed: bool
+    ) -> None:
+        self.has_returned_payment |= not details_changed
+        self.months_paid_before_change = tuple(paid for paid in self.months_paid_before_change if paid != month)
         self.paid_months = tuple(paid for paid in self.paid_months if paid != month)
 
     @event(BenefitStopped)

@@ -29,6 +29,8 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "entitlement.stopped": Entitlement.BenefitStopped,
     "entitlement.resumed": Entitlement.BenefitResumed,
     "entitlement.account-named": Entitlement.BankAccountSet,
+    "entitlement.details-set": Entitlement.PaymentDetailsSet,
+    "entitlement.held": Entitlement.RecipientToldOfHold,
     "entitlement.returned": Entitlement.OverpaymentRepaid,
     "entitlement.return-undone": Entitlement.RepaymentCancelled,
 }

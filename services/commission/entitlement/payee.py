@@ -7,6 +7,9 @@ from uuid import UUID
 
 from services.commission.entitlement.domain import Entitlement
 from shared.case.case import Case
+from shared.case.payment_details import PaymentHoldReason, get_payment_details
+from shared.case.payment_status import is_granted_in_kind
+from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.personal import Personal
 
 
@@ -16,8 +19,16 @@ class Payee(NamedTuple):
     person: UUID
     number: str
     name: str
-    account: str
+    details: PaymentDetails | None
     address: str
+
+    @property
+    def account(self) -> str:
+        return get_personal_text_or_empty(self.details.iban) if self.details else ""
+
+    @property
+    def cash(self) -> bool:
+        return bool(self.details and self.details.cash)
 
     @property
     def is_personal_data_erased(self) -> bool:
@@ -28,18 +39,29 @@ class Payee(NamedTuple):
 
 
 def get_payee(case: Case, entitlement: Entitlement) -> Payee:
-    account, applicant = get_personal_text_or_empty(entitlement.account), case.registered.applicant
+    details, applicant = entitlement.payment_details, case.registered.applicant
     if entitlement.share:
         listed_person = entitlement.share.of
         return Payee(
             listed_person.person,
             get_personal_text_or_empty(listed_person.number),
             get_personal_text_or_empty(listed_person.name),
-            account,
+            details,
             get_personal_text_or_empty(listed_person.address),
         )
     name = case.corrected_fields.get("applicant.name") or get_personal_text_or_empty(applicant.name)
-    return Payee(case.person, get_personal_text_or_empty(applicant.number), name, account, "")
+    return Payee(
+        case.person, get_personal_text_or_empty(applicant.number), name, details or get_payment_details(case), ""
+    )
+
+
+def find_hold_reason(case: Case, entitlement: Entitlement) -> PaymentHoldReason | None:
+    """Return why no money can be sent to the recipient, or None if it can or if the benefit is given in kind."""
+    if is_granted_in_kind(case):
+        return None
+    if get_payee(case, entitlement).details is None:
+        return "no-account"
+    return "returned" if entitlement.has_returned_payment else None
 
 
 def get_personal_text_or_empty(value: Personal | None) -> str:

@@ -7,49 +7,65 @@ from uuid import UUID
 from services.commission.duties import require_may_pay
 from services.commission.entitlement.commands import (
     CancelLastRepayment,
+    ChooseCashPayment,
     RecordOverpaymentRepayment,
     RecordPayment,
     RecordPaymentReturnedByBank,
     SetBankAccount,
 )
-from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.domain import Entitlement, PaymentDetailsChange
 from services.commission.entitlement.payee import get_payee
-from services.commission.entitlement.refusals import ApplicantNotNotifiedYet, InvalidBankAccountNumber
-from services.commission.entitlement.updates import reapply_reasons_to_stop_benefit, save_entitlement_and_budget_on_exit
+from services.commission.entitlement.refusals import ApplicantNotNotifiedYet
+from services.commission.entitlement.updates import (
+    reapply_reasons_to_stop_benefit,
+    save_entitlement_and_budget_on_exit,
+    tell_recipient_if_payment_is_held,
+)
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.payment_status import is_granted_in_kind
+from shared.case.refusals import InvalidBankAccountNumber
+from shared.contracts.payment_details import PaymentDetails
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
-from shared.tables import people
+from shared.tables.iban import parse_iban
 from shared.web.commands import ActorContext
 
 
 async def record_payment(work: UnitOfWork, acting: ActorContext, key: UUID, _: RecordPayment) -> str:
     """Record payment of all due months.
 
-    Raises NoPaymentDue, or ApplicantNotNotifiedYet if the applicant has not been notified.
+    Raises NoPaymentDue, PaymentCameBackFromAccount, or ApplicantNotNotifiedYet if the applicant has not been notified.
     """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         await require_may_pay(work, case, acting.account)
         today = case.calendar.to_local_date(work.now)
         if entitlement.get_months_due_for_payment(today) and not (case.progress.ended or entitlement.share):
             raise ApplicantNotNotifiedYet
-        entitlement.pay_due_months(today, acting.account, work.now)
+        to = None if is_granted_in_kind(case) else get_payee(case, entitlement).details or PaymentDetails()
+        entitlement.pay_due_months(today, acting.account, work.now, to)
     return str(key)
 
 
-async def set_bank_account(work: UnitOfWork, acting: ActorContext, key: UUID, command: SetBankAccount) -> str:
-    """Set the recipient's bank account. Raises InvalidBankAccountNumber if the IBAN is invalid."""
+async def set_payment_details(
+    work: UnitOfWork, acting: ActorContext, key: UUID, command: SetBankAccount | ChooseCashPayment
+) -> str:
+    """Set how the recipient is paid. Entering the same details again confirms them after a returned payment.
+
+    Raises InvalidBankAccountNumber if the IBAN is invalid.
+    """
     async with open_entitlement_for_update(work, acting, key) as (case, entitlement):
         await require_may_pay(work, case, acting.account)
-        try:
-            account = people.account(command.iban)
-        except (people.CellIsNotKazakhIban, people.InvalidIbanCheckDigits) as error:
-            raise InvalidBankAccountNumber from error
-        if not account:
-            raise InvalidBankAccountNumber
-        entitlement.set_bank_account(get_payee(case, entitlement).as_personal_data(account), acting.account, work.now)
+        payee, details = get_payee(case, entitlement), PaymentDetails(cash=True)
+        if isinstance(command, SetBankAccount):
+            if (iban := parse_iban(command.iban)) is None:
+                raise InvalidBankAccountNumber
+            details = PaymentDetails(iban=payee.as_personal_data(iban))
+        if details != payee.details or entitlement.has_returned_payment:
+            entitlement.set_payment_details(
+                PaymentDetailsChange(payment=details, by=acting.account, happened_at=work.now)
+            )
     return str(key)
 
 
@@ -60,6 +76,7 @@ async def record_payment_returned_by_bank(
         reason = get_payee(case, entitlement).as_personal_data(command.reason)
         entitlement.record_payment_returned_by_bank(command.month.replace(day=1), reason, acting.account, work.now)
     await reapply_reasons_to_stop_benefit(work, case, entitlement)
+    await tell_recipient_if_payment_is_held(work, case, entitlement)
     return str(key)
 
 

@@ -5,11 +5,13 @@ displays.
 from collections.abc import Iterable
 
 from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.payee import find_hold_reason
 from shared.case.loading import get_loaded_case
 from shared.case.payment_status import is_granted_in_kind
 from shared.contracts.commission import GrantStopped, MoneyReturned, PaymentMade, PaymentSentBack
 from shared.contracts.common import PublicFact
 from shared.contracts.money import GrantResumed, ShareChanged
+from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld
 from shared.contracts.people import part_of
 from shared.kernel.commands.aggregate import DomainEvent
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -42,6 +44,10 @@ def publish_entitlement_event(
         paid_at=entitlement.paid_at if entitlement.paid_months else None,
         sent_back=entitlement.paid_at is not None and not entitlement.paid_months,
         standing=entitlement.payment_status,
+        payment=entitlement.payment_details,
+        payment_changed_at=entitlement.details_changes[-1].happened_at if entitlement.details_changes else None,
+        paid_to=entitlement.sent_payments[-1].to if entitlement.paid_months else None,
+        held=find_hold_reason(case, entitlement) is not None,
     )
     yield part_of(entitlement.application, entitlement.share.part), changed
 
@@ -49,8 +55,13 @@ def publish_entitlement_event(
 def _to_integration_event(event: DomainEvent, entitlement: Entitlement) -> PublicFact | None:
     status = entitlement.payment_status
     match event:
-        case Entitlement.BenefitPaid(months=months, at=at):
-            return PaymentMade(happened_at=at, months=months, sum=f"{entitlement.calculate_sum_for_months(months):.2f}")
+        case Entitlement.BenefitPaid(months=months, at=at, to=to):
+            total = f"{entitlement.calculate_sum_for_months(months):.2f}"
+            return PaymentMade(happened_at=at, months=months, sum=total, to=to)
+        case Entitlement.PaymentDetailsSet(change=change):
+            return PaymentDetailsChanged(**dict(change))
+        case Entitlement.RecipientToldOfHold(at=at):
+            return PaymentHeld(happened_at=at)
         case Entitlement.PaymentReturnedByBank(month=month, at=at):
             return PaymentSentBack(happened_at=at, month=month, sum=entitlement.gives.sum, owed=status.owed)
         case (

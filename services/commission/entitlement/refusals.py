@@ -145,11 +145,17 @@ class OverpaymentAlreadyRepaid(Refused, code="given-back-already"):
     """Payments cannot be resumed, because the recipient has already repaid money as a result of the stop."""
 
 
-class InvalidBankAccountNumber(Refused, code="no-bank-account"):
-    """The value is not a Kazakhstan IBAN, or its check digits are wrong."""
+class PaymentCameBackFromAccount(Refused):
+    """The bank returned a payment from this account, and no official has entered or confirmed the account since."""
 
-    status = 422
-    field = "/iban"
+    is_temporary = True
+
+
+class NobodyCanBePaid(Refused):
+    """Money is due, but each of its `people` recipients lacks usable payment details."""
+
+    param_names = ("people",)
+    is_temporary = True
 
 
 class DateTooLongBeforeApplication(Refused, code="before-applying"):

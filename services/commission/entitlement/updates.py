@@ -5,6 +5,7 @@ from contextlib import asynccontextmanager
 
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.payee import find_hold_reason
 from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from shared.case.case import Case
 from shared.contracts.people import part_of
@@ -28,6 +29,13 @@ async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Ent
     if entitlement.share:
         await work.prepare_to_record_events(part_of(entitlement.application, entitlement.share.part))
     work.save_aggregate(entitlement)
+
+
+async def tell_recipient_if_payment_is_held(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
+    """Tell the recipient if money that is still to be paid cannot be sent to them."""
+    if find_hold_reason(case, entitlement):
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            entitlement.tell_recipient_of_hold(work.now)
 
 
 async def load_recipients(work: UnitOfWork, provider: str, marks: Sequence[str]) -> dict[str, BenefitRecipient]:

@@ -22,7 +22,7 @@ from services.commission.payment.schemas import (
     build_payer_response,
     build_payments_response,
 )
-from services.commission.people.pay_list import render_pay_list
+from services.commission.people.pay_list import get_cash_label, render_pay_list
 from shared.pagination import Page, decode_cursor, encode_cursor
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_execution import CommandAcceptedResponse
@@ -134,7 +134,7 @@ async def download_pay_list(
             position,
             get_personal_text_or_empty(line.number),
             get_personal_text_or_empty(line.name),
-            get_personal_text_or_empty(line.account),
+            get_cash_label(language) if line.cash else get_personal_text_or_empty(line.account),
             line.sum,
             get_personal_text_or_empty(line.address),
         )

@@ -18,7 +18,8 @@ def offer_payer_commands(
     payer: PayingProvider, summary: PayerTotalsResponse, language: Language
 ) -> Iterator[CandidateCommand]:
     path_params = {"provider": payer.code}
-    due = {"recipients": summary.counts["due"], "unbanked": summary.counts["unbanked"], "total": summary.due}
+    left_off = {reason: summary.counts[reason] for reason in ("unbanked", "returned")}
+    due = {"recipients": summary.counts["payable"], **left_off, "total": summary.payable}
     yield CandidateCommand(
         "draw-pay-list",
         api.create_pay_list,

@@ -1,6 +1,6 @@
 """Aggregates for pay lists (lists of payees for the bank).
 
-A person counts as paid as soon as the pay list that names them is committed. A pay list never changes.
+A payment counts as sent as soon as the pay list that holds it is committed. A pay list never changes.
 """
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
@@ -25,6 +25,7 @@ class PayListLine(BaseModel):
     account: Personal
     address: Personal
     sum: str
+    cash: bool = False
 
 
 class IssuedPayList(Aggregate):

@@ -20,8 +20,10 @@ def offer_entitlement_commands(
     if is_granted_in_kind(case):
         yield CandidateCommand("hand-over", api.record_benefit_payment, path_params, summary_values=due)
     elif entitlement.get_months_due_for_payment(date.max):
-        yield CandidateCommand("name-account", api.set_bank_account, path_params)
+        # A valid example might be the current account, and a command that changes nothing is not offered.
+        yield CandidateCommand("name-account", api.set_bank_account, path_params, example={"iban": "KZ"})
         yield CandidateCommand("record-payment", api.record_benefit_payment, path_params, summary_values=due)
+        yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
     if entitlement.paid_months and not is_granted_in_kind(case):
         month_choices = {"month": {month.isoformat(): f"{month:%m.%Y}" for month in sorted(entitlement.paid_months)}}
         yield CandidateCommand(

@@ -1,4 +1,4 @@
-"""Creates a list of payees for the bank (a pay list), and records all due benefits as paid in one commit.
+"""Creates a list of payees for the bank (a pay list), and records its payments as sent in one commit.
 
 The commit fails if another command changed one of the benefits after it was read. So no month is paid twice, or after
 payments were stopped.
@@ -8,47 +8,79 @@ import asyncio
 from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 from uuid import UUID
 
 from services.commission.duties import require_may_pay
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.payee import get_payee
+from services.commission.entitlement.payee import find_hold_reason, get_payee
 from services.commission.entitlement.payer import load_payer
 from services.commission.entitlement.payment_handlers import authorize_caller_as_executor, load_entitlement_with_case
-from services.commission.entitlement.refusals import NoPaymentDue
-from services.commission.entitlement.updates import save_entitlement_and_budget_on_exit
+from services.commission.entitlement.refusals import NobodyCanBePaid, NoPaymentDue
+from services.commission.entitlement.updates import (
+    save_entitlement_and_budget_on_exit,
+    tell_recipient_if_payment_is_held,
+)
 from services.commission.payment import projections
-from services.commission.payment.commands import CreateBankPayList
+from services.commission.payment.commands import MAX_PAY_LIST_LINES, CreateBankPayList
 from services.commission.payment.domain import IssuedPayList, PayListLine, PayListRegister
 from shared.case.case import Case
-from shared.case.parties import require_caller_not_party
+from shared.case.parties import is_caller_party, require_caller_not_party
 from shared.case.refusals import OfficialBarredFromCase
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 
+class DuePayment(NamedTuple):
+    """The months of one entitlement that go on a pay list."""
+
+    case: Case
+    entitlement: Entitlement
+    months: tuple[date, ...]
+
+
 async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, command: CreateBankPayList) -> str:
-    """Pay the provider's due entitlements and return the number of the new pay list. Raises NoPaymentDue."""
+    """Pay the provider's due entitlements and return the number of the new pay list.
+
+    People without usable payment details are left off and stay due. Raises NoPaymentDue or NobodyCanBePaid.
+    """
     authorize_caller_as_executor(work, acting, provider)
-    register, today, lines = await load_pay_list_register(work, provider), (await load_payer(work, provider)).today, []
-    for case, entitlement in await _load_entitlements_to_pay(work, acting, provider, today, command.most):
-        if (months := entitlement.get_months_due_for_payment(today)) and not (
-            payee := get_payee(case, entitlement)
-        ).is_personal_data_erased:
-            async with save_entitlement_and_budget_on_exit(work, entitlement):
-                entitlement.pay_due_months(today, acting.account, work.now)
-            payee_fields = {
-                name: payee.as_personal_data(getattr(payee, name)) for name in ("number", "name", "account", "address")
-            }
-            lines.append(
-                PayListLine(
-                    application=case.application,
-                    sum=f"{entitlement.calculate_sum_for_months(months):.2f}",
-                    **payee_fields,
-                )
-            )
-    if not lines:
-        raise NoPaymentDue
+    today = (await load_payer(work, provider)).today
+    return await send_payments(
+        work, acting, provider, await select_payments(work, acting, provider, today, command.most)
+    )
+
+
+async def select_payments(
+    work: UnitOfWork, acting: ActorContext, provider: str, today: date, limit: int
+) -> list[DuePayment]:
+    """Return the payments for the next pay list. Raises NoPaymentDue or NobodyCanBePaid."""
+    payments = [
+        DuePayment(case, entitlement, months)
+        for case, entitlement in await _load_entitlements_to_pay(work, acting, provider, today, limit)
+        if (months := entitlement.get_months_due_for_payment(today))
+        and not (get_payee(case, entitlement).is_personal_data_erased or find_hold_reason(case, entitlement))
+    ]
+    if not payments:
+        totals = await projections.query_payment_totals(work.store, provider, today)
+        held = totals["unbanked"] + totals["returned"]
+        raise NobodyCanBePaid(people=held) if held else NoPaymentDue
+    return payments
+
+
+async def send_payments(work: UnitOfWork, acting: ActorContext, provider: str, payments: Sequence[DuePayment]) -> str:
+    """Record the payments as sent, put them on a new pay list and return its number."""
+    register, lines = await load_pay_list_register(work, provider), []
+    for case, entitlement, months in payments:
+        payee = get_payee(case, entitlement)
+        async with save_entitlement_and_budget_on_exit(work, entitlement):
+            entitlement.pay_due_months(max(months), acting.account, work.now, payee.details)
+        payee_fields = {
+            name: payee.as_personal_data(getattr(payee, name)) for name in ("number", "name", "account", "address")
+        }
+        total = f"{entitlement.calculate_sum_for_months(months):.2f}"
+        lines.append(PayListLine(application=case.application, sum=total, cash=payee.cash, **payee_fields))
+    await _tell_people_left_off(work, acting, provider)
     register.add_pay_list_to_register(
         len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now
     )
@@ -68,7 +100,7 @@ async def _load_entitlements_to_pay(
     bars: list[OfficialBarredFromCase] = []
     while len(payable) < limit:
         wanted, seen = limit - len(payable), len(payable) + len(bars)
-        keys = await projections.query_entitlement_keys(work.store, provider, today, "due", wanted, seen)
+        keys = await projections.query_entitlement_keys(work.store, provider, today, "payable", wanted, seen)
         for case, entitlement in await load_entitlements_with_cases(work, keys):
             try:
                 await require_caller_not_party(work, acting.identity, case)
@@ -81,6 +113,16 @@ async def _load_entitlements_to_pay(
     if bars and not payable:
         raise bars[0]
     return payable
+
+
+async def _tell_people_left_off(work: UnitOfWork, acting: ActorContext, provider: str) -> None:
+    """Tell the people who cannot be paid and do not know it yet, such as those granted by an earlier release."""
+    today = (await load_payer(work, provider)).today
+    keys = await projections.query_untold_held_keys(work.store, provider, today, MAX_PAY_LIST_LINES)
+    for case, entitlement in await load_entitlements_with_cases(work, keys):
+        is_erased = get_payee(case, entitlement).is_personal_data_erased
+        if not (is_erased or await is_caller_party(work, acting.identity, case)):
+            await tell_recipient_if_payment_is_held(work, case, entitlement)
 
 
 async def load_pay_list_register(work: UnitOfWork, provider: str) -> PayListRegister:

@@ -8,6 +8,7 @@ from datetime import date, datetime
 from typing import Any, Literal
 from uuid import UUID
 
+from shared.case.payment_details import get_payment_details
 from shared.case.payment_status import (
     calculate_payment_status,
     get_granted_benefit,
@@ -17,27 +18,38 @@ from shared.case.payment_status import (
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.money import ShareChanged, Standing
+from shared.contracts.payment_details import PaymentDetails
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
 
 CREATE_TABLE_SQL = """create table {table}(
   subject text not null, entitlement uuid not null, provider text not null, number text not null, sum numeric not null,
+  has_details boolean not null,
   goods boolean not null, due date[] not null, owed numeric not null, stopped boolean not null, changed timestamptz not null,
   primary key (subject, entitlement)
 );
 create index on {table}(provider)"""
-HAS_BANK_ACCOUNT_SQL = (
-    "select from events where stream = 'entitlement:' || entitlement"
-    " and (type = 'entitlement.account-named' or version = 1 and data::jsonb #>> '{share,of,account}' is not null)"
+HAS_PAYMENT_DETAILS_SQL = (
+    "(has_details or exists(select from events where stream = 'entitlement:' || entitlement"
+    " and (type in ('entitlement.account-named', 'entitlement.details-set')"
+    " or version = 1 and data::jsonb #>> '{share,of,account}' is not null)))"
 )
-"""SQL that checks the event store for the payee's bank account.
+HAS_RETURNED_PAYMENT_SQL = (
+    "coalesce((select type = 'entitlement.sent-back' from events where stream = 'entitlement:' || entitlement"
+    " and (type in ('entitlement.account-named', 'entitlement.details-set', 'entitlement.paid')"
+    " or type = 'entitlement.sent-back' and data::jsonb ->> 'details_changed' is distinct from 'true')"
+    " order by version desc limit 1), false)"
+)
+"""SQL for `Entitlement.has_returned_payment`.
 
-The read model lacks bank accounts that executors enter, because no integration event carries them.
+Both conditions ask the event store, because earlier releases published no event when an account was entered.
 """
-EntitlementCategory = Literal["due", "unbanked", "goods", "running", "stopped", "owing"]
+EntitlementCategory = Literal["due", "payable", "unbanked", "returned", "goods", "running", "stopped", "owing"]
 CATEGORY_FILTERS_SQL: Mapping[EntitlementCategory, str] = {
     "due": "months > 0 and not goods",
-    "unbanked": f"months > 0 and not goods and not exists({HAS_BANK_ACCOUNT_SQL})",
+    "payable": f"months > 0 and not goods and {HAS_PAYMENT_DETAILS_SQL} and not {HAS_RETURNED_PAYMENT_SQL}",
+    "unbanked": f"months > 0 and not goods and not {HAS_PAYMENT_DETAILS_SQL}",
+    "returned": f"months > 0 and not goods and {HAS_PAYMENT_DETAILS_SQL} and {HAS_RETURNED_PAYMENT_SQL}",
     "goods": "months > 0 and goods",
     "running": "due <> '{}'",
     "stopped": "stopped",
@@ -47,11 +59,19 @@ FROM_PROVIDER_ENTITLEMENTS_SQL = (
     "from views.entitlements, lateral (select count(*) as months from unnest(due) m where m <= $2) by_today"
     " where provider = $1"
 )
+UNTOLD_HELD_KEYS_SQL = (
+    f"select entitlement {FROM_PROVIDER_ENTITLEMENTS_SQL} and months > 0 and not goods"
+    f" and (not {HAS_PAYMENT_DETAILS_SQL} or {HAS_RETURNED_PAYMENT_SQL})"
+    " and (select type from events where stream = 'entitlement:' || entitlement"
+    " and type in ('entitlement.held', 'entitlement.details-set', 'entitlement.paid') order by version desc limit 1)"
+    " is distinct from 'entitlement.held' limit $3"
+)
 CATEGORY_COUNTS_SQL = ", ".join(
     f"count(*) filter (where {where}) as {part}" for part, where in CATEGORY_FILTERS_SQL.items()
 )
 PAYMENT_TOTALS_SQL = (
     f"select {CATEGORY_COUNTS_SQL}, coalesce(sum(sum * months) filter (where not goods), 0) as sum,"
+    f" coalesce(sum(sum * months) filter (where {CATEGORY_FILTERS_SQL['payable']}), 0) as payable_sum,"
     f" coalesce(sum(owed), 0) as owed {FROM_PROVIDER_ENTITLEMENTS_SQL}"
 )
 
@@ -63,7 +83,7 @@ def is_entitlement_projection_event(row: EventRow) -> bool:
 def project_entitlements(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     entries = [
         {"entitlement": s.entitlement, "provider": s.provider, "number": s.number, "sum": s.sum, "goods": s.goods}
-        | _build_status_columns(s.standing, s.happened_at)
+        | _build_status_columns(s.standing, s.happened_at, s.payment)
         for s in get_latest_changes_by_list_recipient(rows).values()
     ]
     if any(row.type == ApplicationDetermined.name() for row in rows):
@@ -71,14 +91,22 @@ def project_entitlements(subject: str, rows: list[EventRow], context: Projection
         if (gives := get_granted_benefit(case)) and gives.payments:
             identity = {"entitlement": subject, "provider": case.registered.provider, "number": case.registered.number}
             status_columns = _build_status_columns(
-                calculate_payment_status(case, gives), max(event.at for event in case.events.values())
+                calculate_payment_status(case, gives),
+                max(event.at for event in case.events.values()),
+                get_payment_details(case),
             )
             entries.append({**identity, "sum": gives.sum, "goods": is_granted_in_kind(case), **status_columns})
     return [{"subject": subject, **entry} for entry in entries if entry["due"] or entry["stopped"]]
 
 
-def _build_status_columns(status: Standing, changed: datetime) -> dict[str, Any]:
-    return {"due": status.due, "owed": status.owed, "stopped": status.ground is not None, "changed": changed}
+def _build_status_columns(status: Standing, changed: datetime, details: PaymentDetails | None) -> dict[str, Any]:
+    return {
+        "has_details": details is not None,
+        "due": status.due,
+        "owed": status.owed,
+        "stopped": status.ground is not None,
+        "changed": changed,
+    }
 
 
 ENTITLEMENTS_PROJECTION = Projection(
@@ -87,8 +115,8 @@ ENTITLEMENTS_PROJECTION = Projection(
 
 
 async def query_payment_totals(store: EventStore, provider: str, today: date) -> dict[str, Any]:
-    """Return the number of entitlements in each category, the `sum` due by today, and the amount `owed` by
-    recipients.
+    """Return the number of entitlements in each category, the `sum` due by today, the part of it that can be sent
+    (`payable_sum`), and the amount `owed` by recipients.
     """
     [row] = await store.pool.fetch(PAYMENT_TOTALS_SQL, provider, today)
     return dict(row)
@@ -104,3 +132,8 @@ async def query_entitlement_keys(
         f" order by {order}, entitlement limit $3 offset $4"
     )
     return [row["entitlement"] for row in await store.pool.fetch(query, provider, today, limit, skip)]
+
+
+async def query_untold_held_keys(store: EventStore, provider: str, today: date, limit: int) -> list[UUID]:
+    """Return the keys of due entitlements that cannot be paid, and whose recipients have not been told so."""
+    return [row["entitlement"] for row in await store.pool.fetch(UNTOLD_HELD_KEYS_SQL, provider, today, limit)]

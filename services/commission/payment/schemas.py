@@ -7,13 +7,14 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
-from services.commission.entitlement.payee import get_payee
+from services.commission.entitlement.payee import find_hold_reason, get_payee
 from services.commission.entitlement.payer import PayingProvider
 from services.commission.entitlement.schemas import YearlyBudgetResponse, build_budget_response
 from services.commission.payment import projections
 from services.commission.payment.handlers import load_pay_list_register
 from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
+from shared.case.payment_details import PaymentHoldReason
 from shared.case.payment_status import calculate_debt, get_benefit_stop_reason_titles, is_granted_in_kind
 from shared.contracts.schema_names import published_as
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -25,6 +26,7 @@ class PayerTotalsResponse(BaseModel):
     """A service provider's totals of benefit payments.
 
     - `due`: the amount payable by today, in tenge.
+    - `payable`: the part of it that can be sent. The rest waits for payment details.
     - `owed`: the amount that recipients were overpaid and have not yet repaid, in tenge.
     - `counts`: the number of granted benefits in each category.
     """
@@ -32,6 +34,7 @@ class PayerTotalsResponse(BaseModel):
     provider: str
     title: str
     due: str = Field(examples=["636300.00"])
+    payable: str
     owed: str
     counts: dict[projections.EntitlementCategory, int]
 
@@ -60,6 +63,8 @@ class EntitlementResponse(BaseModel):
 
     - `gives`: texts that describe the benefit and its amount.
     - `goods`: whether goods are given instead of money.
+    - `cash`: whether the recipient is paid in cash.
+    - `held`: why no money can be sent to the recipient.
     - `due`: the amount payable by today.
     - `months`: the months that this amount is for.
     - `next`: the first month still to be paid.
@@ -73,6 +78,8 @@ class EntitlementResponse(BaseModel):
     name: str
     iin: str
     account: str
+    cash: bool
+    held: PaymentHoldReason | None
     gives: dict[str, str]
     goods: bool
     due: str
@@ -92,6 +99,7 @@ async def build_payer_response(work: UnitOfWork, payer: PayingProvider, language
         provider=payer.code,
         title=getattr(payer.title, language),
         due=f"{totals['sum']:.2f}",
+        payable=f"{totals['payable_sum']:.2f}",
         owed=f"{totals['owed']:.2f}",
         counts={part: totals[part] for part in projections.CATEGORY_FILTERS_SQL},
     )
@@ -130,6 +138,8 @@ def build_entitlement_response(
         name=payee.name,
         iin=payee.number,
         account=payee.account,
+        cash=payee.cash,
+        held=find_hold_reason(case, entitlement) if status.due else None,
         gives={name: texts[language] for name, texts in describe_benefit(case.procedure, entitlement.gives).items()},
         goods=is_granted_in_kind(case),
         due=f"{entitlement.calculate_sum_for_months(months):.2f}",

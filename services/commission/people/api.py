@@ -4,13 +4,14 @@ import asyncio
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Request, Response
+from fastapi import APIRouter, Query, Request, Response
 
 from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
 from services.commission.entitlement.api import ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.people import handlers
 from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
 from services.commission.people.pay_list import load_pay_list_rows, render_pay_list
+from services.commission.people.schemas import UnbankedPeopleResponse, build_unbanked_people_response
 from shared.case.loading import load_case
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
@@ -61,6 +62,17 @@ async def download_pay_list(
     case = await load_case(work, application)
     require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
     await log_data_access(request, caller, [application])
-    content = await asyncio.to_thread(render_pay_list, await load_pay_list_rows(work, case), language)
+    content = await asyncio.to_thread(render_pay_list, await load_pay_list_rows(work, case, language), language)
     name = f"attachment; filename=pay-list-{application}.xlsx"
     return Response(content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": name})
+
+
+@router.get("/unbanked", summary="The people for whom the list gives no bank account")
+async def list_unbanked_people(
+    application: UUID, request: Request, caller: OfficialOrAuditorCaller, page: Annotated[int, Query(ge=1)] = 1
+) -> UnbankedPeopleResponse:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    case = await load_case(work, application)
+    require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
+    await log_data_access(request, caller, [application])
+    return await build_unbanked_people_response(work, case, page)

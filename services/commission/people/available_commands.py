@@ -13,13 +13,17 @@ async def offer_recipient_list_commands(work: UnitOfWork, case: Case) -> list[Ca
     path_params = {"application": case.application}
     if any(open_step.step.kind == PAYMENT_STEP_KIND for open_step in case.progress.open_steps):
         due = await calculate_recipient_list_payment(work, case)
+        unbanked = {"without_account": len(due.unbanked)} if due and due.unbanked else {}
+        totals = {"recipients": due.people, "total": due.calculate_total(due.people)} if due else {}
         return [
             CandidateCommand(
                 "pay-list",
                 api.pay_recipient_list,
                 path_params,
+                preset_fields={} if unbanked else {"unbanked": None},
+                schema={"unbanked": {"type": "string", "enum": ["stay-due", "cash"]}} if unbanked else {},
                 step_kind=PAYMENT_STEP_KIND,
-                summary_values={"recipients": due[0], "total": due[1]} if due else {},
+                summary_values=totals | unbanked,
             )
         ]
     if case.get_latest_event(ListPaid) and not is_granted_in_kind(case):

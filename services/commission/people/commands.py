@@ -1,6 +1,9 @@
 """Request bodies of the commands on an approved list of people."""
 
+from pydantic import Field
+
 from services.commission.entitlement.commands import IinOrBin
+from shared.contracts.people import UnbankedPeopleRule
 from shared.contracts.schema_names import published_as
 from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText
 
@@ -8,6 +11,12 @@ from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText
 @published_as("PayList")
 class PayListedRecipients(BackdatableCommand):
     """Pays everybody on an approved list of benefit recipients, except people whose payment was stopped."""
+
+    unbanked: UnbankedPeopleRule | None = Field(
+        None,
+        description="What happens to people without a bank account. If it is absent, they stay due, unless nobody on"
+        " the list has an account: such a list is paid whole, by its addresses",
+    )
 
 
 @published_as("RecordShareSentBack")

@@ -11,6 +11,7 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from shared.contracts.commission import Giving
+from shared.contracts.people import ListedPerson, UnbankedPeopleRule
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 
@@ -66,10 +67,15 @@ class RecipientListPayment(Aggregate):
         person: UUID
 
     class RecipientListPaid(Aggregate.Event):
+        """The list was sent for payment. `held_parts` are the batches of the `held` people, who stay due."""
+
         people: int
         sum: str
         by: UUID
         at: datetime
+        unbanked: UnbankedPeopleRule | None = None
+        held: int = 0
+        held_parts: tuple[int, ...] = ()
 
     @staticmethod
     def create_id(application: UUID) -> str:
@@ -80,14 +86,29 @@ class RecipientListPayment(Aggregate):
         self.application = application
         self.withheld: set[UUID] = set()
         self.paid_at: datetime | None = None
+        self.unbanked: UnbankedPeopleRule | None = None
+        self.held_parts: tuple[int, ...] = ()
+
+    def is_held(self, person: ListedPerson) -> bool:
+        """Return whether the list was paid without this person, who has no bank account and stays due."""
+        return self.unbanked == "stay-due" and person.account is None
 
     @event(PersonExcludedFromPayment)
     def exclude_person_from_payment(self, person: UUID) -> None:
         self.withheld.add(person)
 
     @event(RecipientListPaid)
-    def pay_recipient_list(self, people: int, sum: str, by: UUID, at: datetime) -> None:
-        self.paid_at = at
+    def pay_recipient_list(
+        self,
+        people: int,
+        sum: str,
+        by: UUID,
+        at: datetime,
+        unbanked: UnbankedPeopleRule | None,
+        held: int,
+        held_parts: tuple[int, ...],
+    ) -> None:
+        self.paid_at, self.unbanked, self.held_parts = at, unbanked, held_parts
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {

@@ -3,6 +3,7 @@ payment.
 """
 
 from decimal import Decimal
+from typing import NamedTuple
 from uuid import UUID
 
 from services.commission.duties import require_may_pay
@@ -12,20 +13,41 @@ from services.commission.entitlement.updates import (
     load_recipients,
     reapply_reasons_to_stop_benefit,
     save_entitlement_and_budget_on_exit,
+    tell_recipient_if_payment_is_held,
 )
 from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
 from services.commission.people.domain import GrantedRecipientBatch
 from services.commission.people.refusals import PersonNotPaidThroughRecipientList, RecipientListStillBeingProcessed
 from services.commission.people.shares import load_listed_person_entitlement, load_recipient_list_payment
+from services.commission.people.unbanked import find_unbanked_people
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.payment_status import is_granted_in_kind
 from shared.contracts.commission import ApplicationDetermined
-from shared.contracts.people import PeopleProposed
+from shared.contracts.people import PeopleProposed, UnbankedPeopleRule
 from shared.identity.digests import compute_person_pseudonym
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
 PAYMENT_STEP_KIND = "pay"
+
+
+class ListPaymentDue(NamedTuple):
+    """How many `people` are owed `each` sum. `unbanked` holds the batch number of each one without an account."""
+
+    people: int
+    each: Decimal
+    unbanked: dict[UUID, int]
+
+    def calculate_total(self, people: int) -> str:
+        return f"{self.each * people:.2f}"
+
+    def resolve_rule(self, chosen: UnbankedPeopleRule | None) -> UnbankedPeopleRule | None:
+        """Return what happens to the people without an account.
+
+        A list without any account is not meant for transfers, so by default it is paid whole.
+        """
+        return chosen or ("stay-due" if 0 < len(self.unbanked) < self.people else None)
 
 
 async def pay_approved_recipient_list(
@@ -42,14 +64,16 @@ async def pay_approved_recipient_list(
     await require_may_pay(work, case, acting.account)
     if (due := await calculate_recipient_list_payment(work, case)) is None:
         raise RecipientListStillBeingProcessed
-    payment = await load_recipient_list_payment(work, case)
-    payment.pay_recipient_list(*due, acting.account, at)
+    rule, payment = due.resolve_rule(command.unbanked), await load_recipient_list_payment(work, case)
+    held = due.unbanked if rule == "stay-due" else {}
+    people, held_parts = due.people - len(held), tuple(sorted(set(held.values())))
+    payment.pay_recipient_list(people, due.calculate_total(people), acting.account, at, rule, len(held), held_parts)
     work.save_aggregate(payment)
     return str(application)
 
 
-async def calculate_recipient_list_payment(work: UnitOfWork, case: Case) -> tuple[int, str] | None:
-    """Return how many people on a list of benefit recipients are to be paid, and the total sum.
+async def calculate_recipient_list_payment(work: UnitOfWork, case: Case) -> ListPaymentDue | None:
+    """Return what is due to the people on a list of benefit recipients.
 
     Return None until every batch of the list has been granted.
     """
@@ -64,7 +88,8 @@ async def calculate_recipient_list_payment(work: UnitOfWork, case: Case) -> tupl
     if last_part is None or determined is None or determined.gives is None:
         return None
     people = last_part.so_far - len((await load_recipient_list_payment(work, case)).withheld)
-    return people, f"{Decimal(determined.gives.sum) * people:.2f}"
+    unbanked = {} if is_granted_in_kind(case) else await find_unbanked_people(work, case)
+    return ListPaymentDue(people, Decimal(determined.gives.sum), unbanked)
 
 
 async def record_list_payment_returned_by_bank(
@@ -91,4 +116,5 @@ async def record_list_payment_returned_by_bank(
             share.paid_months[0], payee.as_personal_data(command.reason), acting.account, work.now
         )
     await reapply_reasons_to_stop_benefit(work, case, share)
+    await tell_recipient_if_payment_is_held(work, case, share)
     return str(share.key)

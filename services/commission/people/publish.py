@@ -26,4 +26,5 @@ def publish_recipient_list_event(
         case RecipientListPayment.RecipientListPaid(people=people, at=at):
             case = get_loaded_case(work, aggregate.application)
             step = case.build_step_completion_data(case.get_current_step(PAYMENT_STEP_KIND).code, at=at)
-            yield case.subject, ListPaid(happened_at=at, step=step, people=people, sum=event.sum)
+            totals = {"people": people, "sum": event.sum, "unbanked": event.unbanked, "held": event.held}
+            yield case.subject, ListPaid(happened_at=at, step=step, **totals)

@@ -1,7 +1,7 @@
 """Handles one person's payment (share) within an approved list of benefit recipients.
 
 Nearly all people are paid together with the list, and nothing is stored for them individually. A separate `Entitlement`
-is stored only if a person's payment is stopped or returned by the bank.
+is stored only if a person's payment is stopped, is returned by the bank or waits for an account.
 """
 
 from collections.abc import Sequence
@@ -14,7 +14,7 @@ from services.commission.people.domain import RecipientListPayment
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined
-from shared.contracts.people import PeopleListed, part_of
+from shared.contracts.people import ListedPerson, PeopleListed, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -30,19 +30,24 @@ async def load_listed_person_entitlement(
         await work.load_events(part_of(membership.application, membership.part)),
     )
     listed = work.parse_event(PeopleListed, next(row for row in rows if row.type == PeopleListed.name()))
+    person = next(listed_person for listed_person in listed.people if listed_person.mark == mark)
+    return case, await find_or_build_share(work, case, membership.part, person)
+
+
+async def find_or_build_share(work: UnitOfWork, case: Case, part: int, person: ListedPerson) -> Entitlement:
     payment, determined = await load_recipient_list_payment(work, case), case.get_latest_event(ApplicationDetermined)
     assert determined
     assert determined.gives
     share = RecipientListPersonEntry(
-        part=membership.part,
-        of=next(listed_person for listed_person in listed.people if listed_person.mark == mark),
-        paid_at=payment.paid_at,
+        part=part,
+        of=person,
+        paid_at=None if payment.is_held(person) else payment.paid_at,
+        cash=payment.unbanked == "cash",
     )
     gives = determined.gives.model_copy(update={"people": None, "total": determined.gives.sum, "payments": 1})
-    stored = await work.find_aggregate(Entitlement, Entitlement.create_id(membership.application, share))
-    return case, stored or Entitlement(
-        membership.application, gives, work.now, get_budget_stream(case, membership.day.year), share
-    )
+    stored = await work.find_aggregate(Entitlement, Entitlement.create_id(case.application, share))
+    year = case.calendar.to_local_date(case.registered.moments["day"]).year
+    return stored or Entitlement(case.application, gives, work.now, get_budget_stream(case, year), share)
 
 
 async def stop_benefit_for_recorded_reasons(

@@ -11,9 +11,11 @@ from services.intake.application.counter import (
     list_role_scopes_for_office,
 )
 from services.intake.application.household import needs_household_data
+from services.intake.application.payment import EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
 from services.intake.people.available_commands import list_recipient_list_commands
 from shared.case import corrections
 from shared.case.case import Case
+from shared.case.payment_details import pays_money_to_applicant
 from shared.case.refusal_grounds import get_refusal_ground_titles
 from shared.case.representation import get_representative
 from shared.case.total_deadline import BRING_DOCUMENTS_STEP_KIND
@@ -87,7 +89,7 @@ def _iter_registration_commands(case: Case, language: Language) -> Iterator[Cand
         "correct-registration",
         api.correct_application_registration,
         path_params,
-        representative_preset,
+        representative_preset | ({} if pays_money_to_applicant(case.procedure) else {"payment": None}),
         schema=project,
         example={"name": "–"},
     )
@@ -152,10 +154,9 @@ def build_register_application_command(
     codes, compared = [d.code for d in procedure.documents], bool(procedure.originals)
     required = [d.code for d in procedure.documents if d.required]
     unit, counter = _list_settlement_and_counter_choices(edition, caller, language)
-    household = needs_household_data(procedure)
-    benefits = procedure.gives.what if procedure.people and procedure.gives else ()
-    benefit_titles = {benefit.code: getattr(benefit.title, language) for benefit in benefits}
-    optional_choices = {"unit": unit, "counter": counter, "what": benefit_titles}
+    household, pays = needs_household_data(procedure), pays_money_to_applicant(procedure)
+    optional_choices = {"unit": unit, "counter": counter, "what": _get_list_benefit_titles(edition, language)}
+    asked_choices = {name: choices for name, choices in optional_choices.items() if choices and name != "counter"}
     return CandidateCommand(
         "register",
         api.register_paper_application,
@@ -165,24 +166,32 @@ def build_register_application_command(
             "power_of_attorney": POWER_OF_ATTORNEY_DOCUMENT_CODE,
             **{name: None for name, choices in optional_choices.items() if not choices},
             **({} if household else {"household": []}),
+            **({} if pays else {"payment": None}),
         },
         choices={"kind": get_choice_titles(procedure.applicants, language), **optional_choices},
         schema={
             "receipt": {"type": "string", "format": "date-time", "default": now},
             "project": build_application_form_schema(edition, language),
             "documents": {**build_documents_schema(edition, language, codes, required), "compared": compared},
-            **({"unit": {"type": "string"}} if unit else {}),
-            **({"what": {"type": "string"}} if benefit_titles else {}),
+            **{name: {"type": "string"} for name in asked_choices},
             **({"household": HOUSEHOLD_SCHEMA} if household else {}),
+            **({"payment": PAYMENT_FORM_SCHEMA} if pays else {}),
         },
         example={
             "documents": [{"code": code, "sheets": 1, "compared": compared} for code in required],
             "receipt": now,
-            **({"unit": next(iter(unit))} if unit else {}),
-            **({"what": next(iter(benefit_titles))} if benefit_titles else {}),
+            **(EXAMPLE_PAYMENT if pays else {}),
+            **{name: next(iter(choices)) for name, choices in asked_choices.items()},
         },
         step_kind="register",
     )
+
+
+def _get_list_benefit_titles(edition: RegulationEdition, language: Language) -> dict[str, str]:
+    """Return the titles of the benefits that a list of people can receive, by code."""
+    procedure = edition.procedure
+    benefits = procedure.gives.what if procedure.people and procedure.gives else ()
+    return {benefit.code: getattr(benefit.title, language) for benefit in benefits}
 
 
 def _list_settlement_and_counter_choices(

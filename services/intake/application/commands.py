@@ -76,6 +76,13 @@ class HouseholdMemberInput(Command):
     name: NameText
 
 
+class PaymentInput(Command):
+    """How the applicant is to be paid: give either `iban` or `"cash": true`."""
+
+    iban: str | None = Field(None, max_length=64, examples=["KZ86125KZT5004100100"])
+    cash: bool = False
+
+
 SCAN_OR_PAGE_COUNT_SCHEMA: list[JsonValue] = [
     {"required": [name], "properties": {name: {"type": kind}}}
     for name, kind in (("digest", "string"), ("sheets", "integer"))
@@ -130,6 +137,7 @@ class RegisterApplication(Command):
     household: tuple[HouseholdMemberInput, ...] = Field(
         (), max_length=30, description="Household members, if the procedure needs them"
     )
+    payment: PaymentInput | None = Field(None, description="Without it, granted money stays due until it is entered")
 
 
 class CorrectRegistration(Command):
@@ -142,6 +150,7 @@ class CorrectRegistration(Command):
     language: Language | None = None
     representative_name: NameText | None = None
     project: dict[str, FormField] | None = Field(None, examples=[{"title": "Наубайхана мен дүкен"}])
+    payment: PaymentInput | None = None
     at: EffectiveTime = None
 
     def changed_fields(self) -> Iterator[tuple[str, str]]:

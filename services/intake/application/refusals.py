@@ -64,6 +64,13 @@ class DocumentsNotUploaded(Refused):
     param_names = ("codes",)
 
 
+class EitherAccountOrCashRequired(Refused):
+    """The payment details must give a bank account or choose cash, but not both."""
+
+    status = 422
+    field = "/payment/iban"
+
+
 class EitherScanOrPageCountRequired(Refused, ValueError, code="scan-or-sheets"):
     """A document must be given either as a scan or as a number of paper sheets, but not both.
 

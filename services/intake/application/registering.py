@@ -16,6 +16,7 @@ from services.intake.application.counter import find_clerk_registering_office
 from services.intake.application.domain import Application, SignedApplication
 from services.intake.application.household import add_household_to_registration
 from services.intake.application.package import DocumentPackage, compute_document_package_digest
+from services.intake.application.payment import publish_payment_details
 from services.intake.application.publish import registration_to_integration_event
 from services.intake.application.registration import (
     APPLICATION_FORM_DOCUMENT_CODE,
@@ -88,6 +89,8 @@ async def complete_registration(
         )
     for aggregate in (account, package_aggregate, Application(case.application, registration, command.consent, signed)):
         work.save_aggregate(aggregate)
+    if command.payment:
+        publish_payment_details(work, case, command.payment, registration.happened_at)
     return case.subject
 
 

@@ -13,10 +13,12 @@ from services.intake.application.available_commands import (
     get_settlement_names,
 )
 from services.intake.application.household import needs_household_data
+from services.intake.application.payment import EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
 from services.intake.application.submission import PORTAL_CHANNEL
 from services.intake.draft import api
 from services.intake.draft.content import documents_to_upload
 from services.intake.draft.handlers import LoadedDraftApplication
+from shared.case.payment_details import pays_money_to_applicant
 from shared.procedure.act import RegulationEdition
 from shared.procedure.display_names import get_display_names
 from shared.texts.commands import get_choice_titles
@@ -106,6 +108,8 @@ def _build_applicant_details_command(draft: LoadedDraftApplication, language: La
         schema["unit"] = _prefill_schema_defaults({"type": "string"}, (entered or {}).get("unit"))
     if household:
         schema["household"] = _prefill_schema_defaults(HOUSEHOLD_SCHEMA, (entered or {}).get("household"))
+    if pays := pays_money_to_applicant(edition.procedure):
+        schema["payment"] = _prefill_schema_defaults(PAYMENT_FORM_SCHEMA, (entered or {}).get("payment"))
     return CandidateCommand(
         "give-own-data",
         api.set_draft_applicant_details,
@@ -114,10 +118,11 @@ def _build_applicant_details_command(draft: LoadedDraftApplication, language: La
             "digest": draft.content.compute_content_digest("applicant"),
             **({} if units else {"unit": None}),
             **({} if household else {"household": []}),
+            **({} if pays else {"payment": None}),
         },
         choices={"kind": get_choice_titles(edition.procedure.applicants, language), "unit": units},
         schema=schema,
-        example={"unit": next(iter(units))} if units else {},
+        example=({"unit": next(iter(units))} if units else {}) | (EXAMPLE_PAYMENT if pays else {}),
     )
 
 

@@ -12,6 +12,7 @@ from services.intake.account.commands import Email, NameText
 from services.intake.application.commands import (
     FormField,
     HouseholdMemberInput,
+    PaymentInput,
     Phone,
     ProcedureDefinedCode,
     RepresentativeInput,
@@ -51,6 +52,7 @@ class SetDraftApplicantDetails(Command):
     language: Language
     unit: ProcedureDefinedCode | None = None
     household: tuple[HouseholdMemberInput, ...] = Field((), max_length=30)
+    payment: PaymentInput | None = None
 
 
 @published_as("GiveProject")

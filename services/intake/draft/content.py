@@ -89,7 +89,8 @@ class DraftContent(BaseModel):
         rendered_form = [
             {"code": d.code, "sheets": 1} for d in procedure.documents if d.code == APPLICATION_FORM_DOCUMENT_CODE
         ]
-        applicant_fields = {name: value for name, value in self.applicant.items() if name not in ("unit", "household")}
+        top_level = {name: self.applicant.get(name) for name in ("unit", "household", "payment")}
+        applicant_fields = {name: value for name, value in self.applicant.items() if name not in top_level}
         return RegisterApplication.model_validate(
             {
                 "procedure": code,
@@ -100,7 +101,6 @@ class DraftContent(BaseModel):
                 "project": self.project,
                 "consent": True,
                 "documents": [*rendered_form, *documents],
-                "unit": self.applicant["unit"],
-                "household": self.applicant["household"],
+                **top_level,
             }
         )

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from services.intake.account import accounts, draft_store
 from services.intake.account.domain import Account
-from services.intake.application import counter, household, submission
+from services.intake.application import counter, household, payment, submission
 from services.intake.application.commands import RegisterApplication
 from services.intake.application.project import check_form_answers
 from services.intake.application.refusals import ApplicantNotEligible, SubmissionChannelNotAllowed
@@ -125,8 +125,10 @@ async def set_applicant_details(
         errors.append(ApplicantNotEligible(kind=command.kind, allowed=procedure.applicants).attach_to_field("/kind"))
     errors += counter.check_applicant_settlement(command.unit, current.edition)
     errors += household.check_household(command.household, current.account.number.text or "", procedure)
+    errors += payment.check_payment(command.payment)
     raise_combined_request_errors(errors)
-    return await save_draft(work, current, applicant=command.model_dump(mode="json", exclude={"digest"}))
+    omitted = {"digest"} if command.payment else {"digest", "payment"}  # keeps the digests of drafts without it
+    return await save_draft(work, current, applicant=command.model_dump(mode="json", exclude=omitted))
 
 
 async def set_form_answers(work: UnitOfWork, acting: ActorContext, draft: UUID, command: SetDraftFormAnswers) -> str:

@@ -19,7 +19,7 @@ from shared.texts.languages import Language
 from shared.web.available_commands.schemas import CommandBlockedReason, CommandConfirmationValue
 
 DraftSectionState = Literal["done", "asked", "if-any"]
-APPLICANT_FIELDS = ("kind", "name", "phone", "email", "language", "unit", "household")
+APPLICANT_FIELDS = ("kind", "name", "phone", "email", "language", "unit", "household", "payment")
 COMMAND_BY_DRAFT_SECTION = {
     "applicant": "give-own-data",
     "project": "give-project",
@@ -144,6 +144,8 @@ def _format_applicant_answers(
     }
     display_values["unit"] = get_settlement_names(edition, language).get(answers["unit"])
     display_values["household"] = ", ".join(item["name"] for item in answers["household"])
+    payment = answers.get("payment")
+    display_values["payment"] = payment and (payment["iban"] or get_choice_titles(["cash"], language)["cash"])
     return [
         CommandConfirmationValue(
             title=_field_title("give-own-data", name, language), value=display_values[name], format=None

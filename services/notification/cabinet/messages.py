@@ -10,12 +10,12 @@ from typing import Any
 from uuid import uuid5
 
 from services.notification.cabinet.notice_params import build_decision_notice_params, get_decision_maker_title
+from services.notification.cabinet.payment_messages import find_hold_message_trigger, select_payment_message
 from services.notification.cabinet.titles import get_action_title, get_benefit_stop_reason_title, join_document_titles
 from shared.case.applicant_turns import StartedApplicantStep, iter_started_applicant_steps
 from shared.case.case import Case
 from shared.case.events import CaseEvent, get_event_time_sort_key
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
-from shared.case.payment_status import is_granted_in_kind
 from shared.contracts.case import ApplicationWithdrawn, CaseResumed, CaseSuspended, TermExtended, WithdrawalDeclined
 from shared.contracts.commission import (
     ApplicationDetermined,
@@ -27,8 +27,6 @@ from shared.contracts.commission import (
     ContractSigned,
     GrantStopped,
     MoneyReturned,
-    PaymentMade,
-    PaymentSentBack,
     ProtocolReopened,
 )
 from shared.contracts.common import CaseFact
@@ -46,6 +44,7 @@ from shared.contracts.intake import (
 )
 from shared.contracts.money import GrantResumed
 from shared.contracts.notification import ActionEscalated, ApplicantNotified, EscalationWithdrawn
+from shared.contracts.payment_details import PaymentHeld
 from shared.contracts.result import ResultIssued
 from shared.procedure.display_names import get_display_names, get_participant_title
 from shared.procedure.messages import load_built_in_messages
@@ -102,6 +101,8 @@ def _find_message_trigger_event(case: Case, event: CaseEvent) -> CaseEvent | Non
 
     Usually this is `event` itself. The message about a new contract waits until the contract can be signed.
     """
+    if isinstance(event.body, PaymentHeld):
+        return find_hold_message_trigger(case, event)
     if not isinstance(event.body, ContractDrawn):
         return event
     candidates = [event]
@@ -170,6 +171,7 @@ def _select_message_template(case: Case, event: CaseEvent, body: CaseFact) -> tu
     return (
         _build_time_limit_message(case, body)
         or _build_expert_review_message(case, body)
+        or select_payment_message(case, body)
         or _build_commission_event_message(case, event, body)
     )
 
@@ -287,10 +289,6 @@ def _build_commission_event_message(
             return "contract-declined", {}
         case CaseClosed():
             return "case-closed", {"reason": body.reason.text}
-        case PaymentMade():
-            return "goods-handed-over" if is_granted_in_kind(case) else "payment-made", {"sum": format_money(body.sum)}
-        case PaymentSentBack():
-            return "payment-sent-back", {"sum": format_money(body.sum)}
         case GrantStopped():
             return _build_benefit_stopped_message(case, body)
         case GrantResumed():

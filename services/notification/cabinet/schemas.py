@@ -9,12 +9,14 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 from pydantic_core import from_json, to_json
 
+from services.notification.cabinet.payment_details import PaymentDestinationResponse, PaymentDetailsResponse
 from services.notification.cabinet.placeholders import PLACEHOLDER_END, PLACEHOLDER_START, render_placeholder
 from services.notification.cabinet.projections import ApplicationStateRow
 from services.notification.cabinet.renderer import LocalisedValueRenderer
 from services.notification.cabinet.timeline import TimelineEventStatus
 from shared.case.officials import Official
 from shared.case.outcome_deadlines import StepOutcomeDeadline
+from shared.case.payment_details import PaymentHoldReason
 from shared.case.timeline import FiledApplicationDocument, Stop
 from shared.contracts.schema_names import published_as
 from shared.texts.languages import Language
@@ -152,6 +154,7 @@ class BenefitPaymentListItem(BaseModel):
     at: AwareDatetime
     sum: str = Field(examples=["46449.90"])
     back: bool
+    to: PaymentDestinationResponse | None = Field(description="Where it was sent, if that is known")
     months: list[date]
 
 
@@ -176,6 +179,7 @@ class BenefitWithPaymentsResponse(BaseModel):
     gives: BenefitAmountResponse
     goods: str | None
     payments: list[BenefitPaymentListItem]
+    held: PaymentHoldReason | None = Field(description="Why money that is due cannot be sent")
     stopped: BenefitStopDetailsResponse | None
     overpaid: str = Field(examples=["92899.80"])
     returned: str = Field(examples=["50000.00"])
@@ -195,6 +199,7 @@ class RecipientListSummaryResponse(BaseModel):
     proposed: int
     struck: int
     paid: int | None
+    held: int = Field(description="People left out of the payment for lack of an account. They stay due")
     sum: str | None = Field(examples=["12704790.00"])
 
 
@@ -363,6 +368,7 @@ class ApplicationStateResponse(BaseModel):
     applicant: ApplicantSummaryResponse
     unit: str | None = Field(description="The settlement whose offices handle the case")
     household: list[str | None] = Field(description="Names of household members; null for an erased person")
+    payment: PaymentDetailsResponse | None = Field(description="How the applicant is to be paid, if they said so")
     representative: ApplicantRepresentativeResponse | None
     project: dict[str, str | None] = Field(
         description="The answers to the application form, including corrections. Amounts are in tenge",

@@ -10,6 +10,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
+from services.notification.cabinet.payment_details import describe_destination, describe_payment_details
 from services.notification.cabinet.placeholders import (
     TranslationPlaceholder,
     build_benefit_placeholder,
@@ -31,6 +32,7 @@ from shared.case.corrections import find_unanswered_correction_request
 from shared.case.events import CaseEvent
 from shared.case.outcome_deadlines import serialize_outcome_deadlines
 from shared.case.overdue import was_completed_on_time
+from shared.case.payment_details import find_payment_hold_reason
 from shared.case.payment_status import calculate_debt, calculate_payment_status, get_paid_months
 from shared.case.progress import OpenStep
 from shared.case.reports import ReportHistory, collect_reports
@@ -74,6 +76,7 @@ def build_application_state(case: Case) -> JsonObject:
         "documents": list_filed_application_documents(case, build_display_name_placeholder),
         "reports": build_case_reports_json(case),
         "given": build_granted_benefit(case),
+        "payment": describe_payment_details(case),
         "people": build_recipient_list_summary(case),
         "open": [build_open_step_json(case, o) for o in progress.open_steps],
         "actions": [
@@ -222,6 +225,7 @@ def build_granted_benefit(case: Case) -> JsonObject | None:
         "gives": build_benefit_placeholder(determined.gives),
         "goods": determined.in_kind and determined.in_kind.text,
         "payments": [_build_payment_json(case, f) for f in _list_payment_events(case)],
+        "held": find_payment_hold_reason(case) if status.due and not determined.in_kind else None,
         "stopped": status.ground
         and {"title": build_display_name_placeholder("stop", status.ground), "since": str(status.since)},
         **calculate_debt(determined.gives, status, get_paid_months(case)),
@@ -234,12 +238,13 @@ def build_recipient_list_summary(case: Case) -> JsonObject | None:
     if proposed is None:
         return None
     struck_manually = sum(isinstance(f.body, PersonStruck) for f in case.events.values())
-    struck = proposed.people - paid.people if paid else struck_manually
+    struck = proposed.people - paid.people - paid.held if paid else struck_manually
     counts = {"proposed": proposed.people, "struck": struck, "paid": paid and paid.people, "sum": paid and paid.sum}
     day = case.calendar.to_local_date(case.registered.moments["day"])
     return {
         "what": build_display_name_placeholder("what", case.registered.what or ""),
         "day": day.isoformat(),
+        "held": paid.held if paid else 0,
         **counts,
     }
 
@@ -257,6 +262,7 @@ def _build_payment_json(case: Case, event: CaseEvent) -> JsonObject:
         "at": case.format_local_time(event.at),
         "sum": body.sum,
         "back": is_returned,
+        "to": describe_destination(body.to) if isinstance(body, PaymentMade) else None,
         "months": [str(month) for month in months],
     }
 

@@ -22,9 +22,7 @@ create table {table}(
 );
 create index on {table}(person, day desc);
 """
-SELECT_BENEFITS_BY_PERSON_SQL = (
-    "select application, day, gives, share from views.received where person = $1 order by day desc limit 100"
-)
+SELECT_BENEFITS_BY_PERSON_SQL = "select * from views.received where person = $1 order by day desc limit 100"
 
 
 def is_relevant_event(row: EventRow) -> bool:
@@ -54,7 +52,8 @@ def _build_rows_for_recipient_batch(subject: str, rows: list[EventRow], context:
         raise EventDependencyMissing(subject)
     granted_parts = [PeopleGranted.model_validate_json(row.data) for row in rows if row.type == PeopleGranted.name()]
     share_by_person = {
-        person: share.model_dump(mode="json") for person, share in get_latest_changes_by_list_recipient(rows).items()
+        person: share.model_dump(mode="json", exclude={"payment", "paid_to"})
+        for person, share in get_latest_changes_by_list_recipient(rows).items()
     }
     return [
         {

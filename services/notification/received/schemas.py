@@ -6,8 +6,11 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from services.notification.cabinet.payment_details import PaymentDestinationResponse, PaymentDetailsResponse
+from services.notification.received.payment_details import describe_applicant_payment
 from shared.case.benefit_texts import calculate_max_payment, describe_benefit, get_benefit_definition
 from shared.case.case import Case
+from shared.case.payment_details import PaymentHoldReason
 from shared.case.payment_status import (
     ZERO_TENGE,
     calculate_debt,
@@ -33,7 +36,10 @@ class ReceivedBenefitResponse(BaseModel):
     - `goods`: the goods provided instead of the money.
     - `months`: the period of a recurring payment.
     - `limit`: why the amount is not higher.
-    - `paid_at`: the time of the last payment; null if there was none or the bank returned it.
+    - `paid_at`: when the last payment was sent; null if there was none or the bank returned it.
+    - `paid_to`: where the last payment was sent.
+    - `payment`: how the caller is paid from now on.
+    - `held`: why money that is due cannot be sent.
     - `sent_back`: true if the bank returned the payment.
     - `next`: the first unpaid month.
     - `stopped`: why payments stopped.
@@ -55,6 +61,9 @@ class ReceivedBenefitResponse(BaseModel):
     goods: str | None
     day: date | None
     paid_at: AwareDatetime | None
+    paid_to: PaymentDestinationResponse | None
+    payment: PaymentDetailsResponse | None
+    held: PaymentHoldReason | None
     sent_back: bool
     next: date | None
     stopped: str | None
@@ -64,14 +73,18 @@ class ReceivedBenefitResponse(BaseModel):
     owed: str
 
 
-def build_benefit_from_recipient_list(case: Case, row: EventRow, language: Language) -> ReceivedBenefitResponse:
+def build_benefit_from_recipient_list(
+    case: Case, row: EventRow, payment: dict[str, Any], language: Language
+) -> ReceivedBenefitResponse:
     gives, paid = Giving.model_validate_json(row["gives"]), case.get_latest_event(ListPaid)
-    status, paid_at = Standing(due=() if paid else (gives.first,), owed=ZERO_TENGE), paid.happened_at if paid else None
+    paid_at = paid.happened_at if paid and not payment["held"] else None
+    status = Standing(due=() if paid_at else (gives.first,), owed=ZERO_TENGE)
     is_returned = False
     if row["share"]:
         share = ShareChanged.model_validate_json(row["share"])
         status, paid_at, is_returned = share.standing, share.paid_at, share.sent_back
     extra_fields = {"application": None, "day": row["day"], "sent_back": is_returned and bool(status.due)}
+    extra_fields |= payment
     return _build_received_benefit_response(
         case,
         gives,
@@ -92,6 +105,7 @@ def build_benefit_from_own_application(case: Case, gives: Giving, language: Lang
     is_due_again = returned_payment is not None and returned_payment.month in status.due
     paid_at = paid.happened_at if paid and not is_due_again else None
     extra_fields = {"application": case.application, "day": None, "sent_back": is_due_again}
+    extra_fields |= describe_applicant_payment(case)
     return _build_received_benefit_response(
         case, gives, status, paid_at, language, **extra_fields, **calculate_debt(gives, status, get_paid_months(case))
     )
@@ -102,6 +116,8 @@ def _build_received_benefit_response(
 ) -> ReceivedBenefitResponse:
     texts, determined = describe_benefit(case.procedure, gives), case.get_latest_event(ApplicationDetermined)
     benefit = get_benefit_definition(case.procedure, gives)
+    if not status.due or (determined and determined.in_kind):
+        extra_fields["held"] = None
     return ReceivedBenefitResponse(
         number=case.registered.number,
         provider=getattr(get_display_names(case.edition).provider, language),

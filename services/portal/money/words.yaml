@@ -14,15 +14,33 @@ budget-of: {kk: "{0} жылғы бюджет", ru: "Бюджет {0} года", 
 budget-left: {kk: "Қалғаны: {0}. Барлығы: {1}", ru: "Осталось {0} из {1}", en: "{0} left of {1}"}
 bank-account: {kk: "Банк шоты", ru: "Счёт в банке", en: "Bank account"}
 no-bank-account: {kk: "Шоты көрсетілмеген", ru: "Счёт не указан", en: "No account"}
-paid-months: {kk: "Төленген айлар", ru: "Выплачено за", en: "Paid for"}
+paid-months: {kk: "Ақшасы жіберілген айлар", ru: "Отправлено за", en: "Sent for"}
 next-payment: {kk: "Келесі төлем: {0}", ru: "Следующая выплата – за {0}", en: "The next payment is for {0}"}
 not-paid-yet: {kk: "Тағайындалды, әлі берілген жоқ", ru: "Назначено, ещё не выдано", en: "Granted, not paid yet"}
 in-place-of-money: {kk: "Ақшаның орнына: {0}", ru: "Вместо денег: {0}", en: "Instead of money: {0}"}
 handed-over: {kk: "Заттай берілді: {0}", ru: "Выдано: {0}", en: "Handed over: {0}"}
 came-back:
-  kk: "Ақша сізге жетпеді: банк оны қайтарды. Бөлімге шотыңызды хабарлаңыз, ақша қайта төленеді."
-  ru: "Деньги до вас не дошли: банк их вернул. Сообщите в отдел свой счёт, и их выплатят снова."
-  en: "The money did not reach you because the bank returned it. Give the department your bank account, and it will be paid again."
+  kk: "Ақша сізге жетпеді: банк оны қайтарды. Ол қайта жіберіледі."
+  ru: "Деньги до вас не дошли: банк их вернул. Их отправят снова."
+  en: "The money did not reach you because the bank returned it. It will be sent again."
+held-no-account:
+  kk: "Ақша жіберілген жоқ: шот көрсетілмеген. Бөлімге банк шотын хабарлау немесе қолма-қол төлеуді сұрау қажет. Ақша сақталады."
+  ru: "Деньги не отправлены: счёт не указан. Нужно сообщить в отдел счёт в банке или попросить выплату наличными. Деньги сохраняются."
+  en: "The money cannot be sent, because there is no account. The department needs a bank account or a request for cash. The money stays due."
+held-returned:
+  kk: "Банк төлемді қайтарды. Ақша қайта жіберілуі үшін бөлімде шотты растау немесе жаңасын беру қажет."
+  ru: "Банк вернул выплату. Чтобы деньги отправили снова, нужно подтвердить в отделе счёт или указать новый."
+  en: "The bank returned a payment. It is sent again once the account is confirmed with the department or a new one is given."
+way-of-payment: {kk: "Төлем тәсілі", ru: "Способ выплаты", en: "Way of payment"}
+in-cash: {kk: "Қолма-қол ақшамен", ru: "Наличными", en: "In cash"}
+account-ending: {kk: "Шот …{0}", ru: "Счёт …{0}", en: "Account …{0}"}
+details-changed: {kk: "Өзгертілді ({0}): {1}", ru: "Изменено ({0}): {1}", en: "Changed ({0}): {1}"}
+sent-to-bank: {kk: "Банкке жіберілді: {0}", ru: "Отправлено в банк: {0}", en: "Sent to the bank: {0}"}
+released-in-cash: {kk: "Қолма-қол беруге жіберілді: {0}", ru: "Направлено на выдачу наличными: {0}", en: "Released for payment in cash: {0}"}
+sent-somehow: {kk: "Төлеуге берілді: {0}", ru: "Передано к выплате: {0}", en: "Sent for payment: {0}"}
+people-held: {kk: "Шоты болмағандықтан тізімге кірмеді: {0} адам", ru: "Не вошли из-за отсутствия счёта: {0} чел.", en: "Left off for lack of an account: {0}"}
+of-it-held: {kk: "Деректемелерді күтіп тұрған алушылар: {0}. Қазір жіберуге болатыны: {1}.", ru: "Ждут реквизитов: {0} чел. Сейчас можно отправить {1}.", en: "Recipients who wait for payment details: {0}. {1} can be sent now."}
+payments-returned: {kk: "Банк қайтарған", ru: "Банк вернул", en: "Returned by the bank"}
 struck-ones: {kk: "Сызылғандар", ru: "Вычеркнуты", en: "Struck"}
 repeated-ones: {kk: "Қайталанғандар", ru: "Повторы", en: "Doubles"}
 repeated-why: {kk: "Бұл адамдар кестеде бірнеше рет жазылған. Бірінші жолы есептеледі, қалғандары сызылды.", ru: "Эти люди указаны в таблице несколько раз. Учтена первая строка, остальные вычеркнуты.", en: "These people appear in the table more than once. Only the first row counts."}

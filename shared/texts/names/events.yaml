@@ -30,7 +30,11 @@ ApplicationUnscheduled: {kk: Өтінім күн тәртібінен алынд
 SittingHeld: {kk: Өтінім отырыста талқыланды, ru: Заявка обсуждена на заседании, en: The sitting discussed the application}
 ApplicationDecided: {kk: Дауыс беру аяқталды, ru: Голосование завершено, en: The vote was closed}
 ApplicationDetermined: {kk: Лауазымды адам шешім қабылдады, ru: Решение принято должностным лицом, en: An official decided}
-PaymentMade: {kk: Ақша төленді, ru: Выплата произведена, en: A payment was made}
+ApplicantDetailsGiven: {kk: Төлем тәсілі көрсетілді, ru: Указан способ выплаты, en: The payment details were given}
+PaymentDetailsChanged: {kk: Төлем деректемелері өзгерді, ru: Изменены реквизиты для выплаты, en: The payment details were changed}
+PaymentHeld: {kk: Төлем деректемелерді күтіп тұр, ru: Выплата ждёт реквизитов, en: The payment waits for payment details}
+PeopleHeld: {kk: Тізімдегі шоты жоқ адамдардың төлемі күтіп тұр, ru: Выплата людям из списка без счёта отложена, en: Listed people without an account stay due}
+PaymentMade: {kk: Төлем жіберілді, ru: Выплата отправлена, en: A payment was sent}
 PaymentSentBack: {kk: Банк төлемді қайтарды, ru: Банк вернул выплату, en: The bank returned the payment}
 GrantStopped: {kk: Төлем тоқтатылды, ru: Выплаты прекращены, en: The payments were stopped}
 GrantResumed: {kk: Қате тоқтатудың күші жойылды, ru: Ошибочное прекращение отменено, en: A mistaken stop was undone}
@@ -68,7 +72,7 @@ PeopleProposed: {kk: Адамдар тізімі ұсынылды, ru: Пред�
 PeopleListed: {kk: Тізімнің бір бөлігі жазылды, ru: Записана часть списка, en: A part of the list was recorded}
 PersonStruck: {kk: Адам тізімнен шығарылды, ru: Человек исключён из списка, en: A person was removed from the list}
 PeopleGranted: {kk: Тізімдегі адамдарға көмек тағайындалды, ru: Людям из списка назначена помощь, en: The people on the list were granted the benefit}
-ListPaid: {kk: Тізім бойынша төленді, ru: По списку выплачено, en: The list was paid}
+ListPaid: {kk: Тізім төлеуге берілді, ru: Список передан к выплате, en: The list was sent for payment}
 FigureSet: {kk: Есептік көрсеткіш енгізілді, ru: Внесён расчётный показатель, en: A figure was entered}
 PolicySet: {kk: Бақылау ережесі қосылды немесе өшірілді, ru: Правило контроля включено или выключено, en: A policy was switched on or off}
 ActPapersPublished: {kk: Актінің өз құжат үлгілері жарияланды, ru: Опубликованы собственные бланки акта, en: An act's own document templates were published}

@@ -6,3 +6,4 @@ name: {kk: Аты-жөні, ru: ФИО, en: Name}
 bank-account: {kk: Банк шоты, ru: Банковский счёт, en: Bank account}
 sum: {kk: "Сомасы, теңге", ru: "Сумма, тенге", en: "Sum, tenge"}
 address: {kk: Мекенжайы, ru: Адрес, en: Address}
+cash: {kk: Қолма-қол ақшамен, ru: Наличными, en: In cash}

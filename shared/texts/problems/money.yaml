@@ -50,3 +50,16 @@ no-such-day:
 of-another-ground:
   title: {kk: "Күн бағанының тақырыбы таңдалған негізге сай емес", ru: "Заголовок столбца с датой говорит о другом основании", en: "The heading of the date column refers to another ground"}
   fix: {kk: "Файлды және таңдалған негізді тексеріңіз.", ru: "Проверьте, тот ли это файл и то ли выбрано основание.", en: "Check the file, and the ground that you chose."}
+either-account-or-cash-required:
+  title: {kk: "Ақшаны алудың бір тәсілі қажет", ru: "Нужен один способ получения денег", en: "Exactly one way of payment is needed"}
+  fix: {kk: "Банк шотын көрсетіңіз немесе қолма-қол ақшаны таңдаңыз, екеуін бірге емес.", ru: "Укажите счёт в банке или выберите наличные, но не то и другое сразу.", en: "Enter a bank account or choose cash, but not both."}
+payment-came-back-from-account:
+  title: {kk: "Банк осы шотқа жіберілген ақшаны қайтарған", ru: "Банк вернул выплату с этого счёта", en: "The bank returned a payment from this account"}
+  fix: {kk: "Шотты алушыдан нақтылап, қайта енгізіңіз.", ru: "Уточните счёт у получателя и введите его заново.", en: "Check the account with the recipient, and enter it again."}
+nobody-can-be-paid:
+  title: {kk: "Алушылардың ешқайсысында жарамды деректеме жоқ", ru: "Ни у кого из получателей нет годных реквизитов", en: "None of the recipients has usable payment details"}
+  detail: {kk: "Күтіп тұрған алушылар саны: {people}.", ru: "Ждут выплаты: {people}.", en: "Recipients who stay due: {people}."}
+  fix: {kk: "Әрқайсысының шотын енгізіңіз немесе қолма-қол ақшаны таңдаңыз.", ru: "Укажите каждому счёт или выберите наличные.", en: "Enter an account or choose cash for each of them."}
+ground-is-permanent:
+  title: {kk: "Бұл негіз өздігінен жойылмайды", ru: "Это основание не может отпасть", en: "This ground cannot cease to apply"}
+  fix: {kk: "Қайтыс болу сияқты түпкілікті негізді тек қате жазылған болса ғана алып тастауға болады.", ru: "Окончательное основание, такое как смерть, можно снять, только если оно записано по ошибке.", en: "A permanent ground, such as death, can be lifted only if it was recorded by mistake."}

@@ -1,0 +1,42 @@
+"""How a recipient is paid, as the cabinet and the case's page show it: never with the whole account number."""
+
+from typing import Any
+
+from pydantic import AwareDatetime, BaseModel, Field
+
+from shared.case.case import Case
+from shared.case.payment_details import get_payment_details
+from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChanged
+
+
+class PaymentDestinationResponse(BaseModel):
+    """Where money goes. If it names neither an account nor cash, nobody recorded the way of payment."""
+
+    account_ending: str | None = Field(description="The last characters of the bank account", examples=["0100"])
+    cash: bool
+
+
+class PaymentDetailsChangeResponse(PaymentDestinationResponse):
+    at: AwareDatetime
+
+
+class PaymentDetailsResponse(PaymentDestinationResponse):
+    """How the recipient is paid now, and the `changes` that officials have made, oldest first."""
+
+    changes: list[PaymentDetailsChangeResponse]
+
+
+def describe_destination(details: PaymentDetails | None) -> dict[str, Any] | None:
+    return details and {"account_ending": details.account_ending, "cash": details.cash}
+
+
+def describe_payment_details(case: Case) -> dict[str, Any] | None:
+    """Return the applicant's current payment details with their history, or None if the case has none."""
+    if (current := describe_destination(get_payment_details(case))) is None:
+        return None
+    changes = [
+        {**(describe_destination(event.body.payment) or {}), "at": case.format_local_time(event.at)}
+        for event in sorted(case.events.values(), key=lambda event: event.version)
+        if isinstance(event.body, PaymentDetailsChanged)
+    ]
+    return {**current, "changes": changes}

@@ -1,0 +1,49 @@
+"""The messages to the applicant about where their money goes, or why it cannot be sent."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from shared.case.case import Case
+from shared.case.events import CaseEvent
+from shared.case.payment_details import get_registered_payment_details
+from shared.case.payment_status import get_granted_benefit, is_granted_in_kind
+from shared.contracts.commission import PaymentMade, PaymentSentBack
+from shared.contracts.common import CaseFact
+from shared.contracts.payment_details import PaymentDetailsChanged, PaymentHeld
+from shared.texts.amounts import format_money
+
+
+def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str, Any]] | None:
+    """Return the template and parameters of the message about an event, or None if it is not about a payment."""
+    match body:
+        case PaymentMade(to=to):
+            params = {"sum": format_money(body.sum)}
+            if is_granted_in_kind(case):
+                return "goods-handed-over", params
+            if to and to.iban:
+                return "payment-made", {**params, "account": to.account_ending}
+            return ("payment-in-cash" if to.cash else "payment-recorded") if to else "payment-made", params
+        case PaymentSentBack():
+            return "payment-sent-back", {"sum": format_money(body.sum)}
+        case PaymentDetailsChanged(payment=details):
+            return ("cash-chosen", {}) if details.cash else ("account-changed", {"account": details.account_ending})
+        case PaymentHeld():
+            return "payment-held", {}
+    return None
+
+
+def find_hold_message_trigger(case: Case, held: CaseEvent) -> CaseEvent | None:
+    """Return the event at which the applicant is asked for an account, or None if there is no such message.
+
+    The message waits for the end of the case, because it would give the decision away. It is dropped if the details
+    have come by then. After a returned payment, the message about that payment says what to do.
+    """
+    ended = case.progress.ended
+    if not (ended and get_granted_benefit(case)) or is_granted_in_kind(case) or get_registered_payment_details(case):
+        return None
+    is_needless = any(
+        (isinstance(event.body, PaymentDetailsChanged) and event.at < ended.at)
+        or (isinstance(event.body, PaymentSentBack) and event.version < held.version)
+        for event in case.events.values()
+    )
+    return None if is_needless else max((held, ended.ending_event), key=lambda event: (event.at, event is not held))

@@ -1,0 +1,45 @@
+"""Where the money of a received benefit goes. Accounts are decrypted for each request, and no read model holds them."""
+
+from typing import Any
+
+from services.notification.cabinet.payment_details import describe_destination, describe_payment_details
+from shared.case.case import Case
+from shared.case.payment_details import PaymentHoldReason, find_payment_hold_reason
+from shared.contracts.commission import PaymentMade
+from shared.contracts.money import ShareChanged
+from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.people import ListPaid, PeopleListed
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+
+
+def describe_applicant_payment(case: Case) -> dict[str, Any]:
+    """Return the response fields `payment`, `paid_to` and `held` of a benefit from the person's own application."""
+    paid = case.get_latest_event(PaymentMade)
+    return {
+        "payment": describe_payment_details(case),
+        "paid_to": describe_destination(paid.to if paid else None),
+        "held": find_payment_hold_reason(case),
+    }
+
+
+async def describe_listed_person_payment(work: UnitOfWork, case: Case, benefit: EventRow) -> dict[str, Any]:
+    """Return the same fields for a person on a list, given their row of the read model."""
+    rows = sorted(await work.load_events(benefit["subject"]), key=lambda row: row.version)
+    listed = next(work.parse_event(PeopleListed, row) for row in rows if row.type == PeopleListed.name())
+    account = next(person.account for person in listed.people if person.person == benefit["person"])
+    paid = case.get_latest_event(ListPaid)
+    rule = paid.unbanked if paid else None
+    details = PaymentDetails(iban=account, cash=not account and rule == "cash")
+    paid_to: PaymentDetails | None = details
+    held: PaymentHoldReason | None = "no-account" if rule == "stay-due" and not account else None
+    changes: list[dict[str, Any]] = []
+    for share in (work.parse_event(ShareChanged, row) for row in rows if row.type == ShareChanged.name()):
+        if share.person == benefit["person"]:
+            details, paid_to = share.payment or details, share.paid_to or paid_to
+            held = ("returned" if share.sent_back else "no-account") if share.held else None
+            if at := share.payment_changed_at:
+                change = {**(describe_destination(details) or {}), "at": case.format_local_time(at)}
+                changes += [] if changes[-1:] == [change] else [change]
+    current = {**(describe_destination(details) or {}), "changes": changes} if details.iban or details.cash else None
+    return {"payment": current, "paid_to": describe_destination(paid_to), "held": held}

@@ -1,0 +1,43 @@
+"""Derives from a case's integration events how the applicant is paid, and why a payment cannot be sent."""
+
+from typing import Literal
+
+from shared.case.case import Case
+from shared.contracts.commission import PaymentMade, PaymentSentBack
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged, PaymentHeld
+from shared.procedure.format import Procedure
+
+PaymentHoldReason = Literal["no-account", "returned"]
+"""Why money stays due: the recipient gave no account and did not choose cash, or a payment came back."""
+
+
+def pays_money_to_applicant(procedure: Procedure) -> bool:
+    """Return whether the procedure can grant money that the provider pays to the applicant personally."""
+    gives = procedure.gives
+    return bool(gives and not procedure.people and any(what.mci or what.tenge for what in gives.what))
+
+
+def get_registered_payment_details(case: Case) -> PaymentDetails | None:
+    """Return the payment details that came with the application, without later changes."""
+    bodies = (event.body for event in case.events.values())
+    return next((b.payment for b in bodies if isinstance(b, ApplicantDetailsGiven) and b.corrected_by is None), None)
+
+
+def get_payment_details(case: Case) -> PaymentDetails | None:
+    """Return how the applicant is paid now.
+
+    Earlier releases published no accounts, so for their cases the commission service may know more.
+    """
+    change = case.get_latest_event(PaymentDetailsChanged)
+    return change.payment if change else get_registered_payment_details(case)
+
+
+def find_payment_hold_reason(case: Case) -> PaymentHoldReason | None:
+    """Return why the applicant's money cannot be sent, as the commission service last announced it."""
+    event_types = (PaymentHeld, PaymentDetailsChanged, PaymentMade)
+    events = [event for event in case.events.values() if isinstance(event.body, event_types)]
+    if not events or not isinstance(max(events, key=lambda event: event.version).body, PaymentHeld):
+        return None
+    if case.get_latest_event(PaymentSentBack):
+        return "returned"
+    return None if get_payment_details(case) else "no-account"  # the details may arrive after the decision

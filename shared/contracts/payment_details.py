@@ -1,0 +1,48 @@
+"""Integration events about how a recipient is paid: into a bank account or in cash."""
+
+from uuid import UUID
+
+from shared.contracts.common import CaseFact, Contract
+from shared.contracts.personal import Personal
+
+ACCOUNT_ENDING_LENGTH = 4
+
+
+class PaymentDetails(Contract):
+    """How a recipient is paid: into the bank account `iban`, or in cash."""
+
+    iban: Personal | None = None
+    cash: bool = False
+
+    @property
+    def account_ending(self) -> str | None:
+        """The last characters of the account, which let its holder recognise it. None for cash or erased data."""
+        return self.iban.text[-ACCOUNT_ENDING_LENGTH:] if self.iban and self.iban.text else None
+
+
+class ApplicantDetailsGiven(CaseFact):
+    """The applicant said how they are to be paid, with the application or in a correction of its registration.
+
+    `corrected_by` is the clerk who entered a correction. A correction counts only once `PaymentDetailsChanged` follows.
+    """
+
+    payment: PaymentDetails | None = None
+    corrected_by: UUID | None = None
+
+
+class PaymentDetailsChanged(CaseFact):
+    """From now on, the applicant is paid as `payment` says.
+
+    - `by`: the official who entered the details.
+    - `confirmed_by`: the second official, if the provider requires one.
+    - `correction`: the id of the `ApplicantDetailsGiven` event, if the change is a correction of the registration.
+    """
+
+    payment: PaymentDetails
+    by: UUID
+    confirmed_by: UUID | None = None
+    correction: UUID | None = None
+
+
+class PaymentHeld(CaseFact):
+    """The granted money stays due, because the provider has no usable account and the applicant did not choose cash."""
