@@ -109,7 +109,8 @@ async def _wait_for_kafka_grants(admin: KafkaCluster, services: dict[str, KafkaC
 async def run_api(service: str, settings: Settings) -> None:
     """Serve the HTTP API of one service. Background work is left to the service's worker."""
     async with _open_service_node(service, settings) as node:
-        node.start_background_loops({"bells": partial(send_and_receive_commit_notifications, node.store)})
+        notifications = partial(send_and_receive_commit_notifications, node.store)
+        node.start_background_loops({"bells": notifications, **node.loops_in_every_process})
         answering = build_service_apps(node, settings, build_signature_verifier(node.clock, settings.secret))
         await _serve_http(
             settings,

@@ -20,6 +20,7 @@ from shared.kernel.postgres.connections import open_pool
 from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.revocations import CREATE_REVOCATIONS_TABLE_SQL
 from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL, DisabledKeyVault, KeyVault
 from shared.telemetry.log import log
 
@@ -81,11 +82,10 @@ async def open_event_store(cluster: PostgresCluster, service: str) -> EventStore
 async def open_encryption_key_vault(cluster: PostgresCluster, service: str) -> KeyVault:
     """Open the vault of encryption keys with this service's database privileges.
 
-    A service that has no access to the vault gets a stand-in that holds no keys.
+    A service that has no access to the keys gets a stand-in that reads only the revocation list.
     """
-    if service not in KEY_VAULT_PRIVILEGES_BY_SERVICE:
-        return DisabledKeyVault()
-    return KeyVault(await _open_small_connection_pool(cluster.build_database_dsn(get_database_name("vault"), service)))
+    pool = await _open_small_connection_pool(cluster.build_database_dsn(get_database_name("vault"), service))
+    return KeyVault(pool) if service in KEY_VAULT_PRIVILEGES_BY_SERVICE else DisabledKeyVault(pool)
 
 
 async def open_official_clock(cluster: PostgresCluster) -> DemonstrationClock:
@@ -105,12 +105,16 @@ async def _prepare_key_vault_database(cluster: PostgresCluster) -> None:
         cluster.build_database_dsn(get_database_name("vault"), get_owner_role("vault"))
     ) as connection:
         await connection.execute(CREATE_KEYS_TABLE_SQL)
-        for service, privileges in KEY_VAULT_PRIVILEGES_BY_SERVICE.items():
+        await connection.execute(CREATE_REVOCATIONS_TABLE_SQL)
+        for service in SERVICES:
             role = cluster.database_name_prefix + service
             await connection.execute(
                 f"grant connect on database {cluster.database_name_prefix}{get_database_name('vault')} to {role}"
             )
-            await connection.execute(f"grant {privileges} on keys to {role}")
+            privileges = KEY_VAULT_PRIVILEGES_BY_SERVICE.get(service)
+            await connection.execute(f"grant {privileges or 'select'} on revocations to {role}")
+            if privileges:
+                await connection.execute(f"grant {privileges} on keys to {role}")
 
 
 async def _prepare_demo_clock_database(cluster: PostgresCluster) -> None:

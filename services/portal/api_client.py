@@ -85,6 +85,7 @@ class ApiClient:
 
     - `browser`: the user's User-Agent, which is shown in their list of sessions.
     - `now`: the current time on the server's clock for legal deadlines, from the latest API response that included it.
+    - `is_token_outdated`: the API has reported that the token names a lost role or an ended session.
     """
 
     http: httpx.AsyncClient
@@ -93,6 +94,7 @@ class ApiClient:
     language: str
     browser: str
     now: str | None = None
+    is_token_outdated: bool = False
 
     def websocket_url(self, path: str) -> str:
         return self.base_url.replace("http", "ws", 1) + path
@@ -132,6 +134,7 @@ class ApiClient:
             raise ApiError(503, {}) from error
         except (httpx.InvalidURL, UnicodeEncodeError) as error:
             raise ApiError(404, {}) from error
+        self.is_token_outdated |= "Reglament-Token-Outdated" in response.headers
         if response.is_error:
             raise ApiError.from_response(response)
         self.now = response.headers.get("Reglament-Now", self.now)

@@ -34,7 +34,7 @@ from services.portal.money import pages as money
 from services.portal.operator import pages as operator
 from services.portal.papers import document_by_verification_code_page, download_document_by_code, verify_document_page
 from services.portal.search import application_list_page
-from services.portal.session import renew_session
+from services.portal.session import renew_session, serve_page_with_current_token
 from services.portal.sitting import commission_sitting_page, download_commission_sitting_minutes
 from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
 from shared.identity.source_address import SourceAddressMiddleware
@@ -137,7 +137,7 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormLimit) -> Calla
                 raise ForgedForm
             await renew_session(visit)
             await detect_demo_installation(visit)
-            response = await refuse_oversized_form(visit, limit) or await page(visit)
+            response = await refuse_oversized_form(visit, limit) or await serve_page_with_current_token(visit, page)
         except ApiError as problem:
             query = request.url.query
             if problem.status == 401 and request.method != "POST":

@@ -7,7 +7,7 @@ from urllib.parse import quote
 from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found, read_token_claims
-from services.portal.visit import PortalRequestContext
+from services.portal.visit import PageHandler, PortalRequestContext
 
 RENEW_BEFORE_EXPIRY_SECONDS = 120
 """Refresh a token this long before it expires, because one page may need several API calls."""
@@ -30,12 +30,13 @@ async def start_session(visit: PortalRequestContext, session: dict[str, Any]) ->
 
 
 async def renew_session(visit: PortalRequestContext) -> None:
-    """Refresh the access token if it is about to expire.
+    """Refresh the access token if it is about to expire, or if the API has reported it as outdated.
 
     If the session has ended, clear it. The page then decides whether it needs a login.
     """
     renewal = visit.request.cookies.get("renewal")
-    if renewal is None or read_token_claims(visit.api.token).get("exp", 0) > time.time() + RENEW_BEFORE_EXPIRY_SECONDS:
+    is_expiring = read_token_claims(visit.api.token).get("exp", 0) <= time.time() + RENEW_BEFORE_EXPIRY_SECONDS
+    if renewal is None or not (is_expiring or visit.api.is_token_outdated):
         return
     try:
         response = await visit.api.send_request(
@@ -49,13 +50,31 @@ async def renew_session(visit: PortalRequestContext) -> None:
         _store_tokens(visit, response.json())
 
 
+async def serve_page_with_current_token(visit: PortalRequestContext, page: PageHandler) -> Response:
+    """Serve a page, and refresh the token if the API reports on the way that it is outdated.
+
+    A page chooses its menu and its API calls by the roles in the token, so it is then built again. A submitted form is
+    not handled again: the API has already judged it by the user's current roles.
+    """
+    is_form = visit.request.method == "POST"
+    try:
+        response = await page(visit)
+    except ApiError:
+        if is_form or not visit.api.is_token_outdated:
+            raise
+    if visit.api.is_token_outdated:
+        await renew_session(visit)
+        return response if is_form else await page(visit)
+    return response
+
+
 def clear_session(visit: PortalRequestContext) -> None:
-    visit.api.token = None
+    visit.api.token, visit.api.is_token_outdated = None, False
     visit.cookies.update(dict.fromkeys(("session", "renewal", "name", "sought")))
 
 
 def _store_tokens(visit: PortalRequestContext, session: dict[str, Any]) -> None:
-    visit.api.token = session["token"]
+    visit.api.token, visit.api.is_token_outdated = session["token"], False
     visit.cookies["session"] = (session["token"], _cookie_max_age(visit))
     visit.cookies["renewal"] = (session["renewal"], _cookie_max_age(visit))
 

@@ -54,6 +54,12 @@ class TokenInvalid(Unauthenticated):
     headers = INVALID_TOKEN_HEADERS
 
 
+class TokenRevoked(Unauthenticated):
+    """The access token's session has ended, for example by a logout or a new password."""
+
+    headers = INVALID_TOKEN_HEADERS
+
+
 class CallerLacksRoleInGovernmentOffice(Forbidden, code="not-your-provider"):
     """The caller does not have this role in the government office (service provider) that handles the case."""
 
@@ -71,6 +77,7 @@ class Caller(BaseModel):
 
     - `expires_at`: when the token expires, in system time.
     - `session`: the login session that issued the token.
+    - `account_version`: the version of the account when the token was issued. It shows which revocations are newer.
     - `holder`: a hash of the user's personal or business id number (IIN or BIN). It is used to check that a signing
       certificate belongs to this user.
     - `counter_scope`: set if the user's password came from a counter clerk's code, and so opens only some of their cases.
@@ -83,6 +90,7 @@ class Caller(BaseModel):
     language: Language
     expires_at: datetime
     session: UUID | None = None
+    account_version: int = 0
     holder: str | None = None
     counter_scope: CounterScope | None = None
 
@@ -118,6 +126,7 @@ def issue_token(
     language: Language,
     lifetime: timedelta,
     session: UUID | None = None,
+    account_version: int = 0,
     holder: str | None = None,
     counter_scope: CounterScope | None = None,
 ) -> str:
@@ -131,6 +140,7 @@ def issue_token(
         "lang": language,
         "grants": [grant.model_dump(mode="json", exclude_none=True) for grant in grants],
         **({"sid": str(session)} if session else {}),
+        **({"ver": account_version} if account_version else {}),
         **({"holder": holder} if holder else {}),
         **({"counter": counter_scope.model_dump(mode="json")} if counter_scope else {}),
     }
@@ -138,7 +148,10 @@ def issue_token(
 
 
 def verify_token(public_key: Ed25519PublicKey, token: str) -> Caller:
-    """Return the caller that a token names. Raises TokenExpired, or TokenInvalid for any other defect."""
+    """Return the caller that a token names. Raises TokenExpired, or TokenInvalid for any other defect.
+
+    A service must also pass the caller through its revocation list, as `authenticate` in `shared/web/access.py` does.
+    """
     caller = _decode_signed_token(public_key.public_bytes_raw(), token)
     if caller.expires_at <= datetime.now(UTC):
         raise TokenExpired
@@ -163,6 +176,7 @@ def _decode_signed_token(public_key: bytes, token: str) -> Caller:
                 "language": claims["lang"],
                 "expires_at": datetime.fromtimestamp(claims["exp"], UTC),
                 "session": claims.get("sid"),
+                "account_version": claims.get("ver", 0),
                 "holder": claims.get("holder"),
                 "counter_scope": claims.get("counter"),
             }

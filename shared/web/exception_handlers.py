@@ -23,6 +23,7 @@ from shared.texts.languages import choose_locale
 from shared.web.access import find_authentication_error
 from shared.web.field_errors import list_field_errors_of_refusal, translate_validation_errors
 from shared.web.problem import build_problem_response
+from shared.web.refusal_log import record_refusal
 from shared.web.route_inspection import list_allowed_methods
 
 # Values that PostgreSQL cannot store, such as NUL in a text. They are client errors.
@@ -46,6 +47,7 @@ def add_exception_handlers(app: FastAPI) -> None:
 
 async def _handle_refused_request(request: Request, error: Exception) -> Response:
     assert isinstance(error, Refused)
+    await record_refusal(request, error)
     if error.status in INVALID_REQUEST_STATUSES and (authentication_error := find_authentication_error(request)):
         return build_problem_response(request.scope, authentication_error)
     language = choose_locale(request.headers.get("accept-language"))

@@ -4,8 +4,8 @@ The first message authenticates the client: {token, language?}, plus any fields 
 extends the connection until that token expires. A client that reads too slowly is disconnected, not buffered. If there
 is no capacity for another socket, the handshake gets 503.
 
-Close codes: 4400 invalid first message, 4401 invalid or expired token, 4403 forbidden, 4404 not found, 4408 client too
-slow.
+Close codes: 4400 invalid first message, 4401 invalid, expired or revoked token, 4403 forbidden, 4404 not found, 4408
+client too slow.
 """
 
 import asyncio
@@ -20,13 +20,15 @@ from fastapi import WebSocket, WebSocketDisconnect
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field, ValidationError
 
 from shared.contracts.schema_names import published_as
-from shared.identity.tokens import Caller, TokenExpired, TokenInvalid, verify_token
+from shared.identity.tokens import Caller, TokenExpired, TokenInvalid
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
 from shared.refusal import Refused
 from shared.telemetry.metrics import OPEN_WEBSOCKETS_GAUGE
 from shared.texts.languages import Language
+from shared.web.access import authenticate, get_revocation_list
+from shared.web.refusal_log import record_refusal
 
 CLOSE_CODE_BAD_FIRST_MESSAGE = 4400
 CLOSE_CODE_TOKEN_EXPIRED = 4401
@@ -115,6 +117,13 @@ def describe_websocket_for_openapi(first_message: type[BaseModel], *frames: type
     }
 
 
+@dataclass(slots=True)
+class _CurrentCaller:
+    """The caller of an open WebSocket, who changes with each new token and each lost role."""
+
+    caller: Caller
+
+
 @dataclass(frozen=True, slots=True)
 class LiveUpdateWebSocket:
     """One live-update WebSocket connection, with its timeouts."""
@@ -131,7 +140,7 @@ class LiveUpdateWebSocket:
         try:
             async with asyncio.timeout(self.settings.hello_seconds):
                 hello = hello_model.model_validate_json(await self.websocket.receive_text())
-            return hello, verify_token(self.websocket.app.state.public_key, hello.token)
+            return hello, await authenticate(self.websocket, hello.token)
         except WebSocketDisconnect:
             return None
         except (ValidationError, TimeoutError, KeyError):  # KeyError: a binary frame instead of text
@@ -140,8 +149,13 @@ class LiveUpdateWebSocket:
             )
             await self.close(CLOSE_CODE_BAD_FIRST_MESSAGE, f"first message: {{{field_names}}}")
         except Refused as refused:
-            await self.close(*get_websocket_close_status(refused))
+            await self.refuse(refused)
         return None
+
+    async def refuse(self, refused: Refused) -> None:
+        """Close the connection because of a refusal, and record a refusal of access in the security log."""
+        await record_refusal(self.websocket, refused)
+        await self.close(*get_websocket_close_status(refused))
 
     async def serve(
         self,
@@ -150,19 +164,20 @@ class LiveUpdateWebSocket:
         authorize: Callable[[Caller], Awaitable[object]],
         get_resume_token: Callable[[], str] = str,
     ) -> tuple[int, str] | None:
-        """Run `sender`, which pushes updates to the WebSocket, until the token expires or the client reads too slowly.
+        """Run `sender`, which pushes updates to the WebSocket, while the token is valid and the client keeps reading.
 
         Return the close code and reason, or None if the client disconnects.
 
-        - `authorize`: checks each new access token that the client sends.
+        - `authorize`: checks the caller again after a new access token or the loss of a role.
         - `get_resume_token`: returns the position from which a slow client can resume. It is sent as the close reason.
         """
-        tasks = [asyncio.create_task(sender)]
+        tasks, current = [asyncio.create_task(sender)], _CurrentCaller(caller)
         try:
             async with asyncio.timeout_at(_get_token_expiry_in_event_loop_time(caller)) as expiry:
-                tasks.append(asyncio.create_task(self._receive_token_renewals(caller, expiry, authorize)))
+                tasks.append(asyncio.create_task(self._enforce_revocations(current, authorize)))
+                tasks.append(asyncio.create_task(self._receive_token_renewals(current, expiry, authorize)))
                 done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-                await (tasks[1] if tasks[1] in done else tasks[0])
+                await next(task for task in reversed(tasks) if task in done)
             return None
         except TimeoutError:
             return CLOSE_CODE_TOKEN_EXPIRED, TokenExpired.code()
@@ -191,8 +206,21 @@ class LiveUpdateWebSocket:
         except (TimeoutError, RuntimeError, WebSocketDisconnect):
             return
 
+    async def _enforce_revocations(
+        self, current: _CurrentCaller, authorize: Callable[[Caller], Awaitable[object]]
+    ) -> None:
+        """Raise TokenRevoked when the caller's session ends, and authorise the caller again when they lose a role."""
+        revocations = get_revocation_list(self.websocket)
+        with revocations.watch_account(current.caller.account) as wakeup:
+            while True:
+                wakeup.clear()
+                if (reduced := revocations.apply_to(current.caller)) is not current.caller:
+                    current.caller = reduced
+                    await authorize(reduced)
+                await wakeup.wait()
+
     async def _receive_token_renewals(
-        self, caller: Caller, expiry: asyncio.Timeout, authorize: Callable[[Caller], Awaitable[object]]
+        self, current: _CurrentCaller, expiry: asyncio.Timeout, authorize: Callable[[Caller], Awaitable[object]]
     ) -> None:
         """Accept new access tokens from the WebSocket client until it disconnects.
 
@@ -203,9 +231,10 @@ class LiveUpdateWebSocket:
                 token = WebSocketTokenRenewalMessage.model_validate_json(message.get("text") or "").token
             except ValidationError:
                 continue
-            renewed = verify_token(self.websocket.app.state.public_key, token)
-            if renewed.account != caller.account:
+            renewed = await authenticate(self.websocket, token)
+            if renewed.account != current.caller.account:
                 raise TokenInvalid
+            current.caller = renewed
             await authorize(renewed)
             expiry.reschedule(_get_token_expiry_in_event_loop_time(renewed))
 
@@ -228,7 +257,7 @@ async def stream_changes_over_websocket(
     try:
         await watcher.authorize(greeting[1])
     except Refused as refused:
-        await socket.close(*get_websocket_close_status(refused))
+        await socket.refuse(refused)
         return
     with OPEN_WEBSOCKETS_GAUGE.labels(store.service).track_inprogress():
         close_status = await socket.serve(

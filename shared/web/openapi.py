@@ -16,6 +16,7 @@ from shared.web.legal_time import OFFICIAL_CLOCK_TIME_HEADER
 from shared.web.load_shedding import HEALTH_AND_METRICS_PATHS
 from shared.web.problem import PROBLEM_MEDIA_TYPE, Problem, RequestFieldError
 from shared.web.read_your_writes import STALE_READ_HEADER
+from shared.web.response_defaults import OUTDATED_TOKEN_HEADER
 from shared.web.route_inspection import find_routes_without_dependency
 
 SCHEMA_REF_TEMPLATE = "#/components/schemas/{model}"
@@ -36,6 +37,10 @@ RESPONSE_HEADERS: dict[str, dict[str, Any]] = {
     },
     STALE_READ_HEADER: {
         "description": "The response does not include the `after` event yet",
+        "schema": {"const": "true"},
+    },
+    OUTDATED_TOKEN_HEADER: {
+        "description": "The access token names a role that was taken or a session that has ended. Refresh it",
         "schema": {"const": "true"},
     },
     "Retry-After": {"description": "Seconds to wait before retrying", "schema": {"type": "integer"}},

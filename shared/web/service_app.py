@@ -22,6 +22,7 @@ from shared.web.live_socket import WebSocketTimingSettings
 from shared.web.load_shedding import LoadSheddingMiddleware
 from shared.web.metrics import router as metrics
 from shared.web.openapi import customize_openapi
+from shared.web.refusal_log import RefusalQuota
 from shared.web.request_context import RequestContextMiddleware
 from shared.web.response_defaults import ResponseDefaultsMiddleware
 
@@ -61,6 +62,7 @@ def create_app(title: str, version: str, prefix: str, public_key: Ed25519PublicK
     app.state.public_key = public_key
     app.state.secret, app.state.notary = secret, SignatureVerifier(EMPTY_TRUST_CONFIG)
     app.state.readiness, app.state.sockets = _always_ready, WebSocketTimingSettings()
+    app.state.refusal_quota = RefusalQuota()
     customize_openapi(app)
     add_exception_handlers(app)
     app.add_middleware(BodyLimitMiddleware, api=app)

@@ -18,6 +18,7 @@ from shared.kernel.commands.unit_of_work import ServiceDefinition, UnitOfWork
 from shared.kernel.migrate import migrate
 from shared.kernel.postgres.connections import open_pool
 from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.revocations import CREATE_REVOCATIONS_TABLE_SQL
 from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL, KeyVault
 
 ROOT = Path(__file__).parents[2]
@@ -130,7 +131,8 @@ async def _create_vault_database(postgres: EmbeddedPostgres) -> ScratchDatabase:
     connection = await asyncpg.connect(scratch_database.owner_dsn)
     try:
         await connection.execute(CREATE_KEYS_TABLE_SQL)
-        await connection.execute(f"grant select, insert, delete on keys to {scratch_database.name}")
+        await connection.execute(CREATE_REVOCATIONS_TABLE_SQL)
+        await connection.execute(f"grant select, insert, delete on keys, revocations to {scratch_database.name}")
     finally:
         await connection.close()
     return scratch_database

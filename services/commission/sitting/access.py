@@ -140,3 +140,13 @@ async def load_sitting_as_participant(
     sitting = await load_sitting(work, sitting_id, acting, only)
     acting.set_actor_role(work, *roles, provider=(await load_deciding_body(work, sitting.body)).provider)
     return sitting
+
+
+async def require_seat_not_taken_away(work: UnitOfWork, sitting: Sitting, account: UUID) -> None:
+    """Raise CallerLacksRoleInCommissionOrCouncil unless the account has a voting seat today.
+
+    The roll call fixes who was present, but a member may be removed from the body after it.
+    """
+    body = await load_deciding_body(work, sitting.body)
+    if account not in body.get_membership_on_day(sitting.to_local_date(work.now)).members:
+        raise CallerLacksRoleInCommissionOrCouncil(role=Role.MEMBER)

@@ -15,6 +15,7 @@ from services.commission.sitting.access import (
     load_sitting_as_participant,
     load_sitting_as_secretary,
     require_benefit_proposal,
+    require_seat_not_taken_away,
 )
 from services.commission.sitting.commands import (
     ApproveProtocol,
@@ -124,6 +125,7 @@ async def vote_on_agenda_item(
     await require_benefit_proposal(work, sitting, application)
     await require_may_decide(work, await load_case(work, application), acting.account)
     sitting.cast_vote(application, acting.account, command.choice)
+    await require_seat_not_taken_away(work, sitting, acting.account)
     work.save_aggregate(sitting)
     return str(sitting_id)
 

@@ -33,6 +33,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
+from shared.kernel.store.security_log import SecurityEntryKind
 from shared.web.access import allow_anyone, allow_roles
 from shared.web.command_execution import CommandAcceptedResponse, execute_command, get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading
@@ -149,8 +150,9 @@ async def list_my_sessions(
     "/sessions/current/end", status_code=204, summary="Log out", dependencies=[Depends(allow_without_idempotency_key)]
 )
 async def log_out(request: Request, caller: AnyCaller) -> None:
-    """End the current session. It issues no more tokens, but the last access token stays valid until it expires."""
-    await sessions.end_session(get_service_node(request).store.pool, caller.account, caller.session)
+    """End the current session. Its access tokens stop working in every service within five seconds."""
+    pool = get_service_node(request).store.pool
+    await sessions.end_session(pool, caller.account, caller.session, SecurityEntryKind.LOGOUT)
 
 
 @router.post(
@@ -330,7 +332,7 @@ async def grant_account_role(
 @router.post(
     "/accounts/{account}/revocations",
     name="revoke",
-    summary="Revoke a role; issued tokens stay valid until they expire",
+    summary="Revoke a role; issued tokens lose it within five seconds",
 )
 async def revoke_account_role(
     account: UUID, by: OperatorCommandRequest, command: AccountRoleGrant

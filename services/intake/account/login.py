@@ -74,6 +74,7 @@ class Authenticator:
             language=account.language,
             lifetime=self.token_lifetime,
             session=session,
+            account_version=account.version,
             holder=account.holder,
         )
         renewal = sessions.sign_refresh_token(self.key, session, renewal_count)

@@ -6,6 +6,8 @@ is being reused, however old the token is.
 
 Renewing with the same token always produces the same new token. So a retry after a lost response, or two concurrent
 requests, continue the same session.
+
+Deleting a session's row also revokes its access tokens (`revocations.py`).
 """
 
 import hmac
@@ -21,6 +23,7 @@ from services.intake.account.domain import Account
 from services.intake.account.refusals import LoginSessionNoLongerValid
 from services.intake.account.schemas import LoginSessionListItem
 from shared.kernel.postgres.pool import DbPool
+from shared.kernel.store.security_log import LoginWay, SecurityEntryKind, write_security_entry
 from shared.texts.languages import Language
 
 APPLICANT_SESSION_TIMEOUTS = timedelta(days=30), timedelta(days=7)
@@ -47,8 +50,8 @@ RENEW_SESSION_SQL = f"""update sessions set renewals = $6 + 1, used = case renew
   where id = $5 and (renewals = $6 or renewals = $6 + 1 and used > now() - interval '30 seconds') and {SESSION_IS_ACTIVE_SQL}
   returning id"""
 ADD_SESSION_CREDENTIAL_SQL = "update sessions set credentials = credentials || $3::uuid where id = $1 and account = $2"
-DELETE_SESSION_SQL = "delete from sessions where id = $1 and account = $2"
-DELETE_OTHER_SESSIONS_SQL = "delete from sessions where account = $1 and id is distinct from $2"
+DELETE_SESSION_SQL = "delete from sessions where id = $1 and account = $2 returning id"
+DELETE_OTHER_SESSIONS_SQL = "delete from sessions where account = $1 and id is distinct from $2 returning id"
 DELETE_ACCOUNT_SESSIONS_SQL = "delete from sessions where account = $1"
 
 
@@ -95,7 +98,14 @@ async def renew_session(pool: DbPool, account: Account, session: UUID, renewal_c
     already used, because reuse suggests that the token was stolen.
     """
     if not await pool.fetchval(RENEW_SESSION_SQL, *_active_session_params(account), session, renewal_count):
-        await pool.execute(DELETE_SESSION_SQL, session, account.account)
+        if await pool.fetchval(DELETE_SESSION_SQL, session, account.account):
+            await write_security_entry(
+                pool,
+                SecurityEntryKind.SESSION_ENDED,
+                subject=account.account,
+                way=LoginWay.REFRESH_TOKEN,
+                session=session,
+            )
         raise LoginSessionNoLongerValid
 
 
@@ -115,6 +125,10 @@ async def list_active_sessions(
     ]
 
 
+async def fetch_active_session_ids(pool: DbPool, account: Account) -> frozenset[UUID]:
+    return frozenset(row["id"] for row in await pool.fetch(ACTIVE_SESSIONS_SQL, *_active_session_params(account)))
+
+
 async def keep_session_after_password_change(
     pool: DbPool, account: UUID, session: UUID | None, credential: UUID | None
 ) -> None:
@@ -125,13 +139,19 @@ async def keep_session_after_password_change(
     await pool.execute(ADD_SESSION_CREDENTIAL_SQL, session, account, credential)
 
 
-async def end_session(pool: DbPool, account: UUID, session: UUID | None) -> None:
+async def end_session(
+    pool: DbPool, account: UUID, session: UUID | None, kind: SecurityEntryKind = SecurityEntryKind.SESSION_ENDED
+) -> None:
     """End a session. Do nothing if it has already ended or belongs to another account."""
-    await pool.execute(DELETE_SESSION_SQL, session, account)
+    if await pool.fetchval(DELETE_SESSION_SQL, session, account):
+        await write_security_entry(pool, kind, actor=account, subject=account, session=session)
 
 
 async def end_other_sessions(pool: DbPool, account: UUID, session: UUID | None) -> None:
-    await pool.execute(DELETE_OTHER_SESSIONS_SQL, account, session)
+    for row in await pool.fetch(DELETE_OTHER_SESSIONS_SQL, account, session):
+        await write_security_entry(
+            pool, SecurityEntryKind.SESSION_ENDED, actor=account, subject=account, session=row["id"]
+        )
 
 
 async def delete_account_sessions(pool: DbPool, account: UUID) -> None:

@@ -120,7 +120,7 @@ async def get_account(
 async def set_account_roles(
     account: UUID, by: OperatorCommandRequest, command: commands.ReplaceAccountRoles
 ) -> CommandAcceptedResponse:
-    """Set the full list of the account's roles. Tokens already issued stay valid until they expire."""
+    """Set the full list of the account's roles. Tokens already issued lose a removed role within five seconds."""
     return await by.execute(handlers.replace_roles, account, command)
 
 

@@ -31,7 +31,7 @@ from shared.telemetry.spans import start_span
 from shared.telemetry.tracing import continue_trace
 from shared.texts.languages import Language
 from shared.web import live_socket
-from shared.web.live_socket import LiveUpdateWebSocket, WebSocketTokenRenewalMessage, get_websocket_close_status
+from shared.web.live_socket import LiveUpdateWebSocket, WebSocketTokenRenewalMessage
 
 OPEN_SOCKETS_GAUGE = OPEN_WEBSOCKETS_GAUGE.labels(SERVICE_NAME)
 FRAMES_SENT_COUNTER = SENT_WEBSOCKET_FRAMES_COUNTER.labels(SERVICE_NAME)
@@ -94,7 +94,7 @@ async def serve_application_updates_socket(websocket: WebSocket) -> None:
     try:
         scope = await _authorise_subscription(shared, caller, hello.application)
     except Refused as refused:
-        await socket.close(*get_websocket_close_status(refused))
+        await socket.refuse(refused)
         return
     store_id = str(await shared.node.store.pool.fetchval(SELECT_EVENT_STORE_ID_SQL))[:8]
     subscriber = ApplicationUpdatesSubscriber(

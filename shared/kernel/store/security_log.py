@@ -35,6 +35,7 @@ class SecurityEntryKind(StrEnum):
     LOGOUT = "logout"
     SESSION_ENDED = "session-ended"
     ACCESS_REFUSED = "access-refused"
+    REFUSALS_OMITTED = "refusals-omitted"
     ROLE_GRANTED = "role-granted"
     ROLE_REVOKED = "role-revoked"
     SEAT_GRANTED = "seat-granted"
@@ -128,3 +129,7 @@ async def write_security_entry(
     """
     entry = build_security_entry(kind, actor, subject, way, details)
     await pool.execute(INSERT_SECURITY_ENTRIES_SQL % 1, serialize_security_entries([entry]))
+
+
+async def delete_expired_security_entries(pool: DbPool) -> None:
+    await pool.execute("select delete_expired_security_log_entries()")

@@ -17,6 +17,7 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from shared.contracts.personal import NoKeys
 from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.store.read_batching import ReadBatcher
+from shared.kernel.store.revocations import RevocationList
 
 ENCRYPTED_VALUE_PATTERN = re.compile(r'"person":\s*"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})",\s*"sealed"')
 CREATE_KEYS_TABLE_SQL = (
@@ -114,11 +115,13 @@ class KeyRing:
 class KeyVault:
     """Reads, creates and deletes per-person encryption keys.
 
-    Database permissions allow only the intake service to create and delete them.
+    Database permissions allow only the intake service to create and delete them. The vault's database also holds the
+    list of revoked tokens, `revocations`.
     """
 
     def __init__(self, pool: DatabaseConnectionPool[asyncpg.Record]) -> None:
         self.pool = pool
+        self.revocations = RevocationList(pool)
         self._read_batcher = ReadBatcher(self._fetch_encryption_keys_in_batch)
 
     async def load_keys(self, persons: Iterable[UUID]) -> KeyRing:
@@ -155,11 +158,15 @@ class KeyVault:
 
 
 class DisabledKeyVault(KeyVault):
-    """The vault of a service that may not read keys. It can neither decrypt nor encrypt anything."""
+    """The vault of a service that may not read keys. It can neither decrypt nor encrypt, but reads the revocations."""
 
-    def __init__(self) -> None: ...
+    def __init__(self, pool: DatabaseConnectionPool[asyncpg.Record] | None = None) -> None:
+        self._pool = pool
+        self.revocations = RevocationList(pool)
 
     async def load_keys(self, _: Iterable[UUID]) -> KeyRing:
         return KeyRing({})
 
-    async def close(self) -> None: ...
+    async def close(self) -> None:
+        if self._pool:
+            await self._pool.close()

@@ -5,6 +5,10 @@ locked-out: {kk: Кіру уақытша бұғатталды, ru: Вход вр
 logout: {kk: Жүйеден шығу, ru: Выход, en: Logout}
 session-ended: {kk: Сеанс аяқталды, ru: Сеанс завершён, en: Session ended}
 access-refused: {kk: Қол жеткізуге рұқсат берілмеді, ru: Отказано в доступе, en: Access refused}
+refusals-omitted:
+  kk: Бас тартулар тым көп, келесілері он минутқа дейін жазылмайды
+  ru: Слишком много отказов, следующие не записываются до десяти минут
+  en: Too many refusals; further ones are not recorded for up to ten minutes
 role-granted: {kk: Рөл берілді, ru: Выдана роль, en: Role granted}
 role-revoked: {kk: Рөл қайтарып алынды, ru: Отозвана роль, en: Role revoked}
 seat-granted: {kk: Құрамға енгізілді, ru: Включение в состав, en: Seat granted}

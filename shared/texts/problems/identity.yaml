@@ -52,6 +52,10 @@ token-expired:
     kk: Жүйеге қайта кіріңіз.
     ru: Войдите в систему заново.
     en: Log in again.
+token-revoked:
+  title: {kk: Сеанс аяқталды, ru: Сеанс завершён, en: The session has ended}
+  fix: {kk: Жүйеге қайта кіріңіз., ru: Войдите в систему заново., en: Log in again.}
+
 token-invalid:
   title:
     kk: Сеансыңыз танылмады

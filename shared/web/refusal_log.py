@@ -1,0 +1,75 @@
+"""Record refusals of access in the security log, within limits that keep a client from filling the disk."""
+
+from collections import Counter
+from collections.abc import Hashable
+from contextlib import suppress
+from time import monotonic
+from uuid import UUID
+
+from asyncpg import ReadOnlySQLTransactionError
+from starlette.requests import HTTPConnection
+
+from shared.identity.source_address import get_source_address
+from shared.identity.tokens import TokenInvalid, TokenRevoked
+from shared.kernel.store.security_log import SecurityEntryKind, write_security_entry
+from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
+from shared.refusal import Forbidden, Refused
+
+WINDOW_SECONDS = 600
+MAX_ENTRIES_PER_CALLER = 50
+"""The most refusals that one process records in one window for one account, or for one address without an account."""
+MAX_ANONYMOUS_ENTRIES = 500
+"""The most refusals without an account that one process records in one window, from all addresses together."""
+TOKEN_ACCOUNT_SCOPE_KEY = "reglament.account"  # noqa: S105 - not a token
+"""The key in the ASGI scope that holds the account of the request's token, once its signature is verified."""
+RECORDED_REFUSALS = (Forbidden, TokenInvalid, TokenRevoked)
+"""A missing or expired token is routine and is not recorded. The login routes record their own failures."""
+
+
+class RefusalQuota:
+    """Decides which refusals one process records. A repeated refusal is recorded once per window."""
+
+    def __init__(self) -> None:
+        self._window_end = 0.0
+        self._seen: set[Hashable] = set()
+        self._counts: Counter[Hashable] = Counter()
+
+    def choose_entry_kind(self, account: UUID | None, source: str | None, target: Hashable) -> SecurityEntryKind | None:
+        """Return the kind of entry to write, or None. The first refusal over a limit records that others are omitted."""
+        if (now := monotonic()) >= self._window_end:
+            self._window_end, self._seen, self._counts = now + WINDOW_SECONDS, set(), Counter()
+        limits: dict[Hashable, int] = {(account, None if account else source): MAX_ENTRIES_PER_CALLER}
+        if account is None:
+            limits["anonymous"] = MAX_ANONYMOUS_ENTRIES
+        remaining = min(limit - self._counts[key] for key, limit in limits.items())
+        if remaining < 0 or (account, source, target) in self._seen:
+            return None
+        self._seen.add((account, source, target))
+        self._counts.update(limits.keys())
+        return SecurityEntryKind.ACCESS_REFUSED if remaining else SecurityEntryKind.REFUSALS_OMITTED
+
+
+async def record_refusal(connection: HTTPConnection, refused: Refused) -> None:
+    """Write a security log entry if this error denies access. The refusal stands even if the database is unavailable.
+
+    The entry has the route's template and the ids in its path, but never the URL, which may contain user input.
+    """
+    state, scope = connection.app.state, connection.scope
+    if not isinstance(refused, RECORDED_REFUSALS) or not hasattr(state, "node"):
+        return
+    account, route = scope.get(TOKEN_ACCOUNT_SCOPE_KEY), getattr(scope.get("route"), "path", None)
+    ids = _find_ids_in_path(connection)
+    details = {"reason": refused.code(), "method": scope.get("method", "WEBSOCKET"), "route": route, **ids}
+    if kind := state.refusal_quota.choose_entry_kind(account, get_source_address(), tuple(details.items())):
+        subject = details.pop("account", None)
+        with suppress(*TRANSIENT_ERRORS, ReadOnlySQLTransactionError):
+            await write_security_entry(state.node.store.pool, kind, actor=account, subject=subject, **details)
+
+
+def _find_ids_in_path(connection: HTTPConnection) -> dict[str, UUID]:
+    """Return the path parameters that are UUIDs. A parameter `subject` is renamed, because an entry's subject is an account."""
+    ids = {}
+    for name, value in connection.path_params.items():
+        with suppress(ValueError):
+            ids["id" if name == "subject" else name] = UUID(str(value))
+    return ids
