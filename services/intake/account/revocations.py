@@ -1,6 +1,6 @@
 """Relay ended sessions and lost roles from intake's outbox to the revocation list that all services read.
 
-Database triggers fill the outbox (`0009_revocations.sql`), so a revocation is committed together with its cause. Every
+Database triggers fill the outbox (`pending_revocations`), so a revocation is committed together with its cause. Every
 intake process runs the relay, so revocations do not wait for a worker. Publishing one twice is harmless.
 """
 

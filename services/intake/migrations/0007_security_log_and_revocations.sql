@@ -1,3 +1,18 @@
+-- Copy the earlier changes of rights from the events to the security log. Their source address is not known.
+insert into security_log(id, at, keep_until, kind, actor, subject, details)
+select e.id, e.at, e.at + interval '1096 days', kinds.kind, (e.meta::jsonb ->> 'account')::uuid,
+  (select (opened.data::jsonb ->> 'account')::uuid from events opened
+    where opened.stream = e.stream and opened.version < e.version and opened.type in ('account.opened', 'account.opened-anew')
+    order by opened.version desc limit 1),
+  jsonb_strip_nulls(case kinds.kind
+    when 'code-issued' then jsonb_build_object('provider', e.meta::jsonb -> 'provider', 'application', e.data::jsonb -> 'application')
+    else coalesce(e.data::jsonb -> 'grant', '{}') end)
+from events e join (values
+  ('account.granted', 'role-granted'), ('account.revoked', 'role-revoked'), ('account.password-set', 'password-set'),
+  ('account.password-code-given', 'code-issued'), ('account.erased', 'account-erased')
+) kinds(type, kind) using (type)
+where e.at > now() - interval '1096 days';
+
 -- The outbox of the revocation list. Triggers fill it in the transaction that ends a session or changes an account.
 create table pending_revocations(
   id bigint generated always as identity primary key, account uuid not null, ended_session uuid, lost_grant jsonb
