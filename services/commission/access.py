@@ -4,9 +4,12 @@ from typing import Annotated
 
 from fastapi import Depends
 
-from shared.case.refusals import UnknownApplication
+from shared.case.read_access import (
+    READERS,
+    CasePart,
+)
 from shared.identity.roles import Role
-from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
+from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 from shared.web.command_request import CommandRequest, command_request_for_roles
 
@@ -19,7 +22,7 @@ SITTING_CONVENER_ROLES = (*PROVIDER_OFFICIAL_ROLES, Role.SECRETARY)
 
 For a particular case, the step in its procedure names the one role that does so.
 """
-SITTING_VIEWER_ROLES = (*PROVIDER_OFFICIAL_ROLES, *SITTING_PARTICIPANT_ROLES, Role.AUDITOR)
+SITTING_VIEWER_ROLES = (*READERS[CasePart.SITTINGS], *SITTING_PARTICIPANT_ROLES)
 
 OperatorOrAuditorCaller = Annotated[Caller, Depends(allow_roles(Role.OPERATOR, Role.AUDITOR))]
 OperatorCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.OPERATOR)]
@@ -30,16 +33,3 @@ ChancelleryCommandRequest = Annotated[CommandRequest, command_request_for_roles(
 OfficeHeadCommandRequest = Annotated[CommandRequest, command_request_for_roles(Role.HEAD)]
 SittingParticipantCaller = Annotated[Caller, Depends(allow_roles(*SITTING_PARTICIPANT_ROLES))]
 SittingViewerCaller = Annotated[Caller, Depends(allow_roles(*SITTING_VIEWER_ROLES))]
-
-
-def require_provider_official(caller: Caller, provider: str, *roles: Role) -> None:
-    """Check that the caller is the auditor or holds one of these roles at the provider.
-
-    Raises UnknownApplication if the caller has none of the roles (another applicant, for example), and
-    CallerLacksRoleInGovernmentOffice if the role is held at another provider.
-    """
-    held_roles = [role for role in (*roles, Role.AUDITOR) if caller.has_role(role)]
-    if not held_roles:
-        raise UnknownApplication
-    if Role.AUDITOR not in held_roles and not any(caller.has_role(role, provider=provider) for role in held_roles):
-        raise CallerLacksRoleInGovernmentOffice(role=held_roles[0])

@@ -7,15 +7,14 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
 
-from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.body.access import load_deciding_body
-from services.commission.contract.api import SIGNING_OFFICIAL_ROLES, build_printable_contract
+from services.commission.contract.api import build_printable_contract
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.contract.handlers import SIGN_CONTRACT_STEP
 from services.commission.determination.api import (
     build_printable_decision,
     is_visible_to_applicant,
-    require_involved_official,
 )
 from services.commission.determination.corrections import list_official_decisions
 from services.commission.result.access import load_result_documents, require_result_document_access
@@ -25,6 +24,11 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_api import build_printable_protocol_or_annex
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.read_access import (
+    CasePart,
+    CaseScope,
+    require_reader,
+)
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined, ProtocolDrawn
 from shared.contracts.people import ListPaid
@@ -101,7 +105,7 @@ async def _list_contract_documents(
     ):
         with suppress(Refused):
             if not is_applicant:
-                require_provider_official(caller, case.registered.provider, *SIGNING_OFFICIAL_ROLES)
+                require_reader(caller, CasePart.CONTRACT, CaseScope(case.registered.provider))
             return [("contract", f"{COMMISSION_API_PREFIX}/contracts/{case.application}/paper")]
     return []
 
@@ -109,18 +113,18 @@ async def _list_contract_documents(
 def _iter_official_decision_documents(case: Case, caller: Caller, is_applicant: bool) -> Iterator[DocumentKindAndUrl]:
     """Yield the decision to grant or refuse, if the caller may read it.
 
-    The service provider's officials also get the table of payees for the bank.
+    Those who may read bank accounts also get the table of payees for the bank.
     """
     determination = case.get_latest_event(ApplicationDetermined)
     if determination is None or (is_applicant and not is_visible_to_applicant(case)):
         return
     with suppress(Refused):
         if not is_applicant:
-            require_involved_official(case, caller)
+            require_reader(caller, CasePart.DECISION, CaseScope.from_case(case))
         kind = "refusal" if determination.ground else "decision"
         yield kind, f"{COMMISSION_API_PREFIX}/determinations/{case.application}/paper"
         if case.get_latest_event(ListPaid) and not is_applicant:
-            require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
+            require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
             yield "pay-list", f"{COMMISSION_API_PREFIX}/lists/{case.application}/pay-list.xlsx"
 
 

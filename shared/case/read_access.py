@@ -1,67 +1,224 @@
-"""Checks who may read an application.
+"""The one definition of who may read what of a case. Intake, expertise, commission and notification all ask it.
 
-The readers are its applicant, officials of its service provider and of the offices involved so far, members of the
-commission or council that considers it, the expert institute that examines it, and the auditor.
+`READERS` names, for each part of a case, the roles that may read it and how each must be related to the case. The
+applicant and the representative are not in it, because they are recognised by account and not by role.
 """
 
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, replace
 from datetime import datetime
+from enum import Enum, auto
 from uuid import UUID
 
 from shared.case.assignment import get_assigned_experts, get_involved_offices
 from shared.case.case import Case
-from shared.case.refusals import UnknownApplication
+from shared.case.refusals import BankAccountsWithheld, UnknownApplication
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationScheduled, SittingScheduled
 from shared.contracts.intake import MaterialsSent
-from shared.identity.roles import OFFICIAL_ROLES, Role
+from shared.identity.roles import OFFICIAL_ROLES, AccountRoleGrant, Role
 from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
 from shared.kernel.store.event_store import EventStore
 
-DECIDING_BODY_ROLES = (Role.MEMBER, Role.CHAIR)
-EXPERT_INSTITUTE_ROLES = (Role.INSTITUTE_HEAD, Role.INSTITUTE_EXPERT)
-APPLICATION_READER_ROLES = (
-    Role.APPLICANT,
-    *OFFICIAL_ROLES,
-    *DECIDING_BODY_ROLES,
-    *EXPERT_INSTITUTE_ROLES,
-    Role.AUDITOR,
-)
+PAY_STEP_KIND = "pay"
 
 
-async def require_read_access(store: EventStore, case: Case, caller: Caller, now: datetime) -> None:
-    """Check that the caller may read the application.
+class CasePart(Enum):
+    """A part of a case that has its own readers."""
 
-    Raises CallerLacksRoleInGovernmentOffice for an official of another provider, and UnknownApplication for any other
-    caller without access.
+    PROGRESS = auto()
+    """The number, state, steps and deadlines. It says nothing about a person."""
+    SUMMARY = auto()
+    """The progress with the people, the title, the findings, the sums and the notices."""
+    FILE = auto()
+    """The application with its scans, reports and receipt."""
+    RECIPIENTS = auto()
+    """The people on a list of benefit recipients, without their bank accounts."""
+    EXAMINATION = auto()
+    """The experts' opinions and conclusions."""
+    SITTINGS = auto()
+    """The agendas, votes and protocols. A seat in the body opens them too, which the commission service checks."""
+    DECISION = auto()
+    """The document by which one official grants or refuses."""
+    RESULT_DOCUMENTS = auto()
+    """The extract or decision that follows a protocol. Of the secretaries, only the deciding body's own reads it."""
+    CONTRACT = auto()
+    PAYMENTS = auto()
+    """Budgets, entitlements and what was paid, without bank accounts."""
+    BANK_ACCOUNTS = auto()
+    """The recipients' account numbers, and the pay lists that hold them."""
+    EVENTS = auto()
+    """The stored events with all their fields."""
+
+
+class Relation(Enum):
+    """How the holder of a role must be related to a case."""
+
+    ANY_CASE = auto()
+    PROVIDER = auto()
+    """The role is held at the case's provider."""
+    INVOLVED_OFFICE = auto()
+    """The role is held at the provider, or at an office that the case has reached."""
+    CONTRACT_PARTY = auto()
+    """The role is held at an involved office, and the contract can be signed or has a signature."""
+    PAYING_OFFICE = auto()
+    """The procedure gives its payment step to this role at this office."""
+    EXAMINING_INSTITUTE = auto()
+    """The role is held at the provider, and the materials have been sent to the institute."""
+    ASSIGNED_EXPERT = auto()
+    INVITED_MEMBER = auto()
+
+
+_AUDITOR = {Role.AUDITOR: Relation.ANY_CASE}
+_INVOLVED_OFFICIALS = dict.fromkeys(OFFICIAL_ROLES, Relation.INVOLVED_OFFICE)
+_PROVIDER_OFFICIALS = dict.fromkeys((Role.EXECUTOR, Role.HEAD, Role.CHANCELLERY), Relation.PROVIDER)
+_SUMMARY_READERS = {
+    **_INVOLVED_OFFICIALS,
+    Role.FINANCIAL_AGENCY: Relation.CONTRACT_PARTY,
+    Role.INSTITUTE_HEAD: Relation.CONTRACT_PARTY,
+    **_AUDITOR,
+}
+READERS: Mapping[CasePart, Mapping[Role, Relation]] = {
+    CasePart.PROGRESS: {**_SUMMARY_READERS, Role.OPERATOR: Relation.ANY_CASE},
+    CasePart.SUMMARY: _SUMMARY_READERS,
+    CasePart.FILE: {
+        **_INVOLVED_OFFICIALS,
+        Role.MEMBER: Relation.INVITED_MEMBER,
+        Role.CHAIR: Relation.INVITED_MEMBER,
+        Role.INSTITUTE_HEAD: Relation.EXAMINING_INSTITUTE,
+        Role.INSTITUTE_EXPERT: Relation.ASSIGNED_EXPERT,
+        **_AUDITOR,
+    },
+    CasePart.RECIPIENTS: {**_INVOLVED_OFFICIALS, **_AUDITOR},
+    CasePart.EXAMINATION: {
+        **dict.fromkeys((Role.INSTITUTE_HEAD, Role.EXECUTOR, Role.HEAD), Relation.PROVIDER),
+        Role.INSTITUTE_EXPERT: Relation.ASSIGNED_EXPERT,
+        **_AUDITOR,
+    },
+    CasePart.SITTINGS: {**_PROVIDER_OFFICIALS, **_AUDITOR},
+    CasePart.DECISION: {**_INVOLVED_OFFICIALS, **_AUDITOR},
+    CasePart.RESULT_DOCUMENTS: {**_PROVIDER_OFFICIALS, Role.SECRETARY: Relation.PROVIDER, **_AUDITOR},
+    CasePart.CONTRACT: {
+        **dict.fromkeys((Role.HEAD, Role.FINANCIAL_AGENCY, Role.INSTITUTE_HEAD, Role.CHANCELLERY), Relation.PROVIDER),
+        **_AUDITOR,
+    },
+    CasePart.PAYMENTS: {**_PROVIDER_OFFICIALS, **_AUDITOR},
+    CasePart.BANK_ACCOUNTS: {
+        Role.EXECUTOR: Relation.PROVIDER,
+        Role.HEAD: Relation.PROVIDER,
+        Role.CHANCELLERY: Relation.PAYING_OFFICE,
+        **_AUDITOR,
+    },
+    CasePart.EVENTS: {Role.HEAD: Relation.PROVIDER, **_AUDITOR},
+}
+_RELATIONS_REFUSED_OPENLY = (Relation.PROVIDER, Relation.INVOLVED_OFFICE, Relation.CONTRACT_PARTY)
+"""Officials with these relations are told that the case is another office's. Others are not told that it exists."""
+
+
+@dataclass(frozen=True, slots=True)
+class CaseScope:
+    """The facts about a case that decide who may read it.
+
+    `CaseScope(provider)` stands for what belongs to the provider as a whole, such as its budgets and pay lists.
     """
-    if can_act_for_applicant(case, caller, now) or caller.has_role(Role.AUDITOR) or is_involved_official(case, caller):
+
+    provider: str
+    offices: Collection[str] = ()
+    """The offices, other than the provider, that the case has reached."""
+    payers: Collection[tuple[Role, str]] = ()
+    """The role and office of each payment step."""
+    experts: Collection[UUID] = ()
+    invited_members: Collection[UUID] = ()
+    are_materials_sent: bool = False
+    is_contract_open: bool = False
+
+    @classmethod
+    def from_case(cls, case: Case) -> "CaseScope":
+        """Return the scope of a case without its invited members, who take a query, and its contract's state."""
+        steps = case.procedure.steps.values()
+        return cls(
+            case.registered.provider,
+            offices=get_involved_offices(case),
+            payers=[(step.role, case.get_step_office(step)) for _, step in steps if step.kind == PAY_STEP_KIND],
+            experts=get_assigned_experts(case),
+            are_materials_sent=case.get_latest_event(MaterialsSent) is not None,
+        )
+
+
+def can_read(caller: Caller, part: CasePart, scope: CaseScope) -> bool:
+    """Return whether one of the caller's roles opens this part of the case."""
+    readers = READERS[part]
+    return any(g.role in readers and _is_related(caller.account, g, readers[g.role], scope) for g in caller.grants)
+
+
+def require_reader(caller: Caller, part: CasePart, scope: CaseScope) -> None:
+    """Check that one of the caller's roles opens this part of the case.
+
+    Raises CallerLacksRoleInGovernmentOffice for an official of another office, BankAccountsWithheld for an official of
+    the provider who does not pay, and otherwise UnknownApplication.
+    """
+    if can_read(caller, part, scope):
         return
-    if any(caller.has_role(role) for role in DECIDING_BODY_ROLES) and caller.account in await _load_invited_members(
-        store, case
-    ):
-        return
-    if _is_caller_from_case_expert_institute(case, caller):
-        return
-    if role := next((role for role in OFFICIAL_ROLES if caller.has_role(role)), None):
-        raise CallerLacksRoleInGovernmentOffice(role=role)
+    if part is CasePart.BANK_ACCOUNTS:
+        require_reader(caller, CasePart.PAYMENTS, scope)
+        raise BankAccountsWithheld
+    office_roles = [role for role, relation in READERS[part].items() if relation in _RELATIONS_REFUSED_OPENLY]
+    if held_role := next((role for role in office_roles if caller.has_role(role)), None):
+        raise CallerLacksRoleInGovernmentOffice(role=held_role)
     raise UnknownApplication
 
 
-def is_involved_official(case: Case, caller: Caller) -> bool:
-    """Return whether the caller is an official of the case's provider, or of an office that the case has reached."""
-    providers = {case.registered.provider, *get_involved_offices(case)}
-    return any(caller.has_role(role, provider=p) for role in OFFICIAL_ROLES for p in providers)
+async def require_read_access(store: EventStore, case: Case, caller: Caller, now: datetime) -> None:
+    """Check that the caller acts for the applicant or may read the case's file. Raises as `require_reader` does."""
+    if can_act_for_applicant(case, caller, now):
+        return
+    scope = CaseScope.from_case(case)
+    if can_read(caller, CasePart.FILE, scope):
+        return
+    if any(READERS[CasePart.FILE].get(grant.role) is Relation.INVITED_MEMBER for grant in caller.grants):
+        scope = replace(scope, invited_members=await _load_invited_members(store, case))
+    require_reader(caller, CasePart.FILE, scope)
 
 
-def _is_caller_from_case_expert_institute(case: Case, caller: Caller) -> bool:
-    """Return whether the caller is an expert assigned to the case, or the head of the expert institute.
+def can_read_every_case(caller: Caller, part: CasePart) -> bool:
+    """Return whether the caller may read this part of all cases, whichever office handles them."""
+    return any(READERS[part].get(grant.role) is Relation.ANY_CASE for grant in caller.grants)
 
-    The head counts only after the case's materials have been sent to the institute.
-    """
-    provider = case.registered.provider
-    if caller.has_role(Role.INSTITUTE_HEAD, provider=provider) and case.get_latest_event(MaterialsSent):
-        return True
-    return caller.account in get_assigned_experts(case) and caller.has_role(Role.INSTITUTE_EXPERT, provider=provider)
+
+def list_readable_offices(caller: Caller, part: CasePart) -> list[str] | None:
+    """Return the offices in whose lists of cases the caller may read this part, or None for all offices."""
+    if can_read_every_case(caller, part):
+        return None
+    roles = list_register_roles(part)
+    return sorted({grant.provider for grant in caller.grants if grant.provider and grant.role in roles})
+
+
+def list_register_roles(part: CasePart) -> list[Role]:
+    """Return the roles that open this part of all an office's cases, and may therefore list and search them."""
+    whole_office = (Relation.ANY_CASE, Relation.PROVIDER, Relation.INVOLVED_OFFICE)
+    return [role for role, relation in READERS[part].items() if relation in whole_office]
+
+
+def _is_related(account: UUID, grant: AccountRoleGrant, relation: Relation, scope: CaseScope) -> bool:
+    at_provider = grant.provider == scope.provider
+    at_involved_office = at_provider or grant.provider in scope.offices
+    match relation:
+        case Relation.ANY_CASE:
+            return True
+        case Relation.PROVIDER:
+            return at_provider
+        case Relation.INVOLVED_OFFICE:
+            return at_involved_office
+        case Relation.CONTRACT_PARTY:
+            return at_involved_office and scope.is_contract_open
+        case Relation.PAYING_OFFICE:
+            return (grant.role, grant.provider) in scope.payers
+        case Relation.EXAMINING_INSTITUTE:
+            return at_provider and scope.are_materials_sent
+        case Relation.ASSIGNED_EXPERT:
+            return at_provider and account in scope.experts
+        case Relation.INVITED_MEMBER:
+            return account in scope.invited_members
 
 
 async def _load_invited_members(store: EventStore, case: Case) -> set[UUID]:

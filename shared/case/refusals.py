@@ -160,3 +160,7 @@ class CheckerMayNotDecide(OfficialBarredFromCase):
 
 class DeciderMayNotPay(OfficialBarredFromCase):
     """The caller decided the case or voted on it, and its provider separates duties."""
+
+
+class BankAccountsWithheld(Forbidden):
+    """The caller may see the provider's payments, but not the recipients' bank accounts."""

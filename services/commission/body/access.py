@@ -4,8 +4,12 @@ import json
 from datetime import date
 from uuid import UUID
 
-from services.commission.access import PROVIDER_OFFICIAL_ROLES
 from services.commission.body.domain import DecidingBody
+from shared.case.read_access import (
+    CasePart,
+    CaseScope,
+    can_read,
+)
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -39,6 +43,5 @@ def require_deciding_body_access(caller: Caller, body: DecidingBody, *days: date
     days.
     """
     seated = any(t.account == caller.account and t.is_seat_held_on(day) for t in body.tenures for day in days)
-    official = any(caller.has_role(role, provider=body.provider) for role in PROVIDER_OFFICIAL_ROLES)
-    if not (seated or official or caller.has_role(Role.AUDITOR)):
+    if not (seated or can_read(caller, CasePart.SITTINGS, CaseScope(body.provider))):
         raise CallerLacksRoleInCommissionOrCouncil(role=Role.MEMBER)

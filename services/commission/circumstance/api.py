@@ -5,12 +5,17 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, File, Form, Request, Response, UploadFile
 
-from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.circumstance import handlers, manual_stops, registry, upload
 from services.commission.circumstance.commands import CancelReasonToStopBenefits, RecordReasonToStopBenefits
 from services.commission.circumstance.refusals import InvalidRowsInBenefitStopTable
 from services.commission.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.entitlement.commands import ResumePayments, StopPayments
+from shared.case.read_access import (
+    CasePart,
+    CaseScope,
+    require_reader,
+)
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.body_limit import limit_upload
@@ -79,7 +84,7 @@ async def cancel_reason_to_stop_benefits(
 async def download_benefit_stop_table_template(
     provider: str, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> Response:
-    require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
+    require_reader(caller, CasePart.PAYMENTS, CaseScope(provider))
     content = await asyncio.to_thread(registry.build_empty_table_template, language)
     return Response(
         content, media_type=XLSX_MEDIA_TYPE, headers={"Content-Disposition": "attachment; filename=registry.xlsx"}

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.determination import handlers
 from services.commission.determination.commands import (
     GrantApplication,
@@ -18,7 +18,12 @@ from services.commission.determination.domain import OfficialDecision
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
-from shared.case.read_access import is_involved_official
+from shared.case.read_access import (
+    READERS,
+    CasePart,
+    CaseScope,
+    require_reader,
+)
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined
 from shared.documents.decisions import build_grant_decision_document, build_refusal_document
@@ -40,7 +45,7 @@ from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX + "/determinations/{application}", tags=["determinations"])
 OfficialCommandRequest = Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)]
-DecisionReaderCaller = Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Role.APPLICANT, Role.AUDITOR))]
+DecisionReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.DECISION], Role.APPLICANT))]
 
 
 @router.post("/grant", name="grant", status_code=201, summary="Grant what was applied for")
@@ -86,21 +91,12 @@ async def download_decision(application: UUID, request: Request, caller: Decisio
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
     if not can_act_for_applicant(case, caller, work.now):
-        require_involved_official(case, caller)
+        require_reader(caller, CasePart.DECISION, CaseScope.from_case(case))
         await log_data_access(request, caller, [application])
     elif not is_visible_to_applicant(case):
         raise NotFound
     location = build_document_location("determination", application, version=len(list_official_decisions(case)))
     return await issue_and_serve_pdf(request, await build_printable_decision(request, work, case), location)
-
-
-def require_involved_official(case: Case, caller: Caller) -> None:
-    """Raise CallerLacksRoleInGovernmentOffice unless the caller works for the provider or for an office involved in the case.
-
-    An office may read the decision because it may have made it or may hand it out.
-    """
-    if not is_involved_official(case, caller):
-        require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
 
 
 def is_visible_to_applicant(case: Case) -> bool:

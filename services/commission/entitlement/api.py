@@ -7,9 +7,7 @@ from fastapi import APIRouter, Depends, Path, Request
 
 from services.commission.access import (
     COMMISSION_API_PREFIX,
-    PROVIDER_OFFICIAL_ROLES,
     OfficeHeadCommandRequest,
-    require_provider_official,
 )
 from services.commission.entitlement import handlers, payment_handlers
 from services.commission.entitlement.budget import YearlyBudget
@@ -23,6 +21,12 @@ from services.commission.entitlement.commands import (
     SetBudget,
 )
 from services.commission.entitlement.schemas import YearlyBudgetResponse, build_budget_response
+from shared.case.read_access import (
+    READERS,
+    CasePart,
+    CaseScope,
+    require_reader,
+)
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
@@ -36,7 +40,7 @@ EntitlementId = Annotated[
     UUID, Path(description="The application id or, for a person on a list, the id in `ShareChanged`")
 ]
 BudgetYear = Annotated[int, Path(ge=2000, le=2098)]
-OfficialOrAuditorCaller = Annotated[Caller, Depends(allow_roles(*PROVIDER_OFFICIAL_ROLES, Role.AUDITOR))]
+OfficialOrAuditorCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.PAYMENTS]))]
 
 
 @router.put("", summary="Set a provider's budget for a year")
@@ -50,7 +54,7 @@ async def set_budget(
 async def get_budget(
     provider: str, year: BudgetYear, request: Request, caller: OfficialOrAuditorCaller
 ) -> YearlyBudgetResponse:
-    require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
+    require_reader(caller, CasePart.PAYMENTS, CaseScope(provider))
     return build_budget_response(
         await (await begin_unit_of_work_for_reading(request, caller)).load_aggregate(
             YearlyBudget, YearlyBudget.create_id(provider, year)

@@ -6,7 +6,7 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import Field
 
-from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.entitlement.payee import get_personal_text_or_empty
 from services.commission.entitlement.payer import load_payer, load_payers
@@ -23,6 +23,7 @@ from services.commission.payment.schemas import (
     build_payments_response,
 )
 from services.commission.people.pay_list import get_cash_label, render_pay_list
+from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
 from shared.pagination import Page, decode_cursor, encode_cursor
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_execution import CommandAcceptedResponse
@@ -41,11 +42,8 @@ async def list_my_paying_providers(
     request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> list[PayerTotalsResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    my_payers = [
-        p
-        for p in (await load_payers(work)).values()
-        if any(caller.has_role(r, provider=p.code) for r in PROVIDER_OFFICIAL_ROLES)
-    ]
+    my_offices = {grant.provider for grant in caller.grants if grant.role in READERS[CasePart.PAYMENTS]}
+    my_payers = [payer for payer in (await load_payers(work)).values() if payer.code in my_offices]
     return [await build_payer_response(work, payer, language) for payer in my_payers]
 
 
@@ -58,9 +56,9 @@ async def list_my_paying_providers(
 async def get_payments_overview(
     provider: str, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> PaymentsOverviewResponse:
-    require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
+    require_reader(caller, CasePart.PAYMENTS, CaseScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
-    return await build_payments_response(work, await load_payer(work, provider), language)
+    return await build_payments_response(work, await load_payer(work, provider), language, caller)
 
 
 @router.get(
@@ -78,7 +76,7 @@ async def list_entitlements(
     cursor: str | None = None,
     limit: Annotated[int, Query(ge=1, le=200)] = 50,
 ) -> Page[EntitlementResponse]:
-    require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
+    require_reader(caller, CasePart.PAYMENTS, CaseScope(provider))
     work, skip = (
         await begin_unit_of_work_for_reading(request, caller),
         decode_cursor(cursor, tuple[CursorOffset])[0] if cursor else 0,
@@ -86,7 +84,7 @@ async def list_entitlements(
     today = (await load_payer(work, provider)).today
     keys = await projections.query_entitlement_keys(work.store, provider, today, part, limit + 1, skip)
     items = [
-        build_entitlement_response(*entry, today, language)
+        build_entitlement_response(*entry, today, language, caller)
         for entry in await handlers.load_entitlements_with_cases(work, keys[:limit])
     ]
     await log_data_access(request, caller, {entry.application for entry in items})
@@ -99,9 +97,9 @@ async def get_entitlement(
 ) -> EntitlementResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
-    require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
+    require_reader(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
     await log_data_access(request, caller, [case.application])
-    return build_entitlement_response(case, loaded_entitlement, case.calendar.to_local_date(work.now), language)
+    return build_entitlement_response(case, loaded_entitlement, case.calendar.to_local_date(work.now), language, caller)
 
 
 @router.post(
@@ -123,7 +121,7 @@ async def create_pay_list(
 async def download_pay_list(
     provider: str, number: int, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> Response:
-    require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
+    require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     pay_list = await work.load_aggregate(
         IssuedPayList, IssuedPayList.create_id((await load_payer(work, provider)).code, number)

@@ -2,7 +2,7 @@
 
 from fastapi import APIRouter, Request
 
-from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.entitlement.api import EntitlementId, OfficialOrAuditorCaller
 from services.commission.entitlement.payer import load_payer
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
@@ -10,6 +10,11 @@ from services.commission.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
 from services.commission.payment.available_commands import offer_payer_commands
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payment.schemas import build_payer_response
+from shared.case.read_access import (
+    CasePart,
+    CaseScope,
+    require_reader,
+)
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_request import begin_unit_of_work_for_reading
@@ -24,7 +29,7 @@ router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["commands"], dependencies
 async def list_payment_commands(
     provider: str, request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
 ) -> list[AvailableCommandResponse]:
-    require_provider_official(caller, provider, *PROVIDER_OFFICIAL_ROLES)
+    require_reader(caller, CasePart.PAYMENTS, CaseScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
     return await filter_available_commands(
@@ -44,7 +49,7 @@ async def list_entitlement_commands(
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
-    require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
+    require_reader(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
     return await filter_available_commands(
         request,
         offer_entitlement_commands(case, loaded_entitlement, case.calendar.to_local_date(work.now), language),

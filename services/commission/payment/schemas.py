@@ -16,7 +16,13 @@ from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
 from shared.case.payment_details import PaymentHoldReason
 from shared.case.payment_status import calculate_debt, get_benefit_stop_reason_titles, is_granted_in_kind
+from shared.case.read_access import (
+    CasePart,
+    CaseScope,
+    can_read,
+)
 from shared.contracts.schema_names import published_as
+from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 
@@ -55,6 +61,7 @@ class PaymentsOverviewResponse(PayerTotalsResponse):
 
     budgets: dict[int, YearlyBudgetResponse]
     pay_lists: list[BankPayListResponse]
+    accounts_withheld: bool = Field(description="The caller may not see bank accounts or download the pay lists")
 
 
 @published_as("EntitlementShown")
@@ -78,6 +85,7 @@ class EntitlementResponse(BaseModel):
     name: str
     iin: str
     account: str
+    account_withheld: bool = Field(description="There is an account, but it is not shown to this caller")
     cash: bool
     held: PaymentHoldReason | None
     gives: dict[str, str]
@@ -106,7 +114,7 @@ async def build_payer_response(work: UnitOfWork, payer: PayingProvider, language
 
 
 async def build_payments_response(
-    work: UnitOfWork, payer: PayingProvider, language: Language
+    work: UnitOfWork, payer: PayingProvider, language: Language, reader: Caller
 ) -> PaymentsOverviewResponse:
     budgets = [
         await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(payer.code, year)) for year in payer.budget_years
@@ -115,6 +123,7 @@ async def build_payments_response(
     return PaymentsOverviewResponse(
         **dict(await build_payer_response(work, payer, language)),
         budgets={budget.year: build_budget_response(budget) for budget in budgets if budget},
+        accounts_withheld=not can_read(reader, CasePart.BANK_ACCOUNTS, CaseScope(payer.code)),
         pay_lists=[
             BankPayListResponse(number=b.number, people=b.people, sum=b.sum, at=b.at.astimezone(payer.zone))
             for b in pay_lists
@@ -123,13 +132,14 @@ async def build_payments_response(
 
 
 def build_entitlement_response(
-    case: Case, entitlement: Entitlement, today: date, language: Language
+    case: Case, entitlement: Entitlement, today: date, language: Language, reader: Caller
 ) -> EntitlementResponse:
     payee, status, months = (
         get_payee(case, entitlement),
         entitlement.payment_status,
         entitlement.get_months_due_for_payment(today),
     )
+    shows_account = can_read(reader, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
     return EntitlementResponse(
         id=entitlement.key,
         provider=case.registered.provider,
@@ -137,7 +147,8 @@ def build_entitlement_response(
         number=case.registered.number,
         name=payee.name,
         iin=payee.number,
-        account=payee.account,
+        account=payee.account if shows_account else "",
+        account_withheld=bool(payee.account) and not shows_account,
         cash=payee.cash,
         held=find_hold_reason(case, entitlement) if status.due else None,
         gives={name: texts[language] for name, texts in describe_benefit(case.procedure, entitlement.gives).items()},

@@ -6,13 +6,18 @@ from uuid import UUID
 
 from fastapi import APIRouter, Query, Request, Response
 
-from services.commission.access import COMMISSION_API_PREFIX, PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.entitlement.api import ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.people import handlers
 from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
 from services.commission.people.pay_list import load_pay_list_rows, render_pay_list
 from services.commission.people.schemas import UnbankedPeopleResponse, build_unbanked_people_response
 from shared.case.loading import load_case
+from shared.case.read_access import (
+    CasePart,
+    CaseScope,
+    require_reader,
+)
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_execution import CommandAcceptedResponse
@@ -60,7 +65,7 @@ async def download_pay_list(
 ) -> Response:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
+    require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
     await log_data_access(request, caller, [application])
     content = await asyncio.to_thread(render_pay_list, await load_pay_list_rows(work, case, language), language)
     name = f"attachment; filename=pay-list-{application}.xlsx"
@@ -73,6 +78,6 @@ async def list_unbanked_people(
 ) -> UnbankedPeopleResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_provider_official(caller, case.registered.provider, *PROVIDER_OFFICIAL_ROLES)
+    require_reader(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
     await log_data_access(request, caller, [application])
     return await build_unbanked_people_response(work, case, page)

@@ -5,12 +5,19 @@ from uuid import UUID
 
 from fastapi import Depends
 
-from services.commission.access import PROVIDER_OFFICIAL_ROLES, require_provider_official
+from services.commission.access import PROVIDER_OFFICIAL_ROLES
 from services.commission.body.access import load_deciding_body
 from services.commission.result.domain import ResultDocuments, result_stream_id
 from services.commission.result.refusals import ResultDocumentsNotReady
 from services.commission.sitting.domain import Sitting
 from shared.case.case import Case
+from shared.case.read_access import (
+    READERS,
+    CasePart,
+    CaseScope,
+    can_read,
+    require_reader,
+)
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.common import CaseFact
 from shared.identity.roles import Role
@@ -29,7 +36,7 @@ For a particular case, the step in its procedure names the one role that does so
 
 ResultDocumentCommandRequest = Annotated[CommandRequest, command_request_for_roles(*RESULT_DOCUMENT_ROLES)]
 ResultDocumentReaderCaller = Annotated[
-    Caller, Depends(allow_roles(*RESULT_DOCUMENT_ROLES, Role.APPLICANT, Role.AUDITOR))
+    Caller, Depends(allow_roles(*READERS[CasePart.RESULT_DOCUMENTS], Role.APPLICANT))
 ]
 
 
@@ -67,8 +74,7 @@ async def require_result_document_access(work: UnitOfWork, caller: Caller, case:
     Raises UnknownApplication for another applicant, otherwise CallerLacksRoleInGovernmentOffice or
     CallerLacksRoleInCommissionOrCouncil.
     """
-    provider = case.registered.provider
-    require_provider_official(caller, provider, *RESULT_DOCUMENT_ROLES)
-    official = any(caller.has_role(role, provider=provider) for role in PROVIDER_OFFICIAL_ROLES)
-    if not (official or caller.has_role(Role.AUDITOR)):
+    scope = CaseScope(case.registered.provider)
+    require_reader(caller, CasePart.RESULT_DOCUMENTS, scope)
+    if not can_read(caller, CasePart.SITTINGS, scope):  # Only the role of secretary opened the documents.
         await require_secretary(work, caller.account, case)

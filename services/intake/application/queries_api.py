@@ -15,7 +15,14 @@ from services.intake.application.schemas import ApplicationResponse, build_appli
 from shared.case.case import Case
 from shared.case.corrections import EVENTS_WITH_DOCUMENTS
 from shared.case.loading import load_case
-from shared.case.read_access import APPLICATION_READER_ROLES, require_read_access
+from shared.case.read_access import (
+    READERS,
+    CasePart,
+    CaseScope,
+    can_read,
+    require_read_access,
+    require_reader,
+)
 from shared.case.representation import can_act_for_applicant, get_representative, is_filed_by_representative
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import ApplicationRegistered, MaterialsSent
@@ -34,8 +41,8 @@ from shared.web.openapi import describe_file_response
 from shared.web.operations.events import FactShown, list_events_by_subject_id
 from shared.web.read_your_writes import ReadYourWrites
 
-CallerAllowedToReadCases = Annotated[Caller, Depends(allow_roles(*APPLICATION_READER_ROLES))]
-CallerAllowedToReadEvents = Annotated[Caller, Depends(allow_roles(Role.AUDITOR, Role.HEAD, Role.OPERATOR))]
+CallerAllowedToReadCases = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, *READERS[CasePart.FILE]))]
+CallerAllowedToReadEvents = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.EVENTS], Role.OPERATOR))]
 
 router = APIRouter(prefix=f"{INTAKE_API_PREFIX}/applications", tags=["applications"])
 
@@ -84,11 +91,14 @@ async def download_scan(request: Request, application: UUID, digest: str, caller
 async def list_application_events(
     request: Request, application: UUID, caller: CallerAllowedToReadEvents, language: RequestLanguage
 ) -> list[FactShown]:
+    """List the events. An operator gets only their steps and times."""
     case = await read_case(request, application)
-    if not any(caller.has_role(role) for role in (Role.AUDITOR, Role.OPERATOR)):
-        caller.require_service_provider_role(Role.HEAD, provider=case.registered.provider)
-    await log_data_access(request, caller, [application])
-    return await list_events_by_subject_id(get_service_node(request), str(application), language)
+    scope = CaseScope(case.registered.provider)
+    if not caller.has_role(Role.OPERATOR):
+        require_reader(caller, CasePart.EVENTS, scope)
+    return await list_events_by_subject_id(
+        request, caller, str(application), language, whole=can_read(caller, CasePart.EVENTS, scope)
+    )
 
 
 async def build_scan_response(request: Request, person: UUID, digest: str) -> Response:

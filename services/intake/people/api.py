@@ -11,7 +11,6 @@ from fastapi import APIRouter, Depends, File, Query, Request, Response, UploadFi
 from services.intake.access import INTAKE_API_PREFIX, OfficialCaller, OfficialCommandRequest
 from services.intake.account.login import get_installation_secret
 from services.intake.people import handlers
-from services.intake.people.access import CallerAllowedToReadRecipients, require_recipient_list_access
 from services.intake.people.commands import ExcludeBenefitRecipient
 from services.intake.people.documents import build_recipient_letters
 from services.intake.people.queries import (
@@ -26,13 +25,22 @@ from services.intake.people.template import build_recipient_xlsx_template
 from services.intake.people.upload import RecipientListUpload
 from shared.case.case import Case
 from shared.case.loading import load_case
+from shared.case.read_access import (
+    READERS,
+    CasePart,
+    CaseScope,
+    require_reader,
+)
+from shared.case.representation import can_act_for_applicant
 from shared.documents.published import load_document_settings
+from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.texts.languages import Language
+from shared.web.access import allow_roles
 from shared.web.body_limit import limit_upload
 from shared.web.command_execution import CommandAcceptedResponse
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
@@ -50,6 +58,8 @@ Each upload takes seconds of CPU time and space for its file.
 """
 SettlementIndexQuery = Annotated[int | None, Query(ge=1, description="Position in the list's `units`, from 1")]
 PageNumber = Annotated[int, Query(ge=1)]
+
+CallerAllowedToReadRecipients = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.RECIPIENTS], Role.APPLICANT))]
 
 router = APIRouter(prefix=INTAKE_API_PREFIX + "/applications/{application}", tags=["people"])
 
@@ -182,6 +192,7 @@ async def _load_recipient_list_for_reader(
     """
     work = await begin_unit_of_work_for_reading(request, caller)
     case = await load_case(work, application)
-    require_recipient_list_access(case, caller, work.now)
+    if not can_act_for_applicant(case, caller, work.now):
+        require_reader(caller, CasePart.RECIPIENTS, CaseScope.from_case(case))
     await log_data_access(request, caller, [application])
     return work, case, await load_recipient_list_state(work, await handlers.load_recipient_list(work, application))

@@ -8,7 +8,6 @@ from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account import accounts
 from services.intake.account.login import get_installation_secret
 from services.intake.search import projections
-from services.intake.search.access import get_providers_visible_to_caller
 from services.intake.search.commands import ApplicationFilters, ApplicationListParameters, SearchApplications
 from services.intake.search.normalization import extract_application_number, extract_iin_or_bin
 from services.intake.search.schemas import (
@@ -18,7 +17,11 @@ from services.intake.search.schemas import (
     build_page_response,
 )
 from shared.calendar.today import end_of_day
-from shared.identity.roles import OFFICIAL_ROLES, Role
+from shared.case.read_access import (
+    CasePart,
+    list_readable_offices,
+    list_register_roles,
+)
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Page
@@ -28,7 +31,7 @@ from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
-CallerAllowedToListApplications = Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Role.AUDITOR, Role.OPERATOR))]
+CallerAllowedToListApplications = Annotated[Caller, Depends(allow_roles(*list_register_roles(CasePart.PROGRESS)))]
 
 router = APIRouter(
     prefix=f"{INTAKE_API_PREFIX}/applications",
@@ -45,14 +48,14 @@ async def list_applications(
     asked: Annotated[ApplicationListParameters, Query()],
 ) -> Page[ApplicationListItem]:
     work = await begin_unit_of_work_for_reading(request, caller)
-    query = asked.to_application_query(await _visible_offices(work, caller), work.now)
+    query = asked.to_application_query(await _visible_offices(work, caller, CasePart.PROGRESS), work.now)
     if asked.number:
         rows = await projections.search_by_application_number(
             work.store, extract_application_number(asked.number) or asked.number, query, asked.limit + 1
         )
     else:
         rows = await projections.list_application_rows(work.store, query, asked.limit + 1)
-    return await build_page_response(work, rows, asked.limit, query.order, language)
+    return await build_page_response(work, caller, rows, asked.limit, query.order, language)
 
 
 @router.get("/counts", summary="Count matching applications: in total, overdue, and due today")
@@ -60,7 +63,7 @@ async def count_applications(
     request: Request, caller: CallerAllowedToListApplications, asked: Annotated[ApplicationFilters, Query()]
 ) -> ApplicationCountsResponse:
     work = await begin_unit_of_work_for_reading(request, caller)
-    query = asked.to_application_query(await _visible_offices(work, caller), work.now)
+    query = asked.to_application_query(await _visible_offices(work, caller, CasePart.PROGRESS), work.now)
     return build_counts_response(
         await projections.count_application_rows(work.store, query, work.now, end_of_day(work.now))
     )
@@ -74,13 +77,13 @@ async def count_applications(
 )
 async def search_applications(
     request: Request,
-    caller: Annotated[Caller, Depends(allow_roles(*OFFICIAL_ROLES, Role.AUDITOR))],
+    caller: Annotated[Caller, Depends(allow_roles(*list_register_roles(CasePart.SUMMARY)))],
     language: RequestLanguage,
     asked: SearchApplications,
 ) -> Page[ApplicationListItem]:
     """Search applications. The results include applicants' names, so each result is written to the access log."""
     work = await begin_unit_of_work_for_reading(request, caller)
-    query = asked.to_application_query(await _visible_offices(work, caller), work.now)
+    query = asked.to_application_query(await _visible_offices(work, caller, CasePart.SUMMARY), work.now)
     if number := extract_application_number(asked.sought):
         rows = await projections.search_by_application_number(work.store, number, query, asked.limit + 1)
     elif person := extract_iin_or_bin(asked.sought):
@@ -93,12 +96,12 @@ async def search_applications(
         rows = await projections.search_by_application_ids(work.store, application_ids, query, asked.limit + 1)
     else:
         rows = await projections.search_by_words(work.store, asked.sought, query, asked.limit + 1)
-    page = await build_page_response(work, rows, asked.limit, query.order, language, with_names=True)
+    page = await build_page_response(work, caller, rows, asked.limit, query.order, language, with_names=True)
     await log_data_access(request, caller, [line.id for line in page.items])
     return page
 
 
-async def _visible_offices(work: UnitOfWork, caller: Caller) -> list[str]:
-    """Return the offices whose applications the caller may list."""
-    providers = get_providers_visible_to_caller(caller)
+async def _visible_offices(work: UnitOfWork, caller: Caller, part: CasePart) -> list[str]:
+    """Return the offices of whose applications the caller may read this part."""
+    providers = list_readable_offices(caller, part)
     return await projections.list_providers(work.store) if providers is None else providers

@@ -9,7 +9,13 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.intake.search.projections import NO_DEADLINE, ApplicationCounts, SortOrder
 from shared.case.loading import load_regulation_editions
 from shared.case.officials import Official, load_officials
+from shared.case.read_access import (
+    CasePart,
+    CaseScope,
+    can_read,
+)
 from shared.contracts.schema_names import published_as
+from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.pagination import Page, encode_cursor
@@ -37,7 +43,7 @@ class ApplicationListItem(BaseModel):
     open: list[str]
     state_name: str = Field(examples=["Under consideration"])
     service: str = Field(description="Short name of the procedure", examples=["Grant for a new business idea"])
-    about: str | None = Field(description="Title of the project", examples=["Наубайхана"])
+    about: str | None = Field(description="Title of the project; null for an operator", examples=["Наубайхана"])
     doing: str | None = Field(description="The action that is due next", examples=["Checking the documents"])
     due: AwareDatetime | None = Field(description="Deadline of the action that is due next")
     overdue: bool
@@ -56,6 +62,7 @@ class ApplicationCountsResponse(BaseModel):
 
 async def build_page_response(
     work: UnitOfWork,
+    reader: Caller,
     rows: Sequence[EventRow],
     limit: int,
     order: SortOrder,
@@ -70,7 +77,7 @@ async def build_page_response(
     edition_by_digest = await load_regulation_editions(work.store, {row["edition"] for row in rows})
     officials = await load_officials(work, {UUID(row["executor"]) for row in rows if row["executor"]})
     items = [
-        _build_application_summary(row, edition_by_digest[row["edition"]], officials, language, work.now)
+        _build_application_summary(row, edition_by_digest[row["edition"]], officials, language, work.now, reader)
         for row in rows[:limit]
     ]
     if with_names:
@@ -84,7 +91,12 @@ def build_counts_response(counts: ApplicationCounts) -> ApplicationCountsRespons
 
 
 def _build_application_summary(
-    row: EventRow, published: PublishedEdition, officials: Mapping[UUID, Official], language: Language, now: datetime
+    row: EventRow,
+    published: PublishedEdition,
+    officials: Mapping[UUID, Official],
+    language: Language,
+    now: datetime,
+    reader: Caller,
 ) -> ApplicationListItem:
     edition, statuses = published.edition, load_display_names("statuses")
     due = row["due"] if row["due"] and row["due"] < NO_DEADLINE else None
@@ -96,7 +108,7 @@ def _build_application_summary(
         id=row["subject"],
         state_name=getattr(statuses[row["status"]], language) if row["status"] in statuses else row["state"],
         service=getattr(get_display_names(edition).short, language),
-        about=row["about"],
+        about=row["about"] if can_read(reader, CasePart.SUMMARY, CaseScope(row["provider"], [row["office"]])) else None,
         doing=next_action and getattr(next_action, language),
         due=due and due.astimezone(edition.provider_calendar.zone),
         overdue=due is not None and due < now,

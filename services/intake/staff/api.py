@@ -14,7 +14,12 @@ from services.intake.account.login import get_installation_secret
 from services.intake.account.schemas import PasswordSetupCodeResponse
 from services.intake.edition.editions import list_current_editions
 from services.intake.staff import commands, handlers
-from services.intake.staff.lookup import build_official_summaries, search_by_iin_or_bin, search_officials
+from services.intake.staff.lookup import (
+    build_official_summaries,
+    is_holder_withheld,
+    search_by_iin_or_bin,
+    search_officials,
+)
 from services.intake.staff.posts import build_provider_and_office_titles, list_required_staff_positions
 from services.intake.staff.schemas import (
     OfficialListItem,
@@ -24,6 +29,10 @@ from services.intake.staff.schemas import (
     build_person_response,
 )
 from shared.case.loading import load_regulation_edition_contents
+from shared.case.read_access import (
+    CasePart,
+    can_read_every_case,
+)
 from shared.identity.digests import derive_one_time_code
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.store.lookups import find_application_numbers
@@ -87,33 +96,39 @@ async def search_accounts(
     request: Request, caller: OperatorOrAuditorCaller, language: RequestLanguage, command: commands.SearchAccounts
 ) -> Page[OfficialListItem]:
     """Find any account, including an applicant's, by IIN or BIN. For other text, return the first officials with a
-    matching name.
+    matching name. An operator does not get a citizen's name.
     """
     work = await begin_unit_of_work_for_reading(request, caller)
     matches = await search_by_iin_or_bin(work, get_installation_secret(request), command.who)
     if matches is None:
         return await search_officials(work, language, command.who, None, None, 50)
     await log_data_access(request, caller, [account.account for account in matches])
-    return Page(items=await build_official_summaries(work, matches, language))
+    items = await build_official_summaries(work, matches, language)
+    if matches and await is_holder_withheld(work, caller, matches[0]):
+        items = [item.model_copy(update={"name": None}) for item in items]
+    return Page(items=items)
 
 
 @router.get(ACCOUNT_PATH, name="show", summary="An account", dependencies=[Depends(ReadYourWrites())])
 async def get_account(
     request: Request, account: UUID, caller: OperatorOrAuditorCaller, language: RequestLanguage
 ) -> PersonShown:
+    """Return an account. An operator gets nobody's applications, and no name or address of a citizen."""
     work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await accounts.load_account_by_id(work, account)
     await log_data_access(request, caller, [account])
-    application_numbers = await find_application_numbers(
-        work.store,
-        map(str, (*aggregate.applications, *aggregate.represented_applications, *aggregate.list_part_by_application)),
-    )
-    return build_person_response(
+    cases = (*aggregate.applications, *aggregate.represented_applications, *aggregate.list_part_by_application)
+    readable_cases = cases if can_read_every_case(caller, CasePart.SUMMARY) else ()
+    application_numbers = await find_application_numbers(work.store, map(str, readable_cases))
+    person = build_person_response(
         aggregate,
         application_numbers,
         build_provider_and_office_titles(await load_regulation_edition_contents(work.store)),
         language,
     )
+    if await is_holder_withheld(work, caller, aggregate):
+        return person.model_copy(update={"name": None, "email": None, "withheld": True})
+    return person
 
 
 @router.put(f"{ACCOUNT_PATH}/grants", name="hold_roles", summary="Replace an account's roles")

@@ -36,14 +36,14 @@ def build_open_account_command(editions: Iterable[RegulationEdition], language: 
 
 
 def list_account_commands(
-    account: Account, editions: Iterable[RegulationEdition], language: Language
+    account: Account, editions: Iterable[RegulationEdition], language: Language, is_withheld: bool
 ) -> Iterator[CandidateCommand]:
     path_params, editions = {"account": account.account}, list(editions)
     code_command = CandidateCommand(
         "give-password-code",
         api.issue_account_password_code,
         path_params,
-        summary_values={"name": account.name.text if account.name else "–"},
+        summary_values={"name": account.name.text if account.name and not is_withheld else "–"},
     )
     if account.credential is None:
         yield code_command  # listed first: without a password the account cannot be used

@@ -7,6 +7,7 @@ from fastapi import APIRouter, Depends, Request
 from services.intake.access import INTAKE_API_PREFIX, OperatorOrAuditorCaller
 from services.intake.account import accounts
 from services.intake.staff.available_commands import build_open_account_command, list_account_commands
+from services.intake.staff.lookup import is_holder_withheld
 from shared.case.loading import load_regulation_edition_contents
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import AvailableCommandResponse
@@ -33,7 +34,6 @@ async def get_account_commands(
 ) -> list[AvailableCommandResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     aggregate = await accounts.load_account_by_id(work, account)
-    return await filter_available_commands(
-        request,
-        list_account_commands(aggregate, await load_regulation_edition_contents(work.store, work.now), language),
-    )
+    editions = await load_regulation_edition_contents(work.store, work.now)
+    is_withheld = await is_holder_withheld(work, caller, aggregate)
+    return await filter_available_commands(request, list_account_commands(aggregate, editions, language, is_withheld))

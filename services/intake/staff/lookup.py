@@ -9,7 +9,12 @@ from services.intake.staff import projections
 from services.intake.staff.posts import build_provider_and_office_titles
 from services.intake.staff.schemas import OfficialListItem, build_official_role_responses
 from shared.case.loading import load_regulation_edition_contents
+from shared.case.read_access import (
+    CasePart,
+    can_read_every_case,
+)
 from shared.identity.number import InvalidIdentificationNumber, parse_iin
+from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Page
 from shared.texts.languages import Language
@@ -47,6 +52,17 @@ async def search_by_iin_or_bin(work: UnitOfWork, secret: bytes, search_text: str
     except InvalidIdentificationNumber as error:
         raise error.attach_to_field("/who") from None
     return [account] if account and not account.erased else []
+
+
+async def is_holder_withheld(work: UnitOfWork, caller: Caller, account: Account) -> bool:
+    """Return whether the caller must not learn who holds this account.
+
+    An operator manages officials, current and former, by name. A citizen is only an account to an operator.
+    """
+    if can_read_every_case(caller, CasePart.SUMMARY) or account.official_roles:
+        return False
+    former_officials, _ = await projections.list_official_ids(work.store, None, [account.account], None, 1)
+    return not former_officials
 
 
 async def build_official_summaries(

@@ -55,6 +55,7 @@ class PersonShown(AccountResponse):
     named_in: list[ApplicationIdAndNumber] = Field(
         description="Applications in which they are a representative or on a list"
     )
+    withheld: bool = Field(False, description="`name` and `email` are null, because the caller is only an operator")
 
 
 @published_as("PostShown")

@@ -1,9 +1,4 @@
-"""Access rules for reading an application.
-
-Its applicant, auditors and operators can read it. So can officials of its service provider and of other offices that
-the case has reached. The other contract parties can read it once the contract can be signed. Members and chairs of a
-commission or council cannot: they read the materials for their sittings through the commission service.
-"""
+"""Applies the shared rules of who may read a case to a row of the cabinet's read model."""
 
 from typing import Annotated
 
@@ -11,51 +6,32 @@ from fastapi import Depends
 from pydantic_core import from_json
 
 from services.notification.cabinet.projections import ApplicationStateRow
-from shared.identity.roles import AccountRoleGrant, Role
-from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
+from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
 
-CONTRACT_PARTY_ROLES = (Role.FINANCIAL_AGENCY, Role.INSTITUTE_HEAD)
-APPLICATION_READER_ROLES = (
-    Role.CHANCELLERY,
-    Role.HEAD,
-    Role.EXECUTOR,
-    Role.SECRETARY,
-    *CONTRACT_PARTY_ROLES,
-    Role.AUDITOR,
-    Role.OPERATOR,
-)
-CROSS_PROVIDER_ROLES = (Role.AUDITOR, Role.OPERATOR)
 SIGN_CONTRACT_STEP_KIND = "sign-contract"
 
 ApplicantCaller = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, Role.REPRESENTATIVE))]
-OfficialCaller = Annotated[Caller, Depends(allow_roles(*APPLICATION_READER_ROLES))]
+ProgressReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.PROGRESS]))]
+SummaryReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.SUMMARY]))]
 
 
-def require_read_access(caller: Caller, row: ApplicationStateRow) -> None:
-    """Raise CallerLacksRoleInGovernmentOffice unless the official may read this application.
-
-    An auditor or operator role that names no provider applies to all providers.
-    """
-    reader_grants = [g for g in caller.grants if g.role in APPLICATION_READER_ROLES]
-    if not any(_can_role_read_application(g, row) for g in reader_grants):
-        raise CallerLacksRoleInGovernmentOffice(role=reader_grants[0].role if reader_grants else Role.EXECUTOR)
-
-
-def _can_role_read_application(grant: AccountRoleGrant, row: ApplicationStateRow) -> bool:
-    if grant.role in CONTRACT_PARTY_ROLES and not _has_contract_signing_started(row):
-        return False
-    if grant.provider is None:
-        return grant.role in CROSS_PROVIDER_ROLES
-    return grant.provider == row.provider or grant.provider in _get_offices_involved_in_case(row)
+def choose_readable_part(caller: Caller, row: ApplicationStateRow) -> CasePart:
+    """Return SUMMARY if the official may read it, or else PROGRESS. Raises CallerLacksRoleInGovernmentOffice."""
+    scope = build_case_scope(row)
+    if can_read(caller, CasePart.SUMMARY, scope):
+        return CasePart.SUMMARY
+    require_reader(caller, CasePart.PROGRESS, scope)
+    return CasePart.PROGRESS
 
 
-def _get_offices_involved_in_case(row: ApplicationStateRow) -> set[str]:
-    """Return the offices that have been involved in the case so far, apart from the service provider itself."""
-    return set(from_json(row.state)["offices"]) if row.edition.edition.act.offices else set()
-
-
-def _has_contract_signing_started(row: ApplicationStateRow) -> bool:
-    """Return True if the contract is open for signing or someone has signed it."""
+def build_case_scope(row: ApplicationStateRow) -> CaseScope:
     state = from_json(row.state)
-    return any(step["kind"] == SIGN_CONTRACT_STEP_KIND for step in (*state["open"], *state["timeline"]))
+    steps = (*state["open"], *state["timeline"])
+    return CaseScope(
+        row.provider,
+        offices=state["offices"],
+        is_contract_open=any(step["kind"] == SIGN_CONTRACT_STEP_KIND for step in steps),
+    )

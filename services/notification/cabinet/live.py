@@ -12,14 +12,19 @@ from uuid import UUID
 
 from fastapi import WebSocket
 from pydantic import AwareDatetime, BaseModel
-from pydantic_core import to_json
+from pydantic_core import from_json, to_json
 
 from services.notification.cabinet import projections
-from services.notification.cabinet.access import APPLICATION_READER_ROLES, require_read_access
+from services.notification.cabinet.access import choose_readable_part
 from services.notification.cabinet.dispatch import ApplicationUpdatesDispatcher, ApplicationUpdatesSubscriber
 from services.notification.cabinet.mailbox import WebSocketOutgoingQueue, decode_cursor_text
+from services.notification.cabinet.progress_only import withhold_personal_data
 from services.notification.cabinet.projections import SERVICE_NAME, ApplicationStateRow
 from services.notification.cabinet.schemas import ApplicationStateResponse, render_application_state
+from shared.case.read_access import (
+    READERS,
+    CasePart,
+)
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
 from shared.kernel.node import ServiceNode
@@ -91,8 +96,9 @@ async def serve_application_updates_socket(websocket: WebSocket) -> None:
     if (greeting := await socket.accept_and_authenticate(SubscribeToApplicationUpdates)) is None:
         return
     hello, caller = greeting
+    access = SubscriptionAccess(shared, hello.application)
     try:
-        scope = await _authorise_subscription(shared, caller, hello.application)
+        scope = await access.authorise(caller)
     except Refused as refused:
         await socket.refuse(refused)
         return
@@ -100,40 +106,51 @@ async def serve_application_updates_socket(websocket: WebSocket) -> None:
     subscriber = ApplicationUpdatesSubscriber(
         WebSocketOutgoingQueue(decode_cursor_text(hello.cursor, store_id)), *scope, caller.counter_scope
     )
-    sender = ApplicationStateSender(socket, shared, subscriber.mailbox, store_id, hello.language or caller.language)
+    sender = ApplicationStateSender(
+        socket, shared, subscriber.mailbox, store_id, hello.language or caller.language, access
+    )
     with OPEN_SOCKETS_GAUGE.track_inprogress():
         async with shared.dispatcher.subscribe(subscriber):
             end = await socket.serve(
                 caller,
                 sender.send_queued_states(),
-                authorize=lambda renewed: _authorise_subscription(shared, renewed, hello.application),
+                authorize=access.authorise,
                 get_resume_token=sender.get_resume_cursor_for_close_frame,
             )
     if end:
         await socket.close(*end)
 
 
-async def _authorise_subscription(
-    shared: SharedWebSocketResources, caller: Caller, application: UUID | None
-) -> tuple[UUID | None, str | None, UUID | None]:
-    """Check that the caller may subscribe to these application updates. Raise NotFound or CallerLacksRoleInGovernmentOffice.
+@dataclass(slots=True)
+class SubscriptionAccess:
+    """What one WebSocket client may read. It is decided again for each new token, because roles can change."""
 
-    Return (account, application, reader), the values from which the subscriber is built.
-    """
-    if application is None:
-        return caller.account, None, None
-    row = await projections.find_application(shared.node.store, application)
-    if row is None:
-        raise NotFound
-    if not row.is_in_cabinet_of(caller, await shared.node.clock.now()):
-        if not any(caller.has_role(role) for role in APPLICATION_READER_ROLES):
+    shared: SharedWebSocketResources
+    application: UUID | None
+    is_withheld: bool = False
+    """True if the client may read only the number, steps and deadlines."""
+
+    async def authorise(self, caller: Caller) -> tuple[UUID | None, str | None, UUID | None]:
+        """Check that the caller may subscribe. Raise NotFound or CallerLacksRoleInGovernmentOffice.
+
+        Return (account, application, reader), the values from which the subscriber is built.
+        """
+        if self.application is None:
+            return caller.account, None, None
+        node = self.shared.node
+        row = await projections.find_application(node.store, self.application)
+        if row is None:
             raise NotFound
-        require_read_access(caller, row)
-        await access_log.record_personal_data_access(
-            shared.node.store.pool, caller.account, [application], "WEBSOCKET /live"
-        )
+        if row.is_in_cabinet_of(caller, await node.clock.now()):
+            return None, row.application, caller.account
+        if not any(caller.has_role(role) for role in READERS[CasePart.PROGRESS]):
+            raise NotFound
+        self.is_withheld = choose_readable_part(caller, row) is CasePart.PROGRESS
+        if not self.is_withheld:
+            await access_log.record_personal_data_access(
+                node.store.pool, caller.account, [self.application], "WEBSOCKET /live"
+            )
         return None, row.application, None
-    return None, row.application, caller.account
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,6 +162,7 @@ class ApplicationStateSender:
     mailbox: WebSocketOutgoingQueue
     store_id: str
     language: Language
+    access: SubscriptionAccess
 
     def get_resume_cursor_for_close_frame(self) -> str:
         """Return the cursor from which a WebSocket client can resume, short enough to fit in the socket's close reason.
@@ -171,6 +189,8 @@ class ApplicationStateSender:
                 row, self.language, await self.shared.node.clock.now()
             )
         state = row.rendered_states[self.language]
+        if self.access.is_withheld:
+            state = to_json(withhold_personal_data(from_json(state))).decode()
         cursor = self.mailbox.get_cursor_after_sending(row).encode(self.store_id)
         frame = f'{{"application":"{row.application}","version":{row.version},"state":{state},"cursor":"{cursor}"}}'
         with continue_trace(row.traceparent), start_span("frame", {"reglament.version": row.version}):

@@ -406,6 +406,7 @@ class ApplicationStateForOfficialResponse(ApplicationStateResponse):
     """The full state of an application as officials see it, including its executor (the responsible official)."""
 
     executor: Official | None = Field(description="The assigned executor, or else the last one who acted")
+    withheld: bool = Field(description="The fields about people are empty, because the caller is only an operator")
 
 
 @published_as("Summary")

@@ -14,6 +14,7 @@ budget-of: {kk: "{0} жылғы бюджет", ru: "Бюджет {0} года", 
 budget-left: {kk: "Қалғаны: {0}. Барлығы: {1}", ru: "Осталось {0} из {1}", en: "{0} left of {1}"}
 bank-account: {kk: "Банк шоты", ru: "Счёт в банке", en: "Bank account"}
 no-bank-account: {kk: "Шоты көрсетілмеген", ru: "Счёт не указан", en: "No account"}
+account-withheld: {kk: "Көрсетілген, бірақ сіздің рөліңізге көрінбейді", ru: "Указан, но вашей роли не показывается", en: "Given, but not shown to your role"}
 paid-months: {kk: "Ақшасы жіберілген айлар", ru: "Отправлено за", en: "Sent for"}
 next-payment: {kk: "Келесі төлем: {0}", ru: "Следующая выплата – за {0}", en: "The next payment is for {0}"}
 not-paid-yet: {kk: "Тағайындалды, әлі берілген жоқ", ru: "Назначено, ещё не выдано", en: "Granted, not paid yet"}

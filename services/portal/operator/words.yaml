@@ -21,6 +21,10 @@ switch-off: {kk: "Өшіру", ru: "Выключить", en: "Switch off"}
 staff: {kk: "Адамдар", ru: "Люди", en: "People"}
 bodies: {kk: "Комиссиялар", ru: "Комиссии", en: "Commissions"}
 name-or-number: {kk: "Аты-жөні немесе ЖСН", ru: "Имя или ИИН", en: "Name or IIN"}
+citizen-account: {kk: "Азаматтың есептік жазбасы", ru: "Учётная запись гражданина", en: "A citizen's account"}
+citizen-withheld: {kk: "Операторға азаматтың аты-жөні, мекенжайы және өтінімдері көрсетілмейді. Жеке басын куәліктегі ЖСН бойынша тексеріңіз.", ru: "Оператору не показываются имя, адрес и заявки гражданина. Проверяйте личность по ИИН в удостоверении.", en: "An operator is not shown a citizen's name, address or applications. Check who they are by the IIN on their identity card."}
+address-withheld: {kk: "Мекенжай көрсетілмейді", ru: "Адрес не показывается", en: "The address is not shown"}
+case-withheld: {kk: "Оператор істің нөмірін, күйін және мерзімдерін көреді. Адамдар туралы мәліметтер, сомалар мен құжаттар көрсетілмейді.", ru: "Оператор видит номер, состояние и сроки дела. Сведения о людях, суммы и документы не показываются.", en: "An operator sees a case's number, state and deadlines. People, sums and documents are not shown."}
 nameless: {kk: "Аты жоқ", ru: "Без имени", en: "No name"}
 no-roles: {kk: "Рөлі жоқ", ru: "Ролей нет", en: "No roles"}
 nobody-found: {kk: "Мұндай адам табылмады. Өтініш берушіні толық ЖСН бойынша іздеңіз.", ru: "Никто не найден. Заявителя ищите по полному ИИН.", en: "Nobody was found. To find an applicant, enter the full IIN."}

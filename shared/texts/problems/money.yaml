@@ -7,6 +7,9 @@ given-back-already:
 no-bank-account:
   title: {kk: "Қазақстанда мұндай банк шоты болмайды", ru: "Такого счёта в банке Казахстана быть не может", en: "No bank account in Kazakhstan can have this number"}
   fix: {kk: "KZ әріптерінен басталатын 20 таңбаны банк анықтамасымен салыстырыңыз.", ru: "Сверьте все 20 знаков, начиная с KZ, со справкой банка.", en: "Compare all 20 characters, starting with KZ, with the bank's letter."}
+bank-accounts-withheld:
+  title: {kk: "Банк шоттары сіздің рөліңізге көрсетілмейді", ru: "Банковские счета вашей роли не показываются", en: "Bank accounts are not shown to your role"}
+  detail: {kk: "Оларды төлем жасайтын қызметкер, басшы және аудитор көреді.", ru: "Их видят сотрудник, который проводит выплаты, руководитель и аудитор.", en: "They are for the official who pays, the head and the auditor."}
 not-paid-yet:
   title: {kk: "Тізім әлі төлеуге берілген жоқ", ru: "Список ещё не передан к выплате", en: "The list isn't paid yet"}
   fix: {kk: "Алдымен оны төлеуге беріңіз: банк кестесіне кім кіретіні сонда анықталады.", ru: "Сначала передайте его к выплате: тогда определится, кто войдёт в таблицу для банка.", en: "Pay it first. The payment determines who is included in the bank's table."}

@@ -8,6 +8,10 @@ from uuid import UUID
 from fastapi import APIRouter, Request
 from pydantic import BaseModel, Field
 
+from shared.case.read_access import (
+    CasePart,
+    can_read_every_case,
+)
 from shared.contracts.schema_names import published_as
 from shared.kernel.store.lookups import find_application_numbers, find_event_types
 from shared.kernel.subscriptions import held_events
@@ -18,6 +22,7 @@ from shared.transport import dead_letters
 from shared.transport.dead_letters import DeadLetterCipher, KafkaRecordLocation
 from shared.transport.wire import InvalidKafkaRecord
 from shared.web.command_execution import get_service_node
+from shared.web.command_request import log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.operations.access import (
     REQUIRE_IDEMPOTENCY_KEY,
@@ -74,6 +79,7 @@ class RawKafkaRecordResponse(BaseModel):
     key: str | None
     value: str | None
     headers: list[tuple[str, str]]
+    withheld: bool = Field(description="`value` is null, because the caller is only an operator")
 
 
 def add_dead_letter_routes(router: APIRouter) -> None:
@@ -161,16 +167,29 @@ async def _list_dead_letter_records(request: Request, _: OperatorOrAuditorCaller
     ]
 
 
-async def _get_dead_letter_record(request: Request, record: str, _: OperatorCaller) -> RawKafkaRecordResponse:
+async def _get_dead_letter_record(request: Request, record: str, caller: OperatorCaller) -> RawKafkaRecordResponse:
+    """Return the record. Its value can hold anything about a person, so it needs the auditor's role as well."""
     raw = await dead_letters.load_dead_letter(
         get_service_node(request).store, _decode_record_location(record), _build_dead_letter_cipher(request)
     )
     if raw is None:
         raise NotFound
     headers = [(name, _encode_base64(value) or "") for name, value in raw.headers]
+    is_withheld = not can_read_every_case(caller, CasePart.EVENTS)
+    if not is_withheld:
+        await log_data_access(request, caller, _parse_record_subjects(raw.key))
+    value = None if is_withheld else _encode_base64(raw.value)
     return RawKafkaRecordResponse(
-        topic=raw.topic, key=_encode_base64(raw.key), value=_encode_base64(raw.value), headers=headers
+        topic=raw.topic, key=_encode_base64(raw.key), value=value, headers=headers, withheld=is_withheld
     )
+
+
+def _parse_record_subjects(key: bytes | None) -> list[UUID]:
+    """Return the id of the application or account that a record's key names, if it names one."""
+    try:
+        return [UUID((key or b"").decode())]
+    except ValueError:
+        return []
 
 
 async def _retry_record(request: Request, record: str, _: OperatorCaller) -> OperatorActionResponse:

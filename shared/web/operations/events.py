@@ -8,11 +8,19 @@ from uuid import UUID
 
 from fastapi import APIRouter, Query, Request
 from pydantic import BaseModel, Field, Json
-from pydantic_core import from_json
+from pydantic_core import from_json, to_json
 
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_officials
+from shared.case.read_access import (
+    CasePart,
+    can_read_every_case,
+)
+from shared.contracts.intake import ActPapersPublished, CalendarPublished, EditionPublished, FigureSet, PolicySet
 from shared.contracts.schema_names import published_as
+from shared.contracts.scoring import EvaluationApproved, SheetSent
 from shared.contracts.topics import READERS
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
 from shared.kernel.node import ServiceNode
 from shared.kernel.projections.rebuild import rebuild_read_model
 from shared.kernel.store.event_store import EventRow
@@ -21,17 +29,29 @@ from shared.refusal import NotFound
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.command_execution import get_service_node
+from shared.web.command_request import log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.operations.access import REQUIRE_IDEMPOTENCY_KEY, OperatorCaller, OperatorOrAuditorCaller
 
-TRACE_OR_CORRELATION_ID_PATTERN = (
-    "^(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?$|^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+UUID_PATTERN = "^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$"
+TRACE_OR_CORRELATION_ID_PATTERN = "^(?:[0-9a-f]{2}-)?([0-9a-f]{32})(?:-[0-9a-f]{16}-[0-9a-f]{2})?$|" + UUID_PATTERN
+EVENT_TYPES_WITHOUT_PEOPLE = frozenset(
+    event.name()
+    for event in (
+        *(EditionPublished, CalendarPublished, ActPapersPublished, FigureSet, PolicySet),
+        *(SheetSent, EvaluationApproved),
+    )
 )
+"""The events that an operator reads whole. A new event type is reduced to `PROGRESS_EVENT_FIELDS` until it is here."""
+PROGRESS_EVENT_FIELDS = ("happened_at", "step", "ends", "number", "procedure", "edition", "provider", "sitting")
 
 
 @published_as("shared__web__operations__facts__FactShown")
 class FactShown(BaseModel):
-    """An integration event as this service stores it. Personal fields stay encrypted."""
+    """An integration event as this service stores it. Personal fields stay encrypted.
+
+    An operator who is not also an auditor gets only the step, the times and the ids in `data` of an event about people.
+    """
 
     id: UUID
     stream: str = Field(examples=["intake:0f8fad5b-d9cb-469f-a165-70867728950e"])
@@ -47,6 +67,7 @@ class FactShown(BaseModel):
     origin: str | None = Field(description="The service that it was copied from; null for an own event")
     data: Json[Any]
     meta: Json[Any]
+    withheld: bool = Field(description="Fields were left out of `data`, because the caller is only an operator")
 
 
 class UnknownReadModel(NotFound, code="unknown-view"):
@@ -63,7 +84,10 @@ class ReadModelRebuiltResponse(BaseModel):
     rows: int
 
 
-def _build_event_response(row: EventRow, names_by_account: Mapping[str, str], language: Language) -> FactShown:
+def _build_event_response(
+    row: EventRow, names_by_account: Mapping[str, str], language: Language, whole: bool
+) -> FactShown:
+    is_withheld = not whole and row.type not in EVENT_TYPES_WITHOUT_PEOPLE
     return FactShown(
         id=row.id,
         stream=row.stream,
@@ -73,30 +97,54 @@ def _build_event_response(row: EventRow, names_by_account: Mapping[str, str], la
         title=get_display_name_for_code("events", row.type, language),
         readers=list(READERS[row.source_service]),
         recorded_at=row.at,
-        by=names_by_account.get(_get_actor_account(row)),
+        by=None if is_withheld and _is_by_applicant(row) else names_by_account.get(_get_actor_account(row)),
         origin=row.origin,
-        data=row.data,
+        data=_withhold_event_fields(row.data) if is_withheld else row.data,
+        withheld=is_withheld,
         meta=row.meta,
     )
 
 
-async def list_events_by_subject_id(node: ServiceNode, subject: str, language: Language) -> list[FactShown]:
-    """Return all of this service's integration events about one subject (such as an application), oldest first."""
-    return await _build_event_responses(
-        node, await node.store.read_integration_events_for_subjects([subject]), language
-    )
+def _withhold_event_fields(data: str) -> str:
+    fields = from_json(data)
+    return to_json({name: fields[name] for name in PROGRESS_EVENT_FIELDS if name in fields}).decode()
 
 
-async def _build_event_responses(node: ServiceNode, rows: Iterable[EventRow], language: Language) -> list[FactShown]:
-    """Build the responses for these events, oldest first, with the names of the officials who acted."""
-    rows, work = sorted(rows, key=lambda r: (r.at, r.stream, r.version)), await node.begin_unit_of_work()
+def _is_by_applicant(row: EventRow) -> bool:
+    """Return whether the applicant's side acted. An official who applies has a published name, which would show."""
+    return from_json(row.meta).get("role") in (Role.APPLICANT, Role.REPRESENTATIVE)
+
+
+async def list_events_by_subject_id(
+    request: Request, caller: Caller, subject: str, language: Language, *, whole: bool
+) -> list[FactShown]:
+    """Return all of this service's integration events about one subject (such as an application), oldest first.
+
+    `whole` says whether the caller may read all their fields.
+    """
+    rows = await get_service_node(request).store.read_integration_events_for_subjects([subject])
+    return await _build_event_responses(request, caller, rows, language, whole)
+
+
+async def _build_event_responses(
+    request: Request, caller: Caller, rows: Iterable[EventRow], language: Language, whole: bool
+) -> list[FactShown]:
+    """Build the responses for these events, oldest first, with the names of the officials who acted.
+
+    A read of whole events about people is written to the access log.
+    """
+    rows = sorted(rows, key=lambda r: (r.at, r.stream, r.version))
+    if whole:
+        subjects = {row.subject for row in rows if row.subject and row.type not in EVENT_TYPES_WITHOUT_PEOPLE}
+        await log_data_access(request, caller, [UUID(s) for s in subjects if re.fullmatch(UUID_PATTERN, s)])
+    work = await get_service_node(request).begin_unit_of_work()
     officials = await load_officials(work, {UUID(account) for row in rows if (account := _get_actor_account(row))})
     names_by_account = {
         str(official.account): official.name
         for official in officials.values()
         if official.name != UNKNOWN_NAME_PLACEHOLDER
     }
-    return [_build_event_response(row, names_by_account, language) for row in rows]
+    return [_build_event_response(row, names_by_account, language, whole) for row in rows]
 
 
 def _get_actor_account(row: EventRow) -> str:
@@ -117,7 +165,7 @@ async def _rebuild(request: Request, view: str, _: OperatorCaller) -> ReadModelR
 
 async def _list_correlated_events(
     request: Request,
-    _: OperatorOrAuditorCaller,
+    caller: OperatorOrAuditorCaller,
     language: RequestLanguage,
     of: Annotated[
         str, Query(pattern=TRACE_OR_CORRELATION_ID_PATTERN, description="A trace id, a correlation id or a traceparent")
@@ -126,13 +174,15 @@ async def _list_correlated_events(
     """Return the first 200 integration events that this service wrote under a trace id or correlation id."""
     id_match = re.fullmatch(TRACE_OR_CORRELATION_ID_PATTERN, of)
     rows = await find_events_by_trace(get_service_node(request).store, (id_match and id_match[1]) or of)
-    return await _build_event_responses(get_service_node(request), rows, language)
+    return await _build_event_responses(request, caller, rows, language, can_read_every_case(caller, CasePart.EVENTS))
 
 
 async def _list_events(
-    request: Request, subject: str, _: OperatorOrAuditorCaller, language: RequestLanguage
+    request: Request, subject: str, caller: OperatorOrAuditorCaller, language: RequestLanguage
 ) -> list[FactShown]:
-    return await list_events_by_subject_id(get_service_node(request), subject, language)
+    return await list_events_by_subject_id(
+        request, caller, subject, language, whole=can_read_every_case(caller, CasePart.EVENTS)
+    )
 
 
 async def _rebuild_read_model_by_name(node: ServiceNode, view: str) -> ReadModelRebuiltResponse:
