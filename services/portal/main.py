@@ -23,6 +23,7 @@ from services.portal.case import (
 )
 from services.portal.catalogue import catalogue_page, public_service_page
 from services.portal.command import command_form_page, download_document_to_sign, download_table_template
+from services.portal.cookie_cipher import CookieCipher
 from services.portal.cookies import HostCookiesMiddleware
 from services.portal.demonstration import demonstration_page, detect_demo_installation
 from services.portal.evaluation import pages as evaluation
@@ -32,7 +33,7 @@ from services.portal.home import home_page
 from services.portal.login import log_in, log_out
 from services.portal.money import pages as money
 from services.portal.operator import pages as operator
-from services.portal.papers import document_by_verification_code_page, download_document_by_code, verify_document_page
+from services.portal.papers import document_by_verification_code_page, verify_document_page
 from services.portal.search import application_list_page
 from services.portal.session import renew_session, serve_page_with_current_token
 from services.portal.sitting import commission_sitting_page, download_commission_sitting_minutes
@@ -67,7 +68,6 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/logout", log_out, ("POST",)),
     ("/account", account_page, GET_AND_POST),
     ("/papers", verify_document_page, GET_AND_POST),
-    ("/papers/{code}/file", download_document_by_code, ()),
     ("/papers/{code:path}", document_by_verification_code_page, ()),
     ("/services", catalogue_page, ()),
     ("/services/{act}/{procedure}", public_service_page, ()),
@@ -120,7 +120,7 @@ def create_portal_app(
         exception_handlers={500: _server_error_page},
     )
     portal.state.http, portal.state.seal, portal.state.encrypted = http, FormSigner(secret), encrypted
-    portal.state.trace_viewer = trace_viewer
+    portal.state.trace_viewer, portal.state.cookie_cipher = trace_viewer, CookieCipher(secret)
     portal.add_middleware(SourceAddressMiddleware, key=secret)
     return portal
 

@@ -1,8 +1,8 @@
 """Public pages that verify a document, either by the code printed on it or by uploading its file."""
 
+import re
 from collections.abc import Awaitable, Callable
 from typing import TypeVar
-from urllib.parse import quote
 
 from starlette.datastructures import UploadFile
 from starlette.responses import Response
@@ -12,16 +12,18 @@ from services.portal.visit import PortalRequestContext
 
 ResultT = TypeVar("ResultT")
 DOCUMENT_ISSUING_SERVICES = ("commission", "intake", "notification", "expertise")
+MAX_CODE_LENGTH = 100
 
 
 async def verify_document_page(visit: PortalRequestContext) -> Response:
-    if (
-        code := visit.request.query_params.get("code", "").strip().rpartition("/")[2]
-    ):  # The visitor may type the whole printed URL.
-        return visit.redirect(f"/papers/{quote(code, safe='')}")
+    """Verify a document by its code or its file. Both are posted, so that the code stays out of URLs."""
     if visit.request.method != "POST":
         return visit.render_page("check.html")
-    file = (await visit.request.form()).get("file")
+    form = await visit.request.form()
+    if "code" in form:
+        code = re.split("[/#]", str(form["code"]).strip())[-1]  # The visitor may paste the whole printed link.
+        return await (_download_document if "download" in form else _show_document)(visit, code[:MAX_CODE_LENGTH])
+    file = form.get("file")
     content = await file.read() if isinstance(file, UploadFile) else b""
     try:
         response = await visit.api.send_request(
@@ -36,31 +38,39 @@ async def verify_document_page(visit: PortalRequestContext) -> Response:
 
 
 async def document_by_verification_code_page(visit: PortalRequestContext) -> Response:
-    """Show the current content of the document with this code, to compare with a printed copy."""
+    """Open a link with the code in its path, as documents and e-mails of earlier releases have it."""
     code = visit.request.path_params["code"]
+    open_document = _download_document if code.endswith("/file") else _show_document
+    return await open_document(visit, code.removesuffix("/file")[:MAX_CODE_LENGTH])
+
+
+async def _show_document(visit: PortalRequestContext, code: str) -> Response:
+    """Show the current content of the document with this code, to compare with a printed copy."""
     try:
-        document = await _fetch_document_from_issuing_service(code, visit.api.get)
+        response = await _fetch_from_issuing_service(
+            lambda api: visit.api.send_request("POST", f"{api}/searches", json={"code": code})
+        )
     except ApiError as problem:
         details = visit.build_portal_error("no-such-paper") if problem.status == 404 else visit.describe_error(problem)
         return visit.render_page("check.html", problem.status, problem=details, code=code)
-    return visit.render_page("paper.html", paper=document, code=code)
+    return visit.render_page("paper.html", paper=response.json(), code=code)
 
 
-async def download_document_by_code(visit: PortalRequestContext) -> Response:
-    return await _fetch_document_from_issuing_service(
-        visit.request.path_params["code"], lambda at: visit.proxy_file_download(f"{at}/file")
+async def _download_document(visit: PortalRequestContext, code: str) -> Response:
+    return await _fetch_from_issuing_service(
+        lambda api: visit.proxy_file_download(f"{api}/downloads", "POST", json={"code": code})
     )
 
 
-async def _fetch_document_from_issuing_service(code: str, fetch: Callable[[str], Awaitable[ResultT]]) -> ResultT:
-    """Fetch a document by its verification code.
+async def _fetch_from_issuing_service(fetch: Callable[[str], Awaitable[ResultT]]) -> ResultT:
+    """Call `fetch` with each service's lookup path in turn, because a code does not say which service issued it.
 
-    Try each service in turn, because the code does not say which service issued it. Raises ApiError.
+    Raises ApiError.
     """
     last_error = ApiError(404, {})
     for service in DOCUMENT_ISSUING_SERVICES:
         try:
-            return await fetch(f"/api/{service}/v1/papers/codes/{quote(code, safe='')}")
+            return await fetch(f"/api/{service}/v1/papers/codes")
         except ApiError as problem:
             last_error = problem if problem.status != 404 else last_error
     raise last_error

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Mapping
 from typing import Any
-from urllib.parse import quote, unquote
+from urllib.parse import quote
 
 from starlette.responses import Response
 
@@ -21,7 +21,7 @@ STATUSES_HIDDEN_FROM_OUTCOME_FILTER = ("in-progress", "contract-issued", "erased
 Each of them either appears elsewhere in the filter or does not apply to applications.
 """
 SEARCH_COOKIE = "sought"
-"""Name of the HttpOnly cookie that holds the search text.
+"""Name of the encrypted cookie that holds the search text.
 
 The text may name a person, so it is never put in a URL.
 """
@@ -38,7 +38,7 @@ async def application_list_page(visit: PortalRequestContext) -> Response:
     if "number" in query:
         return await _open_application_by_number(visit, query["number"].strip())
     filters = {name: query[name] for name in (*APPLICATION_FILTER_NAMES, "term") if query.get(name)}
-    search_text = unquote(visit.request.cookies.get(SEARCH_COOKIE, "")) if "search" in query else ""
+    search_text = visit.read_encrypted_cookie(SEARCH_COOKIE) if "search" in query else ""
     results, counts, procedures, executors = await asyncio.gather(
         _fetch_applications(visit, search_text, {**filters, "cursor": query.get("from"), "limit": ROWS_PER_PAGE}),
         _fetch_application_counts_per_tab(visit, search_text, filters),
@@ -98,7 +98,7 @@ async def _handle_search(visit: PortalRequestContext) -> Response:
     results = await _fetch_applications(visit, search_text, {"limit": 2})
     if len(results["items"]) == 1:
         return visit.redirect(f"/cases/{results['items'][0]['id']}")
-    visit.cookies[SEARCH_COOKIE] = quote(search_text), None
+    visit.set_encrypted_cookie(SEARCH_COOKIE, search_text)
     return visit.redirect("/cases", search="1")
 
 

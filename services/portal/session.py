@@ -2,7 +2,6 @@
 
 import time
 from typing import Any
-from urllib.parse import quote
 
 from starlette.responses import Response
 
@@ -26,7 +25,7 @@ async def start_session(visit: PortalRequestContext, session: dict[str, Any]) ->
     """Log the user in with this API session, and store their name in a cookie."""
     _store_tokens(visit, session)
     name = (await visit.api.get(f"{INTAKE_API_PATH}/accounts/me"))["name"]
-    visit.cookies["name"] = (quote(name or ""), _cookie_max_age(visit))
+    visit.set_encrypted_cookie("name", name or "", _cookie_max_age(visit))
 
 
 async def renew_session(visit: PortalRequestContext) -> None:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from hashlib import sha256
 from pathlib import Path
 from typing import Any, cast
-from urllib.parse import quote, unquote
+from urllib.parse import quote
 
 import httpx
 import yaml
@@ -176,8 +176,7 @@ class PortalRequestContext:
 
     @property
     def user_name(self) -> str:
-        cookie = self.cookies.get("name")
-        return unquote(cookie[0] if cookie else self.request.cookies.get("name", ""))
+        return self.read_encrypted_cookie("name")
 
     @property
     def is_demonstration(self) -> bool:
@@ -249,9 +248,9 @@ class PortalRequestContext:
     def translate(self, name: str) -> str:
         return TRANSLATIONS[name][self.language]
 
-    async def proxy_file_download(self, path: str) -> Response:
+    async def proxy_file_download(self, path: str, method: str = "GET", **options: Any) -> Response:
         """Return a file from the API unchanged. It may be displayed in a frame of the portal's own pages."""
-        response = await self.api.send_request("GET", path)
+        response = await self.api.send_request(method, path, **options)
         content_type = response.headers["content-type"]
         is_spreadsheet = "spreadsheet" in content_type  # Browsers cannot display it, so it is saved under its name.
         download_headers = {"Content-Disposition": response.headers["content-disposition"]} if is_spreadsheet else {}
@@ -263,6 +262,15 @@ class PortalRequestContext:
     def redirect_with_message(self, message: str, path: str, **query: str) -> Response:
         """Redirect to a page that first shows a confirmation message."""
         return self.redirect(path, done=self.signer.sign(self.account_id, message), **query)
+
+    def set_encrypted_cookie(self, name: str, text: str, seconds: int | None = None) -> None:
+        """Set a cookie whose text can name a person. Without `seconds`, it ends when the browser closes."""
+        self.cookies[name] = self.request.app.state.cookie_cipher.encrypt(self.account_id, text), seconds
+
+    def read_encrypted_cookie(self, name: str) -> str:
+        pending = self.cookies.get(name)
+        cookie = pending[0] if pending else self.request.cookies.get(name, "")
+        return str(self.request.app.state.cookie_cipher.decrypt(self.account_id, cookie))
 
     def apply_cookies(self, response: Response) -> None:
         secure = is_https_request(self.request.scope)

@@ -116,10 +116,10 @@ def _template_inputs_json(document: PdfDocument) -> str:
 
 def _build_online_lookup_values(code: str | None) -> dict[str, str | None]:
     """Return the template values for looking the document up online: the address, the code, the link and its QR
-    code.
+    code. The code is the link's fragment, which browsers do not send to the server.
     """
     base_url = get_public_base_url()
-    link = base_url and (f"{base_url}/papers/{code}" if code else f"{base_url}/papers")
+    link = base_url and (f"{base_url}/papers#{code}" if code else f"{base_url}/papers")
     return {"address": base_url, "code": code, "link": link, "qr": _render_qr_svg(link) if link and code else None}
 
 

@@ -20,7 +20,9 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.access import allow_anyone
 from shared.web.command_execution import get_service_node
+from shared.web.commands import STORABLE_TEXT_PATTERN, Command
 from shared.web.documents import PDF_ROUTE_OPTIONS, serve_pdf
+from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 
 ANONYMOUS_ACCOUNT = UUID(int=0)
@@ -66,45 +68,68 @@ class PaperShown(BaseModel):
     signed: list[SignatureShown]
 
 
+class DocumentLookup(Command):
+    """The verification code that is printed on a document. It opens the document, so it is not sent in a URL."""
+
+    code: str = Field(max_length=100, pattern=STORABLE_TEXT_PATTERN, examples=["7K3Q-DM0X-RT9AB"])
+
+
 def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFinder]) -> APIRouter:
     """Build the routes that look up documents by verification code.
 
     A code leads to a path that identifies the document. The path's first segment selects a function from `finders`,
     which receives the remaining segments.
     """
-    router = APIRouter(prefix=f"{prefix}/papers/codes/{{code}}", tags=["papers"], dependencies=[Depends(allow_anyone)])
+    router = APIRouter(prefix=f"{prefix}/papers/codes", tags=["papers"], dependencies=[Depends(allow_anyone)])
+    only_reads = [Depends(allow_without_idempotency_key)]
 
-    async def find_document(request: Request, code: str) -> tuple[PdfDocument, IssuedDocument]:
-        work = await get_service_node(request).begin_unit_of_work()
-        issued = await work.find_aggregate(
-            IssuedDocument, IssuedDocument.create_id(hash_document_lookup_code(request.app.state.secret, code))
-        )
-        if issued is None:
-            raise NotFound
-        location, _, rendering_number = issued.place.partition("#")
-        kind, *location_parts = location.split("/")
-        rendering = int(rendering_number or 1) if issued.file else None
-        return await finders[kind](request, work, rendering, *location_parts), issued
-
-    @router.get("", name="show", summary="Look up a document by its verification code")
+    @router.get("/{code}", name="show", summary="Look up a document by a code in the URL", deprecated=True)
     async def describe_document_by_code(request: Request, code: str, language: RequestLanguage) -> PaperShown:
-        """Return a summary of the document with this code.
-
-        No login is needed, because a 65-bit code cannot be guessed.
-        """
-        document, _ = await find_document(request, code)
+        """Use `POST /papers/codes/searches`, because proxies and browsers keep URLs."""
+        document, _ = await _find_document(request, finders, code)
         return _summarize_document(document, language)
 
     @router.get(
-        "/file", name="read", summary="Download the current PDF of the document with this code", **PDF_ROUTE_OPTIONS
+        "/{code}/file",
+        name="read",
+        summary="Download a document by a code in the URL",
+        deprecated=True,
+        **PDF_ROUTE_OPTIONS,
     )
     async def download_document_by_code(request: Request, code: str) -> Response:
-        document, issued = await find_document(request, code)
+        """Use `POST /papers/codes/downloads`, because proxies and browsers keep URLs."""
+        document, issued = await _find_document(request, finders, code)
         return await serve_pdf(
             request, replace(document, code=derive_document_lookup_code(request.app.state.secret, issued.place)), issued
         )
 
+    @router.post("/searches", summary="Look up a document by its verification code", dependencies=only_reads)
+    async def look_up_document(request: Request, lookup: DocumentLookup, language: RequestLanguage) -> PaperShown:
+        """Return a summary of the document. No login is needed, because a 65-bit code cannot be guessed."""
+        return await describe_document_by_code(request, lookup.code, language)
+
+    @router.post(
+        "/downloads", summary="Download the current PDF of a document", dependencies=only_reads, **PDF_ROUTE_OPTIONS
+    )
+    async def download_document(request: Request, lookup: DocumentLookup) -> Response:
+        return await download_document_by_code(request, lookup.code)
+
     return router
+
+
+async def _find_document(
+    request: Request, finders: Mapping[str, DocumentFinder], code: str
+) -> tuple[PdfDocument, IssuedDocument]:
+    work = await get_service_node(request).begin_unit_of_work()
+    issued = await work.find_aggregate(
+        IssuedDocument, IssuedDocument.create_id(hash_document_lookup_code(request.app.state.secret, code))
+    )
+    if issued is None:
+        raise NotFound
+    location, _, rendering_number = issued.place.partition("#")
+    kind, *location_parts = location.split("/")
+    rendering = int(rendering_number or 1) if issued.file else None
+    return await finders[kind](request, work, rendering, *location_parts), issued
 
 
 def _summarize_document(document: PdfDocument, language: Language) -> PaperShown:

@@ -93,7 +93,7 @@ class TestApplicantEmail:
         await story.refuse()
         await run_mail_round(harness, smtp)
         assert (
-            "\nмотивированный отказ: https://grants.example.kz/papers/7K3Q-DM0X-RT9AB\n"
+            "\nмотивированный отказ: https://grants.example.kz/papers#7K3Q-DM0X-RT9AB\n"
             in smtp.accepted[0].get_content()
         )
 

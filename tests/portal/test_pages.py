@@ -522,17 +522,20 @@ async def test_document_is_found_by_its_code_in_any_issuing_service():
     async def endpoint(request):
         if "/commission/" in request.url.path:
             return JSONResponse({"title": "x"}, 503)
-        given_out = request.url.path == "/api/notification/v1/papers/codes/7K3Q-DM0X-RT9AB"
+        is_lookup = request.url.path == "/api/notification/v1/papers/codes/searches"
+        given_out = is_lookup and await request.json() == {"code": "7K3Q-DM0X-RT9AB"}
         return JSONResponse(paper) if given_out else JSONResponse({"title": "x"}, 404)
 
     api = httpx.AsyncClient(
-        transport=httpx.ASGITransport(Starlette(routes=[Route("/{path:path}", endpoint)])), base_url="http://interface"
+        transport=httpx.ASGITransport(Starlette(routes=[Route("/{path:path}", endpoint, methods=["GET", "POST"])])),
+        base_url="http://interface",
     )
-    redirect = await portal_browser(api).get("/papers", params={"code": " https://grants.kz/papers/7K3Q-DM0X-RT9AB"})
-    assert redirect.headers["location"] == "/papers/7K3Q-DM0X-RT9AB"
-    page = (await portal_browser(api).get("/papers/7K3Q-DM0X-RT9AB")).text
-    assert "KRG/2019/000001" in page
-    assert "Гүлнар Омарова" in page
+    posted = await portal_browser(api).post("/papers", data={"code": " https://grants.kz/papers#7K3Q-DM0X-RT9AB"})
+    by_older_link = await portal_browser(api).get("/papers/7K3Q-DM0X-RT9AB")
+    for page in (posted.text, by_older_link.text):
+        assert "KRG/2019/000001" in page
+        assert "Гүлнар Омарова" in page
+    assert "/7K3Q" not in posted.text
     assert (await portal_browser(api).get("/papers/other")).status_code == 503  # the commission may have it
 
 

@@ -96,7 +96,7 @@ def _build_document_links_paragraph(case: Case, language: Language) -> list[str]
             codes |= {kind: code.text for kind, code in event.body.codes.items()}
     base_url = get_public_base_url()
     links = [
-        f"{get_display_name_for_code('papers', kind, language)}: {base_url}/papers/{code}"
+        f"{get_display_name_for_code('papers', kind, language)}: {base_url}/papers#{code}"
         for kind, code in codes.items()
         if base_url and code
     ]

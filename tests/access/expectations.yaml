@@ -1,0 +1,336 @@
+# Who may call each operation of the API. Every other caller must be refused.
+#
+# A line is `METHOD path: callers`, without the service's prefix. The callers are in `callers.py`:
+#   clerk, head, applicant …   the holder of this role in the case, provider, account or evaluation that the path names
+#   clerk@settlement …         the same role elsewhere: @settlement, @other-settlement, @other-provider, @other, @unrelated
+#   clerk*                     every clerk; the answer must hold only the caller's own objects
+#   public, logged-in          anybody, and anybody with a token
+# The word `no-example` says that the matrix has no object for which this read succeeds.
+
+groups:
+  provider-officials: clerk executor head
+  officials: provider-officials secretary clerk@settlement executor@settlement head@settlement
+  body: member chair secretary
+  file-readers: applicant officials member chair institute-head expert auditor
+  summary-readers: officials agency institute-head auditor
+  sitting-readers: provider-officials body auditor
+  contract-readers: applicant clerk head agency institute-head auditor
+  payment-readers: provider-officials auditor
+  account-readers: executor head auditor
+  workers: officials* member* chair* agency* institute-head* expert*
+  overseers: operator auditor
+  sheet-readers: evaluator evaluated-body auditor
+  evaluation-readers: sheet-readers reporter
+
+# Operations that several services have.
+shared:
+  GET /health: public
+  GET /ready: public
+  POST /papers/codes/searches: public no-example
+  POST /papers/codes/downloads: public
+  GET /papers/codes/{code}: public no-example
+  GET /papers/codes/{code}/file: public no-example
+  GET /applications/{application}/commands: logged-in
+  POST /applications/{application}/extensions: officials institute-head
+  POST /applications/{application}/suspension: officials institute-head
+  POST /applications/{application}/resumption: officials institute-head
+  GET /checks/effects: overseers
+  GET /checks/facts: overseers
+  GET /checks/late: overseers
+  GET /checks/papers: overseers
+  GET /checks/reactions: overseers
+  GET /checks/streams: overseers
+  GET /checks/views: overseers
+  GET /facts: overseers
+  GET /facts/{subject}: overseers
+  GET /openings: auditor
+  GET /parked: overseers
+  POST /parked/{reader}/{subject}/retry: operator
+  DELETE /parked/{reader}/{subject}/{fact}: operator
+  GET /records/parked: overseers
+  GET /records/parked/{record}: operator no-example
+  DELETE /records/parked/{record}: operator
+  POST /records/parked/{record}/retry: operator
+  POST /views/{view}/rebuild: operator
+
+intake:
+  GET /installation: public
+  POST /installation/operator: public
+
+  GET /sessions/ways: public
+  POST /sessions: public
+  POST /sessions/certificate: public
+  POST /sessions/challenges: public
+  POST /sessions/renewals: public
+  GET /sessions: logged-in
+  POST /sessions/current/end: logged-in
+  POST /sessions/others/end: logged-in
+  POST /sessions/{session}/end: logged-in
+
+  POST /accounts/claims: public
+  POST /accounts/passwords: public
+  GET /accounts/me: logged-in
+  POST /accounts/me/contact: logged-in
+  POST /accounts/me/password: logged-in
+  POST /accounts/first-codes: clerk*
+
+  GET /accounts: overseers
+  POST /accounts: operator
+  POST /accounts/codes: operator
+  GET /accounts/commands: overseers
+  POST /accounts/searches: overseers
+  GET /accounts/{account}: overseers
+  GET /accounts/{account}/commands: overseers
+  POST /accounts/{account}/codes: operator
+  POST /accounts/{account}/contact: operator
+  POST /accounts/{account}/grants: operator
+  PUT /accounts/{account}/grants: operator
+  POST /accounts/{account}/name: operator
+  POST /accounts/{account}/password: operator
+  POST /accounts/{account}/revocations: operator
+  POST /persons/{account}/erasure: operator
+  GET /posts: overseers
+  GET /people: officials institute-head operator
+
+  GET /executors/{executor}/absences: head
+  POST /executors/{executor}/absences: head
+  POST /executors/{executor}/return: head
+
+  GET /acts: operator
+  POST /acts: operator
+  POST /acts/checks: operator
+  GET /acts/{act}/archive: operator
+  POST /acts/{act}/figures: operator
+  GET /procedures: public
+  GET /procedures/{act}/{procedure}: public
+  GET /procedures/{act}/{procedure}/commands: logged-in
+  POST /procedures/{act}/{procedure}/calls: operator
+  POST /procedures/{act}/{procedure}/takeover: operator
+
+  GET /papers/key: public
+  POST /papers/checks: public
+
+  GET /drafts: applicant*
+  POST /drafts: applicant*
+  GET /drafts/{draft}: applicant
+  GET /drafts/{draft}/commands: applicant
+  GET /drafts/{draft}/documents/{digest}: applicant
+  GET /drafts/{draft}/paper: applicant
+  POST /drafts/{draft}/documents: applicant
+  POST /drafts/{draft}/end: applicant
+  POST /drafts/{draft}/filing: applicant
+  POST /drafts/{draft}/own-data: applicant
+  POST /drafts/{draft}/package: applicant
+  POST /drafts/{draft}/project: applicant
+  POST /drafts/{draft}/representative: applicant
+
+  POST /documents: officials* applicant*
+  POST /applications: officials
+  GET /applications: officials* overseers
+  GET /applications/counts: officials* overseers
+  POST /applications/searches: officials* auditor
+  GET /applications/{application}: file-readers
+  GET /applications/{application}/papers: file-readers
+  GET /applications/{application}/application/paper: file-readers
+  GET /applications/{application}/receipt/paper: file-readers
+  GET /applications/{application}/refusal/paper: file-readers no-example
+  GET /applications/{application}/documents/{digest}: file-readers
+  GET /applications/{application}/receipt: clerk clerk@settlement
+  GET /applications/{application}/facts: head overseers
+  POST /applications/{application}/admission: officials
+  POST /applications/{application}/correction-requests: officials
+  POST /applications/{application}/executor: officials
+  POST /applications/{application}/materials: officials
+  POST /applications/{application}/missed-documents: officials
+  POST /applications/{application}/refusal: officials
+  POST /applications/{application}/documents: applicant officials
+  POST /applications/{application}/brought-documents: applicant clerk clerk@settlement
+  POST /applications/{application}/corrected-documents: applicant clerk clerk@settlement
+  POST /applications/{application}/withdrawal: applicant clerk clerk@settlement
+  POST /applications/{application}/corrections: clerk clerk@settlement
+  POST /applications/{application}/password-code: clerk clerk@settlement
+  POST /applications/{application}/representative: clerk clerk@settlement
+
+  GET /applications/{application}/people: applicant officials auditor
+  GET /applications/{application}/people/repeated: applicant officials auditor
+  GET /applications/{application}/people/struck: applicant officials auditor
+  GET /applications/{application}/people/letters: officials
+  GET /applications/{application}/people/template.xlsx: officials*
+  POST /applications/{application}/people: officials
+  POST /applications/{application}/people/struck: officials
+
+expertise:
+  GET /applications/{application}/papers: file-readers
+  GET /applications/{application}/reports/{step}/paper: file-readers
+  POST /applications/{application}/income: officials
+  POST /applications/{application}/income/corrections: officials
+  POST /applications/{application}/inquiries: officials
+  POST /applications/{application}/passed-papers: officials
+  POST /applications/{application}/reports: officials
+  POST /applications/{application}/reports/corrections: officials
+
+  GET /expertises: executor* head* institute-head* expert* auditor
+  GET /expertises/{application}: executor head institute-head expert auditor
+  POST /expertises/{application}/experts: institute-head
+  POST /expertises/{application}/experts/{expert}/replacement: institute-head
+  POST /expertises/{application}/conclusion: expert
+  POST /expertises/{application}/conclusion/corrections: expert
+  POST /expertises/{application}/conflicts: expert
+  POST /expertises/{application}/opinions: expert
+
+commission:
+  GET /applications/{application}/papers: logged-in
+  GET /waiting: body* head* agency* institute-head* applicant*
+
+  GET /bodies: provider-officials* body* overseers
+  GET /bodies/{body}: provider-officials* body* overseers
+  GET /bodies/commands: overseers
+  GET /bodies/{body}/commands: overseers
+  POST /bodies: operator
+  POST /bodies/{body}/appointments: operator
+  POST /bodies/{body}/reliefs: operator
+
+  GET /convocations: body*
+  GET /convocations/{sitting}: member chair
+  GET /sittings: sitting-readers
+  POST /sittings: provider-officials secretary
+  GET /sittings/{sitting}: sitting-readers
+  GET /sittings/{sitting}/calendar: sitting-readers
+  GET /sittings/{sitting}/commands: logged-in
+  GET /sittings/{sitting}/items/{application}/conclusions: sitting-readers
+  GET /sittings/{sitting}/items/{application}/paper: sitting-readers
+  GET /sittings/{sitting}/protocol: sitting-readers
+  GET /sittings/{sitting}/protocol/paper: sitting-readers
+  WEBSOCKET /sittings/{sitting}/live: sitting-readers
+  POST /sittings/{sitting}/cancellation: provider-officials secretary
+  POST /sittings/{sitting}/postponement: provider-officials secretary
+  POST /sittings/{sitting}/items: provider-officials secretary
+  POST /sittings/{sitting}/items/{application}/removal: provider-officials secretary
+  POST /sittings/{sitting}/items/{application}/transfer: provider-officials secretary
+  POST /sittings/{sitting}/roll-call: secretary
+  POST /sittings/{sitting}/items/{application}/decision: secretary
+  POST /sittings/{sitting}/items/{application}/note: secretary
+  POST /sittings/{sitting}/items/{application}/proposal: secretary
+  POST /sittings/{sitting}/items/{application}/recusals/{member}: body
+  POST /sittings/{sitting}/items/{application}/votes: body
+  POST /sittings/{sitting}/corrections/roll-call: secretary
+  POST /sittings/{sitting}/corrections/{application}/note: secretary
+  POST /sittings/{sitting}/corrections/{application}/reasons: secretary
+  POST /sittings/{sitting}/corrections/{application}/vote: secretary
+  POST /sittings/{sitting}/protocol: secretary
+  POST /sittings/{sitting}/protocol/refusals: secretary
+  POST /sittings/{sitting}/protocol/approval: body
+  POST /sittings/{sitting}/protocol/signatures: body
+
+  GET /determinations/{application}/paper: applicant officials auditor
+  POST /determinations/{application}/grant: officials
+  POST /determinations/{application}/refusal: officials
+  POST /determinations/{application}/corrections/grant: officials
+  POST /determinations/{application}/corrections/refusal: officials
+
+  GET /results/{application}: applicant provider-officials secretary auditor
+  GET /results/{application}/papers/{paper}: applicant provider-officials secretary auditor
+  POST /results/{application}: provider-officials secretary
+  POST /results/{application}/issue: provider-officials secretary
+  POST /results/{application}/registration: provider-officials secretary
+  POST /results/{application}/signature: provider-officials secretary
+
+  GET /contracts/{application}: contract-readers
+  GET /contracts/{application}/paper: contract-readers
+  GET /contracts/{application}/scan: contract-readers no-example
+  POST /contracts/{application}/signatures: applicant head agency institute-head
+  POST /contracts/{application}/paper-signature: clerk
+  POST /contracts/{application}/decline: applicant clerk
+  POST /contracts/{application}/closure: head
+
+  GET /budgets/{provider}/{year}: payment-readers
+  PUT /budgets/{provider}/{year}: head
+  GET /payments: payment-readers*
+  GET /payments/{provider}: payment-readers
+  GET /payments/{provider}/commands: payment-readers
+  GET /payments/{provider}/entitlements: payment-readers
+  GET /payments/{provider}/pay-lists/{number}: account-readers
+  POST /payments/{provider}/pay-lists: executor
+  GET /payments/{provider}/circumstances/template.xlsx: payment-readers
+  POST /payments/{provider}/circumstances: executor
+  POST /payments/{provider}/circumstances/lifted: executor
+  POST /payments/{provider}/circumstances/tables: executor
+
+  GET /entitlements/{entitlement}: payment-readers
+  GET /entitlements/{entitlement}/commands: payment-readers
+  PUT /entitlements/{entitlement}/account: executor
+  POST /entitlements/{entitlement}/payments: executor
+  POST /entitlements/{entitlement}/resumption: executor
+  POST /entitlements/{entitlement}/returns: executor
+  POST /entitlements/{entitlement}/returns/undone: executor
+  POST /entitlements/{entitlement}/sent-back: executor
+  POST /entitlements/{entitlement}/stop: executor
+
+  GET /lists/{application}/pay-list.xlsx: account-readers
+  POST /lists/{application}/payment: officials
+  POST /lists/{application}/sent-back: executor
+
+notification:
+  GET /applications/{application}: summary-readers operator
+  GET /applications/{application}/papers: summary-readers
+  GET /applications/{application}/notices/{notice}/paper: summary-readers
+  POST /applications/{application}/notices: officials
+  GET /letters: body*
+  GET /queues/{role}: workers
+  GET /work: workers
+  WEBSOCKET /work/live: workers
+  GET /terms/next: operator
+
+cabinet:
+  GET /applications: applicant*
+  GET /applications/{application}: applicant
+  GET /applications/{application}/papers: applicant
+  GET /applications/{application}/notices/{notice}/paper: applicant
+  GET /received: applicant*
+  WEBSOCKET /live: applicant summary-readers operator
+
+scoring:
+  GET /parts: evaluation-readers*
+  GET /bodies: evaluation-readers* operator
+  GET /bodies/options: evaluation-readers* operator
+  GET /bodies/roles: evaluation-readers* operator
+  POST /bodies: evaluator operator
+  GET /ranking: sheet-readers*
+  GET /comparison: sheet-readers
+  GET /comparison.svg: sheet-readers
+
+  GET /evaluations: evaluation-readers*
+  GET /evaluations/commands: evaluation-readers*
+  POST /evaluations: evaluator
+  POST /evaluations/openings: evaluator
+  GET /evaluations/{evaluation}: evaluation-readers
+  GET /evaluations/{evaluation}/commands: evaluation-readers
+  GET /evaluations/{evaluation}/facts: evaluation-readers
+  GET /evaluations/{evaluation}/imports: evaluation-readers
+  GET /evaluations/{evaluation}/imports/template.xlsx: evaluation-readers
+  GET /evaluations/{evaluation}/organisations: evaluation-readers
+  GET /evaluations/{evaluation}/organisations/{bin}: evaluation-readers
+  GET /evaluations/{evaluation}/organisations/{bin}/commands: evaluation-readers
+  POST /evaluations/{evaluation}/organisations/{bin}/effects: evaluation-readers
+  GET /evaluations/{evaluation}/sheet: sheet-readers
+  GET /evaluations/{evaluation}/sheet.html: sheet-readers
+  GET /evaluations/{evaluation}/sheet.pdf: sheet-readers
+  GET /evaluations/{evaluation}/sheet.xlsx: sheet-readers
+  GET /evaluations/{evaluation}/sheet/points.svg: sheet-readers
+  GET /evaluations/{evaluation}/whole-sheet.pdf: sheet-readers
+  GET /evaluations/{evaluation}/whole-sheet.xlsx: sheet-readers
+  POST /evaluations/{evaluation}/imports: evaluator evaluated-body reporter
+  POST /evaluations/{evaluation}/organisations: evaluator evaluated-body reporter
+  POST /evaluations/{evaluation}/organisations/{bin}: evaluator evaluated-body reporter
+  POST /evaluations/{evaluation}/agreement: evaluated-body
+  POST /evaluations/{evaluation}/objections: evaluated-body
+  POST /evaluations/{evaluation}/approval: evaluator
+  POST /evaluations/{evaluation}/closing: evaluator
+  POST /evaluations/{evaluation}/computation: evaluator
+  POST /evaluations/{evaluation}/import/abandonment: evaluator
+  POST /evaluations/{evaluation}/objections/{number}/answer: evaluator
+  POST /evaluations/{evaluation}/organisations/{bin}/exclusion: evaluator
+  POST /evaluations/{evaluation}/organisations/{bin}/inclusion: evaluator
+  POST /evaluations/{evaluation}/organisations/{bin}/settlements: evaluator
+  POST /evaluations/{evaluation}/reopening: evaluator
+  POST /evaluations/{evaluation}/sending: evaluator
