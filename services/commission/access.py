@@ -4,10 +4,7 @@ from typing import Annotated
 
 from fastapi import Depends
 
-from shared.case.read_access import (
-    READERS,
-    CasePart,
-)
+from shared.case.read_access import READERS, CasePart
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles

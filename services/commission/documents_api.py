@@ -12,10 +12,7 @@ from services.commission.body.access import load_deciding_body
 from services.commission.contract.api import build_printable_contract
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.contract.handlers import SIGN_CONTRACT_STEP
-from services.commission.determination.api import (
-    build_printable_decision,
-    is_visible_to_applicant,
-)
+from services.commission.determination.api import build_printable_decision, is_visible_to_applicant
 from services.commission.determination.corrections import list_official_decisions
 from services.commission.result.access import load_result_documents, require_result_document_access
 from services.commission.result.api import build_printable_result_document
@@ -24,11 +21,7 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.protocol_api import build_printable_protocol_or_annex
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.read_access import (
-    CasePart,
-    CaseScope,
-    require_reader,
-)
+from shared.case.read_access import CasePart, CaseScope, require_reader
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined, ProtocolDrawn
 from shared.contracts.people import ListPaid

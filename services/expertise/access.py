@@ -6,13 +6,7 @@ from fastapi import Depends
 
 from services.expertise.refusals import NotAnAssignedExpert
 from shared.case.case import Case
-from shared.case.read_access import (
-    READERS,
-    CasePart,
-    CaseScope,
-    can_read,
-    require_reader,
-)
+from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles

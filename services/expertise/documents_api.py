@@ -12,11 +12,7 @@ from shared.calendar.reason import format_day
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
-from shared.case.read_access import (
-    READERS,
-    CasePart,
-    require_read_access,
-)
+from shared.case.read_access import READERS, CasePart, require_read_access
 from shared.case.reports import ReportHistory, collect_reports
 from shared.case.representation import can_act_for_applicant
 from shared.documents.issuing import build_document_location, require_latest_document_version

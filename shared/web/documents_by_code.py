@@ -26,6 +26,7 @@ from shared.web.idempotency import allow_without_idempotency_key
 from shared.web.language import RequestLanguage
 
 ANONYMOUS_ACCOUNT = UUID(int=0)
+ONLY_READS = [Depends(allow_without_idempotency_key)]
 DocumentFinder = Callable[..., Awaitable[PdfDocument]]
 """A function that loads the current state of a document, for a lookup by verification code.
 
@@ -81,7 +82,6 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
     which receives the remaining segments.
     """
     router = APIRouter(prefix=f"{prefix}/papers/codes", tags=["papers"], dependencies=[Depends(allow_anyone)])
-    only_reads = [Depends(allow_without_idempotency_key)]
 
     @router.get("/{code}", name="show", summary="Look up a document by a code in the URL", deprecated=True)
     async def describe_document_by_code(request: Request, code: str, language: RequestLanguage) -> PaperShown:
@@ -103,13 +103,13 @@ def build_document_lookup_router(prefix: str, finders: Mapping[str, DocumentFind
             request, replace(document, code=derive_document_lookup_code(request.app.state.secret, issued.place)), issued
         )
 
-    @router.post("/searches", summary="Look up a document by its verification code", dependencies=only_reads)
+    @router.post("/searches", summary="Look up a document by its verification code", dependencies=ONLY_READS)
     async def look_up_document(request: Request, lookup: DocumentLookup, language: RequestLanguage) -> PaperShown:
         """Return a summary of the document. No login is needed, because a 65-bit code cannot be guessed."""
         return await describe_document_by_code(request, lookup.code, language)
 
     @router.post(
-        "/downloads", summary="Download the current PDF of a document", dependencies=only_reads, **PDF_ROUTE_OPTIONS
+        "/downloads", summary="Download the current PDF of a document", dependencies=ONLY_READS, **PDF_ROUTE_OPTIONS
     )
     async def download_document(request: Request, lookup: DocumentLookup) -> Response:
         return await download_document_by_code(request, lookup.code)

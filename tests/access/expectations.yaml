@@ -107,6 +107,9 @@ intake:
   POST /procedures/{act}/{procedure}/calls: operator
   POST /procedures/{act}/{procedure}/takeover: operator
 
+  GET /policies: head* overseers
+  PUT /providers/{provider}/policies/{name}: operator
+
   GET /papers/key: public
   POST /papers/checks: public
 

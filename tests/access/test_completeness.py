@@ -9,7 +9,19 @@ from reglament.storage.home import InstallationHome
 from tests.access.matrix import Operation, find_section, get_expectation, iter_operations, load_expectations
 from tests.support.apis import build_apis_without_database
 
-SECRET_PARAMETER_WORDS = {"iin", "iban", "name", "email", "phone", "code", "token", "password", "renewal", "secret"}
+SECRET_PARAMETER_WORDS = {
+    "iin",
+    "iban",
+    "surname",
+    "sought",
+    "email",
+    "phone",
+    "code",
+    "token",
+    "password",
+    "renewal",
+    "secret",
+}
 
 
 @pytest.fixture(scope="module")

@@ -1,8 +1,12 @@
 """Tests of the operator routes that every service has, run against intake."""
 
+from datetime import timedelta
+from uuid import uuid4
+
 from httpx import Response
 
-from shared.identity.roles import Role
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.identity.tokens import issue_token
 from shared.kernel.store.event_store import START_POSITION
 from shared.kernel.subscriptions.held_events import EventHoldBackRequest, save_held_back_events
 from shared.pagination import encode_cursor
@@ -20,7 +24,12 @@ class TestDeadLetteredRecord:
         record = await self._create_dead_letter(counter)
         [entry] = (await counter.get("/records/parked", Role.AUDITOR)).json()
         assert (entry["record"], entry["reason"], entry["offset"]) == (record, "not JSON", 7)
-        raw = (await counter.get(f"/records/parked/{record}", Role.OPERATOR)).json()
+        withheld = (await counter.get(f"/records/parked/{record}", Role.OPERATOR)).json()
+        assert (withheld["value"], withheld["withheld"], withheld["topic"]) == (None, True, "ApplicationDecided")
+        grants = (AccountRoleGrant(role=Role.OPERATOR), AccountRoleGrant(role=Role.AUDITOR))
+        token = issue_token(counter.key, account=uuid4(), grants=grants, language="en", lifetime=timedelta(minutes=5))
+        headers = {"Authorization": f"Bearer {token}"}
+        raw = (await counter.client.get(f"{PREFIX}/records/parked/{record}", headers=headers)).json()
         # base64 of "not JSON" and of the byte ff
         assert (raw["value"], raw["headers"]) == ("bm90IEpTT04=", [["ce_id", "/w=="]])
 
@@ -100,7 +109,7 @@ class TestOperatorRouteAccess:
 
     async def test_events_are_shown_as_stored_with_personal_data_encrypted(self, counter: IntakeClient) -> None:
         application = await counter.register_application()
-        [event] = (await counter.get(f"/facts/{application}", Role.OPERATOR, language="ru")).json()
+        [event] = (await counter.get(f"/facts/{application}", Role.AUDITOR, language="ru")).json()
         assert (event["stream"], event["version"], event["origin"]) == (f"intake:{application}", 1, None)
         assert (event["title"], event["readers"]) == (
             "Заявка зарегистрирована",

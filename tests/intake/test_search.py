@@ -151,7 +151,8 @@ class TestRegister:
         assert {response.status_code for response in responses} <= {400, 422}
 
     async def test_register_finds_a_loosely_typed_application_number(self, counter, sample_applications):
-        assert await list_titles(counter, Role.OPERATOR, None, number="krg-2019-3") == [SCHOOL]
+        assert await list_titles(counter, Role.AUDITOR, None, number="krg-2019-3") == [SCHOOL]
+        assert await list_titles(counter, Role.OPERATOR, None, number="krg-2019-3") == [None]
 
     async def test_register_list_contains_no_applicant_names(self, counter, sample_applications):
         assert "Асқар" not in (await counter.get("/applications")).text

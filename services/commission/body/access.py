@@ -5,11 +5,7 @@ from datetime import date
 from uuid import UUID
 
 from services.commission.body.domain import DecidingBody
-from shared.case.read_access import (
-    CasePart,
-    CaseScope,
-    can_read,
-)
+from shared.case.read_access import CasePart, CaseScope, can_read
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, CallerLacksRoleInCommissionOrCouncil
 from shared.kernel.commands.unit_of_work import UnitOfWork

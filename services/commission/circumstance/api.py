@@ -11,11 +11,7 @@ from services.commission.circumstance.commands import CancelReasonToStopBenefits
 from services.commission.circumstance.refusals import InvalidRowsInBenefitStopTable
 from services.commission.entitlement.api import EntitlementId, ExecutorCommandRequest, OfficialOrAuditorCaller
 from services.commission.entitlement.commands import ResumePayments, StopPayments
-from shared.case.read_access import (
-    CasePart,
-    CaseScope,
-    require_reader,
-)
+from shared.case.read_access import CasePart, CaseScope, require_reader
 from shared.tables.check import TableHasInvalidRows
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.body_limit import limit_upload

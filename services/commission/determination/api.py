@@ -18,12 +18,7 @@ from services.commission.determination.domain import OfficialDecision
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.officials import load_official_name
-from shared.case.read_access import (
-    READERS,
-    CasePart,
-    CaseScope,
-    require_reader,
-)
+from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
 from shared.case.representation import can_act_for_applicant
 from shared.contracts.commission import ApplicationDetermined
 from shared.documents.decisions import build_grant_decision_document, build_refusal_document

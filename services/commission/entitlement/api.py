@@ -5,10 +5,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Path, Request
 
-from services.commission.access import (
-    COMMISSION_API_PREFIX,
-    OfficeHeadCommandRequest,
-)
+from services.commission.access import COMMISSION_API_PREFIX, OfficeHeadCommandRequest
 from services.commission.entitlement import handlers, payment_handlers
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.commands import (
@@ -21,12 +18,7 @@ from services.commission.entitlement.commands import (
     SetBudget,
 )
 from services.commission.entitlement.schemas import YearlyBudgetResponse, build_budget_response
-from shared.case.read_access import (
-    READERS,
-    CasePart,
-    CaseScope,
-    require_reader,
-)
+from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles

@@ -10,11 +10,7 @@ from services.commission.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
 from services.commission.payment.available_commands import offer_payer_commands
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payment.schemas import build_payer_response
-from shared.case.read_access import (
-    CasePart,
-    CaseScope,
-    require_reader,
-)
+from shared.case.read_access import CasePart, CaseScope, require_reader
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_request import begin_unit_of_work_for_reading

@@ -16,11 +16,7 @@ from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case
 from shared.case.payment_details import PaymentHoldReason
 from shared.case.payment_status import calculate_debt, get_benefit_stop_reason_titles, is_granted_in_kind
-from shared.case.read_access import (
-    CasePart,
-    CaseScope,
-    can_read,
-)
+from shared.case.read_access import CasePart, CaseScope, can_read
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork

@@ -13,11 +13,7 @@ from services.commission.people.commands import PayListedRecipients, RecordRecip
 from services.commission.people.pay_list import load_pay_list_rows, render_pay_list
 from services.commission.people.schemas import UnbankedPeopleResponse, build_unbanked_people_response
 from shared.case.loading import load_case
-from shared.case.read_access import (
-    CasePart,
-    CaseScope,
-    require_reader,
-)
+from shared.case.read_access import CasePart, CaseScope, require_reader
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_execution import CommandAcceptedResponse

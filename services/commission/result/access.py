@@ -11,13 +11,7 @@ from services.commission.result.domain import ResultDocuments, result_stream_id
 from services.commission.result.refusals import ResultDocumentsNotReady
 from services.commission.sitting.domain import Sitting
 from shared.case.case import Case
-from shared.case.read_access import (
-    READERS,
-    CasePart,
-    CaseScope,
-    can_read,
-    require_reader,
-)
+from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.common import CaseFact
 from shared.identity.roles import Role

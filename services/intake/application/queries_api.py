@@ -15,14 +15,7 @@ from services.intake.application.schemas import ApplicationResponse, build_appli
 from shared.case.case import Case
 from shared.case.corrections import EVENTS_WITH_DOCUMENTS
 from shared.case.loading import load_case
-from shared.case.read_access import (
-    READERS,
-    CasePart,
-    CaseScope,
-    can_read,
-    require_read_access,
-    require_reader,
-)
+from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_read_access, require_reader
 from shared.case.representation import can_act_for_applicant, get_representative, is_filed_by_representative
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import ApplicationRegistered, MaterialsSent

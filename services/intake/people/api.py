@@ -25,12 +25,7 @@ from services.intake.people.template import build_recipient_xlsx_template
 from services.intake.people.upload import RecipientListUpload
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.case.read_access import (
-    READERS,
-    CasePart,
-    CaseScope,
-    require_reader,
-)
+from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
 from shared.case.representation import can_act_for_applicant
 from shared.documents.published import load_document_settings
 from shared.identity.roles import Role

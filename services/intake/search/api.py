@@ -17,11 +17,7 @@ from services.intake.search.schemas import (
     build_page_response,
 )
 from shared.calendar.today import end_of_day
-from shared.case.read_access import (
-    CasePart,
-    list_readable_offices,
-    list_register_roles,
-)
+from shared.case.read_access import CasePart, list_readable_offices, list_register_roles
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.pagination import Page

@@ -9,11 +9,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 from services.intake.search.projections import NO_DEADLINE, ApplicationCounts, SortOrder
 from shared.case.loading import load_regulation_editions
 from shared.case.officials import Official, load_officials
-from shared.case.read_access import (
-    CasePart,
-    CaseScope,
-    can_read,
-)
+from shared.case.read_access import CasePart, CaseScope, can_read
 from shared.contracts.schema_names import published_as
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork

@@ -29,10 +29,7 @@ from services.intake.staff.schemas import (
     build_person_response,
 )
 from shared.case.loading import load_regulation_edition_contents
-from shared.case.read_access import (
-    CasePart,
-    can_read_every_case,
-)
+from shared.case.read_access import CasePart, can_read_every_case
 from shared.identity.digests import derive_one_time_code
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.store.lookups import find_application_numbers

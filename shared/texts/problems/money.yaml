@@ -10,6 +10,7 @@ no-bank-account:
 bank-accounts-withheld:
   title: {kk: "Банк шоттары сіздің рөліңізге көрсетілмейді", ru: "Банковские счета вашей роли не показываются", en: "Bank accounts are not shown to your role"}
   detail: {kk: "Оларды төлем жасайтын қызметкер, басшы және аудитор көреді.", ru: "Их видят сотрудник, который проводит выплаты, руководитель и аудитор.", en: "They are for the official who pays, the head and the auditor."}
+  fix: {kk: "Жауапты орындаушыға немесе басшыға жүгініңіз.", ru: "Обратитесь к ответственному исполнителю или руководителю.", en: "Ask the executor or the head."}
 not-paid-yet:
   title: {kk: "Тізім әлі төлеуге берілген жоқ", ru: "Список ещё не передан к выплате", en: "The list isn't paid yet"}
   fix: {kk: "Алдымен оны төлеуге беріңіз: банк кестесіне кім кіретіні сонда анықталады.", ru: "Сначала передайте его к выплате: тогда определится, кто войдёт в таблицу для банка.", en: "Pay it first. The payment determines who is included in the bank's table."}

@@ -11,10 +11,7 @@ from pydantic import BaseModel, Field, Json
 from pydantic_core import from_json, to_json
 
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_officials
-from shared.case.read_access import (
-    CasePart,
-    can_read_every_case,
-)
+from shared.case.read_access import CasePart, can_read_every_case
 from shared.contracts.intake import ActPapersPublished, CalendarPublished, EditionPublished, FigureSet, PolicySet
 from shared.contracts.schema_names import published_as
 from shared.contracts.scoring import EvaluationApproved, SheetSent
