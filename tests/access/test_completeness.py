@@ -5,9 +5,12 @@ from typing import Any
 import pytest
 from fastapi.routing import APIWebSocketRoute, iter_route_contexts
 
+from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
 from reglament.storage.home import InstallationHome
+from shared.calendar.clock import SystemClock
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import DisabledKeyVault
 from tests.access.matrix import Operation, find_section, get_expectation, iter_operations, load_expectations
-from tests.support.apis import build_apis_without_database
 
 SECRET_PARAMETER_WORDS = {
     "iin",
@@ -26,8 +29,13 @@ SECRET_PARAMETER_WORDS = {
 
 @pytest.fixture(scope="module")
 def apis(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
-    apps = build_apis_without_database(InstallationHome.open(tmp_path_factory.mktemp("home")))
-    return {prefix.split("/")[2]: app for prefix, app in apps.items()}
+    """The APIs by the name in their path. Building them needs no database."""
+    home = InstallationHome.open(tmp_path_factory.mktemp("home"))
+    nodes = [
+        build(EventStore(name, ""), DisabledKeyVault(), SystemClock())
+        for name, build in NODE_BUILDER_BY_SERVICE.items()
+    ]
+    return {prefix.split("/")[2]: api for node in nodes for prefix, api in build_service_apps(node, home).items()}
 
 
 @pytest.fixture(scope="module")
