@@ -56,7 +56,7 @@ class TestReceiptDocument:
         application = await counter.register_application()
         cabinet_code = (await counter.get(f"/applications/{application}/receipt")).json()["code"]
         pdf_text = extract_pdf_text((await counter.get(f"/applications/{application}/receipt/paper")).content)
-        [code] = re.findall(r"grants\.example\.kz/papers/([0-9A-Z-]{15})", pdf_text)
+        [code] = re.findall(r"grants\.example\.kz/papers#([0-9A-Z-]{15})", pdf_text)
         lookup = await counter.client.get(f"{PREFIX}/papers/codes/{code.lower()}", headers={"Accept-Language": "ru"})
         assert lookup.json() == {
             "kind": "receipt",
