@@ -262,6 +262,7 @@ commission:
   GET /entitlements/{entitlement}: payment-readers
   GET /entitlements/{entitlement}/commands: payment-readers
   PUT /entitlements/{entitlement}/account: executor
+  PUT /entitlements/{entitlement}/cash: executor
   POST /entitlements/{entitlement}/payments: executor
   POST /entitlements/{entitlement}/resumption: executor
   POST /entitlements/{entitlement}/returns: executor
@@ -270,6 +271,7 @@ commission:
   POST /entitlements/{entitlement}/stop: executor
 
   GET /lists/{application}/pay-list.xlsx: account-readers
+  GET /lists/{application}/unbanked: payment-readers
   POST /lists/{application}/payment: officials
   POST /lists/{application}/sent-back: executor
 
