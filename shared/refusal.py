@@ -47,6 +47,8 @@ class Refused(Exception):
     """The text that the user must sign digitally, if the request was refused for a missing signature."""
     signer_bin: str | None = None
     """The business id (BIN) of the organisation on whose behalf the user must sign, if a signature is missing."""
+    login_ticket: str | None = None
+    """The ticket for the next step of a login, if the password was right but is not enough."""
 
     _code: ClassVar[str] = "refused"
 
@@ -69,6 +71,11 @@ class Refused(Exception):
     def attach_to_field(self, field: str) -> Self:
         """Set the request body field that this error refers to, replacing the default, and return the error."""
         self.field = field
+        return self
+
+    def attach_ticket(self, ticket: str) -> Self:
+        """Set the ticket with which the caller can continue the login, and return the error."""
+        self.login_ticket = ticket
         return self
 
     @classmethod

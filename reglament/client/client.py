@@ -66,9 +66,13 @@ class Client:
     A read request can pass one to wait until the command's result is visible.
     """
 
-    async def log_in(self, number: str, password: str) -> "Client":
-        """Log in and return a new client for that user, on the same HTTP connection."""
-        return Client(self.http, (await self.session(number=number, password=password))["token"], self.language)
+    async def log_in(self, number: str, password: str, code: str | None = None) -> "Client":
+        """Log in and return a new client for that user, on the same HTTP connection.
+
+        `code` is the TOTP code or a recovery code of an official who has a second factor.
+        """
+        session = await self.session(number=number, password=password, **({"code": code} if code else {}))
+        return Client(self.http, session["token"], self.language)
 
     async def session(self, path: str = "", **given: str) -> dict[str, str]:
         """Log in, or refresh a session if `path` is `/renewals`. Return the new access token and refresh token."""

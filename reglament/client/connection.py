@@ -4,7 +4,7 @@ The target is the installation given to `reglament login`, or else the one runni
 """
 
 import json
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from ipaddress import ip_address
@@ -91,16 +91,28 @@ async def connected(patience: float | None = None) -> AsyncIterator[Client]:
             raise NotServing(f"cannot connect to {url}") from None
 
 
-async def log_in(url: str, number: str, password: str) -> None:
+async def log_in(url: str, number: str, password: str, ask_for_code: Callable[[], str] | None = None) -> None:
     """Log in to the installation at `url` and save the session in a file that only this user can read.
 
-    Raises Answered if the API returns an error, or NotServing if it cannot be reached.
+    `ask_for_code` is called if the account has a second factor. Raises Answered if the API returns an error, or
+    NotServing if it cannot be reached.
     """
     async with opened(url, PATIENCE) as http:
         try:
-            _save_session(url, await Client(http).session(number=number, password=password))
+            _save_session(url, await _open_session(Client(http), number, password, ask_for_code))
         except httpx.TransportError:
             raise NotServing(f"cannot connect to {url}") from None
+
+
+async def _open_session(
+    client: Client, number: str, password: str, ask_for_code: Callable[[], str] | None
+) -> dict[str, str]:
+    try:
+        return await client.session(number=number, password=password)
+    except Answered as error:
+        if error.problem.get("code") != "second-factor-needed" or ask_for_code is None:
+            raise
+        return await client.session("/second-factor", ticket=error.problem["ticket"], code=ask_for_code())
 
 
 async def log_out() -> None:

@@ -13,7 +13,8 @@ from pydantic import BaseModel, Field
 from reglament.demo import legal_clock
 from reglament.demo.demonstration import DemoSession
 from reglament.demo.example_case_loading import UnknownExampleCase, load_example_case
-from reglament.demo.people import DEMO_PASSWORD, DEMO_USERS
+from reglament.demo.login import request_demo_session
+from reglament.demo.people import DEMO_USERS
 from reglament.demo.playback import ExampleCasePlayback
 from reglament.demo.schemas import (
     DemoUserResponse,
@@ -27,8 +28,6 @@ from shared.refusal import NotFound
 from shared.texts.languages import Language, choose_locale
 from shared.web.access import allow_anyone
 from shared.web.idempotency import allow_without_idempotency_key
-
-SESSIONS_PATH = "/api/intake/v1/sessions"
 
 
 @published_as("Begin")
@@ -81,13 +80,13 @@ def _add_demo_user_routes(router: APIRouter, demonstration: DemoSession) -> None
         """Log in as a demo user without a password. The response is the same as for a normal login."""
         if handle not in DEMO_USERS:
             raise NotFound
-        credentials = {"number": DEMO_USERS[handle].number, "password": DEMO_PASSWORD}
+        number = DEMO_USERS[handle].number
         headers = {"Accept-Language": language, "User-Agent": request.headers.get("user-agent", "")}
         async with demonstration.operator_client_with_demo_data(address, language) as operator:
-            response = await operator.http.post(SESSIONS_PATH, json=credentials, headers=headers)
+            response = await request_demo_session(operator.http, number, headers)
             if response.status_code == 401:  # An earlier visitor changed this user's password.
                 await create_accounts(operator, [DEMO_USERS[handle]], ())
-                response = await operator.http.post(SESSIONS_PATH, json=credentials, headers=headers)
+                response = await request_demo_session(operator.http, number, headers)
         return Response(response.content, response.status_code, media_type=response.headers["content-type"])
 
 

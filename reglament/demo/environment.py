@@ -15,7 +15,8 @@ import httpx
 
 from reglament.client.client import Client
 from reglament.demo.form_answers import fill_project_form
-from reglament.demo.people import DEMO_OFFICIALS, DEMO_PASSWORD, make_valid_iin_or_bin
+from reglament.demo.login import log_in_demo_user
+from reglament.demo.people import DEMO_OFFICIALS, make_valid_iin_or_bin
 from reglament.demo.seed_data import (
     create_accounts,
     ensure_commission_or_council_exists,
@@ -70,7 +71,7 @@ class DemoEnvironment:
     async def get_client(self, handle: str) -> Client:
         caller, until = self._clients.get(handle, (None, 0.0))
         if caller is None or monotonic() > until:
-            caller = await self.operator.log_in(self._numbers[handle], DEMO_PASSWORD)
+            caller = await log_in_demo_user(self.operator, self._numbers[handle])
             self._clients[handle] = caller, monotonic() + LOGIN_REUSE_SECONDS
         return caller
 

@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from reglament.client.client import Answered, Client
+from reglament.demo.login import log_in_demo_user
 from reglament.demo.people import COMMISSION_MEMBER_USERNAMES, DEMO_OFFICIALS, DEMO_PASSWORD, DEMO_USERS, DemoUser
 from shared.procedure.act import RegulationEdition
 from shared.procedure.figures import load_reference_amounts
@@ -52,7 +53,7 @@ async def ensure_demo_budgets_exist(operator: Client, edition: RegulationEdition
     """Set the service provider's budget for the given year and for the following year, unless it is already set."""
     if edition.procedure.gives is None or edition.procedure.gives.budget is None:
         return
-    head = await operator.log_in(DEMO_USERS["head"].number, DEMO_PASSWORD)
+    head = await log_in_demo_user(operator, DEMO_USERS["head"].number)
     for year in (day.year, day.year + 1):
         budget = f"/api/commission/v1/budgets/{edition.procedure.provider.code}/{year}"
         try:
@@ -89,7 +90,7 @@ async def ensure_subsistence_minimum_is_set(operator: Client, edition: Regulatio
 
 async def _can_log_in(operator: Client, person: DemoUser) -> bool:
     try:
-        await operator.log_in(person.number, DEMO_PASSWORD)
+        await log_in_demo_user(operator, person.number)
     except Answered as error:
         if error.status != 401:
             raise

@@ -116,6 +116,16 @@ def _format_one_time_code(code: Mapping[str, Any]) -> str:
     return f"{code['code']}\nValid once, for {code['days']} days, at /password. Give it only to the account's owner."
 
 
+@app.command("reset-second-factor")
+def reset_second_factor(account: AccountArgument, as_json: JsonOutputOption = False) -> None:
+    """Remove the second factor of an official who has lost their phone and recovery codes, and end their sessions."""
+    print_result(
+        call_api(lambda client: client.command(f"{ACCOUNTS_PATH}/{account}/second-factor/reset")),
+        as_json,
+        lambda _: "Done. The official can set up a new second factor with their password.",
+    )
+
+
 @app.command("revoke")
 def revoke_roles(account: AccountArgument, role: RolesOption, as_json: JsonOutputOption = False) -> None:
     """Revoke roles from an account. A user who is logged in keeps the roles for a few more minutes."""

@@ -45,11 +45,19 @@ def login(
     url: Annotated[str, typer.Argument(help="Base URL, such as https://reglament.example.kz")],
     as_json: JsonOutputOption = False,
 ) -> None:
-    """Log in to another installation with an IIN or BIN and a password. Later commands go to that installation."""
+    """Log in to another installation with an IIN or BIN and a password. Later commands go to that installation.
+
+    Also prompts for a code if the account has a second factor.
+    """
     from reglament.client.connection import log_in
 
     number = typer.prompt("IIN or BIN", err=True)
-    run_async_or_exit_on_error(log_in(url, number, typer.prompt("Password", hide_input=True, err=True)))
+    password = typer.prompt("Password", hide_input=True, err=True)
+    run_async_or_exit_on_error(
+        log_in(
+            url, number, password, lambda: typer.prompt("Code from the authenticator app, or a recovery code", err=True)
+        )
+    )
     print_result({"url": url}, as_json, lambda t: f"Logged in at {t['url']}.")
 
 

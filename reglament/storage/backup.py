@@ -120,7 +120,10 @@ async def _block_writes(cluster: PostgresCluster, services: tuple[str, ...]) -> 
 def _dump_database(cluster: PostgresCluster, name: str, folder: Path, public_keys: Sequence[Recipient]) -> Path:
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     file = folder / f"{name}.dump"
-    exclusions = ("--exclude-schema=views", *(f"--exclude-table-data={name}" for name in ("sessions", "challenges")))
+    exclusions = (
+        "--exclude-schema=views",
+        *(f"--exclude-table-data={name}" for name in ("sessions", "challenges", "failed_attempts")),
+    )
     command = ("pg_dump", cluster.build_database_dsn(get_database_name(name)), "--format=custom", *exclusions)
     if public_keys:
         file = add_encrypted_suffix(file)

@@ -10,6 +10,8 @@ from typing import Any
 from services.intake.absence.domain import ExecutorAbsences
 from services.intake.account.domain import Account
 from services.intake.account.security_entries import record_account_security_entry
+from services.intake.account.strong_login.domain import SecondFactor
+from services.intake.account.strong_login.publish import record_second_factor_security_entry
 from services.intake.application.domain import Application
 from services.intake.application.publish import application_event_to_integration_events
 from services.intake.people.domain import BenefitRecipientList, RecipientListBatch
@@ -35,6 +37,8 @@ def translate_to_integration_events(
             yield subject, stored_event
     if isinstance(aggregate, Account):
         record_account_security_entry(event, aggregate, work)
+    if isinstance(aggregate, SecondFactor):
+        record_second_factor_security_entry(event, aggregate, work)
     if isinstance(aggregate, Account) and isinstance(event, Account.ContactDetailsSet):
         contact_event = ContactGiven(happened_at=work.now, email=event.email, language=event.language)
         yield str(aggregate.account), contact_event

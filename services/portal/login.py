@@ -11,45 +11,71 @@ from services.portal import eds, session
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.command import render_command_form
 from services.portal.form_signing import ForgedForm
-from services.portal.visit import PortalRequestContext
+from services.portal.second_factor.pages import render_second_factor_step
+from services.portal.visit import SECONDS_PER_YEAR, PortalRequestContext
 
 LOCAL_PATH_PATTERN = re.compile(r"/(?![/\\])[^\s\\]*")
 """Matches a path on this site. Browsers treat a second slash or a backslash as the start of another host."""
+DEVICE_TOKEN_PATTERN = re.compile(r"[0-9a-f.]{1,300}")
+"""Another site on this host may use the same cookie name, and its value must not make the login fail."""
+LOGIN_FORM_FIELDS = ("to", "number", "password", "text", "signature", "step", "ticket", "code")
+SECOND_FACTOR_STEP_BY_ERROR_CODE = {"second-factor-needed": "code", "second-factor-not-set-up": "enrol"}
+API_PATH_BY_SECOND_FACTOR_STEP = {"code": "/sessions/second-factor", "enrol": "/second-factor/confirmations"}
 
 
 async def log_in(visit: PortalRequestContext) -> Response:
     if visit.request.method != "POST":
         return await session.render_login(visit, to=visit.request.query_params.get("to", "/"))
-    form = await visit.request.form()
-    saved_input = {k.removeprefix("kept."): form.getlist(k) for k in form if k.startswith("kept.")}
-    credentials = {name: str(form.get(name, "")) for name in ("to", "number", "password", "text", "signature")}
-    to, number = credentials.pop("to") or "/", "".join(credentials["number"].split())
+    posted = await visit.request.form()
+    saved_input = {k.removeprefix("kept."): posted.getlist(k) for k in posted if k.startswith("kept.")}
+    form = {name: str(posted.get(name, "")) for name in LOGIN_FORM_FIELDS}
+    form |= {"to": form["to"] or "/", "number": "".join(form["number"].split())}
     if "text" in visit.request.query_params:
-        return await eds.signing_request_for_login(visit, number)
-    try:
-        response = await _authenticate(visit, credentials | {"number": number})
-    except ApiError as problem:
-        details = visit.describe_error(problem)
-        return await session.render_login(
-            visit, problem.status, to=to, problem=details, number=number, kept=saved_input
-        )
-    await session.start_session(visit, response.json())
-    return await _restore_interrupted_form(visit, saved_input, to) or visit.redirect(
-        to if LOCAL_PATH_PATTERN.fullmatch(to) else "/"
+        return await eds.signing_request_for_login(visit, form["number"])
+    if form["step"] != "continue":
+        try:
+            tokens = (await _authenticate(visit, form)).json()
+        except ApiError as problem:
+            return await _render_refused_login(visit, problem, form, saved_input)
+        await _start_session_on_this_device(visit, tokens)
+        if codes := tokens.get("recovery_codes"):
+            page = "second_factor/recovery_codes.html"
+            return visit.render_page(page, recovery_codes=codes, to=form["to"], kept=saved_input)
+    return await _restore_interrupted_form(visit, saved_input, form["to"]) or visit.redirect(
+        form["to"] if LOCAL_PATH_PATTERN.fullmatch(form["to"]) else "/"
     )
 
 
-async def _authenticate(visit: PortalRequestContext, credentials: Mapping[str, str]) -> httpx.Response:
-    """Create a session with the certificate signature if there is one, or else with the password."""
-    if not credentials["signature"]:
-        body = {name: credentials[name] for name in ("number", "password")}
-        return await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions", json=body)
-    signed = {
-        "text": credentials["text"],
-        "signature": credentials["signature"],
-        "number": credentials["number"] or None,
-    }
-    return await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/certificate", json=signed)
+async def _authenticate(visit: PortalRequestContext, form: Mapping[str, str]) -> httpx.Response:
+    """Create a session with whichever proof the form has: a signature, a ticket with a code, or a password."""
+    if form["signature"]:
+        signed = {"text": form["text"], "signature": form["signature"], "number": form["number"] or None}
+        return await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/certificate", json=signed)
+    path = API_PATH_BY_SECOND_FACTOR_STEP.get(form["step"])
+    body = {name: form[name] for name in (("ticket", "code") if path else ("number", "password"))}
+    if DEVICE_TOKEN_PATTERN.fullmatch(device := visit.request.cookies.get("device", "")):
+        body["device"] = device
+    return await visit.api.send_request("POST", INTAKE_API_PATH + (path or "/sessions"), json=body)
+
+
+async def _start_session_on_this_device(visit: PortalRequestContext, tokens: dict[str, Any]) -> None:
+    """Start the session, and keep the device token, which outlasts a logout."""
+    await session.start_session(visit, tokens)
+    if tokens.get("device"):
+        visit.cookies["device"] = tokens["device"], SECONDS_PER_YEAR
+
+
+async def _render_refused_login(
+    visit: PortalRequestContext, problem: ApiError, form: Mapping[str, str], saved_input: Mapping[str, list[Any]]
+) -> Response:
+    """Render the step that follows a right password, or else the refused step again with its error."""
+    carried: dict[str, Any] = {"to": form["to"], "kept": saved_input}
+    if next_step := SECOND_FACTOR_STEP_BY_ERROR_CODE.get(problem.details.get("code", "")):
+        return await render_second_factor_step(visit, next_step, problem.details["ticket"], **carried)
+    if form["step"] in API_PATH_BY_SECOND_FACTOR_STEP and problem.status != 401:
+        return await render_second_factor_step(visit, form["step"], form["ticket"], problem, **carried)
+    details = visit.describe_error(problem)
+    return await session.render_login(visit, problem.status, problem=details, number=form["number"], **carried)
 
 
 async def _restore_interrupted_form(

@@ -35,6 +35,7 @@ from services.portal.money import pages as money
 from services.portal.operator import pages as operator
 from services.portal.papers import document_by_verification_code_page, verify_document_page
 from services.portal.search import application_list_page
+from services.portal.second_factor import pages as second_factor
 from services.portal.session import renew_session, serve_page_with_current_token
 from services.portal.sitting import commission_sitting_page, download_commission_sitting_minutes
 from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
@@ -61,6 +62,7 @@ ROUTES: tuple[PageRoute, ...] = (
     *operator.ROUTES,
     *evaluation.ROUTES,
     *money.ROUTES,
+    *second_factor.ROUTES,
     *live.ROUTES,
     ("/", home_page, ()),
     ("/login", log_in, GET_AND_POST),

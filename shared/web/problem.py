@@ -63,6 +63,7 @@ class Problem(BaseModel):
     correlation: str | None = Field(default=None, description="Identifies this request in the logs")
     text: str | None = Field(default=None, description="The text to sign, byte for byte in UTF-8")
     bin: str | None = Field(default=None, description="The organisation for which it is to be signed")
+    ticket: str | None = Field(default=None, description="Continues a login that needs a second factor; keep it secret")
 
 
 def build_problem_response(
@@ -88,6 +89,7 @@ def build_problem_response(
         correlation=None if correlation is None else str(correlation),
         text=refused.text_to_sign,
         bin=refused.signer_bin,
+        ticket=refused.login_ticket,
     )
     body = json.dumps(problem.model_dump(exclude_none=True, by_alias=True), ensure_ascii=False, separators=(",", ":"))
     return Response(

@@ -19,7 +19,7 @@ from tests.architecture.test_services import APPS
 
 UNLISTED_COMMANDS = {
     r"\w+/v1/(parked|records|views)/.*": "the operator's page lists them with the service's state",
-    r"intake/v1/(sessions.*|accounts/claims)": "logging in or out is not part of a case",
+    r"intake/v1/(sessions.*|second-factor/.*|accounts/claims)": "logging in or out is not part of a case",
     r"intake/v1/(accounts/(me|passwords|codes).*|accounts/{account}/(revocations|password)|persons.*)": "no page lists them",
     r"intake/v1/installation/operator": "it is the start page of a new installation",
     r"intake/v1/accounts/searches": "it is a search and changes nothing",

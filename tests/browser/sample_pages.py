@@ -60,6 +60,7 @@ SAMPLE_PAGES = (
     SamplePage("draft", "applicant", "/drafts/{draft}"),
     SamplePage("draft-filing", "applicant", "/drafts/{draft}/file-application"),
     SamplePage("account", "member-1", "/account"),
+    SamplePage("second-factor", "member-1", "/account/second-factor"),
     SamplePage("first-operator", "", "/operator"),
     SamplePage("system", "operator", "/system"),
     SamplePage("policies", "operator", "/policies"),

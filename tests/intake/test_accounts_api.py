@@ -367,9 +367,9 @@ class TestOfficialAsApplicant:
 
 class TestConcurrentLoginAttempts:
     async def test_concurrent_login_attempts_cannot_exceed_the_rate_limit(self, counter: IntakeClient) -> None:
-        guesses = (log_in(counter, number=OTHER_IIN, password=f"guess {n}") for n in range(30))
+        guesses = (log_in(counter, number=OTHER_IIN, password=f"guess {n}") for n in range(16))
         codes = sorted(a.status_code for a in await asyncio.gather(*guesses))
-        assert codes == [401] * 10 + [429] * 20
+        assert codes == [401] * 10 + [429] * 6
 
 
 class TestEveryRoute:

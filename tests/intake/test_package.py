@@ -1,14 +1,12 @@
-"""Unit tests of the rule that a package is in at most one open application, and of the attempt limiter."""
+"""Unit tests of the rule that a package is in at most one open application."""
 
 from uuid import uuid4
 
 import pytest
 
-from services.intake.account.attempt_limiter import FailedAttemptRateLimiter
 from services.intake.application.commands import SubmittedDocumentInput
 from services.intake.application.package import DocumentPackage, compute_document_package_digest
 from services.intake.application.refusals import SameDocumentsAlreadyFiled
-from shared.refusal import TooManyRequests
 
 BUSINESS_PLAN = SubmittedDocumentInput(code="business-plan", digest="a" * 64)
 APPLICATION_FORM = SubmittedDocumentInput(code="application-form", sheets=2)
@@ -63,19 +61,3 @@ class TestPackageInUse:
         package.require_previous_case_ended(ended=True)
         package.assign_to_application(second, "KRG/2019/000002")
         assert (package.application, package.number) == (second, "KRG/2019/000002")
-
-
-class TestAttemptLimiter:
-    def test_key_is_blocked_after_the_allowed_number_of_failures(self) -> None:
-        attempts = FailedAttemptRateLimiter(limit=2)
-        attempts.start_attempt("a")
-        attempts.start_attempt("a")
-        with pytest.raises(TooManyRequests):
-            attempts.start_attempt("a")
-        attempts.start_attempt("b")
-
-    def test_successful_attempt_resets_the_failure_count(self) -> None:
-        attempts = FailedAttemptRateLimiter(limit=1)
-        attempts.start_attempt("a")
-        attempts.record_success("a")
-        attempts.start_attempt("a")

@@ -9,7 +9,6 @@ from uuid import UUID, uuid4
 import pytest
 from httpx import Response
 
-from services.intake.account.attempt_limiter import FailedAttemptRateLimiter
 from services.intake.main import app
 from shared.identity.digests import derive_one_time_code
 from shared.identity.roles import Role
@@ -280,10 +279,7 @@ class TestWhenAPasswordIsChanged:
         assert error["how"] == "Enter at least 10 characters; a password of several words is easy to remember."
 
     async def test_guessing_the_old_password_is_rate_limited(self, device: Device) -> None:
-        codes = [
-            (await device.change_password(old=f"guess {n}")).status_code
-            for n in range(FailedAttemptRateLimiter.limit + 1)
-        ]
+        codes = [(await device.change_password(old=f"guess {n}")).status_code for n in range(11)]
         assert codes == [422] * 10 + [429]
 
     async def test_password_set_by_the_operator_ends_every_session(

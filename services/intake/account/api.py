@@ -15,8 +15,9 @@ from services.intake.access import (
     OperatorCommandRequest,
     OperatorRequestWithoutDryRun,
 )
-from services.intake.account import accounts, certificate_login, commands, devices, erasure, handlers, sessions
-from services.intake.account.login import get_authenticator, get_installation_secret
+from services.intake.account import accounts, certificate_login, commands, erasure, handlers, sessions
+from services.intake.account.attempt_limiter import Attempt, build_caller_attempt, limit_failed_attempts
+from services.intake.account.login import get_authenticator, get_installation_secret, get_login_device
 from services.intake.account.schemas import (
     AccountResponse,
     AccountSelectOption,
@@ -33,7 +34,7 @@ from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import Caller
 from shared.kernel.commands.idempotency import IdempotencyKey
 from shared.kernel.commands.unit_of_work import EventActor, UnitOfWork
-from shared.kernel.store.security_log import SecurityEntryKind
+from shared.kernel.store.security_log import LoginWay, SecurityEntryKind
 from shared.web.access import allow_anyone, allow_roles
 from shared.web.command_execution import CommandAcceptedResponse, execute_command, get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading
@@ -69,10 +70,12 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
     dependencies=[Depends(allow_anyone), Depends(allow_without_idempotency_key), LOGIN_CONCURRENCY_LIMIT],
 )
 async def log_in(request: Request, command: commands.LogIn) -> SessionTokensResponse:
-    device = devices.parse_user_agent(request.headers.get("user-agent", ""))
-    return await get_authenticator(request).log_in(
-        await get_service_node(request).begin_unit_of_work(), command, device
-    )
+    """Log in by password.
+
+    An official with a second factor also sends `code`. Without it, the problem `second-factor-needed` has a `ticket` for
+    `/sessions/second-factor`. The problem `second-factor-not-set-up` has one for `/second-factor/enrolments`.
+    """
+    return await get_authenticator(request).log_in(get_service_node(request), command, get_login_device(request))
 
 
 @router.get(
@@ -101,11 +104,7 @@ async def create_login_challenge(request: Request) -> LoginChallengeResponse:
 async def log_in_by_certificate(
     request: Request, language: RequestLanguage, command: commands.LogInByCertificate
 ) -> SessionTokensResponse:
-    device, node, authenticator = (
-        devices.parse_user_agent(request.headers.get("user-agent", "")),
-        get_service_node(request),
-        get_authenticator(request),
-    )
+    node, authenticator = get_service_node(request), get_authenticator(request)
     number, name = await certificate_login.verify_signed_challenge(
         await node.begin_unit_of_work(), request.app.state.notary, authenticator.secret, command
     )
@@ -115,7 +114,10 @@ async def log_in_by_certificate(
     outcome = await node.execute_command(handler, EventActor(None, Role.APPLICANT))
     work = await node.begin_unit_of_work()
     return await authenticator.start_session(
-        work, await accounts.load_account_by_id(work, UUID(outcome.result)), device
+        work,
+        await accounts.load_account_by_id(work, UUID(outcome.result)),
+        get_login_device(request),
+        LoginWay.CERTIFICATE,
     )
 
 
@@ -211,12 +213,11 @@ async def _run_command_with_attempt_limit(
     request: Request, key: IdempotencyKey, number: str, command: Callable[[UnitOfWork], Awaitable[str]]
 ) -> CommandAcceptedResponse:
     """Run a command that an anonymous caller authorises with a one-time code, limiting failed guesses."""
-    authenticator = get_authenticator(request)
-    attempt_key = f"code:{compute_iin_or_bin_digest(authenticator.secret, number)}"
-    authenticator.attempts.start_attempt(attempt_key)
-    accepted = await execute_command(request, key, EventActor(None, Role.APPLICANT), command)
-    authenticator.attempts.record_success(attempt_key)
-    return accepted
+    work, secret = await get_service_node(request).begin_unit_of_work(), get_installation_secret(request)
+    account = await accounts.find_account_by_iin_or_bin(work, secret, number)
+    attempt = Attempt(LoginWay.CODE, compute_iin_or_bin_digest(secret, number), account.account if account else None)
+    async with limit_failed_attempts(work.store.pool, secret, attempt):
+        return await execute_command(request, key, EventActor(None, Role.APPLICANT), command)
 
 
 @router.get(
@@ -272,11 +273,9 @@ async def set_my_contact_details(
 async def change_my_password(
     request: Request, by: AnyCallerCommandRequest, command: commands.ChangePassword
 ) -> CommandAcceptedResponse:
-    attempts, attempt_key = get_authenticator(request).attempts, f"password:{by.actor_context.account}"
-    attempts.start_attempt(attempt_key)
-    accepted = await by.execute(handlers.change_password, command)
-    attempts.record_success(attempt_key)
-    return accepted
+    pool, attempt = get_service_node(request).store.pool, build_caller_attempt(by.actor_context.caller)
+    async with limit_failed_attempts(pool, get_installation_secret(request), attempt):
+        return await by.execute(handlers.change_password, command)
 
 
 @router.post("/accounts", status_code=201, summary="Open an account, or update an existing one")

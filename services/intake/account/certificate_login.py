@@ -10,6 +10,7 @@ from typing import Any
 from uuid import uuid4
 
 from services.intake.account import accounts
+from services.intake.account.attempt_limiter import record_failed_certificate_login
 from services.intake.account.commands import LogInByCertificate
 from services.intake.account.refusals import LoginChallengeNoLongerValid
 from shared.address import get_public_base_url
@@ -20,6 +21,7 @@ from shared.eds.command_signer import require_certificate_matches_account
 from shared.eds.notary import SignatureVerifier
 from shared.identity.digests import compute_iin_or_bin_digest, compute_keyed_digest
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.refusal import Refused
 
 LOGIN_CHALLENGE_LIFETIME = timedelta(minutes=2)
 MARK_LOGIN_CHALLENGE_USED_SQL = "insert into challenges(once) values($1) on conflict do nothing returning once"
@@ -38,8 +40,19 @@ async def verify_signed_challenge(
     """Verify a signed challenge and return the signer's IIN or BIN and name.
 
     Raise LoginChallengeNoLongerValid if the challenge is invalid, expired or used, or a signature refusal if the signature is
-    invalid.
+    invalid. A refusal is recorded in the security log.
     """
+    try:
+        return await _identify_signer(work, notary, secret, command)
+    except Refused as refusal:
+        account = await accounts.find_account_by_iin_or_bin(work, secret, command.number) if command.number else None
+        await record_failed_certificate_login(work.store.pool, secret, account.account if account else None, refusal)
+        raise
+
+
+async def _identify_signer(
+    work: UnitOfWork, notary: SignatureVerifier, secret: bytes, command: LogInByCertificate
+) -> tuple[str, str]:
     nonce = _read_challenge_nonce(secret, command.text)
     signed = await notary.verify_signature(command.text, command.signature, work.now)
     holder = signed.certificate_holder

@@ -60,9 +60,19 @@ Email = Annotated[
 """A single email address. The pattern excludes characters that could add a second recipient."""
 
 
+SecondFactorCode = Annotated[
+    str, Field(max_length=64, description="A TOTP code or a recovery code", examples=["492039"])
+]
+DeviceToken = Annotated[
+    str | None, Field(max_length=300, description="The `device` of the last login on this device, if there was one")
+]
+
+
 class LogIn(Command):
     number: IinOrBin
     password: str = Field(min_length=1, max_length=200, examples=["correct horse battery"])
+    code: SecondFactorCode = ""
+    device: DeviceToken = None
 
 
 class LogInByCertificate(Command):

@@ -12,7 +12,7 @@ from uuid import UUID
 
 import yaml
 
-from services.intake.account import accounts, credentials, draft_store, sessions
+from services.intake.account import accounts, attempt_limiter, credentials, draft_store, sessions
 from services.intake.account.domain import Account
 from services.intake.account.refusals import (
     ErasureBlockedByActiveBenefit,
@@ -91,6 +91,7 @@ async def delete_personal_data(work: UnitOfWork, account: UUID) -> None:
     await documents.delete_documents(work.store.pool, account)
     await credentials.delete_account_password_hashes(work.store.pool, account)
     await sessions.delete_account_sessions(work.store.pool, account)
+    await attempt_limiter.forget_sources(work.store.pool, account)
     await draft_store.delete_account_drafts(work.store.pool, account)
 
 

@@ -31,8 +31,8 @@ from services.intake.account.refusals import (
     PasswordCodeNotAccepted,
     UnknownAccount,
 )
+from services.intake.account.strong_login.password_rule import reject_weak_password
 from services.intake.numbers import find_application_by_number
-from services.intake.strong_login.password_rule import reject_weak_password
 from shared.case.loading import load_case
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.case.representation import get_representative, is_filed_by_representative

@@ -46,6 +46,9 @@ class SessionTokensResponse(BaseModel):
         description="Refresh token; keep it secret. Exchange it once at `/sessions/renewals`",
         examples=["0f8fad5b-d9cb-469f-a165-70867728950e.0.pYvN3…"],
     )
+    device: str | None = Field(
+        None, description="Send it with the next login, so that the failed attempts of others do not block this device"
+    )
 
 
 @published_as("ChallengeShown")

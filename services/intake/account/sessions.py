@@ -36,8 +36,9 @@ DELETE_IDLE_SESSIONS_SQL = "delete from sessions where used < now() - $1::interv
 DELETE_EXCESS_SESSIONS_SQL = (
     "delete from sessions where id in (select id from sessions where account = $1 order by used desc offset $2)"
 )
-INSERT_SESSION_SQL = """insert into sessions(id, account, credentials, device, browser)
-  values(gen_random_uuid(), $1, array[$2::uuid], $3, $4) returning id"""
+INSERT_SESSION_SQL = """insert into sessions(id, account, credentials, device, browser, way)
+  values(gen_random_uuid(), $1, array[$2::uuid], $3, $4, $5) returning id"""
+SELECT_SESSION_WAY_SQL = "select way from sessions where id = $1"
 SELECT_SESSION_ACCOUNT_SQL = "select account from sessions where id = $1"
 SESSION_IS_ACTIVE_SQL = (
     "account = $1 and $2 = any(credentials) and since > now() - $3::interval and used > now() - $4::interval"
@@ -55,11 +56,11 @@ DELETE_OTHER_SESSIONS_SQL = "delete from sessions where account = $1 and id is d
 DELETE_ACCOUNT_SESSIONS_SQL = "delete from sessions where account = $1"
 
 
-async def create_session(pool: DbPool, account: Account, device: LoginDevice) -> UUID:
+async def create_session(pool: DbPool, account: Account, device: LoginDevice, way: LoginWay) -> UUID:
     """Create a session and return its id. Also delete the sessions of all accounts that have been idle too long."""
     await pool.execute(DELETE_IDLE_SESSIONS_SQL, max(APPLICANT_SESSION_TIMEOUTS[1], OFFICIAL_SESSION_TIMEOUTS[1]))
     session_id: UUID = await pool.fetchval(
-        INSERT_SESSION_SQL, account.account, _get_current_credential_id(account), *device
+        INSERT_SESSION_SQL, account.account, _get_current_credential_id(account), *device, way
     )
     await pool.execute(DELETE_EXCESS_SESSIONS_SQL, account.account, MAX_SESSIONS_PER_ACCOUNT)
     return session_id
@@ -89,6 +90,10 @@ async def fetch_account_id(pool: DbPool, session: UUID | None) -> UUID:
     if account := await pool.fetchval(SELECT_SESSION_ACCOUNT_SQL, session):
         return UUID(str(account))
     raise LoginSessionNoLongerValid
+
+
+async def is_opened_by_password_alone(pool: DbPool, session: UUID) -> bool:
+    return bool(await pool.fetchval(SELECT_SESSION_WAY_SQL, session) == LoginWay.PASSWORD)
 
 
 async def renew_session(pool: DbPool, account: Account, session: UUID, renewal_count: int) -> None:

@@ -8,6 +8,7 @@ from typing import Any
 
 from services.intake.account import api as accounts
 from services.intake.account.domain import Account
+from services.intake.account.strong_login.api import reset_second_factor
 from services.intake.staff import api
 from services.intake.staff.handlers import APPLICANT_AND_REPRESENTATIVE_ROLES
 from services.intake.staff.posts import build_provider_and_office_titles, list_required_staff_positions
@@ -60,6 +61,9 @@ def list_account_commands(
     )
     if account.credential:
         yield code_command
+    yield CandidateCommand(
+        "reset-second-factor", reset_second_factor, path_params, summary_values=code_command.summary_values
+    )
     yield CandidateCommand("call-otherwise", api.correct_account_holder_name, path_params)
     yield CandidateCommand("give-contact", accounts.set_account_contact_details, path_params)
 

@@ -202,7 +202,10 @@ method-not-allowed:
     en: Use one of the methods in the Allow header.
 too-many-requests:
   title: {kk: "Әрекеттер тым жиі қайталанып жатыр", ru: "Слишком много попыток подряд", en: "Too many attempts in a row"}
-  fix: {kk: "Бір минут күтіп, қайталаңыз.", ru: "Подождите минуту и повторите.", en: "Wait a minute, then try again."}
+  fix:
+    kk: "Бес минут күтіп, қайталаңыз. Әрекет өте көп болса, ұзағырақ күтуге тура келеді."
+    ru: "Подождите пять минут и повторите. Если попыток было очень много, ждать придётся дольше."
+    en: "Wait five minutes, then try again. After very many attempts, the wait is longer."
 overloaded:
   title: {kk: "Қазір жүйеде адам тым көп", ru: "Сейчас в системе слишком много людей", en: "The system is very busy just now"}
   fix:

@@ -1,7 +1,7 @@
 """The rule that every new password must meet under the `strong-login` policy, whoever sets it and however."""
 
 from services.intake.account.domain import Account
-from services.intake.strong_login.policy import is_password_rule_enforced
+from services.intake.account.strong_login.policy import is_password_rule_enforced
 from shared.identity.common_passwords import is_password_common
 from shared.identity.guessable import PasswordGuessable, is_password_guessable
 from shared.kernel.commands.unit_of_work import UnitOfWork

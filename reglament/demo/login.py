@@ -1,0 +1,28 @@
+"""Login of demo users, also under the `strong-login` policy."""
+
+import httpx
+
+from reglament.client.client import Answered, Client
+from reglament.demo.people import DEMO_PASSWORD
+from reglament.demo.signing import request_signature
+
+SESSIONS_PATH = "/api/intake/v1/sessions"
+PASSWORD_NOT_ENOUGH_CODES = ("second-factor-needed", "second-factor-not-set-up")
+
+
+async def request_demo_session(http: httpx.AsyncClient, number: str, headers: dict[str, str]) -> httpx.Response:
+    """Log in with the demo password or, if that is not enough, with a certificate of the demo's own authority."""
+    response = await http.post(SESSIONS_PATH, json={"number": number, "password": DEMO_PASSWORD}, headers=headers)
+    if response.status_code != 401 or response.json()["code"] not in PASSWORD_NOT_ENOUGH_CODES:
+        return response
+    text = (await Client(http).session("/challenges"))["text"]
+    signed = {"number": number, "text": text, "signature": await request_signature(http, text, iin=number)}
+    return await http.post(f"{SESSIONS_PATH}/certificate", json=signed, headers=headers)
+
+
+async def log_in_demo_user(client: Client, number: str) -> Client:
+    """Return a client for the demo user with this IIN, with the connection and language of `client`."""
+    response = await request_demo_session(client.http, number, {"Accept-Language": client.language})
+    if response.is_error:
+        raise Answered(response)
+    return Client(client.http, response.json()["token"], client.language)

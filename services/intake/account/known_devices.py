@@ -1,0 +1,37 @@
+"""Device tokens: proof that a browser or program has logged in to an account before.
+
+A token opens nothing. It only gives its device a count of failed attempts of its own, so that nobody else can lock the
+holder out, not even from the same address. One token has an entry for each recent user of a shared desk. A new
+password voids the account's entries.
+"""
+
+import hmac
+import re
+import secrets
+
+from services.intake.account.domain import Account
+from shared.identity.digests import compute_keyed_digest
+
+MAX_ACCOUNTS_PER_DEVICE = 6
+DEVICE_ENTRY_PATTERN = re.compile("[0-9a-f]{48}")
+NONCE_CHARACTERS = 16
+
+
+def find_device_entry(secret: bytes, account: Account | None, token: str | None) -> str | None:
+    """Return the token's entry for this account, or None if the device is unknown to the account."""
+    for entry in DEVICE_ENTRY_PATTERN.findall(token or ""):
+        if account and hmac.compare_digest(entry, _sign_device_entry(secret, account, entry[:NONCE_CHARACTERS])):
+            return str(entry)
+    return None
+
+
+def add_account_to_device_token(secret: bytes, account: Account, token: str | None) -> str:
+    """Return the token with this account's entry first, and without the least recently used entries."""
+    entry = find_device_entry(secret, account, token) or _sign_device_entry(
+        secret, account, secrets.token_hex(NONCE_CHARACTERS // 2)
+    )
+    return ".".join([*dict.fromkeys([entry, *DEVICE_ENTRY_PATTERN.findall(token or "")])][:MAX_ACCOUNTS_PER_DEVICE])
+
+
+def _sign_device_entry(secret: bytes, account: Account, nonce: str) -> str:
+    return nonce + compute_keyed_digest(secret, "device", str(account.account), str(account.credential), nonce)[:32]

@@ -1,0 +1,57 @@
+"""TOTP codes and recovery codes. TOTP follows the system clock, never the clock used for legal deadlines."""
+
+import re
+import secrets
+from base64 import b32decode, b32encode
+from hashlib import sha256
+from textwrap import wrap
+from time import time
+
+from cryptography.hazmat.primitives.hashes import SHA1
+from cryptography.hazmat.primitives.twofactor import InvalidToken
+from cryptography.hazmat.primitives.twofactor.totp import TOTP
+
+from shared.identity.digests import normalize_one_time_code
+
+TOTP_DIGITS = 6
+TOTP_STEP_SECONDS = 30
+TOTP_DRIFT_STEPS = 1
+"""By how many steps a phone's clock, or a slow typist, may differ from the server's clock."""
+RECOVERY_CODES_PER_ACCOUNT = 10
+RECOVERY_CODE_BYTES = 15
+"""A code this long cannot be found from its digest, so the digest needs no salt and no slow hash."""
+
+
+def build_totp(secret: str) -> TOTP:
+    """Return the generator for a base 32 secret, with the only parameters that every authenticator app supports."""
+    return TOTP(b32decode(secret), TOTP_DIGITS, SHA1(), TOTP_STEP_SECONDS)  # noqa: S303 - HMAC-SHA1 is not broken
+
+
+def is_totp_code(code: str) -> bool:
+    """Return True if the text has the form of a TOTP code rather than of a recovery code."""
+    return re.fullmatch("[0-9]*", normalize_one_time_code(code)) is not None
+
+
+def find_totp_step(secret: str, code: str) -> int | None:
+    """Return the time step near the present whose code this is, or None."""
+    totp, typed = build_totp(secret), normalize_one_time_code(code).encode()
+    current_step = int(time()) // TOTP_STEP_SECONDS
+    for step in range(current_step + TOTP_DRIFT_STEPS, current_step - TOTP_DRIFT_STEPS - 1, -1):
+        try:
+            totp.verify(typed, step * TOTP_STEP_SECONDS)
+        except InvalidToken:
+            continue
+        return step
+    return None
+
+
+def create_recovery_codes() -> list[str]:
+    return [
+        "-".join(wrap(b32encode(secrets.token_bytes(RECOVERY_CODE_BYTES)).decode(), 4))
+        for _ in range(RECOVERY_CODES_PER_ACCOUNT)
+    ]
+
+
+def compute_recovery_code_digest(code: str) -> str:
+    """Return the digest under which a recovery code is stored. Case, separators and look-alikes do not matter."""
+    return sha256(normalize_one_time_code(code).encode()).hexdigest()

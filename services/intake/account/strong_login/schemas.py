@@ -1,0 +1,59 @@
+"""Response schemas for the second factor."""
+
+from typing import Annotated
+
+import segno
+from pydantic import BaseModel, Field
+
+from services.intake.account.domain import Account
+from services.intake.account.schemas import SessionTokensResponse
+from services.intake.account.strong_login.codes import build_totp
+
+RecoveryCodes = Annotated[
+    list[str],
+    Field(
+        description="Each replaces a TOTP code once. They are never shown again",
+        examples=[["MZXW-6YTB-ON2G-K4TF-MFZW-K3TE"]],
+    ),
+]
+
+
+class SecondFactorStatusResponse(BaseModel):
+    """The state of the caller's second factor."""
+
+    enrolled: bool = Field(description="A login by password also needs a code")
+    required: bool = Field(description="The `strong-login` policy applies to the caller")
+    recovery_codes_left: int
+
+
+class EnrolmentTicketResponse(BaseModel):
+    """A ticket for `/second-factor/enrolments` and `/second-factor/confirmations`."""
+
+    ticket: str
+
+
+class EnrolmentResponse(BaseModel):
+    """A TOTP secret, in the three forms in which an authenticator app can take it."""
+
+    secret: str = Field(description="In base 32, for typing", examples=["JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP"])
+    uri: str = Field(description="The `otpauth:` link")
+    qr_code: str = Field(description="The link as a QR code: an SVG image in a `data:` URL")
+
+
+class RecoveryCodesResponse(BaseModel):
+    """New recovery codes. The earlier ones no longer work."""
+
+    recovery_codes: RecoveryCodes
+
+
+class EnrolledSessionResponse(SessionTokensResponse):
+    """The session that a confirmed enrolment starts, with the account's recovery codes."""
+
+    recovery_codes: RecoveryCodes
+
+
+def build_enrolment_response(account: Account, totp_secret: str) -> EnrolmentResponse:
+    """Build the response. The app labels the entry with only the last digits of the IIN, as apps sync to clouds."""
+    uri = build_totp(totp_secret).get_provisioning_uri(f"...{(account.number.text or '')[-4:]}", "Reglament")
+    qr_code = segno.make_qr(uri, error="m").svg_data_uri(light="white", omitsize=True)
+    return EnrolmentResponse(secret=totp_secret, uri=uri, qr_code=qr_code)

@@ -1,0 +1,66 @@
+"""Tickets: proof that the caller has just entered an account's password, good for one next step of the login.
+
+A ticket is not a session and opens nothing else. It is not stored. It is signed together with the account's password
+id and the version of its second factor, so it is void once it was used or either of them has changed.
+"""
+
+import hmac
+import re
+import secrets
+from base64 import b32encode
+from datetime import timedelta
+from enum import StrEnum
+from time import time
+from uuid import UUID
+
+from services.intake.account.domain import Account
+from services.intake.account.strong_login.domain import SecondFactor
+from services.intake.account.strong_login.refusals import LoginTicketNoLongerValid
+from shared.identity.digests import compute_keyed_digest
+
+TICKET_LIFETIME = timedelta(minutes=15)
+"""Long enough to install an authenticator app."""
+TICKET_PATTERN = re.compile(
+    r"(?P<payload>(?P<account>[0-9a-f]{32})\.(?P<expiry>[0-9]{1,12})\.[0-9a-f]{32})\.[0-9a-f]{64}"
+)
+TOTP_SECRET_BYTES = 20
+
+
+class TicketPurpose(StrEnum):
+    ENTER_CODE = "enter-code"
+    ENROL = "enrol"
+
+
+def issue_ticket(secret: bytes, purpose: TicketPurpose, account: Account, factor: SecondFactor) -> str:
+    payload = f"{account.account.hex}.{int(time() + TICKET_LIFETIME.total_seconds())}.{secrets.token_hex(16)}"
+    return _sign_ticket(secret, purpose, account, factor, payload)
+
+
+def read_ticket_account(ticket: str) -> UUID:
+    """Return the account that a ticket claims to be for. Raise LoginTicketNoLongerValid if it is malformed or expired."""
+    return UUID(_parse_ticket(ticket)["account"])
+
+
+def verify_ticket(secret: bytes, purpose: TicketPurpose, account: Account, factor: SecondFactor, ticket: str) -> None:
+    """Raise LoginTicketNoLongerValid unless the ticket was issued for this purpose and is still valid."""
+    if not hmac.compare_digest(
+        ticket, _sign_ticket(secret, purpose, account, factor, _parse_ticket(ticket)["payload"])
+    ):
+        raise LoginTicketNoLongerValid
+
+
+def derive_totp_secret(secret: bytes, ticket: str) -> str:
+    """Return the TOTP secret, in base 32, that this ticket enrols. So an unconfirmed secret needs no storage."""
+    return b32encode(bytes.fromhex(compute_keyed_digest(secret, "totp-secret", ticket))[:TOTP_SECRET_BYTES]).decode()
+
+
+def _parse_ticket(ticket: str) -> re.Match[str]:
+    match = TICKET_PATTERN.fullmatch(ticket)
+    if match is None or int(match["expiry"]) < time():
+        raise LoginTicketNoLongerValid
+    return match
+
+
+def _sign_ticket(secret: bytes, purpose: TicketPurpose, account: Account, factor: SecondFactor, payload: str) -> str:
+    state = str(account.credential), str(factor.version)
+    return f"{payload}.{compute_keyed_digest(secret, 'login-ticket', purpose, *state, payload)}"
