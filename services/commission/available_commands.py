@@ -8,6 +8,7 @@ from services.commission.contract.available_commands import offer_contract_comma
 from services.commission.contract.domain import GrantContract, contract_stream_id
 from services.commission.determination.available_commands import offer_grant_or_refuse_commands
 from services.commission.entitlement.domain import Entitlement
+from services.commission.payment.confirmation_commands import add_confirmation_commands
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.people.available_commands import offer_recipient_list_commands
 from services.commission.projections import get_scheduled_sitting, query_commission_case_entries
@@ -44,7 +45,11 @@ async def offer_application_commands(
     offers += await offer_recipient_list_commands(work, case)
     offers += await _offer_decision_and_benefit_commands(work, case, language)
     offers += list_time_limit_commands(case, language)
-    return offers
+    if case.procedure.gives is None:
+        return offers
+    return await add_confirmation_commands(
+        work, caller, case.registered.provider, offers, lambda queued: queued.application == case.application, language
+    )
 
 
 async def _offer_decision_and_benefit_commands(

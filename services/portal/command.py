@@ -22,7 +22,7 @@ from services.portal.forms import (
     build_request_body,
     restore_submitted_values,
 )
-from services.portal.money.pages import ENTITLEMENTS_PATH, PAYMENTS_PATH
+from services.portal.money.pages import CONFIRMATIONS_PATH, ENTITLEMENTS_PATH, PAYMENTS_PATH
 from services.portal.table_errors import group_spreadsheet_errors
 from services.portal.visit import PortalRequestContext
 
@@ -38,6 +38,7 @@ API_PATH_BY_PORTAL_SECTION = {
     "bodies": "/api/commission/v1/bodies",
     "payments": PAYMENTS_PATH,
     "entitlements": ENTITLEMENTS_PATH,
+    "confirmations": CONFIRMATIONS_PATH,
     "sittings": "/api/commission/v1/sittings",
     "evaluations": "/api/scoring/v1/evaluations",
 }
@@ -219,6 +220,8 @@ def _build_success_message(visit: PortalRequestContext, offer: Mapping[str, Any]
 
     For an uploaded table, it says how many organisations were imported.
     """
+    if any(line["format"] == "pending" for line in offer["says"]):
+        return visit.translate("passed-for-confirmation")
     if "organisations" not in result:
         return str(offer["title"])
     return (

@@ -47,6 +47,7 @@ PAGE_PATHS_WITH_COMMAND_FORMS = (
     "/drafts/{draft:uuid}",
     "/payments/{provider}",
     "/entitlements/{entitlement:uuid}",
+    "/confirmations/{confirmation:uuid}",
     "/people",
     "/people/{account:uuid}",
     "/bodies",

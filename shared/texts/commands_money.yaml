@@ -1,4 +1,37 @@
 commands:
+  confirm-request:
+    title: {kk: "Екінші қызметкер ретінде растау", ru: "Подтвердить вторым лицом", en: "Confirm as the second official"}
+    effect:
+      kk: Төмендегіні құжаттармен салыстырыңыз. Растағаннан кейін ол күшіне енеді, ал сіздің растағаныңыз жазылады.
+      ru: Сверьте указанное ниже с документами. После подтверждения это вступит в силу; будет записано, что подтвердили вы.
+      en: Check what is shown below against the documents. It takes effect when you confirm it, and your confirmation is recorded.
+    fields: &request-fields
+      change: {title: {kk: "Не расталады", ru: "Что подтверждается", en: "What is to be confirmed"}}
+      author: {title: {kk: "Кім енгізді", ru: "Кто внёс", en: "Entered by"}}
+      case: {title: {kk: "Іс", ru: "Дело", en: "Case"}}
+      recipient: {title: {kk: "Алушы", ru: "Получатель", en: "Recipient"}}
+      recipients: {title: {kk: "Алушылар саны", ru: "Получателей", en: "Recipients"}}
+      changed_since: {title: {kk: "Кірмейді: тізім жасалғаннан кейін өзгерген", ru: "Не войдут: изменились после составления", en: "Left off: changed since the list was drawn"}}
+      without_account: {title: {kk: "Шоты жоқ адамдар", ru: "Людей без счёта", en: "People without an account"}}
+      unbanked: {title: {kk: "Оларға қалай төленеді", ru: "Как им платят", en: "How they are paid"}}
+      dated: {title: {kk: "Қай күнмен жазылады", ru: "Какой датой будет записано", en: "Recorded as of"}}
+      account: {title: {kk: "Қазіргі деректемелер", ru: "Нынешние реквизиты", en: "Current payment details"}}
+      new_account: {title: {kk: "Жаңа деректемелер", ru: "Новые реквизиты", en: "New payment details"}}
+      sent_to: {title: {kk: "Қайда жіберілген", ru: "Куда отправляли", en: "Sent to"}}
+      month: {title: {kk: "Қай айдікі", ru: "За какой месяц", en: "For which month"}}
+      ground: {title: {kk: "Тоқтату негізі", ru: "Основание прекращения", en: "Ground for stopping"}}
+      why: {title: {kk: "Не болды", ru: "Что произошло", en: "What happened"}}
+      reason: {title: {kk: "Себебі", ru: "Причина", en: "Reason"}}
+      reference:
+        title: {kk: "Банк құжатының нөмірі мен күні", ru: "Номер и дата документа банка", en: "Number and date of the bank's paper"}
+        hint: {kk: "Ақшаның қайтарылғанын көрсететін құжаттың өзінен көшіріңіз.", ru: "Перепишите с самого документа о возврате.", en: "Copy them from the paper that shows the return."}
+  reject-request:
+    title: {kk: "Растамау немесе кері қайтарып алу", ru: "Отклонить или отозвать", en: "Reject or withdraw"}
+    effect:
+      kk: Төмендегі күшіне енбейді. Себебін оны енгізген қызметкер көреді.
+      ru: Указанное ниже не вступит в силу. Причину увидит тот, кто это внёс.
+      en: What is shown below does not take effect. The official who entered it sees your reason.
+    fields: *request-fields
   choose-cash:
     title: {kk: "Қолма-қол ақшамен төлеу", ru: "Платить наличными", en: "Pay in cash from now on"}
     effect:
@@ -82,6 +115,7 @@ commands:
       ru: Сумма снова подлежит выплате. Человек войдёт в платёжный список, когда его счёт введут заново.
       en: The sum becomes due again. This person goes on a pay list once their account has been entered again.
 fields:
+  takes_effect: {title: {kk: "Қашан күшіне енеді", ru: "Когда вступит в силу", en: "Takes effect"}, format: pending}
   payment:
     title: {kk: "Ақшаны қалай алады", ru: "Как получить деньги", en: "How the money is to be paid"}
     hint: {kk: "Көмек тағайындалса. Шотты көрсетіңіз немесе қолма-қол ақшаны таңдаңыз.", ru: "Если помощь назначат. Укажите счёт или выберите наличные.", en: "If money is granted. Enter an account or choose cash."}
@@ -95,6 +129,7 @@ fields:
   recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground for stopping payments is recorded for the applicant"}}
   budget_year: {title: {kk: "Қай жылға", ru: "На какой год", en: "For the year"}}
 values:
+  once-confirmed: {kk: "Екінші қызметкер растағаннан кейін ғана", ru: "Только после подтверждения вторым лицом", en: "Only when a second official confirms it"}
   cash: {kk: "Қолма-қол ақшамен", ru: "Наличными", en: "In cash"}
   stay-due: {kk: "Шоты көрсетілгенше күтеді", ru: "Ждут, пока не укажут счёт", en: "They stay due until an account is entered"}
   mistaken: {kk: "Қате жазылған: тоқтатылғаны қайта төленеді", ru: "Записано по ошибке: прекращённое выплатят", en: "It was a mistake: the stopped payments are made"}

@@ -254,6 +254,8 @@ commission:
   GET /payments/{provider}/entitlements: payment-readers
   GET /payments/{provider}/pay-lists/{number}: account-readers
   POST /payments/{provider}/pay-lists: executor
+  GET /payments/{provider}/confirmations: account-readers
+  GET /payments/{provider}/review: head auditor
   GET /payments/{provider}/circumstances/template.xlsx: payment-readers
   POST /payments/{provider}/circumstances: executor
   POST /payments/{provider}/circumstances/lifted: executor
@@ -269,6 +271,11 @@ commission:
   POST /entitlements/{entitlement}/returns/undone: executor
   POST /entitlements/{entitlement}/sent-back: executor
   POST /entitlements/{entitlement}/stop: executor
+
+  GET /confirmations/{confirmation}: account-readers
+  GET /confirmations/{confirmation}/commands: account-readers
+  POST /confirmations/{confirmation}/approval: executor head
+  POST /confirmations/{confirmation}/rejection: executor head
 
   GET /lists/{application}/pay-list.xlsx: account-readers
   GET /lists/{application}/unbanked: payment-readers

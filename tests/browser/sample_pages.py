@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from playwright.async_api import Page
 
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.environment import FictionalApplicant
+from reglament.demo.environment import FictionalApplicant, make_fictional_iban
 from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.online_filing import fill_draft_application
@@ -15,6 +15,7 @@ from tests.browser.sample_evaluations import CLINIC_BIN, EVALUATION_USERS, creat
 from tests.documents.pdf_text import extract_pdf_text as words_on
 from tests.journeys.conftest import PROCEDURE
 from tests.journeys.installation import Installation
+from tests.journeys.officials import apply_policy
 
 REFUSAL_REASONS = "Сметада есеп жоқ: 3-бет."
 LIST_PROCEDURE = "sozak-2015/memorial-days"
@@ -52,6 +53,8 @@ SAMPLE_PAGES = (
     SamplePage("payments-registry", "executor", "/payments/sozak-social/send-registry"),
     SamplePage("entitlement", "executor", "/entitlements/{share}"),
     SamplePage("entitlement-account", "executor", "/entitlements/{share}/name-account"),
+    SamplePage("confirmation", "head", "/confirmations/{confirmation}"),
+    SamplePage("payment-review", "head", "/payments/sozak-social/review"),
     SamplePage("sitting", "secretary", "/sittings/{sitting}"),
     SamplePage("sitting-vote", "member-1", "/sittings/{sitting}"),
     SamplePage("sitting-command", "member-1", "/sittings/{sitting}/recuse"),
@@ -132,7 +135,7 @@ async def prepare_sample_pages(
         **evaluations,
         "clinic": CLINIC_BIN,
         "listed": list_case.application,
-        "share": await _create_returned_payment(list_case),
+        **await _create_payment_samples(installation, list_case),
         "late": late.application,
         "voted": voted.application,
         "sitting": voted.sitting,
@@ -169,6 +172,18 @@ async def create_paid_list_case(installation: Installation) -> ExampleCaseDriver
     )
     await case.play_all_actions()
     return case
+
+
+async def _create_payment_samples(installation: Installation, list_case: ExampleCaseDriver) -> dict[str, str]:
+    """Give a returned payment another person's account, and draw a pay list for it that waits for confirmation."""
+    share, executor = await _create_returned_payment(list_case), await list_case.stage.get_client("executor")
+    account = {"iban": make_fictional_iban(list_case.applicant.people[1][0])}
+    await executor.put(f"/api/commission/v1/entitlements/{share}/account", account)
+    await installation.wait_until_consistent(f"{list_case.application}:1")
+    payments = "/api/commission/v1/payments/sozak-social"
+    async with apply_policy(installation, "sozak-social", "four-eyes"):
+        await executor.command(f"{payments}/pay-lists", {})
+    return {"share": share, "confirmation": (await executor.get(f"{payments}/confirmations"))["waiting"][-1]["id"]}
 
 
 async def _create_returned_payment(list_case: ExampleCaseDriver) -> str:

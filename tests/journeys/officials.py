@@ -1,7 +1,7 @@
 """Helpers for journeys in which it matters which person an official is, and not only which role they hold."""
 
 from collections.abc import AsyncIterator, Iterable
-from contextlib import asynccontextmanager
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass
 
 from reglament.client.client import Client
@@ -61,12 +61,16 @@ async def play_between(case: ExampleCaseDriver, first: str, stop: str | None = N
         await case.stage.move_demo_clock(case.parse_local_time(acts[names.index(stop)].at))
 
 
+def separate_duties(installation: Installation, provider: str) -> AbstractAsyncContextManager[None]:
+    return apply_policy(installation, provider, "separate-duties")
+
+
 @asynccontextmanager
-async def separate_duties(installation: Installation, provider: str) -> AsyncIterator[None]:
+async def apply_policy(installation: Installation, provider: str, policy: str) -> AsyncIterator[None]:
     """Switch the policy on, and off again afterwards, because the installation is shared."""
 
     async def set_policy(on: bool) -> None:
-        path = f"{INTAKE}/providers/{provider}/policies/separate-duties"
+        path = f"{INTAKE}/providers/{provider}/policies/{policy}"
         await installation.send_ok(installation.operator, path, {"on": on}, method="PUT")
         await installation.wait_until_consistent(POLICIES_SUBJECT)
 

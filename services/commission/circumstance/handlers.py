@@ -4,11 +4,15 @@ Each reason is recorded once. The same commit stops all benefits that the person
 """
 
 from collections.abc import AsyncIterator, Sequence
+from functools import partial
+from uuid import uuid4
 
 from services.commission.circumstance.commands import CancelReasonToStopBenefits
 from services.commission.circumstance.own_benefits import require_no_own_benefit
 from services.commission.circumstance.refusals import GroundIsPermanent
 from services.commission.circumstance.registry import BenefitStopTableEntry
+from services.commission.confirmation.domain import ConfirmationRequest, Proposal
+from services.commission.confirmation.handlers import is_confirmation_required, queue_request, rehearse_command
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.earlier_grants import require_no_overlapping_grant
 from services.commission.entitlement.payee import get_payee
@@ -58,6 +62,31 @@ async def stop_all_entitlements(
         work.save_aggregate(recipient)
         async for case, entitlement in _iter_entitlements(work, recipient):
             await stop_benefit_for_recorded_reasons(work, case, entitlement, [circumstance])
+
+
+async def cancel_reason_or_queue(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, provider: str, command: CancelReasonToStopBenefits
+) -> str:
+    """Cancel a reason to stop benefits or, under the policy `four-eyes`, queue that for a second official.
+
+    For a person without any benefit it releases no money, and no key of theirs could encrypt the request. It then takes
+    effect at once.
+    """
+    cancel = partial(cancel_reason_to_stop_benefits, acting=acting, secret=secret, provider=provider, command=command)
+    if not await is_confirmation_required(work, provider):
+        return await cancel(work)
+    await rehearse_command(work, cancel)
+    mark = compute_person_pseudonym(secret, command.number)
+    benefit = await anext(_iter_entitlements(work, (await load_recipients(work, provider, [mark]))[mark]), None)
+    if benefit is None:
+        return await cancel(work)
+    case, payee = benefit[0], get_payee(*benefit)
+    proposal = Proposal(
+        provider=provider, kind="lifting", target=f"lifting:{payee.person}", application=case.application
+    )
+    body, name = payee.as_personal_data(command.model_dump_json()), payee.as_personal_data(payee.name)
+    await queue_request(work, ConfirmationRequest(uuid4(), proposal, body, name, acting.account, work.now))
+    return provider
 
 
 async def cancel_reason_to_stop_benefits(

@@ -1,28 +1,57 @@
 """Applies a clerk's correction of the applicant's payment details, which is a changed account like any other."""
 
+from uuid import UUID
+
+from services.commission.confirmation.domain import ConfirmationRequest, Proposal
+from services.commission.confirmation.handlers import is_confirmation_required, queue_request
+from services.commission.entitlement.commands import ChooseCashPayment, SetBankAccount
 from services.commission.entitlement.domain import Entitlement, PaymentDetailsChange
+from services.commission.entitlement.four_eyes import KIND_BY_COMMAND_TYPE, make_target
+from services.commission.entitlement.payee import get_applicant_name, get_personal_text_or_empty
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.payment_details import pays_money_to_applicant
-from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetailsChanged
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails, PaymentDetailsChanged
+from shared.contracts.personal import Personal
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 
 
 async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, row: EventRow) -> None:
-    given = ApplicantDetailsGiven.model_validate_json(row.data)
-    if given.corrected_by is None or given.payment is None:
+    """Apply a correction, or queue it for a second official. The request gets the id of the correction's event."""
+    if (clerk := ApplicantDetailsGiven.model_validate_json(row.data).corrected_by) is None:
         return
     case = await load_case(work, row.subject or "")
-    is_applied = any(
-        isinstance(event.body, PaymentDetailsChanged) and event.body.correction == row.id
-        for event in case.events.values()
-    )
-    if not is_applied and pays_money_to_applicant(case.procedure) and work.key_ring.has_key(case.person):
-        payment = work.parse_event(ApplicantDetailsGiven, row).payment
-        assert payment
-        change = PaymentDetailsChange(payment=payment, by=given.corrected_by, happened_at=work.now, correction=row.id)
+    payment = work.parse_event(ApplicantDetailsGiven, row).payment
+    is_relevant = pays_money_to_applicant(case.procedure) and work.key_ring.has_key(case.person)
+    if payment is None or not is_relevant or await _is_correction_handled(work, case, row.id):
+        return
+    if await is_confirmation_required(work, case.registered.provider):
+        await _queue_correction(work, case, payment, row.id, clerk)
+    else:
+        change = PaymentDetailsChange(payment=payment, by=clerk, happened_at=work.now, correction=row.id)
         await apply_corrected_payment_details(work, case, change)
+
+
+async def _is_correction_handled(work: UnitOfWork, case: Case, correction: UUID) -> bool:
+    bodies = (event.body for event in case.events.values())
+    if any(isinstance(body, PaymentDetailsChanged) and body.correction == correction for body in bodies):
+        return True
+    return await work.find_aggregate(ConfirmationRequest, ConfirmationRequest.create_id(correction)) is not None
+
+
+async def _queue_correction(work: UnitOfWork, case: Case, payment: PaymentDetails, request: UUID, clerk: UUID) -> None:
+    command = ChooseCashPayment() if payment.cash else SetBankAccount(iban=get_personal_text_or_empty(payment.iban))
+    proposal = Proposal(
+        provider=case.registered.provider,
+        kind=KIND_BY_COMMAND_TYPE[type(command)],
+        target=make_target(case.application, command),
+        application=case.application,
+        entitlement=case.application,
+        is_correction=True,
+    )
+    body, name = (Personal(person=case.person, text=t) for t in (command.model_dump_json(), get_applicant_name(case)))
+    await queue_request(work, ConfirmationRequest(request, proposal, body, name, clerk, work.now))
 
 
 async def apply_corrected_payment_details(work: UnitOfWork, case: Case, change: PaymentDetailsChange) -> None:

@@ -57,7 +57,7 @@ class RecipientListPersonEntry(BaseModel):
 class PaymentDetailsChange(BaseModel):
     """A change of how a recipient is paid. `PaymentDetailsChanged` describes the fields."""
 
-    model_config = ConfigDict(frozen=True, from_attributes=True)
+    model_config = ConfigDict(frozen=True)
 
     payment: PaymentDetails
     by: UUID

@@ -5,11 +5,11 @@ filed.
 from typing import NamedTuple
 from uuid import UUID
 
-from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.domain import Entitlement, PaymentDetailsChange
 from shared.case.case import Case
 from shared.case.payment_details import PaymentHoldReason, get_payment_details
 from shared.case.payment_status import is_granted_in_kind
-from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.payment_details import PaymentDetails, PaymentDetailsChanged
 from shared.contracts.personal import Personal
 
 
@@ -49,10 +49,26 @@ def get_payee(case: Case, entitlement: Entitlement) -> Payee:
             details,
             get_personal_text_or_empty(listed_person.address),
         )
-    name = case.corrected_fields.get("applicant.name") or get_personal_text_or_empty(applicant.name)
+    name = get_applicant_name(case)
     return Payee(
         case.person, get_personal_text_or_empty(applicant.number), name, details or get_payment_details(case), ""
     )
+
+
+def get_applicant_name(case: Case) -> str:
+    return case.corrected_fields.get("applicant.name") or get_personal_text_or_empty(case.registered.applicant.name)
+
+
+def list_details_changes(case: Case, entitlement: Entitlement | None) -> list[PaymentDetailsChange]:
+    """Return the changes of a recipient's payment details, oldest first.
+
+    Corrections made before the decision are known only to the case, and changes by earlier releases only to the
+    entitlement.
+    """
+    own = entitlement.details_changes if entitlement else []
+    bodies = (event.body for event in sorted(case.events.values(), key=lambda event: event.version))
+    published = (PaymentDetailsChange(**dict(body)) for body in bodies if isinstance(body, PaymentDetailsChanged))
+    return [*(change for change in published if change not in own), *own]
 
 
 def find_hold_reason(case: Case, entitlement: Entitlement) -> PaymentHoldReason | None:

@@ -4,6 +4,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from uuid import UUID
 
+from services.commission.confirmation.handlers import get_confirming_official
 from services.commission.duties import require_may_pay
 from services.commission.entitlement.commands import (
     CancelLastRepayment,
@@ -64,7 +65,12 @@ async def set_payment_details(
             details = PaymentDetails(iban=payee.as_personal_data(iban))
         if details != payee.details or entitlement.has_returned_payment:
             entitlement.set_payment_details(
-                PaymentDetailsChange(payment=details, by=acting.account, happened_at=work.now)
+                PaymentDetailsChange(
+                    payment=details,
+                    by=acting.account,
+                    happened_at=work.now,
+                    confirmed_by=get_confirming_official(acting),
+                )
             )
     return str(key)
 
@@ -102,8 +108,9 @@ def authorize_caller_as_executor(work: UnitOfWork, acting: ActorContext, provide
 
     No act says who pays, so any executor may. Raises CallerLacksRoleInGovernmentOffice.
     """
-    acting.caller.require_service_provider_role(Role.EXECUTOR, provider=provider)
-    acting.set_actor_role(work, Role.EXECUTOR, provider=provider)
+    if not get_confirming_official(acting):
+        acting.caller.require_service_provider_role(Role.EXECUTOR, provider=provider)
+        acting.set_actor_role(work, Role.EXECUTOR, provider=provider)
 
 
 async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case, Entitlement]:

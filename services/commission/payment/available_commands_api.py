@@ -1,13 +1,20 @@
-"""HTTP routes that list the caller's available commands for a provider's payments or for one entitlement."""
+"""HTTP routes that list the caller's available commands for a provider's payments, one entitlement or one
+queued command.
+"""
+
+from uuid import UUID
 
 from fastapi import APIRouter, Request
 
 from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.confirmation.handlers import load_confirmation_request
 from services.commission.entitlement.api import EntitlementId, OfficialOrAuditorCaller
 from services.commission.entitlement.payer import load_payer
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
 from services.commission.payment.api import AWAIT_ENTITLEMENTS_PROJECTION
 from services.commission.payment.available_commands import offer_payer_commands
+from services.commission.payment.confirmation_api import AccountReaderCaller
+from services.commission.payment.confirmation_commands import add_confirmation_commands, offer_request_commands
 from services.commission.payment.entitlement_available_commands import offer_entitlement_commands
 from services.commission.payment.schemas import build_payer_response
 from shared.case.read_access import CasePart, CaseScope, require_reader
@@ -28,11 +35,11 @@ async def list_payment_commands(
     require_reader(caller, CasePart.PAYMENTS, CaseScope(provider))
     work = await begin_unit_of_work_for_reading(request, caller)
     payer = await load_payer(work, provider)
-    return await filter_available_commands(
-        request,
-        offer_payer_commands(payer, await build_payer_response(work, payer, language), language),
-        zone=payer.zone,
+    offers = offer_payer_commands(payer, await build_payer_response(work, payer, language), language)
+    commands = await add_confirmation_commands(
+        work, caller, provider, offers, lambda queued: queued.kind in ("pay-list", "lifting"), language
     )
+    return await filter_available_commands(request, commands, zone=payer.zone)
 
 
 @router.get(
@@ -46,8 +53,18 @@ async def list_entitlement_commands(
     work = await begin_unit_of_work_for_reading(request, caller)
     case, loaded_entitlement = await load_entitlement_with_case(work, entitlement)
     require_reader(caller, CasePart.PAYMENTS, CaseScope(case.registered.provider))
-    return await filter_available_commands(
-        request,
-        offer_entitlement_commands(case, loaded_entitlement, case.calendar.to_local_date(work.now), language),
-        case,
+    offers = offer_entitlement_commands(case, loaded_entitlement, case.calendar.to_local_date(work.now), language)
+    commands = await add_confirmation_commands(
+        work, caller, case.registered.provider, offers, lambda queued: queued.entitlement == entitlement, language
     )
+    return await filter_available_commands(request, commands, case)
+
+
+@router.get("/confirmations/{confirmation}/commands", summary="Commands available to me for this queued command")
+async def list_confirmation_commands(
+    confirmation: UUID, request: Request, caller: AccountReaderCaller, language: RequestLanguage
+) -> list[AvailableCommandResponse]:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    queued = await load_confirmation_request(work, confirmation)
+    require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope(queued.proposal.provider))
+    return await filter_available_commands(request, await offer_request_commands(work, queued, language))

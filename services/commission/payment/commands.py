@@ -1,9 +1,11 @@
-"""The request body of the command that creates a pay list."""
+"""Request bodies of the commands that create a pay list, and that confirm or reject another official's command."""
+
+from typing import Annotated
 
 from pydantic import Field
 
 from shared.contracts.schema_names import published_as
-from shared.web.commands import Command
+from shared.web.commands import Command, NonEmptyInputText
 
 MAX_PAY_LIST_LINES = 1000
 """The maximum number of lines on a pay list, because a pay list is written in one commit."""
@@ -17,3 +19,17 @@ class CreateBankPayList(Command):
     """
 
     most: int = Field(MAX_PAY_LIST_LINES, ge=1, le=MAX_PAY_LIST_LINES)
+
+
+class ConfirmRequest(Command):
+    """Confirms another official's command, which takes effect now."""
+
+    reference: Annotated[NonEmptyInputText, Field(max_length=200)] | None = Field(
+        None, description="The number and date of the bank's paper. Needed for a returned payment"
+    )
+
+
+class RejectRequest(Command):
+    """Rejects a command that waits for confirmation. Its author may withdraw it in the same way."""
+
+    reason: NonEmptyInputText

@@ -9,8 +9,10 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
-from uuid import UUID
+from uuid import UUID, uuid4
 
+from services.commission.confirmation.domain import ConfirmationRequest, Proposal
+from services.commission.confirmation.handlers import is_confirmation_required, queue_request
 from services.commission.duties import require_may_pay
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import find_hold_reason, get_payee
@@ -42,13 +44,33 @@ class DuePayment(NamedTuple):
 async def issue_pay_list(work: UnitOfWork, acting: ActorContext, provider: str, command: CreateBankPayList) -> str:
     """Pay the provider's due entitlements and return the number of the new pay list.
 
+    Under the policy `four-eyes`, the list only exists under that number once a second official has confirmed it.
+
     People without usable payment details are left off and stay due. Raises NoPaymentDue or NobodyCanBePaid.
     """
     authorize_caller_as_executor(work, acting, provider)
     today = (await load_payer(work, provider)).today
-    return await send_payments(
-        work, acting, provider, await select_payments(work, acting, provider, today, command.most)
-    )
+    payments = await select_payments(work, acting, provider, today, command.most)
+    if not await is_confirmation_required(work, provider):
+        return await send_payments(work, acting, provider, payments)
+    versions = {payment.entitlement.key: payment.entitlement.version for payment in payments}
+    proposal = Proposal(provider=provider, kind="pay-list", target="pay-list", pinned_versions=versions)
+    await queue_request(work, ConfirmationRequest(uuid4(), proposal, None, None, acting.account, work.now))
+    return str(len((await load_pay_list_register(work, provider)).lists) + 1)
+
+
+async def load_drawn_payments(work: UnitOfWork, request: ConfirmationRequest, keys: Sequence[UUID]) -> list[DuePayment]:
+    """Return these lines of a pay list that waits for confirmation, with the months that were due when it was drawn.
+
+    A line has no months if its entitlement has changed since then, such as by a stop or a new account. It is left off.
+    """
+    payments = []
+    for case, entitlement in await load_entitlements_with_cases(work, keys):
+        is_unchanged = entitlement.version == request.proposal.pinned_versions[entitlement.key]
+        months = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
+        is_payable = is_unchanged and not get_payee(case, entitlement).is_personal_data_erased
+        payments.append(DuePayment(case, entitlement, months if is_payable else ()))
+    return payments
 
 
 async def select_payments(

@@ -5,6 +5,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
+from services.commission.confirmation.handlers import load_confirmation_queue
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import find_hold_reason, get_payee
@@ -39,6 +40,7 @@ class PayerTotalsResponse(BaseModel):
     payable: str
     owed: str
     counts: dict[projections.EntitlementCategory, int]
+    unconfirmed: int = Field(description="The number of commands that wait for a second official")
 
 
 @published_as("PayListShown")
@@ -105,6 +107,7 @@ async def build_payer_response(work: UnitOfWork, payer: PayingProvider, language
         due=f"{totals['sum']:.2f}",
         payable=f"{totals['payable_sum']:.2f}",
         owed=f"{totals['owed']:.2f}",
+        unconfirmed=len((await load_confirmation_queue(work, payer.code)).waiting),
         counts={part: totals[part] for part in projections.CATEGORY_FILTERS_SQL},
     )
 

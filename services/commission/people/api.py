@@ -35,7 +35,7 @@ async def pay_recipient_list(
     by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)],
     command: PayListedRecipients,
 ) -> CommandAcceptedResponse:
-    return await by.execute(handlers.pay_approved_recipient_list, application, command)
+    return await by.execute(handlers.pay_list_or_queue, application, command)
 
 
 @router.post(

@@ -3,17 +3,27 @@ payment.
 """
 
 from decimal import Decimal
+from functools import partial
 from typing import NamedTuple
-from uuid import UUID
+from uuid import UUID, uuid4
 
+from services.commission.confirmation.domain import ConfirmationRequest, Proposal
+from services.commission.confirmation.handlers import (
+    get_confirming_official,
+    is_confirmation_required,
+    queue_request,
+    rehearse_command,
+)
 from services.commission.duties import require_may_pay
+from services.commission.entitlement.commands import RecordPaymentReturnedByBank
+from services.commission.entitlement.four_eyes import queue_entitlement_command
 from services.commission.entitlement.payee import get_payee
-from services.commission.entitlement.payment_handlers import authorize_caller_as_executor
+from services.commission.entitlement.payment_handlers import (
+    authorize_caller_as_executor,
+    record_payment_returned_by_bank,
+)
 from services.commission.entitlement.updates import (
     load_recipients,
-    reapply_reasons_to_stop_benefit,
-    save_entitlement_and_budget_on_exit,
-    tell_recipient_if_payment_is_held,
 )
 from services.commission.people.commands import PayListedRecipients, RecordRecipientPaymentReturned
 from services.commission.people.domain import GrantedRecipientBatch
@@ -25,6 +35,7 @@ from shared.case.loading import load_case
 from shared.case.payment_status import is_granted_in_kind
 from shared.contracts.commission import ApplicationDetermined
 from shared.contracts.people import PeopleProposed, UnbankedPeopleRule
+from shared.contracts.personal import Personal
 from shared.identity.digests import compute_person_pseudonym
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
@@ -50,6 +61,21 @@ class ListPaymentDue(NamedTuple):
         return chosen or ("stay-due" if 0 < len(self.unbanked) < self.people else None)
 
 
+async def pay_list_or_queue(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: PayListedRecipients
+) -> str:
+    """Pay an approved list or, under the policy `four-eyes`, queue its payment for a second official."""
+    case = await load_case(work, application)
+    pay = partial(pay_approved_recipient_list, acting=acting, application=application, command=command)
+    if not await is_confirmation_required(work, provider := case.registered.provider):
+        return await pay(work)
+    await rehearse_command(work, pay)
+    proposal = Proposal(provider=provider, kind="list-payment", target=f"list:{application}", application=application)
+    body = Personal(person=case.person, text=command.model_dump_json())
+    await queue_request(work, ConfirmationRequest(uuid4(), proposal, body, None, acting.account, work.now))
+    return str(application)
+
+
 async def pay_approved_recipient_list(
     work: UnitOfWork, acting: ActorContext, application: UUID, command: PayListedRecipients
 ) -> str:
@@ -59,8 +85,11 @@ async def pay_approved_recipient_list(
     """
     at, case = command.resolve_action_time(work), await load_case(work, application)
     step = case.get_current_step(PAYMENT_STEP_KIND)
-    case.require_open_step(step.code, acting.caller, at, work.now)
-    await acting.set_event_actor_for_procedure_step(work, case, step, at)
+    if get_confirming_official(acting):
+        case.require_open_step(step.code, None, at, work.now)
+    else:
+        case.require_open_step(step.code, acting.caller, at, work.now)
+        await acting.set_event_actor_for_procedure_step(work, case, step, at)
     await require_may_pay(work, case, acting.account)
     if (due := await calculate_recipient_list_payment(work, case)) is None:
         raise RecipientListStillBeingProcessed
@@ -109,12 +138,11 @@ async def record_list_payment_returned_by_bank(
     if membership is None:
         raise PersonNotPaidThroughRecipientList
     case, share = await load_listed_person_entitlement(work, membership, mark)
-    if (payee := get_payee(case, share)).is_personal_data_erased or not share.paid_months:
+    if get_payee(case, share).is_personal_data_erased or not share.paid_months:
         raise PersonNotPaidThroughRecipientList
-    async with save_entitlement_and_budget_on_exit(work, share):
-        share.record_payment_returned_by_bank(
-            share.paid_months[0], payee.as_personal_data(command.reason), acting.account, work.now
-        )
-    await reapply_reasons_to_stop_benefit(work, case, share)
-    await tell_recipient_if_payment_is_held(work, case, share)
+    work.save_aggregate(share)
+    returned = RecordPaymentReturnedByBank(month=share.paid_months[0], reason=command.reason)
+    if not await is_confirmation_required(work, provider):
+        return await record_payment_returned_by_bank(work, acting, share.key, returned)
+    await queue_entitlement_command(work, acting, case, share, returned)
     return str(share.key)

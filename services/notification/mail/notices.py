@@ -21,6 +21,7 @@ from shared.case.events import get_event_time_sort_key
 from shared.case.loading import load_case
 from shared.contracts.commission import ApplicationDetermined, ContractSigned
 from shared.contracts.intake import ApplicationRefused, PasswordCodeGiven
+from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.result import ResultIssued
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
@@ -29,11 +30,11 @@ from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 
 NEW_EMAIL_ADDRESS_DISTRUST_PERIOD = timedelta(days=30)
-"""How long a clerk's change to an applicant's e-mail address is ignored when sending a password warning.
+"""How long a clerk's change to an applicant's e-mail address is ignored when sending a warning.
 
-The applicant is warned by e-mail when a clerk issues a one-time code for setting their password. A dishonest clerk
-could first change the address to receive that warning. So the warning ignores changes made within this period before
-the code was issued, or later.
+The applicant is warned by e-mail when a clerk issues a one-time code for setting their password, and when
+their payment details change. A dishonest clerk could first change the address to receive that warning. So the warning
+ignores changes made within this period before its event, or later.
 """
 
 
@@ -58,9 +59,9 @@ async def compose_email_to_applicant(
     """
     case = await load_case(work, application)
     event = case.events.get(message)
-    is_code_warning = event is not None and isinstance(event.body, PasswordCodeGiven)
+    is_warning = event is not None and isinstance(event.body, PasswordCodeGiven | PaymentDetailsChanged)
     address, language = await load_applicant_contact(
-        work, case, event.at - NEW_EMAIL_ADDRESS_DISTRUST_PERIOD if event and is_code_warning else None
+        work, case, event.at - NEW_EMAIL_ADDRESS_DISTRUST_PERIOD if event and is_warning else None
     )
     content = next((m for m in build_applicant_messages(case) if m["id"] == str(message)), None)
     if not address or content is None:

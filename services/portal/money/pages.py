@@ -1,30 +1,39 @@
 """Pages about benefit payments.
 
 They show a service provider's recipients (payment due, payments stopped, or owing money back), its payment lists and
-budgets, and one person's entitlement.
+budgets, one person's entitlement, the commands that wait for a second official, and the head's review.
 """
 
 import asyncio
 
 from starlette.responses import Response
 
+from services.portal.api_client import none_if_forbidden_or_not_found
 from services.portal.visit import PageRoute, PortalRequestContext
 
 PAYMENTS_PATH = "/api/commission/v1/payments"
 ENTITLEMENTS_PATH = "/api/commission/v1/entitlements"
+CONFIRMATIONS_PATH = "/api/commission/v1/confirmations"
 ROWS_PER_PAGE = 25
 
 
 async def payments_page(visit: PortalRequestContext) -> Response:
     query, path = visit.request.query_params, f"{PAYMENTS_PATH}/{visit.request.path_params['provider']}"
     part, after = query.get("part", ""), query.get("after")
-    details, rows, commands = await asyncio.gather(
+    details, rows, commands, queue = await asyncio.gather(
         visit.api.get(path, after=after),
         visit.api.get(f"{path}/entitlements", part=part, cursor=query.get("from"), limit=ROWS_PER_PAGE, after=after),
         visit.api.get(f"{path}/commands", after=after),
+        none_if_forbidden_or_not_found(visit.api.get(f"{path}/confirmations")),
     )
     return visit.render_page(
-        "money/payments.html", found=details, part=part, rows=rows["items"], next=rows["next"], commands=commands
+        "money/payments.html",
+        found=details,
+        part=part,
+        rows=rows["items"],
+        next=rows["next"],
+        commands=commands,
+        queue=queue,
     )
 
 
@@ -39,8 +48,24 @@ async def benefit_entitlement_page(visit: PortalRequestContext) -> Response:
     return visit.render_page("money/entitlement.html", found=details, commands=commands)
 
 
+async def confirmation_page(visit: PortalRequestContext) -> Response:
+    path = f"{CONFIRMATIONS_PATH}/{visit.request.path_params['confirmation']}"
+    details, commands = await asyncio.gather(
+        visit.api.get(path, page=visit.request.query_params.get("page")), visit.api.get(f"{path}/commands")
+    )
+    return visit.render_page("money/confirmation.html", found=details, commands=commands)
+
+
+async def payment_review_page(visit: PortalRequestContext) -> Response:
+    provider = visit.request.path_params["provider"]
+    review = await visit.api.get(f"{PAYMENTS_PATH}/{provider}/review", page=visit.request.query_params.get("page"))
+    return visit.render_page("money/review.html", found=review, provider=provider)
+
+
 ROUTES: tuple[PageRoute, ...] = (
     ("/payments/{provider}", payments_page, ()),
     ("/payments/{provider}/pay-lists/{number:int}.xlsx", download_payment_list, ()),
+    ("/payments/{provider}/review", payment_review_page, ()),
+    ("/confirmations/{confirmation:uuid}", confirmation_page, ()),
     ("/entitlements/{entitlement:uuid}", benefit_entitlement_page, ()),
 )

@@ -16,6 +16,9 @@ pay-lists: &pay-list {kk: төлем тізімі, ru: платёжный спи
 pay-list.xlsx: *pay-list
 people: &people {kk: адамдар тізімі, ru: список людей, en: the list of people}
 struck: *people
+unbanked: *people
+confirmations: {kk: растауды күтіп тұрған төлем әрекеті, ru: действие с выплатой на подтверждении, en: a payment command that needs confirmation}
+review: {kk: төлемдерді бақылау, ru: контроль выплат, en: the review of payments}
 letters: {kk: тізімдегі адамдарға хаттар, ru: письма людям из списка, en: letters to the people on the list}
 papers: &paper {kk: басып шығарылатын құжат, ru: документ для печати, en: a printable document}
 paper: *paper

@@ -67,3 +67,15 @@ nobody-can-be-paid:
 ground-is-permanent:
   title: {kk: "Бұл негіз өздігінен жойылмайды", ru: "Это основание не может отпасть", en: "This ground cannot cease to apply"}
   fix: {kk: "Қайтыс болу сияқты түпкілікті негізді тек қате жазылған болса ғана алып тастауға болады.", ru: "Окончательное основание, такое как смерть, можно снять, только если оно записано по ошибке.", en: "A permanent ground, such as death, can be lifted only if it was recorded by mistake."}
+second-official-needed:
+  title: {kk: "Мұны басқа қызметкер растауы керек", ru: "Это должен подтвердить другой сотрудник", en: "Another official must confirm this"}
+  fix: {kk: "Басқа орындаушыдан немесе басшыдан «Төлемдер» бетін ашуды сұраңыз.", ru: "Попросите другого исполнителя или руководителя открыть страницу «Выплаты».", en: "Ask another executor or the head to open the page “Payments”."}
+confirmation-already-closed:
+  title: {kk: "Бұл енді растауды күтпейді", ru: "Это больше не ждёт подтверждения", en: "This no longer waits for confirmation"}
+  fix: {kk: "Ол расталған, қабылданбаған немесе жаңасымен ауыстырылған. «Төлемдер» бетін қайта ашыңыз.", ru: "Запись уже подтвердили, отклонили или заменили новой. Откройте страницу «Выплаты» заново.", en: "It was confirmed, rejected or replaced by a newer entry. Open the page “Payments” again."}
+confirmation-outdated:
+  title: {kk: "Енгізілгеннен бері төлемдер өзгерді", ru: "После внесения записи выплаты изменились", en: "The payments have changed since this was entered"}
+  fix: {kk: "Оны растамаңыз. Әлі қажет болса, орындаушы қайта енгізеді.", ru: "Отклоните запись. Если она ещё нужна, исполнитель внесёт её заново.", en: "Reject it. If it is still needed, the executor enters it again."}
+bank-reference-missing:
+  title: {kk: "Банк құжаты көрсетілмеген", ru: "Не указан документ банка", en: "The bank's paper is not named"}
+  fix: {kk: "Ақшаның қайтарылғанын көрсететін құжаттың нөмірі мен күнін жазыңыз.", ru: "Укажите номер и дату документа о возврате.", en: "Enter the number and date of the paper that shows the return."}

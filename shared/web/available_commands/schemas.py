@@ -67,7 +67,9 @@ class CommandConfirmationValue(BaseModel):
 
     title: str
     value: str
-    format: str | None = Field(description="`money` means an amount in tenge")
+    format: str | None = Field(
+        description="`money` means an amount in tenge; `pending` that a second official must confirm the command"
+    )
 
 
 @published_as("CommandShown")

@@ -1,0 +1,88 @@
+"""Puts a command about money into the queue for a second official, and takes it out again."""
+
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass, field
+from uuid import UUID
+
+from services.commission.confirmation.domain import (
+    ConfirmationQueue,
+    ConfirmationRequest,
+    ConfirmationState,
+    QueuedRequest,
+)
+from services.commission.confirmation.refusals import ConfirmationAlreadyClosed
+from shared.case.policies import Policy, load_policies
+from shared.contracts.personal import Personal
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.web.commands import ActorContext
+
+
+@dataclass(frozen=True, slots=True)
+class ConfirmingContext(ActorContext):
+    """The context in which a command runs when a second official, the `caller`, confirms it.
+
+    The command remains the act of its author, so `account` is the author's. The author's role was checked when the
+    command was sent, and the caller's role before this context is built.
+    """
+
+    author: UUID = field(kw_only=True)
+
+    @property
+    def account(self) -> UUID:
+        return self.author
+
+
+def get_confirming_official(acting: ActorContext) -> UUID | None:
+    return acting.caller.account if isinstance(acting, ConfirmingContext) else None
+
+
+async def is_confirmation_required(work: UnitOfWork, provider: str) -> bool:
+    return (await load_policies(work)).is_on(Policy.FOUR_EYES, provider)
+
+
+async def rehearse_command(work: UnitOfWork, handler: Callable[[UnitOfWork], Awaitable[str]]) -> tuple[str, bool]:
+    """Run a handler in a unit of work that is never committed. Return its result and whether it changed anything.
+
+    A command that would be refused is thus refused to its author, and never reaches the second official.
+    """
+    rehearsal = UnitOfWork(work.store, work.service, work.vault, work.now, work.actor)
+    result = await handler(rehearsal)
+    work.actor = rehearsal.actor
+    return result, bool(rehearsal.pending_rows)
+
+
+async def load_confirmation_queue(work: UnitOfWork, provider: str) -> ConfirmationQueue:
+    stored = await work.find_aggregate(ConfirmationQueue, ConfirmationQueue.create_id(provider))
+    return stored or ConfirmationQueue(provider)
+
+
+async def load_confirmation_request(work: UnitOfWork, request: UUID) -> ConfirmationRequest:
+    return await work.load_aggregate(ConfirmationRequest, ConfirmationRequest.create_id(request))
+
+
+async def queue_request(work: UnitOfWork, request: ConfirmationRequest) -> None:
+    """Save a new request. It replaces a waiting one with the same target, which can then no longer be confirmed."""
+    proposal = request.proposal
+    queue = await load_confirmation_queue(work, proposal.provider)
+    for older in [entry for entry in queue.waiting.values() if entry.target == proposal.target]:
+        replaced = await load_confirmation_request(work, older.request)
+        replaced.close("replaced", None, request.requested_by, work.now)
+        queue.remove_request(older.request, "replaced")
+        work.save_aggregate(replaced)
+    keys = proposal.model_dump(include=set(QueuedRequest.model_fields))
+    queue.add_request(QueuedRequest(request=request.request, **keys))
+    work.save_aggregate(queue)
+    work.save_aggregate(request)
+
+
+async def close_request(
+    work: UnitOfWork, request: ConfirmationRequest, state: ConfirmationState, note: Personal | None, by: UUID
+) -> None:
+    """Close a waiting request. Raises ConfirmationAlreadyClosed if another official closed it a moment ago."""
+    queue = await load_confirmation_queue(work, request.proposal.provider)
+    if request.request not in queue.waiting:
+        raise ConfirmationAlreadyClosed
+    request.close(state, note, by, work.now)
+    queue.remove_request(request.request, state)
+    work.save_aggregate(queue)
+    work.save_aggregate(request)

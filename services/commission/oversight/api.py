@@ -1,0 +1,41 @@
+"""The HTTP route with which the head and the auditor review where a provider's money went."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Query, Request
+
+from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.entitlement.payer import load_payer
+from services.commission.oversight.schemas import PaymentReviewResponse, build_payment_review
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.web.access import allow_roles
+from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
+from shared.web.language import RequestLanguage
+from shared.web.load_shedding import ConcurrencyLimit
+
+REVIEW_CONCURRENCY_LIMIT = ConcurrencyLimit(2, retry_after_seconds=10)
+
+router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["payments"])
+HeadOrAuditorCaller = Annotated[Caller, Depends(allow_roles(Role.HEAD, Role.AUDITOR))]
+
+
+@router.get(
+    "/payments/{provider}/review",
+    summary="Changed accounts, months that were paid repeatedly, and accounts shared by several recipients",
+    dependencies=[Depends(REVIEW_CONCURRENCY_LIMIT)],
+)
+async def review_payments(
+    provider: str,
+    request: Request,
+    caller: HeadOrAuditorCaller,
+    language: RequestLanguage,
+    page: Annotated[int, Query(ge=1, le=100_000)] = 1,
+) -> PaymentReviewResponse:
+    if not caller.has_role(Role.AUDITOR):
+        caller.require_service_provider_role(Role.HEAD, provider=provider)
+    work = await begin_unit_of_work_for_reading(request, caller)
+    payer = await load_payer(work, provider)
+    review = await build_payment_review(work, request.app.state.secret, payer.code, page, language)
+    await log_data_access(request, caller, review.list_applications())
+    return review

@@ -1,0 +1,97 @@
+"""Finds the signs of diverted money among a provider's payments. The event store is searched for each request.
+
+No read model holds accounts or their digests, so the search also covers data of earlier releases, and finds nothing
+about a person whose key was erased.
+"""
+
+import asyncio
+from collections.abc import AsyncIterator, Sequence
+from datetime import timedelta
+from typing import NamedTuple
+from uuid import UUID
+
+from asyncpg import Record
+
+from shared.identity.digests import compute_keyed_digest
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+LIST_SEARCH_PERIOD = timedelta(days=730)
+"""Older lists of people are not searched for shared accounts, because each can have 200,000 lines."""
+BATCHES_PER_QUERY = 20
+APPLICATIONS_SQL = """applications as materialized (
+    select subject as application from events where type = 'ApplicationRegistered' and data::jsonb ->> 'provider' = $1
+  )"""
+PROVIDER_STREAMS_SQL = f"""with {APPLICATIONS_SQL}, entitlements as materialized (
+    select stream, application, substr(stream, length('entitlement:') + 1) as key, data::jsonb #> '{{share,of}}' as listed
+    from events join applications on application = data::jsonb ->> 'application'
+    where stream > 'entitlement:' and stream < 'entitlement;' and version = 1
+  )"""
+CHANGED_DETAILS_SQL = f"""{PROVIDER_STREAMS_SQL} select application::uuid, key::uuid from (
+    select application, key, at from entitlements join events using (stream)
+    where type in ('entitlement.account-named', 'entitlement.details-set')
+    union all
+    select application, application, at from applications join events on subject = application
+    where type = 'PaymentDetailsChanged'
+  ) changes group by application, key order by max(at) desc, key limit $2 offset $3"""
+REPEATED_PAYMENTS_SQL = f"""{PROVIDER_STREAMS_SQL}
+  select application::uuid, key::uuid from entitlements join events using (stream) group by application, key
+  having max(version) filter (where type = 'entitlement.paid') > min(version) filter (where type = 'entitlement.sent-back')
+  order by max(at) filter (where type = 'entitlement.paid') desc, key limit $2 offset $3"""
+ACCOUNT_COLUMNS_SQL = """application::uuid, (account ->> 'person')::uuid as person,
+  account ->> 'sealed' as account, name ->> 'sealed' as name"""
+ENTERED_ACCOUNTS_SQL = f"""{PROVIDER_STREAMS_SQL} select {ACCOUNT_COLUMNS_SQL} from (
+    select application, data::jsonb #> '{{payment,iban}}' as account, null::jsonb as name
+    from applications join events on subject = application
+    where type = 'PaymentDetailsChanged' or type = 'ApplicantDetailsGiven' and data::jsonb ->> 'corrected_by' is null
+    union all
+    select application, coalesce(data::jsonb -> 'account', data::jsonb #> '{{change,payment,iban}}'), listed -> 'name'
+    from entitlements join events using (stream) where type in ('entitlement.account-named', 'entitlement.details-set')
+  ) accounts where account ? 'sealed'"""
+RECENT_BATCHES_SQL = f"""with {APPLICATIONS_SQL}
+  select application || ':' || generate_series(1, (data::jsonb ->> 'parts')::int) as subject
+  from applications join events on subject = application
+  where type = 'PeopleProposed' and (data::jsonb ->> 'happened_at')::timestamptz > $2"""
+LISTED_ACCOUNTS_SQL = f"""select {ACCOUNT_COLUMNS_SQL} from (
+    select split_part(subject, ':', 1) as application, person -> 'account' as account, person -> 'name' as name
+    from events, jsonb_array_elements(data::jsonb -> 'people') person
+    where subject = any($1::text[]) and type = 'PeopleListed'
+  ) accounts where account ? 'sealed'"""
+
+
+class AccountHolder(NamedTuple):
+    """A person for whom an account was given. `name` is encrypted, and None for the applicant of `application`."""
+
+    application: UUID
+    person: UUID
+    account: str
+    name: str | None
+
+
+async def query_recipients(work: UnitOfWork, sql: str, provider: str, limit: int, skip: int) -> list[tuple[UUID, UUID]]:
+    """Run `CHANGED_DETAILS_SQL` or `REPEATED_PAYMENTS_SQL`. Return (application, entitlement key) pairs, newest first."""
+    return [(row["application"], row["key"]) for row in await work.store.pool.fetch(sql, provider, limit, skip)]
+
+
+async def find_shared_accounts(work: UnitOfWork, secret: bytes, provider: str) -> list[list[AccountHolder]]:
+    """Return the holders of each account that was given for several people, largest group first.
+
+    Replaced accounts count too, because a thief may restore the true account after a payment. Accounts are compared by
+    keyed digest, so only a few of them are decrypted at any time.
+    """
+    holders: dict[str, dict[UUID, AccountHolder]] = {}
+    async for rows in _iter_encrypted_accounts(work, provider):
+        keys = await work.vault.load_keys(row["person"] for row in rows)
+        for holder in (AccountHolder(*row) for row in rows):
+            if iban := keys.open(holder.person, holder.account):
+                holders.setdefault(compute_keyed_digest(secret, "account", iban), {})[holder.person] = holder
+        await asyncio.sleep(0)
+    groups = sorted((-len(group), digest) for digest, group in holders.items() if len(group) > 1)
+    return [list(holders[digest].values()) for _, digest in groups]
+
+
+async def _iter_encrypted_accounts(work: UnitOfWork, provider: str) -> AsyncIterator[Sequence[Record]]:
+    pool = work.store.pool
+    yield await pool.fetch(ENTERED_ACCOUNTS_SQL, provider)
+    batches = [row["subject"] for row in await pool.fetch(RECENT_BATCHES_SQL, provider, work.now - LIST_SEARCH_PERIOD)]
+    for start in range(0, len(batches), BATCHES_PER_QUERY):
+        yield await pool.fetch(LISTED_ACCOUNTS_SQL, batches[start : start + BATCHES_PER_QUERY])

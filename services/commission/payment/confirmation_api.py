@@ -1,0 +1,89 @@
+"""HTTP routes with which a second official finds, reads, confirms and rejects queued commands about money."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Query, Request
+
+from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.confirmation.domain import ConfirmationRequest
+from services.commission.confirmation.handlers import load_confirmation_queue, load_confirmation_request
+from services.commission.entitlement.payer import load_payer
+from services.commission.payment import confirming
+from services.commission.payment.commands import ConfirmRequest, RejectRequest
+from services.commission.payment.confirmation_schemas import (
+    ConfirmationQueueResponse,
+    ConfirmationResponse,
+    build_confirmation_response,
+    build_list_item,
+)
+from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
+from shared.identity.tokens import Caller
+from shared.web.access import allow_roles
+from shared.web.command_execution import CommandAcceptedResponse
+from shared.web.command_request import (
+    CommandRequest,
+    begin_unit_of_work_for_reading,
+    command_request_for_roles,
+    log_data_access,
+)
+from shared.web.language import RequestLanguage
+
+MAX_LISTED_REQUESTS = 200
+
+router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["confirmations"])
+AccountReaderCaller = Annotated[Caller, Depends(allow_roles(*READERS[CasePart.BANK_ACCOUNTS]))]
+SecondOfficialRequest = Annotated[CommandRequest, command_request_for_roles(*confirming.CONFIRMING_ROLES)]
+
+
+@router.get("/payments/{provider}/confirmations", summary="The commands that wait for a second official")
+async def list_confirmation_requests(
+    provider: str, request: Request, caller: AccountReaderCaller, language: RequestLanguage
+) -> ConfirmationQueueResponse:
+    require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope(provider))
+    work = await begin_unit_of_work_for_reading(request, caller)
+    zone, queue = (await load_payer(work, provider)).zone, await load_confirmation_queue(work, provider)
+    ids = [*list(queue.waiting)[:MAX_LISTED_REQUESTS], *queue.rejected]
+    await work.prefetch_events((), map(ConfirmationRequest.create_id, ids))
+    items = [await build_list_item(work, await load_confirmation_request(work, id), zone, language) for id in ids]
+    await log_data_access(request, caller, {item.application for item in items if item.application})
+    return ConfirmationQueueResponse(
+        count=len(queue.waiting),
+        waiting=[item for item in items if item.state == "waiting"],
+        rejected=[item for item in items if item.state == "rejected"],
+    )
+
+
+@router.get("/confirmations/{confirmation}", summary="What a queued command will do, with its payees")
+async def get_confirmation_request(
+    confirmation: UUID,
+    request: Request,
+    caller: AccountReaderCaller,
+    language: RequestLanguage,
+    page: Annotated[int, Query(ge=1)] = 1,
+) -> ConfirmationResponse:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    queued = await load_confirmation_request(work, confirmation)
+    require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope(queued.proposal.provider))
+    response = await build_confirmation_response(work, queued, page, language)
+    await log_data_access(
+        request, caller, {line.application for line in (response, *response.lines) if line.application}
+    )
+    return response
+
+
+@router.post(
+    "/confirmations/{confirmation}/approval", status_code=201, summary="Confirm another official's command about money"
+)
+async def confirm_request(
+    confirmation: UUID, by: SecondOfficialRequest, command: ConfirmRequest
+) -> CommandAcceptedResponse:
+    """Runs the queued command. The response is the one that the command would have given without the policy."""
+    return await by.execute(confirming.confirm_request, confirmation, command)
+
+
+@router.post("/confirmations/{confirmation}/rejection", status_code=201, summary="Reject or withdraw a queued command")
+async def reject_request(
+    confirmation: UUID, by: SecondOfficialRequest, command: RejectRequest
+) -> CommandAcceptedResponse:
+    return await by.execute(confirming.reject_request, confirmation, command)

@@ -1,0 +1,84 @@
+"""Offers the commands that confirm or reject a queued command, and marks the commands that will be queued."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import replace
+
+from services.commission.confirmation.domain import ConfirmationRequest, QueuedRequest
+from services.commission.confirmation.handlers import (
+    is_confirmation_required,
+    load_confirmation_queue,
+    load_confirmation_request,
+)
+from services.commission.payment import confirmation_api
+from services.commission.payment.confirmation_values import describe_request
+from services.commission.payment.confirming import CONFIRMING_ROLES
+from services.commission.people.handlers import PAYMENT_STEP_KIND
+from shared.case.loading import load_case
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.commands import get_choice_titles
+from shared.texts.languages import Language
+from shared.web.available_commands.offer import CandidateCommand
+from shared.web.available_commands.step import describe_open_step
+
+QUEUED_COMMAND_NAMES = frozenset(
+    {
+        *("name-account", "choose-cash", "record-sent-back", "record-share-sent-back", "record-payment", "hand-over"),
+        *("record-return", "take-return-back", "take-stop-back", "lift-circumstance", "draw-pay-list", "pay-list"),
+    }
+)
+MAX_OFFERED_REQUESTS = 10
+
+
+async def add_confirmation_commands(
+    work: UnitOfWork,
+    caller: Caller,
+    provider: str,
+    offers: Iterable[CandidateCommand],
+    concerns_resource: Callable[[QueuedRequest], bool],
+    language: Language,
+) -> list[CandidateCommand]:
+    """Return a resource's commands, followed by those for its waiting requests.
+
+    Requests stay in the queue if the policy is switched off, so that none takes effect or is lost unnoticed.
+    """
+    commands = list(offers)
+    if not any(caller.has_role(role, provider=provider) for role in CONFIRMING_ROLES):
+        return commands
+    if any(c.name in QUEUED_COMMAND_NAMES for c in commands) and await is_confirmation_required(work, provider):
+        mark = {"takes_effect": get_choice_titles(["once-confirmed"], language)["once-confirmed"]}
+        commands = [
+            replace(c, summary_values={**c.summary_values, **mark}) if c.name in QUEUED_COMMAND_NAMES else c
+            for c in commands
+        ]
+    waiting = list(filter(concerns_resource, (await load_confirmation_queue(work, provider)).waiting.values()))
+    for entry in waiting[:MAX_OFFERED_REQUESTS]:
+        commands += await offer_request_commands(work, await load_confirmation_request(work, entry.request), language)
+    return commands
+
+
+async def offer_request_commands(
+    work: UnitOfWork, request: ConfirmationRequest, language: Language
+) -> list[CandidateCommand]:
+    if request.state != "waiting":
+        return []
+    proposal, step = request.proposal, None
+    if proposal.kind == "list-payment" and proposal.application:
+        step = describe_open_step(PAYMENT_STEP_KIND, None, [await load_case(work, proposal.application)], language)
+    path_params, values = {"confirmation": request.request}, await describe_request(work, request, language)
+    needs_reference = proposal.kind == "sent-back"
+    confirm = CandidateCommand(
+        "confirm-request",
+        confirmation_api.confirm_request,
+        path_params,
+        preset_fields={} if needs_reference else {"reference": None},
+        schema={"reference": {"type": "string", "minLength": 1, "maxLength": 200}} if needs_reference else {},
+        item=str(request.request),
+        summary_values=values,
+        step=step,
+        explain_any_refusal=True,
+    )
+    reject = CandidateCommand(
+        "reject-request", confirmation_api.reject_request, path_params, item=confirm.item, summary_values=values
+    )
+    return [confirm, reject]

@@ -1,0 +1,115 @@
+"""Describes a queued command, so that the second official sees exactly what would take effect."""
+
+from decimal import Decimal
+
+from services.commission.confirmation.domain import ConfirmationRequest
+from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.payee import get_payee, get_personal_text_or_empty
+from services.commission.entitlement.payer import load_payer
+from services.commission.payment.confirming import parse_queued_command
+from services.commission.payment.handlers import load_drawn_payments
+from services.commission.people.handlers import calculate_recipient_list_payment
+from services.commission.people.pay_list import get_cash_label
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_official_name
+from shared.case.payment_details import get_payment_details
+from shared.case.payment_status import is_granted_in_kind
+from shared.contracts.payment_details import PaymentDetails
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.tables.iban import parse_iban
+from shared.texts.commands import get_choice_titles
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
+
+SummaryValues = dict[str, object]
+
+
+def format_payment_details(details: PaymentDetails | None, language: Language) -> str:
+    """Return the whole account, the word for cash, or a dash if there is neither."""
+    if details and details.cash:
+        return get_cash_label(language)
+    return get_personal_text_or_empty(details.iban if details else None) or UNKNOWN_NAME_PLACEHOLDER
+
+
+async def describe_request(work: UnitOfWork, request: ConfirmationRequest, language: Language) -> SummaryValues:
+    """Return the values to show, by the field names of the command `confirm-request`."""
+    proposal = request.proposal
+    values: SummaryValues = {
+        "change": get_display_name_for_code("confirmations", proposal.kind, language),
+        "author": await load_official_name(work, request.requested_by),
+    }
+    if proposal.application is None:
+        return values | (await _describe_pay_list(work, request) if request.state == "waiting" else {})
+    case = await load_case(work, proposal.application)
+    values["case"] = case.registered.number
+    if request.recipient:
+        values["recipient"] = request.recipient.text or UNKNOWN_NAME_PLACEHOLDER
+    if parse_queued_command(request) is None:
+        return values
+    if proposal.kind == "list-payment":
+        return values | await _describe_list_payment(work, request, case, language)
+    values |= await _describe_command_body(work, request, language)
+    return values | (await _describe_current_state(work, request, case, language) if request.state == "waiting" else {})
+
+
+async def _describe_pay_list(work: UnitOfWork, request: ConfirmationRequest) -> SummaryValues:
+    drawn = await load_drawn_payments(work, request, list(request.proposal.pinned_versions))
+    sums = [payment.entitlement.calculate_sum_for_months(payment.months) for payment in drawn if payment.months]
+    left_off = {"changed_since": len(drawn) - len(sums)} if len(sums) < len(drawn) else {}
+    return {"recipients": len(sums), **left_off, "total": f"{sum(sums, Decimal(0)):.2f}"}
+
+
+async def _describe_list_payment(
+    work: UnitOfWork, request: ConfirmationRequest, case: Case, language: Language
+) -> SummaryValues:
+    if (due := await calculate_recipient_list_payment(work, case)) is None:
+        return {}
+    command = parse_queued_command(request)
+    rule = due.resolve_rule(command.unbanked)
+    people = due.people - (len(due.unbanked) if rule == "stay-due" else 0)
+    values: SummaryValues = {"recipients": people, "total": due.calculate_total(people)}
+    if due.unbanked:
+        values["without_account"] = len(due.unbanked)
+        values |= {"unbanked": get_choice_titles([rule], language)[rule]} if rule else {}
+    return values | ({"dated": case.calendar.to_local_date(command.at)} if command.at else {})
+
+
+async def _describe_command_body(work: UnitOfWork, request: ConfirmationRequest, language: Language) -> SummaryValues:
+    fields, values = dict(parse_queued_command(request)), SummaryValues()
+    if request.proposal.kind in ("account", "cash"):
+        values["new_account"] = parse_iban(fields["iban"]) if fields else get_cash_label(language)
+    if "month" in fields:
+        values["month"] = f"{fields['month']:%m.%Y}"
+    if "sum" in fields:
+        values["total"] = f"{fields['sum']:.2f}"
+    if "ground" in fields:
+        grounds = (await load_payer(work, request.proposal.provider)).stop_grounds
+        values["ground"] = getattr(grounds[fields["ground"]], language)
+    if "why" in fields:
+        values["why"] = get_choice_titles([fields["why"]], language)[fields["why"]]
+    return values | {name: fields[name] for name in ("number", "reason") if name in fields}
+
+
+async def _describe_current_state(
+    work: UnitOfWork, request: ConfirmationRequest, case: Case, language: Language
+) -> SummaryValues:
+    """Return the sum and the account that the command concerns, but does not name itself."""
+    kind, key = request.proposal.kind, request.proposal.entitlement
+    entitlement = await work.find_aggregate(Entitlement, Entitlement.create_id(key)) if key else None
+    details = get_payee(case, entitlement).details if entitlement else get_payment_details(case)
+    account: SummaryValues = {"account": format_payment_details(details, language)}
+    if entitlement and kind == "payment":
+        months = entitlement.get_months_due_for_payment(case.calendar.to_local_date(request.requested_at))
+        total: SummaryValues = {"total": f"{entitlement.calculate_sum_for_months(months):.2f}"}
+        return total if is_granted_in_kind(case) else total | account
+    if entitlement and kind == "sent-back":
+        month = parse_queued_command(request).month.replace(day=1)
+        sent_to = [payment.to for payment in entitlement.sent_payments if payment.month == month]
+        return {
+            "total": entitlement.gives.sum,
+            "sent_to": tuple(format_payment_details(to, language) for to in sent_to),
+        }
+    if entitlement and kind == "repayment-undone" and entitlement.repayments:
+        return {"total": f"{entitlement.repayments[-1]:.2f}"}
+    return account if kind in ("account", "cash") else {}

@@ -1,0 +1,143 @@
+"""Command handlers with which a second official confirms or rejects a command about money.
+
+A confirmed command runs through its ordinary handler, so every rule is checked again on the current state.
+"""
+
+from typing import Any
+from uuid import UUID
+
+from services.commission.circumstance.commands import CancelReasonToStopBenefits
+from services.commission.circumstance.handlers import cancel_reason_to_stop_benefits
+from services.commission.circumstance.manual_stops import resume_payments
+from services.commission.confirmation.domain import ConfirmationKind, ConfirmationRequest
+from services.commission.confirmation.handlers import ConfirmingContext, close_request, load_confirmation_request
+from services.commission.confirmation.refusals import BankReferenceMissing, ConfirmationOutdated
+from services.commission.entitlement import payment_handlers
+from services.commission.entitlement.corrections import apply_corrected_payment_details
+from services.commission.entitlement.domain import PaymentDetailsChange
+from services.commission.entitlement.four_eyes import KIND_BY_COMMAND_TYPE, EntitlementHandler
+from services.commission.payment.commands import ConfirmRequest, RejectRequest
+from services.commission.payment.handlers import load_drawn_payments, send_payments
+from services.commission.people.commands import PayListedRecipients
+from services.commission.people.handlers import pay_approved_recipient_list
+from shared.case.loading import load_case
+from shared.case.parties import require_caller_not_party
+from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.personal import Personal
+from shared.identity.roles import Role
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.vault import derive_provider_encryption_key_id
+from shared.web.command_execution import build_event_actor
+from shared.web.commands import ActorContext
+
+CONFIRMING_ROLES = (Role.EXECUTOR, Role.HEAD)
+COMMAND_TYPE_BY_KIND: dict[ConfirmationKind, type[Any]] = {
+    **{kind: command_type for command_type, kind in KIND_BY_COMMAND_TYPE.items()},
+    "lifting": CancelReasonToStopBenefits,
+    "list-payment": PayListedRecipients,
+}
+ENTITLEMENT_HANDLER_BY_KIND: dict[ConfirmationKind, EntitlementHandler[Any]] = {
+    "account": payment_handlers.set_payment_details,
+    "cash": payment_handlers.set_payment_details,
+    "sent-back": payment_handlers.record_payment_returned_by_bank,
+    "payment": payment_handlers.record_payment,
+    "repayment": payment_handlers.record_repayment,
+    "repayment-undone": payment_handlers.undo_repayment,
+    "resumption": resume_payments,
+}
+
+
+def parse_queued_command(request: ConfirmationRequest) -> Any:
+    """Return the request's command, or None for a pay list and after the erasure of the recipient's data."""
+    text = request.command.text if request.command else None
+    return COMMAND_TYPE_BY_KIND[request.proposal.kind].model_validate_json(text) if text else None
+
+
+async def confirm_request(work: UnitOfWork, acting: ActorContext, request_id: UUID, command: ConfirmRequest) -> str:
+    """Run the queued command and return its result.
+
+    Raises SecondOfficialNeeded, ConfirmationAlreadyClosed, ConfirmationOutdated, BankReferenceMissing or any refusal of
+    the command itself.
+    """
+    request = await _load_request_for_official(work, acting, request_id)
+    request.require_may_confirm(acting.account)
+    confirming = ConfirmingContext(acting.caller, None, acting.secret, author=request.requested_by)
+    result = await _run_queued_command(work, confirming, request)
+    if request.proposal.kind == "sent-back" and not command.reference:
+        raise BankReferenceMissing
+    await close_request(work, request, "confirmed", await _build_note(work, request, command.reference), acting.account)
+    return result
+
+
+async def reject_request(work: UnitOfWork, acting: ActorContext, request_id: UUID, command: RejectRequest) -> str:
+    """Close the request without running its command. Raises ConfirmationAlreadyClosed."""
+    request = await _load_request_for_official(work, acting, request_id)
+    request.require_waiting()
+    await close_request(work, request, "rejected", await _build_note(work, request, command.reason), acting.account)
+    return str(request_id)
+
+
+async def _load_request_for_official(work: UnitOfWork, acting: ActorContext, request_id: UUID) -> ConfirmationRequest:
+    """Load a request for an executor or the head of its provider who is no party to its case."""
+    request = await load_confirmation_request(work, request_id)
+    work.actor = build_event_actor(acting.caller, *CONFIRMING_ROLES, provider=request.proposal.provider)
+    if application := request.proposal.application:
+        await require_caller_not_party(work, acting.identity, await load_case(work, application))
+    return request
+
+
+async def _build_note(work: UnitOfWork, request: ConfirmationRequest, text: str | None) -> Personal | None:
+    """Encrypt an official's note with the recipient's key, or with the provider's if the request has no recipient."""
+    if text is None:
+        return None
+    if request.command and request.command.text:
+        return Personal(person=request.command.person, text=text)
+    key = derive_provider_encryption_key_id(request.proposal.provider)
+    await work.load_person_keys([key])
+    return Personal(person=key, text=text)
+
+
+async def _run_queued_command(work: UnitOfWork, acting: ConfirmingContext, request: ConfirmationRequest) -> str:
+    proposal, command = request.proposal, parse_queued_command(request)
+    if proposal.kind == "pay-list":
+        drawn = await load_drawn_payments(work, request, list(proposal.pinned_versions))
+        if not (payments := [payment for payment in drawn if payment.months]):
+            raise ConfirmationOutdated
+        return await send_payments(work, acting, proposal.provider, payments)
+    if command is None or proposal.application is None:
+        raise ConfirmationOutdated
+    if proposal.kind == "lifting":
+        return await cancel_reason_to_stop_benefits(work, acting, acting.secret, proposal.provider, command)
+    if proposal.entitlement is None:
+        return await pay_approved_recipient_list(work, acting, proposal.application, command)
+    if proposal.is_correction:
+        return await _apply_correction(work, acting, request, proposal.application, getattr(command, "iban", None))
+    await _require_entitlement_unchanged(work, request)
+    return await ENTITLEMENT_HANDLER_BY_KIND[proposal.kind](work, acting, proposal.entitlement, command)
+
+
+async def _require_entitlement_unchanged(work: UnitOfWork, request: ConfirmationRequest) -> None:
+    """Raise ConfirmationOutdated if the command would now do something else than when it was sent."""
+    for key, version in request.proposal.pinned_versions.items():
+        case, entitlement = await payment_handlers.load_entitlement_with_case(work, key)
+        due_then, due_now = (
+            entitlement.get_months_due_for_payment(case.calendar.to_local_date(at))
+            for at in (request.requested_at, work.now)
+        )
+        if entitlement.version != version or (request.proposal.kind == "payment" and due_then != due_now):
+            raise ConfirmationOutdated
+
+
+async def _apply_correction(
+    work: UnitOfWork, acting: ConfirmingContext, request: ConfirmationRequest, application: UUID, iban: str | None
+) -> str:
+    case = await load_case(work, application)
+    change = PaymentDetailsChange(
+        payment=PaymentDetails(iban=Personal(person=case.person, text=iban) if iban else None, cash=not iban),
+        by=acting.author,
+        happened_at=work.now,
+        confirmed_by=acting.caller.account,
+        correction=request.request,
+    )
+    await apply_corrected_payment_details(work, case, change)
+    return case.subject

@@ -1,0 +1,11 @@
+# The commands about money that wait for a second official under the policy four-eyes.
+account: {kk: Алушының банк шоты, ru: Счёт получателя, en: The recipient's bank account}
+cash: {kk: Қолма-қол төлеуге ауысу, ru: Переход на выплату наличными, en: A change to payment in cash}
+sent-back: {kk: Банк қайтарған төлем, ru: Возврат выплаты банком, en: A payment returned by the bank}
+payment: {kk: Төлем тізімінен тыс төлеу немесе беру, ru: Выплата или выдача вне платёжного списка, en: A payment or handover outside the pay lists}
+repayment: {kk: Артық төленген ақшаның қайтарылуы, ru: Возврат излишне выплаченного, en: A repayment}
+repayment-undone: {kk: Қайтару жазбасының күшін жою, ru: Отмена записи о возврате, en: The cancellation of a repayment}
+resumption: {kk: Тоқтатылған төлемді қайта бастау, ru: Возобновление выплат, en: The resumption of payments}
+lifting: {kk: Тоқтату негізін алып тастау, ru: Снятие основания прекращения, en: The lifting of a ground for stopping payments}
+pay-list: {kk: Төлем тізімі, ru: Платёжный список, en: A pay list}
+list-payment: {kk: Адамдар тізімі бойынша төлеу, ru: Выплата по списку людей, en: The payment of a list of people}

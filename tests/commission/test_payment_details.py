@@ -1,0 +1,86 @@
+"""People who cannot be paid stay due, and the head sees accounts that several recipients share."""
+
+from uuid import UUID
+
+import pytest
+
+from reglament.demo.environment import make_fictional_iban
+from tests.commission.district import IINS, District
+from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
+from tests.support.waiting import eventually
+
+
+@pytest.fixture
+async def district(shared_office: CommissionDriver) -> District:
+    shared_office.grants.clear()
+    return await District(shared_office).set_up()
+
+
+async def wait_for_last_batch(office: CommissionDriver, listed: UUID, event_name: str) -> None:
+    """Wait until the chain of reactions has reached the third batch."""
+
+    async def is_reached() -> bool:
+        return any(row.type == event_name for row in await office.store.read_stream(f"commission:{listed}:3"))
+
+    await eventually(is_reached)
+    await office.wait_until_processed()
+
+
+async def test_unbanked_people_of_every_batch_stay_due_and_go_on_a_later_pay_list(district: District) -> None:
+    district.unbanked, office = {1, 2, 4, 5}, district.office
+    listed = await district.propose_list([0, 1, 2], [3], [4, 5])
+    await office.post_ok(HEAD, f"/determinations/{listed}/grant")
+    await wait_for_last_batch(office, listed, "PeopleGranted")
+    district.set_date(5, 5)
+    await district.record_circumstance(2, "2016-05-02")
+    [pay] = [c for c in await office.get_json(EXECUTOR, f"/applications/{listed}/commands") if c["name"] == "pay-list"]
+    assert (pay["says"][-1]["value"], pay["form"]["required"]) == ("3", ["unbanked"])
+    named = (await office.get_json(EXECUTOR, f"/lists/{listed}/unbanked"))["lines"]
+    assert [IINS.index(line["number"]) for line in named] == [1, 4, 5]
+    assert await district.pay_approved_list(listed) == [(0, "10605.00"), (3, "10605.00")]
+    await wait_for_last_batch(office, listed, "PeopleHeld")
+    held = (await office.get_json(EXECUTOR, f"{district.payments_path}/entitlements?part=unbanked"))["items"]
+    assert sorted(IINS.index(item["iin"]) for item in held) == [1, 4, 5]
+    assert await office.post_refused(EXECUTOR, f"{district.payments_path}/pay-lists") == "nobody-can-be-paid"
+    await office.put(EXECUTOR, f"/entitlements/{held[0]['id']}/cash")
+    assert await district.issue_pay_list() == [(IINS.index(held[0]["iin"]), "10605.00")]
+
+
+@pytest.mark.parametrize(("unbanked", "rule", "cell"), [({1}, "cash", "Қолма-қол ақшамен"), ({0, 1}, None, None)])
+async def test_list_is_paid_whole_if_cash_is_chosen_or_it_has_no_accounts_at_all(
+    district: District, unbanked: set[int], rule: str | None, cell: str | None
+) -> None:
+    district.unbanked = unbanked
+    listed = await district.create_approved_list([0, 1])
+    await district.office.post_ok(EXECUTOR, f"/lists/{listed}/payment", unbanked=rule)
+    _, second = await district.read_table_rows(f"/lists/{listed}/pay-list.xlsx")
+    assert second[3] == cell
+
+
+async def test_returned_payment_waits_until_the_same_account_is_entered_again(district: District) -> None:
+    office, grant = district.office, await district.create_grant(0, "once")
+    await district.issue_pay_list()
+    await office.post_ok(EXECUTOR, f"/entitlements/{grant}/sent-back", month="2016-04-01", reason="Счёт закрыт")
+    assert await district.issue_pay_list() == []
+    draw, *_ = await office.get_json(EXECUTOR, f"{district.payments_path}/commands")
+    assert ([line["value"] for line in draw["says"]], bool(draw["blocked"])) == (["0", "0", "1", "0.00"], True)
+    await office.put(EXECUTOR, f"/entitlements/{grant}/account", iban=make_fictional_iban(IINS[0]))
+    assert await district.issue_pay_list() == [(0, "5000.00")]
+
+
+async def test_death_can_be_lifted_only_as_a_mistake(district: District) -> None:
+    await district.record_circumstance(0, "2016-04-01")
+    assert await district.lift_circumstance(0, "no-longer-so") == "ground-is-permanent"
+    assert await district.lift_circumstance(0, "mistaken") is None
+
+
+async def test_head_sees_an_account_that_an_applicant_shares_with_a_listed_person(district: District) -> None:
+    office, account = district.office, make_fictional_iban(IINS[1])
+    grant, listed = await district.create_grant(0), await district.create_approved_list([1, 2])
+    review = f"{district.payments_path}/review"
+    assert (await office.get_json(HEAD, review))["shared_accounts"] == []
+    await office.put(EXECUTOR, f"/entitlements/{grant}/account", iban=account)
+    await office.put(EXECUTOR, f"/entitlements/{grant}/account", iban=make_fictional_iban(IINS[0]))
+    [shared] = (await office.get_json(HEAD, review))["shared_accounts"]
+    assert (shared["account"], {r["application"] for r in shared["recipients"]}) == (account, {str(grant), str(listed)})
+    assert await office.get_refused(EXECUTOR, review) == "wrong-role"
