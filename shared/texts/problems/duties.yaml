@@ -11,9 +11,9 @@ own-case:
     ru: Вы — заявитель, член его семьи, его нынешний или бывший представитель либо указаны в списке получателей.
     en: You are the applicant, a member of the household, a current or former representative, or on the list of recipients.
   fix:
-    kk: Мұны дәл осындай рөлі бар әріптесіңіз орындайды. Орындаушыны басшы ауыстырады; ондай әріптес болмаса, рөлді басқа адамға оператор береді.
-    ru: Это сделает коллега с той же ролью. Исполнителя заменяет руководитель; если такого коллеги нет, оператор выдаст роль другому человеку.
-    en: A colleague with the same role can do it. The head replaces an executor; if there is no such colleague, the operator gives the role to somebody else.
+    kk: Оны дәл осындай рөлі бар әріптестеріңізге қалдырыңыз. Іс сізге тапсырылса немесе сізді алмастыратын адам болмаса, басшыға не операторға хабарлаңыз.
+    ru: Оставьте его коллегам с той же ролью. Если дело поручено вам или заменить вас некому, сообщите руководителю или оператору.
+    en: Leave it to colleagues with the same role. If it is assigned to you, or nobody can replace you, tell the head or the operator.
 list-names-uploader:
   title:
     kk: Бұл тізімде өзіңіз барсыз, сондықтан оны жүктей алмайсыз
