@@ -178,7 +178,7 @@ async def _create_payment_samples(installation: Installation, list_case: Example
     """Give a returned payment another person's account, and draw a pay list for it that waits for confirmation."""
     share, executor = await _create_returned_payment(list_case), await list_case.stage.get_client("executor")
     account = {"iban": make_fictional_iban(list_case.applicant.people[1][0])}
-    await executor.put(f"/api/commission/v1/entitlements/{share}/account", account)
+    await executor.command(f"/api/commission/v1/entitlements/{share}/account", account, method="PUT")
     await installation.wait_until_consistent(f"{list_case.application}:1")
     payments = "/api/commission/v1/payments/sozak-social"
     async with apply_policy(installation, "sozak-social", "four-eyes"):

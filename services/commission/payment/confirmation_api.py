@@ -66,9 +66,8 @@ async def get_confirmation_request(
     queued = await load_confirmation_request(work, confirmation)
     require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope(queued.proposal.provider))
     response = await build_confirmation_response(work, queued, page, language)
-    await log_data_access(
-        request, caller, {line.application for line in (response, *response.lines) if line.application}
-    )
+    applications = {response.application, *(line.application for line in response.lines)}
+    await log_data_access(request, caller, filter(None, applications))
     return response
 
 

@@ -27,7 +27,7 @@ class PaymentDetailsResponse(PaymentDestinationResponse):
 
 
 def describe_destination(details: PaymentDetails | None) -> dict[str, Any] | None:
-    return details and {"account_ending": details.account_ending, "cash": details.cash}
+    return {"account_ending": details.account_ending, "cash": details.cash} if details else None
 
 
 def describe_payment_details(case: Case) -> dict[str, Any] | None:
