@@ -31,6 +31,7 @@ from services.portal.form_limits import FormLimit, get_form_limit, refuse_oversi
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.home import home_page
 from services.portal.login import log_in, log_out
+from services.portal.logs.disclosures import disclosures_page
 from services.portal.money import pages as money
 from services.portal.operator import pages as operator
 from services.portal.papers import document_by_verification_code_page, verify_document_page
@@ -70,6 +71,7 @@ ROUTES: tuple[PageRoute, ...] = (
     ("/login/resume", log_in, GET_AND_POST),
     ("/logout", log_out, ("POST",)),
     ("/account", account_page, GET_AND_POST),
+    ("/account/disclosures", disclosures_page, ()),
     ("/papers", verify_document_page, GET_AND_POST),
     ("/papers/{code:path}", document_by_verification_code_page, ()),
     ("/services", catalogue_page, ()),

@@ -2,9 +2,15 @@
 procedures.
 """
 
+from collections.abc import Iterable
+
 from shared.case.loading import load_regulation_edition_contents
 from shared.kernel.store.event_store import EventStore
+from shared.procedure.act import RegulationEdition
+from shared.procedure.basics import TrilingualName
+from shared.procedure.display_names import get_display_names
 from shared.refusal import ProcedureStepNotOpenYet, Refused
+from shared.texts.languages import LANGUAGES
 
 
 class UnknownServiceProvider(Refused, code="unknown-provider"):
@@ -42,3 +48,25 @@ async def load_deciding_body_kinds(store: EventStore, provider: str) -> set[str]
     if provider in offices:
         return set()
     raise UnknownServiceProvider(known=sorted({p.provider.code for p in procedures} | offices))
+
+
+def build_provider_and_office_titles(editions: Iterable[RegulationEdition]) -> dict[str, TrilingualName]:
+    """Return the title of each provider and office by code. A settlement's office includes the settlement's name."""
+    title_by_scope = dict[str, TrilingualName]()
+    for edition in editions:
+        act = edition.act
+        title_by_scope[edition.procedure.provider.code] = get_display_names(edition).provider
+        for code, office in act.offices.items():
+            title_by_scope |= {
+                act.get_office_role_scope(code, unit): _join_office_and_settlement_titles(office.title, act.units[unit])
+                for unit in act.units
+                if office.per_unit
+            }
+            title_by_scope |= {} if office.per_unit else {code: office.title}
+    return title_by_scope
+
+
+def _join_office_and_settlement_titles(office: TrilingualName, unit: TrilingualName) -> TrilingualName:
+    return TrilingualName(
+        **{language: f"{getattr(office, language)}, {getattr(unit, language)}" for language in LANGUAGES}
+    )

@@ -44,6 +44,8 @@ shared:
   GET /facts: overseers
   GET /facts/{subject}: overseers
   GET /openings: auditor
+  GET /security-log: auditor
+  GET /accounts/me/disclosures: applicant*
   GET /parked: overseers
   POST /parked/{reader}/{subject}/retry: operator
   DELETE /parked/{reader}/{subject}/{fact}: operator
@@ -81,6 +83,8 @@ intake:
   POST /accounts/searches: overseers
   GET /accounts/{account}: overseers
   GET /accounts/{account}/commands: overseers
+  GET /accounts/{account}/role-history: auditor
+  GET /officials/names: auditor
   POST /accounts/{account}/codes: operator
   POST /accounts/{account}/contact: operator
   POST /accounts/{account}/grants: operator

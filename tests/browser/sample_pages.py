@@ -78,6 +78,8 @@ SAMPLE_PAGES = (
     SamplePage("find-trace", "operator", "/traces"),
     SamplePage("trace", "operator", "/traces/{voted}"),
     SamplePage("audit", "auditor", "/audit"),
+    SamplePage("security-log", "auditor", "/audit/log"),
+    SamplePage("disclosures", "applicant", "/account/disclosures"),
     SamplePage("history", "auditor", "/cases/{voted}/history"),
     SamplePage("openings", "auditor", "/cases/{late}/openings"),
     SamplePage("openings-of-person", "auditor", "/people/{applicant}/openings"),

@@ -1,14 +1,30 @@
 """The entries that intake writes to the security log."""
 
 import json
+from datetime import timedelta
+from itertools import chain
 from typing import Any
+from uuid import uuid4
 
 import asyncpg
 import pytest
 
+from services.portal.logs.security_log import ENTRY_KINDS_BY_CHOICE
 from shared.identity.roles import Role
-from shared.kernel.store.security_log import LoginWay, SecurityEntryKind, write_security_entry
-from tests.intake.intake_client import IntakeClient
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
+from shared.kernel.store.security_log import (
+    INSERT_SECURITY_ENTRIES_SQL,
+    LoginWay,
+    SecurityEntryKind,
+    build_security_entry,
+    delete_expired_security_entries,
+    serialize_security_entries,
+    write_security_entry,
+)
+from shared.refusal import NotFound
+from shared.texts.texts import load_display_names
+from shared.web import refusal_log
+from tests.intake.intake_client import PREFIX, IntakeClient
 from tests.intake.test_sessions import EXECUTOR_GRANT, create_official
 
 
@@ -36,3 +52,45 @@ async def test_service_cannot_change_an_entry(counter: IntakeClient, statement: 
     with pytest.raises(asyncpg.InsufficientPrivilegeError):
         await counter.node.store.pool.execute(statement)
     assert [(e["kind"], e["way"]) for e in await read_entries(counter)] == [("login-failed", "password")]
+
+
+async def test_only_entries_older_than_three_years_are_deleted(counter: IntakeClient) -> None:
+    pool, entry = counter.node.store.pool, build_security_entry(SecurityEntryKind.LOGIN, None, None, None, {})
+    aged = [
+        entry._replace(id=uuid4(), keep_until=entry.keep_until - timedelta(days=days), details={"days": str(days)})
+        for days in (3 * 365, 3 * 365 + 2)
+    ]
+    await pool.execute(INSERT_SECURITY_ENTRIES_SQL % 1, serialize_security_entries(aged))
+    await delete_expired_security_entries(pool)
+    assert [e["details"] for e in await read_entries(counter)] == [{"days": "1095"}]
+
+
+async def test_refused_command_leaves_no_entry_of_a_grant(counter: IntakeClient) -> None:
+    async def grant_and_fail(work: UnitOfWork) -> str:
+        work.record_security_entry(SecurityEntryKind.ROLE_GRANTED)
+        raise NotFound
+
+    with pytest.raises(NotFound):
+        await counter.node.execute_command(grant_and_fail, SYSTEM_ACTOR)
+    assert await read_entries(counter) == []
+
+
+async def test_refusals_of_one_account_are_recorded_up_to_a_limit(counter: IntakeClient, monkeypatch) -> None:
+    monkeypatch.setattr(refusal_log, "MAX_ENTRIES_PER_CALLER", 2)
+    first, second = (counter.auth_headers(Role.EXECUTOR, account=uuid4()) for _ in range(2))
+    for headers in (first, first, first, first, first, second):
+        assert (await counter.client.get(f"{PREFIX}/accounts/{uuid4()}", headers=headers)).status_code == 403
+    kinds = [e["kind"] for e in await read_entries(counter)]
+    assert kinds == ["access-refused", "access-refused", "refusals-omitted", "access-refused"]
+
+
+def test_anonymous_refusals_from_many_addresses_share_a_limit() -> None:
+    quota = refusal_log.RefusalQuota()
+    recorded = [quota.choose_entry_kind(None, f"2001:db8::{n:x}", "a route") for n in range(2000)]
+    assert len([*filter(None, recorded)]) == refusal_log.MAX_ANONYMOUS_ENTRIES + 1
+    assert quota.choose_entry_kind(uuid4(), "2001:db8::1", "a route") == SecurityEntryKind.ACCESS_REFUSED
+
+
+def test_every_kind_and_way_has_a_title_and_every_kind_a_filter() -> None:
+    assert {*SecurityEntryKind, *LoginWay} <= load_display_names("security_log").keys()
+    assert sorted(chain(*ENTRY_KINDS_BY_CHOICE.values())) == sorted(SecurityEntryKind)

@@ -36,7 +36,7 @@ class Official:
         return await self.installation.operator.log_in(self.number, DEMO_PASSWORD)
 
     async def open_browser(self) -> httpx.AsyncClient:
-        browser = httpx.AsyncClient(base_url=self.installation.url, params={"lang": "en"}, trust_env=False)
+        browser = httpx.AsyncClient(base_url=self.installation.url, headers={"Accept-Language": "en"}, trust_env=False)
         assert (await browser.post("/login", data={"number": self.number, "password": DEMO_PASSWORD})).is_redirect
         return browser
 

@@ -107,6 +107,15 @@ async def test_restored_backup_gives_the_released_responses(restored: RestoredIn
     assert not problems, "\n".join(problems)
 
 
+async def test_security_log_shows_the_grants_from_before_the_upgrade(restored: RestoredInstallation) -> None:
+    auditor, member = restored.people["operator"], await restored.client_for("chair")
+    account = (await member.get("/api/intake/v1/accounts/me"))["account"]
+    roles = await auditor.get("/api/intake/v1/security-log", account=account, kind="role-granted")
+    seats = await auditor.get("/api/commission/v1/security-log", account=account, kind="seat-granted")
+    assert ("chair", None) in {(entry["details"]["role"], entry["source"]) for entry in roles["items"]}
+    assert any(entry["summary"].startswith("chair, ") and entry["actor"] for entry in seats["items"])
+
+
 async def test_unfinished_case_from_the_backup_can_continue(restored: RestoredInstallation) -> None:
     for step in json.loads((restored.release / "next.json").read_text()):
         if "at" in step:

@@ -65,7 +65,11 @@ class SittingWatcher:
         sitting, body = await load_sitting_for_reader(work, self.sitting, self.caller)
         if new_applications := sitting.items.keys() - self.logged_applications:
             await access_log.record_personal_data_access(
-                work.store.pool, self.caller.account, new_applications, "WEBSOCKET /sittings/{sitting}/live"
+                work.store.pool,
+                self.caller.account,
+                new_applications,
+                "WEBSOCKET /sittings/{sitting}/live",
+                self.caller.grants,
             )
             self.logged_applications |= new_applications
         response = build_sitting_response(

@@ -20,7 +20,7 @@ from services.intake.staff.lookup import (
     search_by_iin_or_bin,
     search_officials,
 )
-from services.intake.staff.posts import build_provider_and_office_titles, list_required_staff_positions
+from services.intake.staff.posts import list_required_staff_positions
 from services.intake.staff.schemas import (
     OfficialListItem,
     PersonShown,
@@ -29,6 +29,7 @@ from services.intake.staff.schemas import (
     build_person_response,
 )
 from shared.case.loading import load_regulation_edition_contents
+from shared.case.providers import build_provider_and_office_titles
 from shared.case.read_access import CasePart, can_read_every_case
 from shared.identity.digests import derive_one_time_code
 from shared.identity.roles import AccountRoleGrant, Role

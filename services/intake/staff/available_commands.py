@@ -11,7 +11,8 @@ from services.intake.account.domain import Account
 from services.intake.account.strong_login.api import reset_second_factor
 from services.intake.staff import api
 from services.intake.staff.handlers import APPLICANT_AND_REPRESENTATIVE_ROLES
-from services.intake.staff.posts import build_provider_and_office_titles, list_required_staff_positions
+from services.intake.staff.posts import list_required_staff_positions
+from shared.case.providers import build_provider_and_office_titles
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.act import RegulationEdition
 from shared.texts.commands import get_choice_titles

@@ -6,9 +6,9 @@ from uuid import UUID
 from services.intake.account import accounts
 from services.intake.account.domain import Account
 from services.intake.staff import projections
-from services.intake.staff.posts import build_provider_and_office_titles
 from services.intake.staff.schemas import OfficialListItem, build_official_role_responses
 from shared.case.loading import load_regulation_edition_contents
+from shared.case.providers import build_provider_and_office_titles
 from shared.case.read_access import CasePart, can_read_every_case
 from shared.identity.number import InvalidIdentificationNumber, parse_iin
 from shared.identity.tokens import Caller

@@ -9,11 +9,8 @@ from services.intake.account.grants import COMMISSION_OR_COUNCIL_ROLES
 from services.intake.application.counter import list_registering_office_codes, list_role_scopes_for_office
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.procedure.act import RegulationEdition
-from shared.procedure.basics import TrilingualName
-from shared.procedure.display_names import get_display_names
 from shared.procedure.format import PROVIDER_OFFICE_CODE, REGISTERING_OFFICE_CODE, ProcedureStep
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
-from shared.texts.languages import LANGUAGES
 
 NON_STAFF_ROLES = (Role.APPLICANT, Role.SYSTEM)
 """Roles that need no appointed official."""
@@ -64,25 +61,3 @@ def _list_role_scopes_for_office(edition: RegulationEdition, office: str | tuple
         else [office or PROVIDER_OFFICE_CODE]
     )
     return [scope for code in office_codes for scope in list_role_scopes_for_office(edition, code)]
-
-
-def build_provider_and_office_titles(editions: Iterable[RegulationEdition]) -> dict[str, TrilingualName]:
-    """Return the title of each provider and office by code. A settlement's office includes the settlement's name."""
-    title_by_scope = dict[str, TrilingualName]()
-    for edition in editions:
-        act = edition.act
-        title_by_scope[edition.procedure.provider.code] = get_display_names(edition).provider
-        for code, office in act.offices.items():
-            title_by_scope |= {
-                act.get_office_role_scope(code, unit): _join_office_and_settlement_titles(office.title, act.units[unit])
-                for unit in act.units
-                if office.per_unit
-            }
-            title_by_scope |= {} if office.per_unit else {code: office.title}
-    return title_by_scope
-
-
-def _join_office_and_settlement_titles(office: TrilingualName, unit: TrilingualName) -> TrilingualName:
-    return TrilingualName(
-        **{language: f"{getattr(office, language)}, {getattr(unit, language)}" for language in LANGUAGES}
-    )

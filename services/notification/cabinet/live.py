@@ -145,7 +145,7 @@ class SubscriptionAccess:
         self.is_withheld = choose_readable_part(caller, row) is CasePart.PROGRESS
         if not self.is_withheld:
             await access_log.record_personal_data_access(
-                node.store.pool, caller.account, [self.application], "WEBSOCKET /live"
+                node.store.pool, caller.account, [self.application], "WEBSOCKET /live", caller.grants
             )
         return None, row.application, None
 

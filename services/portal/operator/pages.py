@@ -1,5 +1,6 @@
 """The routes of the pages for operators and auditors."""
 
+from services.portal.logs.security_log import security_log_page
 from services.portal.operator.acts import download_legal_act_archive, legal_act_page, legal_acts_page
 from services.portal.operator.audit import audit_page, case_access_log_page, case_history_page, person_access_log_page
 from services.portal.operator.bodies import commission_or_council_page, commissions_and_councils_page
@@ -12,6 +13,7 @@ from services.portal.visit import GET_AND_POST, PageRoute
 ROUTES: tuple[PageRoute, ...] = (
     ("/system", system_status_page, GET_AND_POST),
     ("/audit", audit_page, ()),
+    ("/audit/log", security_log_page, GET_AND_POST),
     ("/cases/{application:uuid}/history", case_history_page, ()),
     ("/cases/{application:uuid}/openings", case_access_log_page, ()),
     ("/people/{account:uuid}/openings", person_access_log_page, ()),

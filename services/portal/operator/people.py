@@ -9,6 +9,7 @@ from starlette.responses import Response
 
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.forms import encode_form_value
+from services.portal.logs.security_log import fetch_account_labels
 from services.portal.visit import PortalRequestContext
 
 ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
@@ -77,4 +78,9 @@ async def user_account_details_page(visit: PortalRequestContext) -> Response:
         visit.api.get("/api/scoring/v1/bodies"),
     )
     names = {body["id"]: body["name"] for body in bodies}
-    return visit.render_page("operator/person.html", person=account_data, commands=commands, bodies=names)
+    history = await visit.api.get(f"{path}/role-history") if "auditor" in visit.roles else []
+    past = [period for period in history if period["until"]]
+    labels = await fetch_account_labels(visit, (period[by] for period in past for by in ("granted_by", "revoked_by")))
+    return visit.render_page(
+        "operator/person.html", person=account_data, commands=commands, bodies=names, past_roles=past, labels=labels
+    )

@@ -1,19 +1,24 @@
-"""The access log: who read whose personal data. It is stored separately from events and read by the auditor."""
+"""The access log: who read whose personal data. It is stored separately from events, for auditors and citizens."""
 
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Annotated
+from typing import Annotated, NamedTuple
 from uuid import UUID
 
 from pydantic import BaseModel, Field
 
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.postgres.pool import DbPool
 from shared.pagination import Page, decode_cursor, encode_cursor
 
-INSERT_ACCESS_LOG_ENTRY_SQL = "insert into openings(account, subject, route) values($1, $2, $3)"
+INSERT_ACCESS_LOG_ENTRY_SQL = "insert into openings(account, subject, route, roles) values($1, $2, $3, $4)"
 LIST_ACCESS_LOG_ENTRIES_SQL = (
     "select position, at, account, subject, route from openings"
     " where position > $1 and ($2::text[] is null or subject = any($2)) order by position limit $3"
+)
+LIST_DISCLOSURES_SQL = (
+    "select position, at, account, subject, route, roles from openings where subject = any($2::text[]) and account <> $1"
+    " and ($3::timestamptz is null or (at, position) < ($3, $4::bigint)) order by at desc, position desc limit $5"
 )
 
 AccessLogPosition = Annotated[int, Field(ge=0, lt=2**63)]
@@ -28,12 +33,26 @@ class PersonalDataAccessEntry(BaseModel):
     route: str = Field(examples=["/api/intake/v1/applications/{application}"])
 
 
-async def record_personal_data_access(pool: DbPool, account: UUID, subjects: Iterable[UUID], route: str) -> None:
+class Disclosure(NamedTuple):
+    """An access log entry with the official roles that the reader held. Entries of earlier releases have no roles."""
+
+    position: int
+    at: datetime
+    reader: UUID
+    subject: UUID
+    route: str
+    grants: list[AccountRoleGrant]
+
+
+async def record_personal_data_access(
+    pool: DbPool, account: UUID, subjects: Iterable[UUID], route: str, grants: Iterable[AccountRoleGrant] = ()
+) -> None:
     """Write to the access log that an account reads data about these subjects (applications or accounts).
 
-    Call this before the data is returned.
+    Call this before the data is returned. `grants` are the reader's roles, from which the citizen learns who read.
     """
-    await pool.executemany(INSERT_ACCESS_LOG_ENTRY_SQL, [(account, str(subject), route) for subject in subjects])
+    roles = [f"{g.role}@{g.provider}" if g.provider else g.role.value for g in grants if g.role is not Role.APPLICANT]
+    await pool.executemany(INSERT_ACCESS_LOG_ENTRY_SQL, [(account, str(subject), route, roles) for subject in subjects])
 
 
 async def list_access_log_entries(
@@ -51,3 +70,21 @@ async def list_access_log_entries(
         for r in rows[:limit]
     ]
     return Page(items=items, next=encode_cursor(rows[limit - 1]["position"]) if len(rows) > limit else None)
+
+
+async def list_disclosures(
+    pool: DbPool, holder: UUID, subjects: Iterable[UUID], before: tuple[datetime, int] | None, limit: int
+) -> list[Disclosure]:
+    """Return the readings of these subjects by accounts other than `holder`, newest first."""
+    rows = await pool.fetch(LIST_DISCLOSURES_SQL, holder, [*map(str, subjects)], *(before or (None, None)), limit)
+    return [
+        Disclosure(
+            r["position"], r["at"], r["account"], UUID(r["subject"]), r["route"], [*map(_parse_role, r["roles"] or ())]
+        )
+        for r in rows
+    ]
+
+
+def _parse_role(text: str) -> AccountRoleGrant:
+    role, _, provider = text.partition("@")
+    return AccountRoleGrant(role=Role(role), provider=provider or None)

@@ -4,7 +4,7 @@ Each service keeps its own entries. They are not events, because they must be de
 because a refused attempt commits no event. The service's database role can only append them.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
 from enum import StrEnum
 from functools import cache
@@ -14,7 +14,7 @@ from typing import NamedTuple
 from uuid import UUID, uuid4
 
 import yaml
-from pydantic_core import to_json
+from pydantic_core import from_json, to_json
 
 from shared.identity.source_address import get_source_address
 from shared.kernel.postgres.pool import DbPool
@@ -23,6 +23,12 @@ from shared.telemetry.correlation import get_current_correlation_id
 INSERT_SECURITY_ENTRIES_SQL = (
     "insert into security_log select * from jsonb_populate_recordset(null::security_log, $%d::text::jsonb)"
 )
+SELECT_SECURITY_ENTRIES_SQL = (
+    "select id, at, keep_until, kind, actor, subject, host(source) as source, way, details, correlation from security_log"
+    " where {conditions} order by at desc, id desc limit $1"
+)
+FILTER_CONDITIONS_SQL = ("{} in (actor, subject)", "kind = any({}::text[])", "at >= {}", "at < {}")
+"""The condition for each field of `SecurityLogFilter`. A query has only those that it uses, so it can use their index."""
 DAYS_PER_YEAR = 365.25
 
 
@@ -82,6 +88,15 @@ class SecurityEntry(NamedTuple):
     correlation: UUID | None
 
 
+class SecurityLogFilter(NamedTuple):
+    """Which entries to list. `account` matches the actor or the subject, and `until` is exclusive."""
+
+    account: UUID | None
+    kinds: Sequence[SecurityEntryKind] | None
+    since: datetime | None
+    until: datetime | None
+
+
 @cache
 def get_security_log_retention() -> timedelta:
     years = yaml.safe_load(Path(__file__).with_name("security_log.yaml").read_text())["retention"]["years"]
@@ -129,6 +144,20 @@ async def write_security_entry(
     """
     entry = build_security_entry(kind, actor, subject, way, details)
     await pool.execute(INSERT_SECURITY_ENTRIES_SQL % 1, serialize_security_entries([entry]))
+
+
+async def list_security_entries(
+    pool: DbPool, filters: SecurityLogFilter, before: tuple[datetime, UUID] | None, limit: int
+) -> list[SecurityEntry]:
+    """Return the matching entries, newest first. `before` is the time and id of the previous page's last entry."""
+    conditions = ["(at, id) < (coalesce($2::timestamptz, 'infinity'), $3::uuid)"]
+    arguments: list[object] = [limit, *(before or (None, None))]
+    for condition, value in zip(FILTER_CONDITIONS_SQL, filters, strict=True):
+        if value:
+            arguments.append(value)
+            conditions.append(condition.format(f"${len(arguments)}"))
+    rows = await pool.fetch(SELECT_SECURITY_ENTRIES_SQL.format(conditions=" and ".join(conditions)), *arguments)
+    return [SecurityEntry(**dict(row))._replace(details=from_json(row["details"])) for row in rows]
 
 
 async def delete_expired_security_entries(pool: DbPool) -> None:

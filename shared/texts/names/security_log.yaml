@@ -21,3 +21,13 @@ second-factor-removed: {kk: Екінші фактор өшірілді, ru: От
 policy-on: {kk: Саясат қосылды, ru: Политика включена, en: Policy switched on}
 policy-off: {kk: Саясат өшірілді, ru: Политика выключена, en: Policy switched off}
 account-erased: {kk: Дербес деректер жойылды, ru: Персональные данные удалены, en: Personal data erased}
+
+# The ways of login.
+password: {kk: құпиясөзбен, ru: по паролю, en: by password}
+certificate: {kk: ЭЦҚ арқылы, ru: по ЭЦП, en: by certificate}
+code: {kk: бір реттік кодпен, ru: по одноразовому коду, en: by one-time code}
+totp: {kk: қосымшадағы кодпен, ru: по коду из приложения, en: by authenticator code}
+recovery-code: {kk: қалпына келтіру кодымен, ru: по коду восстановления, en: by recovery code}
+refresh-token: {kk: сеансты ұзарту кезінде, ru: при продлении сеанса, en: on renewal of the session}
+
+from-day: {kk: "{day} бастап", ru: "с {day}", en: "from {day}"}

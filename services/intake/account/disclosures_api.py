@@ -1,0 +1,46 @@
+"""The route by which a citizen sees which offices opened their data."""
+
+from fastapi import APIRouter, Request
+from pydantic import Field
+
+from services.intake.access import INTAKE_API_PREFIX
+from services.intake.account import accounts
+from shared.case.loading import load_case
+from shared.case.representation import is_case_in_scope
+from shared.contracts.topics import READERS
+from shared.pagination import Cursor, Page, PageSize
+from shared.web.command_execution import get_service_node
+from shared.web.disclosures import (
+    DISCLOSURES_PATH,
+    MAX_APPLICATIONS,
+    ApplicantCaller,
+    DisclosureItem,
+    build_disclosures_page,
+    sign_application_ids,
+)
+from shared.web.language import RequestLanguage
+
+router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
+
+
+class DisclosuresPage(Page[DisclosureItem]):
+    """A page of the readings that intake recorded, with links to those of the other services."""
+
+    elsewhere: list[str] = Field(description="The same list in each other service that holds cases")
+
+
+@router.get(DISCLOSURES_PATH, summary="List which offices opened the caller's data, newest first")
+async def list_my_disclosures(
+    request: Request, caller: ApplicantCaller, language: RequestLanguage, cursor: Cursor = None, limit: PageSize = 50
+) -> DisclosuresPage:
+    """List the readings of the caller's account, of their applications, and of the lists of people that name them."""
+    work = await get_service_node(request).begin_unit_of_work()
+    account = await accounts.load_account_by_id(work, caller.account)
+    applications = [*account.list_part_by_application, *account.applications][-MAX_APPLICATIONS:]
+    if scope := caller.counter_scope:
+        await work.prefetch_events(map(str, applications))
+        applications = [a for a in applications if is_case_in_scope(await load_case(work, a), scope)]
+    page = await build_disclosures_page(work, caller.account, applications, language, cursor, limit)
+    signed = sign_application_ids(request.app.state.secret, caller, applications)
+    links = [f"/api/{service}/v1{DISCLOSURES_PATH}?applications={signed}" for service in READERS["intake"]]
+    return DisclosuresPage(items=page.items, next=page.next, elsewhere=links)

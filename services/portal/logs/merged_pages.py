@@ -1,0 +1,16 @@
+"""Merge the pages of a list that several services keep, such as the security log."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from typing import Any
+
+
+def merge_newest_first(pages: Sequence[Mapping[str, Any]], limit: int) -> tuple[list[dict[str, Any]], str | None]:
+    """Return the newest `limit` items of all pages, and the cursor from which every service continues.
+
+    Each page must have been requested with the same cursor and limit.
+    """
+    items = [item for page in pages for item in page["items"]]
+    items.sort(key=lambda item: datetime.fromisoformat(item["at"]), reverse=True)
+    has_more = len(items) > limit or any(page["next"] for page in pages)
+    return items[:limit], items[limit - 1]["cursor"] if has_more else None

@@ -1,0 +1,133 @@
+"""Show a citizen which offices opened their data. Each service answers from its own access log.
+
+Only intake knows all the applications and lists that belong to a person. It gives the citizen links to the other
+services, with a signed list of those ids.
+"""
+
+import hmac
+from base64 import urlsafe_b64decode, urlsafe_b64encode
+from collections.abc import Mapping, Sequence
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Query, Request
+from pydantic import AwareDatetime, BaseModel, Field
+
+from shared.case.assignment import get_involved_offices
+from shared.case.case import Case
+from shared.case.loading import load_case, load_regulation_edition_contents
+from shared.case.providers import build_provider_and_office_titles
+from shared.identity.digests import compute_keyed_digest
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.access_log import AccessLogPosition, Disclosure, list_disclosures
+from shared.pagination import Cursor, Page, PageSize, decode_cursor, encode_cursor
+from shared.procedure.basics import TrilingualName
+from shared.refusal import NotFound
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
+from shared.web.access import allow_roles
+from shared.web.command_execution import get_service_node
+from shared.web.documents_by_code import ANONYMOUS_ACCOUNT
+from shared.web.language import RequestLanguage
+from shared.web.operations.access_log import describe_route
+
+DISCLOSURES_PATH = "/accounts/me/disclosures"
+MAX_APPLICATIONS = 500
+"""How many of a person's latest applications the list covers. Their ids must fit into a URL."""
+UUID_BYTES = 16
+
+ApplicantCaller = Annotated[Caller, Depends(allow_roles(Role.APPLICANT))]
+
+
+class DisclosureItem(BaseModel):
+    """One reading of the caller's data. It never names the official."""
+
+    at: AwareDatetime = Field(description="System time")
+    reader: str = Field(description="The reader's roles, in the caller's language", examples=["жауапты орындаушы"])
+    office: str | None = Field(description="The title of the reader's office, if the roles belong to one")
+    what: str = Field(description="What was read, in the caller's language", examples=["өтінім"])
+    application: UUID | None = Field(description="The application or list that was read; none for the account")
+    number: str | None = Field(description="That application's number", examples=["KRG/2019/000001"])
+    cursor: str = Field(description="Continues after this item, in the list of any service")
+
+
+def build_disclosures_router(prefix: str) -> APIRouter:
+    """Build the route to which intake's list of disclosures links."""
+    router = APIRouter(prefix=prefix, tags=["accounts"])
+
+    @router.get(DISCLOSURES_PATH, summary="List which offices opened the caller's data in this service, newest first")
+    async def list_my_disclosures(
+        request: Request,
+        caller: ApplicantCaller,
+        language: RequestLanguage,
+        applications: Annotated[str, Query(max_length=12_000, description="From a link in intake's `elsewhere`")] = "",
+        cursor: Cursor = None,
+        limit: PageSize = 50,
+    ) -> Page[DisclosureItem]:
+        ids = _verify_application_ids(request.app.state.secret, caller, applications) if applications else []
+        work = await get_service_node(request).begin_unit_of_work()
+        return await build_disclosures_page(work, caller.account, ids, language, cursor, limit)
+
+    return router
+
+
+def sign_application_ids(secret: bytes, caller: Caller, applications: Sequence[UUID]) -> str:
+    """Return the text by which the other services know that these applications are about the caller."""
+    packed = urlsafe_b64encode(b"".join(application.bytes for application in applications)).decode().rstrip("=")
+    return f"{packed}.{_compute_signature(secret, caller, packed)}"
+
+
+def _verify_application_ids(secret: bytes, caller: Caller, signed: str) -> list[UUID]:
+    """Return the ids that `sign_application_ids` signed. Raises NotFound unless it signed them for this caller."""
+    packed, _, signature = signed.partition(".")
+    if not (signed.isascii() and hmac.compare_digest(signature, _compute_signature(secret, caller, packed))):
+        raise NotFound
+    raw = urlsafe_b64decode(packed + "=" * (-len(packed) % 4))
+    return [UUID(bytes=raw[start : start + UUID_BYTES]) for start in range(0, len(raw), UUID_BYTES)]
+
+
+def _compute_signature(secret: bytes, caller: Caller, packed: str) -> str:
+    scope = caller.counter_scope.model_dump_json() if caller.counter_scope else ""
+    return compute_keyed_digest(secret, "disclosures", str(caller.account), scope, packed)
+
+
+async def build_disclosures_page(
+    work: UnitOfWork, account: UUID, applications: Sequence[UUID], language: Language, cursor: str | None, limit: int
+) -> Page[DisclosureItem]:
+    """Return a page of the readings of the account and these applications by anybody but the account's holder."""
+    before = decode_cursor(cursor, tuple[AwareDatetime, AccessLogPosition]) if cursor else None
+    found = await list_disclosures(work.store.pool, account, [account, *applications], before, limit + 1)
+    opened = {disclosure.subject for disclosure in found} - {account}
+    await work.prefetch_events(map(str, opened))
+    cases = {application: await load_case(work, application) for application in opened}
+    titles = build_provider_and_office_titles(await load_regulation_edition_contents(work.store))
+    items = [_build_item(disclosure, cases.get(disclosure.subject), titles, language) for disclosure in found[:limit]]
+    return Page(items=items, next=items[-1].cursor if len(found) > limit else None)
+
+
+def _build_item(
+    disclosure: Disclosure, case: Case | None, titles: Mapping[str, TrilingualName], language: Language
+) -> DisclosureItem:
+    grants = _select_relevant_grants(disclosure.grants, case)
+    roles = dict.fromkeys(get_display_name_for_code("roles", grant.role, language) for grant in grants)
+    offices = dict.fromkeys(
+        getattr(titles[g.provider], language) for g in grants if g.provider and g.provider in titles
+    )
+    unnamed_reader = "holder-of-code" if disclosure.reader == ANONYMOUS_ACCOUNT else "unrecorded-reader"
+    return DisclosureItem(
+        at=disclosure.at,
+        reader=", ".join(roles) or get_display_name_for_code("readers", unnamed_reader, language),
+        office="; ".join(offices) or None,
+        what=describe_route(disclosure.route, language),
+        application=disclosure.subject if case else None,
+        number=case.registered.number if case else None,
+        cursor=encode_cursor(disclosure.at, disclosure.position),
+    )
+
+
+def _select_relevant_grants(grants: Sequence[AccountRoleGrant], case: Case | None) -> Sequence[AccountRoleGrant]:
+    """Return the reader's roles in the offices that work on the case, or else those without an office, or else all."""
+    offices = {case.registered.provider, *get_involved_offices(case)} if case else set()
+    return [g for g in grants if g.provider in offices] or [g for g in grants if g.provider is None] or grants
