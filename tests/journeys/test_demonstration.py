@@ -47,6 +47,8 @@ class TestDemoLogin:
             {"password": "a new password"},
         )
         await log_in_as(installation, "head")
+        for stage in (installation.stage, *installation.stages.values()):
+            stage._clients.clear()  # The new passwords have ended the sessions that later tests would reuse.
 
     async def test_demo_login_for_an_unknown_person_is_refused(self, installation: Installation) -> None:
         answer = await installation.http.post(f"{DEMONSTRATION}/people/king/sessions")

@@ -145,7 +145,7 @@ async def record_failed_certificate_login(pool: DbPool, secret: bytes, account: 
     with suppress(TooManyRequests):
         failure_id, _ = await _count_attempt(pool, _CountKeys(key, key, key), FAILURE_LIMITS)
         await write_security_entry(
-            pool, SecurityEntryKind.LOGIN_FAILED, subject=account, way=LoginWay.CERTIFICATE, code=refusal.code()
+            pool, SecurityEntryKind.LOGIN_FAILED, subject=account, way=LoginWay.CERTIFICATE, reason=refusal.code()
         )
         await pool.execute(DELETE_OLD_FAILURES_SQL, failure_id - MAX_STORED_FAILURES)
 
