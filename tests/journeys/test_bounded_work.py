@@ -6,6 +6,7 @@ import re
 import pytest
 import websockets
 
+from tests.documents.test_scans import build_pdf
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import build_registration_request
 from tests.journeys.installation import Installation
@@ -68,3 +69,10 @@ async def test_long_websocket_message_closes_the_connection(installation: Instal
         await socket.send(json.dumps({"token": "a" * 20_000}))
         await socket.wait_closed()
     assert socket.close_code == 1009
+
+
+async def test_scan_is_refused_at_upload_if_it_is_cut_off(installation: Installation) -> None:
+    pdf, number = build_pdf(), {"number": installation.new_iin()}
+    await installation.send_ok("clerk", f"{INTAKE}/documents", data=number, files={"file": ("a.pdf", pdf)})
+    form = {"data": number, "files": {"file": ("a.pdf", pdf[:500])}}
+    await installation.send_refused("clerk", f"{INTAKE}/documents", **form, code="damaged-file", status=422)

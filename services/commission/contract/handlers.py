@@ -21,9 +21,9 @@ from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.published import load_document_settings
+from shared.documents.scans import require_readable_scan
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store import documents
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.web.commands import ActorContext
 
@@ -98,7 +98,7 @@ async def record_paper_signature(
     at = command.resolve_action_time(work)
     contract, case = await _load_contract_and_case(work, acting, application)
     _attribute_events_to_chancellery(work, acting, case)
-    documents.detect_media_type(scan)
+    await require_readable_scan(scan, "/scan")
     contract.record_paper_signature(acting.account, hashlib.sha256(scan).hexdigest(), command.digest, at)
     if contract.pending_events:
         work.add_document(case.person, scan)

@@ -15,6 +15,7 @@ from services.intake.draft.schemas import (
     build_draft_response,
     build_draft_summary,
 )
+from shared.documents.scans import require_readable_scan
 from shared.eds.refusals import CertificateRevocationStatusUnknown
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -113,7 +114,7 @@ async def upload_draft_scan(
     draft: UUID, by: ApplicantRequestWithoutDryRun, file: UploadFile
 ) -> CommandAcceptedResponse:
     content = await file.read()
-    documents.detect_media_type(content)
+    await require_readable_scan(content)
     return await by.execute(handlers.store_draft_scan, draft, content)
 
 

@@ -32,6 +32,10 @@ MEDIA_TYPE_BY_MAGIC_BYTES = {
 
 PDF readers accept a header anywhere in the first 1024 bytes, for example after an empty line.
 """
+ARCHIVE_OR_PROGRAM_PATTERN = re.compile(
+    rb"PK\x03\x04|Rar!|7z\xbc\xaf|\x1f\x8b|\xd0\xcf\x11\xe0|MZ|\x7fELF|.{257}ustar", re.DOTALL
+)
+"""Matches the start of a file that is not a PDF, even if it contains one."""
 
 
 class UnsupportedDocumentFormat(Refused, code="unknown-format"):
@@ -62,7 +66,7 @@ def detect_media_type(content: bytes) -> str:
     if len(content) > MAX_DOCUMENT_MEGABYTES * 1_000_000:
         raise RequestBodyTooLarge(megabytes=MAX_DOCUMENT_MEGABYTES)
     for signature, media_type in MEDIA_TYPE_BY_MAGIC_BYTES.items():
-        if re.match(signature, content):
+        if re.match(signature, content) and not ARCHIVE_OR_PROGRAM_PATTERN.match(content):
             return media_type
     raise UnsupportedDocumentFormat
 

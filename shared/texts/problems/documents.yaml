@@ -1,0 +1,21 @@
+damaged-file:
+  title: {kk: "Файл бүлінген немесе толық емес", ru: "Файл повреждён или неполон", en: "The file is damaged or incomplete"}
+  fix:
+    kk: "Файлды қайта жүктеп алыңыз немесе құжатты қайта сканерлеңіз. Ашылатынын тексеріп, қайта тіркеңіз."
+    ru: "Скачайте файл заново или снова отсканируйте документ. Проверьте, что он открывается, и приложите ещё раз."
+    en: "Download the file or scan the document again. Check that it opens, and attach it again."
+file-has-password:
+  title: {kk: "Файл құпиясөзбен қорғалған", ru: "Файл защищён паролем", en: "The file is protected by a password"}
+  fix:
+    kk: "Файлды құпиясөзбен ашып, «Басып шығару», одан кейін «PDF ретінде сақтау» пәрменін таңдаңыз. Жаңа файлды тіркеңіз."
+    ru: "Откройте файл с паролем, выберите «Печать», затем «Сохранить как PDF». Приложите новый файл."
+    en: "Open the file with its password, choose Print and then Save as PDF. Attach the new file."
+paper-takes-too-much:
+  title:
+    kk: "Құжатты дайындау тым көп уақыт не жад алады"
+    ru: "Подготовка документа требует слишком много времени или памяти"
+    en: "Preparing the document takes too much time or memory"
+  fix:
+    kk: "Жүйе операторына хабарлаңыз: осы құжаттың үлгісін тексеру керек."
+    ru: "Сообщите оператору системы: нужно проверить шаблон этого документа."
+    en: "Tell the system's operator: the template of this document needs to be checked."
