@@ -4,7 +4,7 @@ from pathlib import Path
 
 from reglament.law.input import InvalidArgument
 from reglament.law.procedures.find import find_procedure_edition
-from shared.documents.rendering import render_pdf
+from shared.documents.rendering import render_sample_pdf
 from shared.documents.samples import build_sample_document
 from shared.documents.templates import DOCUMENT_KINDS, list_legal_act_templates
 
@@ -22,5 +22,5 @@ def render_sample_document(code: str, kind: str, output: Path) -> Path:
         dict(list_legal_act_templates(file.parent, found.procedure.code)) if file.suffix == ".yaml" else {}
     )
     written = output / f"{kind}.pdf" if output.is_dir() else output
-    written.write_bytes(render_pdf(build_sample_document(found, kind), custom_templates.get(kind)))
+    written.write_bytes(render_sample_pdf(build_sample_document(found, kind), custom_templates.get(kind)))
     return written

@@ -12,6 +12,8 @@ import fontpkg
 from fontTools.ttLib import TTFont
 from typst import Fonts
 
+from shared.documents.typst_compiler import load_fonts_from_folders
+
 SERIF_FONT = "PT Serif"
 SANS_FONT = "Noto Sans"
 REPLACEMENT_CHARACTER = "\N{REPLACEMENT CHARACTER}"
@@ -20,10 +22,13 @@ INVISIBLE_UNICODE_CATEGORIES = ("Cc", "Cf")
 
 
 @cache
+def list_font_folders() -> tuple[str, ...]:
+    """Return the folders of the bundled fonts. Only these are used, so that every machine renders the same PDF."""
+    return tuple(str(fontpkg.path(family).parent) for family in (SERIF_FONT, SANS_FONT))
+
+
 def load_fonts() -> Fonts:
-    """Load only the bundled fonts, so that every machine renders the same PDF."""
-    folders = [str(fontpkg.path(family).parent) for family in (SERIF_FONT, SANS_FONT)]
-    return Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=folders)
+    return load_fonts_from_folders(list_font_folders())
 
 
 def replace_unprintable_characters(data: Any) -> Any:

@@ -7,7 +7,7 @@ See docs/decisions/0021-render-with-typst-and-leather.md.
 
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time
 from io import BytesIO
@@ -15,11 +15,12 @@ from pathlib import Path
 from typing import Any
 
 import segno
-from typst import Compiler, TypstError
 
 from shared.address import get_public_base_url
-from shared.documents.fonts import load_fonts, replace_unprintable_characters
+from shared.documents.compiler_processes import compile_in_subprocess
+from shared.documents.fonts import list_font_folders, replace_unprintable_characters
 from shared.documents.templates import BUILT_IN_TEMPLATES_DIR, DocumentTemplate, find_document_template
+from shared.documents.typst_compiler import CompileError, CompileJob, compile_pdf
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import InvalidRegulation, RegulationFileFault
 from shared.texts.sentences import translate_message
@@ -58,29 +59,39 @@ class PdfDocument:
         return number
 
 
-def render_pdf(document: PdfDocument, template: DocumentTemplate | None = None) -> bytes:
-    """Render a document as PDF. This takes tens of milliseconds of CPU, so do not call it on the event loop.
+def render_pdf(document: PdfDocument) -> bytes:
+    """Render a document as PDF with the template that is valid on its date. Do not call it on the event loop.
 
-    Without `template`, use the template that is valid on the document's date. Raise InvalidRegulation, with file and
-    line, if the template does not compile.
+    A subprocess does the work. Raise DocumentExceededLimits if it needs too much time or memory, and InvalidRegulation,
+    with file and line, if the template does not compile.
     """
+    return _render_with_compiler(document, None, compile_in_subprocess)
+
+
+def render_sample_pdf(document: PdfDocument, template: DocumentTemplate | None = None) -> bytes:
+    """Render a sample document in this process, without limits, to try out a template. Raises InvalidRegulation."""
+    return _render_with_compiler(document, template, compile_pdf)
+
+
+def _render_with_compiler(
+    document: PdfDocument, template: DocumentTemplate | None, compiler: Callable[[CompileJob], bytes | CompileError]
+) -> bytes:
     path, text = template or find_document_template(
         document.edition, document.kind, document.issued_on, document.templates
     )
     if TYPST_PACKAGE_IMPORT_PATTERN.search(text):
         message = translate_message("a template may import only house.typ: remove the package")
         raise InvalidRegulation([RegulationFileFault(path, None, "", message)])
-    try:
-        pdf = _create_typst_compiler(text, _template_inputs_json(document)).compile(
-            format="pdf", pdf_standards=["a-3a", "ua-1"], timestamp=datetime.combine(document.issued_on, time(), UTC)
-        )
-    except TypstError as error:
-        raise InvalidRegulation([_convert_typst_error(path, error)]) from None
-    assert isinstance(pdf, bytes)
-    return pdf
+    timestamp = datetime.combine(document.issued_on, time(), UTC)
+    result = compiler(
+        CompileJob(text, _template_inputs_json(document), timestamp, str(BUILT_IN_TEMPLATES_DIR), list_font_folders())
+    )
+    if isinstance(result, CompileError):
+        raise InvalidRegulation([_convert_typst_error(path, result)])
+    return result
 
 
-def _convert_typst_error(path: Path, error: TypstError) -> RegulationFileFault:
+def _convert_typst_error(path: Path, error: CompileError) -> RegulationFileFault:
     """Convert a Typst error to a RegulationFileFault. Typst's messages are in English only."""
     position = TYPST_ERROR_POSITION_PATTERN.search(error.diagnostic)
     return RegulationFileFault(
@@ -88,17 +99,6 @@ def _convert_typst_error(path: Path, error: TypstError) -> RegulationFileFault:
         int(position[1]) if position else None,
         f"column {int(position[2]) + 1}" if position else "",
         error.message,
-    )
-
-
-def _create_typst_compiler(template: str, inputs_json: str) -> Compiler:
-    """Create a Typst compiler that can read only the built-in templates folder and has no network access."""
-    return Compiler(
-        template.encode(),
-        root=BUILT_IN_TEMPLATES_DIR,
-        font_paths=load_fonts(),
-        ignore_system_fonts=True,
-        sys_inputs={"said": inputs_json},
     )
 
 

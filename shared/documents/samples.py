@@ -10,7 +10,7 @@ import yaml
 
 from shared.case.benefit_texts import describe_benefit
 from shared.contracts.commission import Giving
-from shared.documents.rendering import PdfDocument, render_pdf
+from shared.documents.rendering import PdfDocument, render_sample_pdf
 from shared.documents.requisites import (
     ACT_PARTY_DETAILS_FILE,
     read_party_details_from_act_folder,
@@ -142,7 +142,7 @@ def check_act_document_settings(act: Path, editions: Iterable[RegulationEdition]
                 )
                 continue
             try:
-                render_pdf(build_sample_document(edition, kind), template)
+                render_sample_pdf(build_sample_document(edition, kind), template)
             except InvalidRegulation as error:
                 yield from error.errors
 

@@ -100,7 +100,7 @@ async def issue_and_serve_pdf(request: Request, document: PdfDocument, location:
 async def serve_pdf(request: Request, document: PdfDocument, issued: IssuedDocument | None) -> Response:
     """Return an HTTP response with the document's PDF, signed with the installation's electronic seal.
 
-    The stored file is used if there is one. Otherwise the PDF is rendered in a thread. The response must not be cached.
+    The stored file is used if there is one. Otherwise the PDF is rendered. The response must not be cached.
     Raises NotFound if the stored file belongs to a person whose data was erased.
     """
     name = f"{document.kind}-{document.number or document.values['application']}".replace("/", "-")

@@ -1,0 +1,73 @@
+"""Compile documents in subprocesses with limits on CPU time and memory.
+
+A template may loop over a real value far longer than over the sample with which it was published, and a thread cannot
+be stopped. The subprocesses are reused, because starting one costs more than a typical document.
+"""
+
+import atexit
+import pickle
+import signal
+import sys
+from collections import deque
+from contextlib import suppress
+from subprocess import DEVNULL, PIPE, Popen
+
+from shared.documents import typst_compiler
+from shared.documents.typst_compiler import CompileError, CompileJob
+from shared.kernel.runtime.limited_subprocess import PROJECT_ROOT, SubprocessFailed
+from shared.refusal import Refused
+
+BASE_CPU_SECONDS = 5.0
+"""The time limit of a short document, which normally takes a hundredth of it."""
+MAX_IDLE_PROCESSES = 2
+MAX_INPUT_CHARACTERS_FOR_REUSE = 100_000
+"""After a larger document, the subprocess is stopped to free its memory."""
+LIMIT_EXIT_CODES = -signal.SIGPROF, -signal.SIGABRT
+"""Exit codes of a subprocess that ran out of CPU time or memory."""
+COMMAND = (sys.executable, "-c", f"from {typst_compiler.__name__} import serve_jobs; serve_jobs()")
+
+_idle_processes: deque[Popen[bytes]] = deque()
+
+
+class DocumentExceededLimits(Refused, code="paper-takes-too-much"):
+    """Rendering the document exceeded its time or memory limit, probably because of a loop in its template."""
+
+
+def compile_in_subprocess(job: CompileJob) -> bytes | CompileError:
+    """Compile the job and wait for the result, so call it in a thread. Raises DocumentExceededLimits."""
+    process = _take_process()
+    assert process.stdin
+    assert process.stdout
+    try:
+        pickle.dump((job, BASE_CPU_SECONDS), process.stdin)
+        process.stdin.flush()
+        result: bytes | CompileError = pickle.load(process.stdout)  # noqa: S301 - it comes from our own subprocess
+    except (EOFError, OSError, pickle.UnpicklingError):
+        raise (DocumentExceededLimits if _stop_process(process) in LIMIT_EXIT_CODES else SubprocessFailed) from None
+    if len(_idle_processes) < MAX_IDLE_PROCESSES and len(job.inputs_json) <= MAX_INPUT_CHARACTERS_FOR_REUSE:
+        _idle_processes.append(process)
+    else:
+        _stop_process(process)
+    return result
+
+
+def _take_process() -> Popen[bytes]:
+    """Return an idle subprocess that is still alive, or else start one."""
+    with suppress(IndexError):
+        while (process := _idle_processes.pop()).poll() is not None:
+            _stop_process(process)
+        return process
+    # A new session keeps Ctrl-C in the terminal from reaching the subprocess.
+    return Popen(COMMAND, cwd=PROJECT_ROOT, stdin=PIPE, stdout=PIPE, stderr=DEVNULL, start_new_session=True)  # noqa: S603
+
+
+def _stop_process(process: Popen[bytes]) -> int:
+    """Close the subprocess's input, which ends it, and return its exit code."""
+    process.communicate()
+    return process.returncode
+
+
+@atexit.register
+def _stop_idle_processes() -> None:
+    while _idle_processes:
+        _stop_process(_idle_processes.pop())

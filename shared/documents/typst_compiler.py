@@ -1,0 +1,75 @@
+"""Compile a Typst template to PDF. Run as a program, this module compiles each job that it reads from standard input.
+
+It imports almost nothing, so that the program starts quickly.
+"""
+
+import pickle
+import resource
+import signal
+import sys
+from datetime import datetime
+from functools import cache
+from typing import NamedTuple
+
+from typst import Compiler, Fonts, TypstError
+
+BASE_MEMORY_BYTES = 2 << 30
+INPUT_CHARACTERS_PER_EXTRA_CPU_SECOND = 2000
+EXTRA_MEMORY_BYTES_PER_INPUT_CHARACTER = 20_000
+"""The limits grow with the values, because one document may hold a letter to each person on a long list."""
+
+
+class CompileJob(NamedTuple):
+    """A template with its values. It can read only the files under `root`."""
+
+    template: str
+    inputs_json: str
+    timestamp: datetime
+    root: str
+    font_folders: tuple[str, ...]
+
+
+class CompileError(NamedTuple):
+    """Typst's message about a template that does not compile, and its excerpt with the position."""
+
+    message: str
+    diagnostic: str
+
+
+@cache
+def load_fonts_from_folders(folders: tuple[str, ...]) -> Fonts:
+    return Fonts(include_system_fonts=False, include_embedded_fonts=False, font_paths=list(folders))
+
+
+def compile_pdf(job: CompileJob) -> bytes | CompileError:
+    """Compile the job to PDF/A in this process, without limits."""
+    try:
+        pdf = Compiler(
+            job.template.encode(),
+            root=job.root,
+            font_paths=load_fonts_from_folders(job.font_folders),
+            ignore_system_fonts=True,
+            sys_inputs={"said": job.inputs_json},
+        ).compile(format="pdf", pdf_standards=["a-3a", "ua-1"], timestamp=job.timestamp)
+    except TypstError as error:
+        return CompileError(error.message, error.diagnostic)
+    assert isinstance(pdf, bytes)
+    return pdf
+
+
+def serve_jobs() -> None:
+    """Answer each pickled job with its pickled result, until the parent closes the pipe.
+
+    The operating system ends the process if a job exceeds its CPU time or memory.
+    """
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # no core dumps: personal data must not end up on disk
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_DATA)
+    while sys.stdin.buffer.peek(1):  # type: ignore[union-attr]
+        job, base_cpu_seconds = pickle.load(sys.stdin.buffer)  # noqa: S301 - only the parent writes to this pipe
+        size = len(job.inputs_json)
+        if hard_limit == resource.RLIM_INFINITY:
+            memory = BASE_MEMORY_BYTES + size * EXTRA_MEMORY_BYTES_PER_INPUT_CHARACTER
+            resource.setrlimit(resource.RLIMIT_DATA, (memory, hard_limit))
+        signal.setitimer(signal.ITIMER_PROF, base_cpu_seconds + size / INPUT_CHARACTERS_PER_EXTRA_CPU_SECOND)
+        pickle.dump(compile_pdf(job), sys.stdout.buffer)
+        sys.stdout.buffer.flush()
