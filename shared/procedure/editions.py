@@ -327,10 +327,7 @@ def _parse_and_validate_yaml(path: Path, text: str, model: type[RegulationModel]
         ) from None
     except yaml.MarkedYAMLError as error:
         line = error.problem_mark.line + 1 if error.problem_mark else None
-        message = "this isn't YAML: {problem}"
-        raise InvalidRegulation(
-            [RegulationFileFault(path, line, "", translate_message(message, problem=error.problem))]
-        ) from None
+        raise InvalidRegulation([RegulationFileFault(path, line, "", _describe_yaml_error(error))]) from None
     except yaml.reader.ReaderError as error:
         line = text.partition(chr(error.character))[0].count("\n") + 1
         message = translate_message("this line contains a control character; type the line again")
@@ -340,6 +337,15 @@ def _parse_and_validate_yaml(path: Path, text: str, model: type[RegulationModel]
     ):
         raise InvalidRegulation([build_regulation_file_fault(path, text, f.loc, f.message) for f in faults])
     return parsed
+
+
+def _describe_yaml_error(error: yaml.MarkedYAMLError) -> str:
+    if isinstance(error, strict_yaml.YamlNestedTooDeeply):
+        return translate_message(
+            "this is nested more than {levels} levels deep; remove the extra levels",
+            levels=strict_yaml.MAX_NESTING_LEVELS,
+        )
+    return translate_message("this isn't YAML: {problem}", problem=error.problem)
 
 
 def add_line_number_to_fault(path: Path, fault: checks.RegulationFault) -> RegulationFileFault:

@@ -35,6 +35,7 @@ there is no procedure beside act.yaml; add its file: {kk: "act.yaml қасынд
 "this key appears twice; keep one": {kk: "бұл кілт екі рет бар; біреуін қалдырыңыз", ru: "этот ключ встречается дважды; оставьте один"}
 "this line contains a control character; type the line again": {kk: "мұнда мәтінде болмайтын таңба тұр; жолды қайта жазыңыз", ru: "здесь стоит знак, которого в тексте не бывает; напишите строку заново"}
 "this isn't YAML: {problem}": {kk: "бұл YAML емес: {problem}", ru: "это не YAML: {problem}"}
+"this is nested more than {levels} levels deep; remove the extra levels": {kk: "мұнда {levels} деңгейден терең салынған; артық деңгейлерді алып тастаңыз", ru: "здесь вложенность глубже {levels} уровней; уберите лишние уровни"}
 "{code} already exists; give the act or the procedure another code": {kk: "{code} бұрыннан бар; актіге не рәсімге басқа код беріңіз", ru: "{code} уже есть; дайте акту или процедуре другой код"}
 "the act {act} already exists in {folder}; give this one another code": {kk: "{act} актісі бұрыннан бар: {folder}; мұнысына басқа код беріңіз", ru: "акт {act} уже есть: {folder}; дайте этому другой код"}
 "the prefix {prefix} is already used by {provider}; choose another": {kk: "{prefix} қазірдің өзінде {provider} нөмірлерінің басында тұр; басқасын таңдаңыз", ru: "с {prefix} уже начинаются номера {provider}; выберите другое начало"}

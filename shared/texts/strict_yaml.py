@@ -9,6 +9,11 @@ import yaml
 YamlKeyPath = Sequence[str | int]
 LEADING_ZERO_PATTERN = re.compile("[-+]?0[0-9]+")
 """Matches integers with a leading zero. YAML reads 020 as octal sixteen, but authors mean twenty."""
+MAX_NESTING_LEVELS = 50
+
+
+class YamlNestedTooDeeply(yaml.MarkedYAMLError):
+    """Lists and mappings are nested more than MAX_NESTING_LEVELS deep, or one contains itself through an alias."""
 
 
 class _LenientYamlLoader(yaml.CSafeLoader):
@@ -42,7 +47,11 @@ def find_line_of_key_path(text: str, loc: YamlKeyPath) -> int | None:
 
 
 def find_duplicate_keys(text: str) -> Iterator[tuple[int, str]]:
-    """Yield the line and name of each repeated key in a mapping. PyYAML would silently keep the last value."""
+    """Yield the line and name of each repeated key in a mapping. PyYAML would silently keep the last value.
+
+    Raises YamlNestedTooDeeply or another yaml.YAMLError.
+    """
+    _require_shallow_nesting(text)
     yield from _find_duplicates_in_node(yaml.compose(text, Loader=yaml.CSafeLoader), set())
 
 
@@ -55,8 +64,28 @@ def load_yaml_with_unique_keys(text: str) -> Any:
 
 
 def load_yaml(text: str) -> Any:
-    """Parse YAML without checking for repeated keys."""
+    """Parse YAML without checking for repeated keys or deep nesting. `find_duplicate_keys` checks both."""
     return _LenientYamlLoader(text).get_single_data()
+
+
+def _require_shallow_nesting(text: str) -> None:
+    """Raise YamlNestedTooDeeply before a recursive parser overflows its stack. An alias counts as what it names."""
+    levels_by_anchor: dict[str | None, int] = {}
+    anchors: list[str | None] = []
+    levels_inside = [0]  # The deepest nesting found so far in the document and in each open list or mapping.
+    for event in yaml.parse(text, Loader=yaml.CSafeLoader):
+        if isinstance(event, yaml.CollectionStartEvent):
+            anchors.append(event.anchor)
+            levels_inside.append(0)
+            levels_by_anchor[event.anchor] = MAX_NESTING_LEVELS
+        elif isinstance(event, yaml.CollectionEndEvent):
+            levels = levels_by_anchor[anchors.pop()] = levels_inside.pop() + 1
+            levels_inside[-1] = max(levels_inside[-1], levels)
+        elif isinstance(event, yaml.AliasEvent):
+            levels_inside[-1] = max(levels_inside[-1], levels_by_anchor.get(event.anchor, 0))
+        if len(anchors) + levels_inside[-1] > MAX_NESTING_LEVELS:
+            problem = f"nested more than {MAX_NESTING_LEVELS} levels deep"
+            raise YamlNestedTooDeeply(problem=problem, problem_mark=event.start_mark)
 
 
 def _find_child_node(node: yaml.Node | None, step: str | int) -> tuple[yaml.Node, yaml.Node] | None:

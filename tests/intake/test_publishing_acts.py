@@ -182,6 +182,7 @@ class TestInvalidArchive:
 BREAKING_EDITS = {
     "a word that isn't known": ("act.yaml", "zone:", "zones:", "такого слова в формате нет"),
     "no YAML": ("startups.yaml", "channels: [", "\tchannels: [", "это не YAML"),
+    "deep nesting": ("act.yaml", "zone:", f"deep: {'[' * 100_000}{']' * 100_000}\nzone:", "вложенность глубже 50"),
     "a character that no text has": ("startups.yaml", "channels: [", "channels: \x07[", "здесь стоит знак"),
     "a step that isn't there": ("startups.yaml", "after: [register]", "after: [registered]", "шага registered нет"),
     "a fraction of a day": ("startups.yaml", "working_days: 5", "working_days: 5.5", "нужно целое число"),
@@ -196,7 +197,7 @@ class TestInvalidAct:
     async def test_invalid_act_is_refused_with_file_and_line(self, counter: IntakeClient, act: Path, name: str) -> None:
         file, old, new, expected_text = BREAKING_EDITS[name]
         replace_in_file(act / file, old, new)
-        line = next(n for n, text in enumerate((act / file).read_text().splitlines(), 1) if new in text)
+        line = next(n for n, text in enumerate((act / file).read_text().splitlines(), 1) if new.splitlines()[0] in text)
         before = await count_published_events(counter)
         response = await upload_act(counter, zip_act(act), language="ru")
         assert response.status_code == 422
