@@ -6,7 +6,7 @@ PIP := $(BIN)/pip --disable-pip-version-check --quiet
 PYTEST_PARALLEL := $(BIN)/pytest -n 2 --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack quick test test-all prerequisites browser torture bench lint types lock clean
+.PHONY: help install run demo stack quick test test-all prerequisites browser torture bench lint types lock audit clean
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
@@ -69,6 +69,10 @@ bench: $(VENV)/.installed-test ## run the benchmarks and write tests/benchmarks/
 lock: ## update the lock files from pyproject.toml (needs uv)
 	uv pip compile pyproject.toml --extra checkout --python-version 3.11 --generate-hashes --no-header --no-annotate --universal -q -o requirements.lock
 	uv pip compile pyproject.toml --extra checkout --extra test --python-version 3.11 --generate-hashes --no-header --no-annotate --universal -q -o requirements-test.lock
+
+audit: ## look up the locked Python packages in PyPI's database of vulnerabilities (needs uv and internet access)
+	uv tool run pip-audit==2.10.1 --strict --disable-pip --require-hashes -r requirements.lock $(ARGS)
+	uv tool run pip-audit==2.10.1 --strict --disable-pip --require-hashes -r requirements-test.lock $(ARGS)
 
 clean: ## remove the virtual environment and the caches
 	rm -rf $(VENV) .mypy_cache .ruff_cache *.egg-info
