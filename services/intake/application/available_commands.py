@@ -5,6 +5,7 @@ from typing import Any
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.application import api
+from services.intake.application.consent import build_consent_schema
 from services.intake.application.counter import (
     has_settlement_offices,
     list_registering_office_codes,
@@ -174,6 +175,7 @@ def build_register_application_command(
             "project": build_application_form_schema(edition, language),
             "documents": {**build_documents_schema(edition, language, codes, required), "compared": compared},
             **{name: {"type": "string"} for name in asked_choices},
+            "consent": build_consent_schema(edition, language, at_counter=True),
             **({"household": HOUSEHOLD_SCHEMA} if household else {}),
             **({"payment": PAYMENT_FORM_SCHEMA} if pays else {}),
         },

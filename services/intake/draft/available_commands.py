@@ -12,6 +12,7 @@ from services.intake.application.available_commands import (
     build_documents_schema,
     get_settlement_names,
 )
+from services.intake.application.consent import build_consent_schema
 from services.intake.application.household import needs_household_data
 from services.intake.application.payment import EXAMPLE_PAYMENT, PAYMENT_FORM_SCHEMA
 from services.intake.application.submission import PORTAL_CHANNEL
@@ -67,6 +68,7 @@ def list_available_commands(draft: LoadedDraftApplication, language: Language) -
             path_params,
             preset,
             example={"consent": True},
+            schema={"consent": build_consent_schema(edition, language, at_counter=False)},
             documents_to_sign=previews,
             explain_any_refusal=True,
         )

@@ -1,0 +1,33 @@
+# The consent to the processing of personal data (law 94-V, article 8). The wording is ours.
+operator:
+  kk: "Дербес деректер операторы: {provider}."
+  ru: "Оператор персональных данных: {provider}."
+  en: "Operator of the personal data: {provider}."
+purpose:
+  kk: "Мақсаты: өтінімді қарау және «{service}» қызметін көрсету."
+  ru: "Цель: рассмотреть заявку и оказать услугу «{service}»."
+  en: "Purpose: to consider the application and provide the service “{service}”."
+data:
+  kk: "Деректер: аты-жөні, ЖСН немесе БСН, байланыс деректері, өтінімдегі жауаптар, қоса берілген құжаттар және оларды тексеру нәтижелері."
+  ru: "Данные: ФИО, ИИН или БИН, контакты, ответы в заявке, приложенные документы и результаты их проверки."
+  en: "Data: name, IIN or BIN, contact details, the answers in the application, the attached documents and the results of checking them."
+household:
+  kk: "Сондай-ақ отбасы мүшелерінің аты-жөні, ЖСН-і және табысы."
+  ru: "А также ФИО, ИИН и доходы членов семьи."
+  en: "Also the names, IINs and incomes of the household members."
+recipients:
+  kk: "Кімге беріледі: қызмет көрсетуге қатысатын ұйымдар мен адамдарға; ақша төленсе, банкке."
+  ru: "Кому передаются: организациям и лицам, которые участвуют в оказании услуги; при выплате денег – банку."
+  en: "Passed on to: the organisations and people who take part in the service, and the bank if money is paid."
+period:
+  kk: "Мерзімі: деректер жойылғанға дейін. Олар соңғы іс аяқталғаннан кейін кемінде {years} жыл сақталады."
+  ru: "Срок: до удаления данных. После окончания последнего дела они хранятся не менее {years} лет."
+  en: "Period: until the data is erased. It is kept for at least {years} years after the last case has ended."
+own-and-household:
+  kk: "Дербес деректерімді өңдеуге келісемін және отбасы мүшелерінің де өз деректерін өңдеуге келіскенін растаймын"
+  ru: "Согласен(-на) на обработку моих персональных данных и подтверждаю, что члены семьи согласны на обработку своих"
+  en: "I consent to the processing of my personal data, and confirm that the household members agreed to the processing of theirs"
+applicant-and-household:
+  kk: "Өтініш беруші дербес деректерін өңдеуге келісті және отбасы мүшелерінің де келіскенін растады"
+  ru: "Заявитель согласен на обработку персональных данных и подтвердил согласие членов семьи"
+  en: "The applicant consents to the processing of personal data, and confirmed that the household members agreed"
