@@ -5,6 +5,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from deploy.kafka import requirements as kafka
+from deploy.kafka.agencies import InvalidAgenciesFile, find_agencies_by_sensitive_topic
 from deploy.postgres import requirements as postgres
 from deploy.requirements import ServerRequirement, check_open_file_limit
 from reglament.policies_check import check_policies
@@ -25,7 +26,7 @@ async def check_requirements(home: Path) -> list[ServerRequirement]:
       if KAFKA_BOOTSTRAP is set and POSTGRES_HOST is not.
     - Kafka: the brokers in KAFKA_BOOTSTRAP are checked, or else the data folder's local brokers, if any are running.
     """
-    requirements = [check_open_file_limit(), _check_public_address()]
+    requirements = [check_open_file_limit(), _check_public_address(), *_check_agencies()]
     if os.environ.get("POSTGRES_HOST") or not os.environ.get("KAFKA_BOOTSTRAP"):
         try:
             with open_postgres(home) as cluster:
@@ -57,6 +58,26 @@ def _check_public_address() -> ServerRequirement:
         return ServerRequirement("This installation", "address", True, get_public_base_url() or unnamed, to_start=False)
     except ConfigurationError as unset:
         return ServerRequirement("This installation", "address", False, str(unset))
+
+
+def _check_agencies() -> list[ServerRequirement]:
+    """Warn about each topic whose sensitive fields stay unencrypted because the agencies file grants it."""
+    try:
+        agencies_by_topic = find_agencies_by_sensitive_topic()
+    except InvalidAgenciesFile as invalid:
+        return [ServerRequirement("This installation", "agencies", False, str(invalid))]
+    return [
+        ServerRequirement(
+            "This installation",
+            f"topic {topic}",
+            True,
+            f"its sensitive fields are not encrypted, because the agencies file grants it to {', '.join(agencies)};"
+            " to encrypt new events, remove the grant and restart",
+            to_start=False,
+            warning=True,
+        )
+        for topic, agencies in sorted(agencies_by_topic.items())
+    ]
 
 
 def _find_local_brokers(home: Path) -> str:

@@ -7,6 +7,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey,
 from fastapi import FastAPI
 from starlette.types import ASGIApp, Receive, Scope, Send
 
+from deploy.kafka.agencies import find_unencrypted_events
 from services.commission import main as commission
 from services.expertise import main as expertise
 from services.intake import main as intake
@@ -14,8 +15,11 @@ from services.notification import main as notification
 from services.portal import main as portal
 from services.scoring import main as scoring
 from shared.address import is_public_address_https
+from shared.calendar.clock import Clock
 from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import ServiceNode
+from shared.kernel.store.event_store import EventStore
+from shared.kernel.store.vault import KeyVault
 from shared.telemetry.service import use_service_name
 from shared.telemetry.viewer import get_trace_viewer_url
 from shared.web.request_context import RequestContextMiddleware
@@ -40,6 +44,13 @@ class TokenSigningKeys(Protocol):
 
     @property
     def secret(self) -> bytes: ...
+
+
+def build_service_node(service: str, store: EventStore, vault: KeyVault, clock: Clock) -> ServiceNode:
+    """Build a service's node for this installation. Raises InvalidAgenciesFile."""
+    node = NODE_BUILDER_BY_SERVICE[service](store, vault, clock)
+    node.unencrypted_events = find_unencrypted_events()
+    return node
 
 
 def build_service_apps(

@@ -24,7 +24,7 @@ from reglament.gateway.router import PrefixRouter
 from reglament.http_server import bind_socket, serve_app
 from reglament.interpreter import tune_interpreter_after_startup
 from reglament.process_app import NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app
-from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_portal_app, build_service_apps
+from reglament.service_apps import build_portal_app, build_service_apps, build_service_node
 from reglament.settings import Settings
 from reglament.storage import stores
 from services.intake.main import begin
@@ -184,7 +184,7 @@ async def _open_service_node(service: str, settings: Settings) -> AsyncIterator[
         )
         exit_stack.push_async_callback(event_store.close)
         exit_stack.push_async_callback(vault.close)
-        node = NODE_BUILDER_BY_SERVICE[service](event_store, vault, clock)
+        node = build_service_node(service, event_store, vault, clock)
         exit_stack.push_async_callback(node.stop)
         yield node
 

@@ -15,7 +15,7 @@ from reglament.demo.certificate_authority import build_signature_verifier
 from reglament.gateway.cors import add_cors
 from reglament.gateway.router import PrefixRouter
 from reglament.process_app import NON_PORTAL_PATH_PREFIXES, build_health_and_demo_app
-from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_portal_app, build_service_apps
+from reglament.service_apps import build_portal_app, build_service_apps, build_service_node
 from reglament.storage import stores
 from reglament.storage.home import InstallationHome
 from services.intake.main import begin
@@ -83,7 +83,7 @@ class EmbeddedSystem:
             await stores.open_encryption_key_vault(self.postgres, service),
         )
         self._close_callbacks += [store.close, vault.close]
-        return NODE_BUILDER_BY_SERVICE[service](store, vault, clock)
+        return build_service_node(service, store, vault, clock)
 
     async def _connect_services(self) -> None:
         """Add the background loops that deliver events between services, either directly or through Kafka.

@@ -8,6 +8,7 @@ from deploy.postgres.provision import PostgresCluster, get_database_name, get_ow
 from deploy.postgres.session import open_session
 from shared.contracts.intake import ApplicantErased
 from shared.kernel.postgres.connections import DISABLE_TIMEOUTS_SQL
+from shared.kernel.store.vault import REWRITE_KEYS_TABLE_SQL
 
 EVENT_HANDLER_NAME_SQL_LIKE_PATTERN = "%-reactions"
 # Compare with the snapshot, not with this transaction's id. That id is assigned before the query runs, so events
@@ -68,4 +69,5 @@ async def reapply_personal_data_erasures(cluster: PostgresCluster) -> None:
         open_session(cluster.build_database_dsn(get_database_name("vault"), get_owner_role("vault"))) as vault,
     ):
         erased = [r["subject"] for r in await intake_connection.fetch(ERASED_PERSONS_SQL, ApplicantErased.name())]
-        await vault.execute("delete from keys where person = any($1::uuid[])", erased)
+        if await vault.fetch("delete from keys where person = any($1::uuid[]) returning person", erased):
+            await vault.execute(REWRITE_KEYS_TABLE_SQL)

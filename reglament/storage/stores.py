@@ -21,12 +21,18 @@ from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
 from shared.kernel.store.event_store import EventStore
 from shared.kernel.store.revocations import CREATE_REVOCATIONS_TABLE_SQL
-from shared.kernel.store.vault import CREATE_KEYS_TABLE_SQL, DisabledKeyVault, KeyVault
+from shared.kernel.store.vault import (
+    CREATE_KEYS_TABLE_SQL,
+    DISABLE_KEY_STATISTICS_SQL,
+    HAS_KEY_STATISTICS_SQL,
+    DisabledKeyVault,
+    KeyVault,
+)
 from shared.telemetry.log import log
 
 PACKAGE_ROOT = Path(__file__).parents[2]
 DATABASES = (*SERVICES, "vault", "demonstration")
-KEY_VAULT_PRIVILEGES_BY_SERVICE = {"intake": "select, insert, delete"} | dict.fromkeys(
+KEY_VAULT_PRIVILEGES_BY_SERVICE = {"intake": "select, insert, delete, maintain"} | dict.fromkeys(
     ("expertise", "commission", "notification"), "select"
 )
 
@@ -105,6 +111,8 @@ async def _prepare_key_vault_database(cluster: PostgresCluster) -> None:
         cluster.build_database_dsn(get_database_name("vault"), get_owner_role("vault"))
     ) as connection:
         await connection.execute(CREATE_KEYS_TABLE_SQL)
+        if await connection.fetchval(HAS_KEY_STATISTICS_SQL):
+            await connection.execute(DISABLE_KEY_STATISTICS_SQL)
         await connection.execute(CREATE_REVOCATIONS_TABLE_SQL)
         for service in SERVICES:
             role = cluster.database_name_prefix + service

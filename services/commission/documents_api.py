@@ -114,7 +114,7 @@ def _iter_official_decision_documents(case: Case, caller: Caller, is_applicant: 
     with suppress(Refused):
         if not is_applicant:
             require_reader(caller, CasePart.DECISION, CaseScope.from_case(case))
-        kind = "refusal" if determination.ground else "decision"
+        kind = "refusal" if determination.step and determination.step.outcome == "refused" else "decision"
         yield kind, f"{COMMISSION_API_PREFIX}/determinations/{case.application}/paper"
         if case.get_latest_event(ListPaid) and not is_applicant:
             require_reader(caller, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))

@@ -102,7 +102,7 @@ def _build_case_summary(case: Case) -> dict[str, Any]:
     return {
         "number": case.registered.number,
         "about": corrected.get("project.title") or project.title,
-        "amount": None if gives else case.requested_amount,
+        "amount": None if gives else case.requested_amount or None,
         "gives": {
             w.code: {
                 "title": w.title.text_by_language,
@@ -110,7 +110,7 @@ def _build_case_summary(case: Case) -> dict[str, Any]:
                 "choice": describe_benefit_option(w),
                 "place": place,
             }
-            for place, w in enumerate(gives.what if gives else ())
+            for place, w in enumerate(gives.what if gives and not case.is_erased else ())
         },
         "procedure": {"code": case.registered.procedure, "title": case.procedure.title.text_by_language},
         "body": case.procedure.deciding_body.title.text_by_language,
@@ -156,7 +156,7 @@ COMMISSION_CASES_PROJECTION = Projection(
     load_projection_context,
     project_commission_case_row,
     person_column="person",
-    fold_version=5,
+    fold_version=6,
     inputs_version=get_all_calendar_data_versions,
 )
 

@@ -6,8 +6,9 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request, Response
 
 from services.expertise.access import API_PREFIX
-from services.expertise.report.documents import build_report_document, get_report_kind
+from services.expertise.report.documents import build_report_document
 from services.expertise.report.domain import OfficialReport
+from services.expertise.report.handlers import COMPUTE_INCOME_STEP_KIND
 from shared.calendar.reason import format_day
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -47,7 +48,7 @@ async def list_printable_documents(
     latest_reports = {step: history.latest for step, history in collect_reports(case).items()}
     return [
         build_document_link(
-            get_report_kind(version.income),
+            "income" if case.procedure.steps[step][1].kind == COMPUTE_INCOME_STEP_KIND else "report",
             f"{base_url}/{step}/paper",
             language,
             format_day(case.calendar.to_local_date(version.happened_at), language),
@@ -84,6 +85,7 @@ def _get_report_history(case: Case, step: str) -> ReportHistory:
 
 async def _build_printable_report(request: Request, work: UnitOfWork, case: Case, step: str) -> PdfDocument:
     """Build the printable report of a step, or raise NotFound. The caller must have checked read access."""
+    case.require_not_erased()
     version = _get_report_history(case, step).latest
     filed = await work.load_aggregate(OfficialReport, OfficialReport.create_id(case.application, step))
     official = await load_official_name(work, filed.by)

@@ -31,6 +31,7 @@ from services.expertise.refusals import (
 )
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
+from shared.contracts.sensitive import FreeText, SensitiveModel
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 EXAMINATION_STEP_KIND = "examine"
@@ -78,12 +79,12 @@ class ExpertExamination(Aggregate):
         digest: str
         at: datetime
 
-    class ConclusionCorrected(Aggregate.Event):
+    class ConclusionCorrected(Aggregate.Event, SensitiveModel):
         by: UUID
         findings: ExpertFindings
         digest: str
         corrects: str
-        reason: str
+        reason: FreeText
         at: datetime
 
     @staticmethod

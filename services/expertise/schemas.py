@@ -136,7 +136,7 @@ def build_examination_response(
         },
         opinions=_list_visible_opinions(examination, case, caller),
         conclusions=[
-            _build_conclusion_response(examination, c, evidence_by_digest.get(c.digest))
+            _build_conclusion_response(examination, case, c, evidence_by_digest.get(c.digest))
             for c in examination.conclusions
         ],
         version=examination.version,
@@ -165,16 +165,17 @@ def _list_criteria(examination: ExpertExamination, case: Case) -> list[Examinati
 
 
 def _build_conclusion_response(
-    examination: ExpertExamination, conclusion: ExpertConclusion, eds: DigitalSignatureEvidence | None
+    examination: ExpertExamination, case: Case, conclusion: ExpertConclusion, eds: DigitalSignatureEvidence | None
 ) -> ExpertConclusionResponse:
-    text = examination.build_conclusion_json(conclusion.findings, conclusion.corrects, conclusion.reason)
+    reason = None if case.is_erased else conclusion.reason
+    text = examination.build_conclusion_json(conclusion.findings, conclusion.corrects, reason)
     return ExpertConclusionResponse(
         number=conclusion.number,
         digest=conclusion.digest,
         text=text,
         intact=digest_of(text) == conclusion.digest,
         corrects=conclusion.corrects,
-        reason=conclusion.reason,
+        reason=reason,
         eds=eds,
         **_serialize_findings(conclusion.findings),
     )

@@ -22,9 +22,11 @@ from shared.case.events import CaseEvent
 from shared.case.progress import CaseProgress, OpenStep, calculate_progress
 from shared.contracts.common import Because, CaseFact, PublicFact, StepDone
 from shared.contracts.intake import AnyRegistered, RegistrationCorrected
+from shared.contracts.sensitive import DataOwner
 from shared.identity.tokens import Caller
 from shared.procedure.editions import PublishedEdition
 from shared.procedure.format import PrescribedAction, Procedure, ProcedureStep, StepPrecondition
+from shared.refusal import NotFound
 
 CaseEventBodyT = TypeVar("CaseEventBodyT", bound=CaseFact)
 
@@ -61,6 +63,16 @@ class Case:
         return self.registered.applicant.person
 
     @property
+    def data_owner(self) -> DataOwner:
+        """The owner of the case's sensitive fields. The benefit of a list of recipients is not its applicant's secret."""
+        return DataOwner(self.person, self.registered.get_data_owner().is_private and not self.procedure.people)
+
+    @property
+    def is_erased(self) -> bool:
+        """Whether the applicant's data was erased. The sensitive fields of the case's events are then blank."""
+        return self.registered.applicant.number.text is None
+
+    @property
     def calendar(self) -> Calendar:
         return self.edition.provider_calendar
 
@@ -76,10 +88,13 @@ class Case:
 
     @property
     def requested_amount(self) -> str:
-        """The requested amount in tenge, after corrections. Only valid for a procedure that decides on money."""
+        """The requested amount in tenge, after corrections. Only valid for a procedure that decides on money.
+
+        It is empty after a citizen's erasure.
+        """
         amount = self.corrected_fields.get("project.amount") or self.registered.project.amount
-        assert amount, f"{self.subject} asks for no money"
-        return amount
+        assert amount or self.is_erased, f"{self.subject} asks for no money"
+        return amount or ""
 
     @property
     def is_this_service_responsible(self) -> bool:
@@ -177,6 +192,11 @@ class Case:
         """Raise CaseEnded if the case has ended."""
         if ended := self.progress.ended:
             raise refusals.CaseEnded(outcome=ended.status, ended_at=self.format_local_time(ended.at))
+
+    def require_not_erased(self) -> None:
+        """Raise NotFound if the applicant's data was erased. The documents of the case are gone with it."""
+        if self.is_erased:
+            raise NotFound
 
     def validate_step_completion_time(self, at: datetime, now: datetime, step: str) -> None:
         """Check `at`, the time at which a command says that a step was legally done.

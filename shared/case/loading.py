@@ -13,6 +13,7 @@ from shared.case.case import Case
 from shared.case.events import CaseEvent
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import AnyRegistered, EditionPublished
+from shared.contracts.sensitive import SensitiveModel
 from shared.contracts.topics import topic_of
 from shared.kernel.commands.cache import get_cached_or_parse_event
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -42,7 +43,8 @@ def build_case(
 
     Raises EventDependencyMissing if its registration event or its edition of the regulation has not arrived yet.
     """
-    return _build_case_from_events(service, subject, _parse_case_events(rows, keys), editions)
+    case = _build_case_from_events(service, subject, _parse_case_events(rows, keys), editions)
+    return case if keys is None else _blank_sensitive_fields_if_erased(case)
 
 
 def _parse_case_events(rows: Iterable[EventRow], keys: KeyRing | None) -> list[CaseEvent]:
@@ -58,6 +60,21 @@ def _build_case_from_events(
     if registered.edition not in editions:
         raise EventDependencyMissing(registered.edition)
     return Case(service, subject, events, registered, editions[registered.edition])
+
+
+def _blank_sensitive_fields_if_erased(case: Case) -> Case:
+    """Return an erased applicant's case with blank sensitive fields, even in events that store them unencrypted."""
+    if not case.is_erased:
+        return case
+    owner = case.data_owner
+    events = [
+        CaseEvent(e.id, e.source, e.version, e.name, e.body.copy_with_blanks(owner))
+        if isinstance(e.body, SensitiveModel)
+        else e
+        for e in case.events.values()
+    ]
+    registered = case.registered.copy_with_blanks(owner)
+    return Case(case.service, case.subject, events, registered, case.published)
 
 
 async def load_regulation_editions_for_events(
@@ -109,8 +126,9 @@ async def load_case(work: UnitOfWork, application: UUID | str) -> Case:
             raise refusals.UnknownApplication
         events = _parse_case_events(rows, work.key_ring)
         digests = {event.body.edition for event in events if isinstance(event.body, AnyRegistered)}
-        work.loaded_subjects[subject] = _build_case_from_events(
-            work.service.name, subject, events, await load_regulation_editions(work.store, digests)
+        editions = await load_regulation_editions(work.store, digests)
+        work.loaded_subjects[subject] = _blank_sensitive_fields_if_erased(
+            _build_case_from_events(work.service.name, subject, events, editions)
         )
     case: Case = work.loaded_subjects[subject]
     return case

@@ -17,6 +17,7 @@ from shared.contracts.commission import (
 )
 from shared.contracts.money import GrantResumed, ShareChanged, Standing
 from shared.kernel.store.event_store import EventRow
+from shared.kernel.store.vault import KeyRing
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 ZERO_TENGE = "0.00"
@@ -78,12 +79,18 @@ def calculate_debt(gives: Giving, status: Standing, paid_months: Iterable[date])
     return {"overpaid": f"{overpaid:.2f}", "returned": f"{overpaid - Decimal(status.owed):.2f}", "owed": status.owed}
 
 
-def get_latest_changes_by_list_recipient(rows: Iterable[EventRow]) -> dict[UUID, ShareChanged]:
+def get_latest_changes_by_list_recipient(rows: Iterable[EventRow], keys: KeyRing) -> dict[UUID, ShareChanged]:
     """Return the latest `ShareChanged` event of each person on a list of benefit recipients whose own payment was
     changed.
+
+    The payment status of a person whose key is missing is blank, even if an earlier release stored it unencrypted.
     """
     changes = sorted((row for row in rows if row.type == ShareChanged.name()), key=lambda row: row.version)
-    return {change.person: change for change in (ShareChanged.model_validate_json(row.data) for row in changes)}
+    latest = {c.person: c for c in (ShareChanged.model_validate_json(row.data, context=keys) for row in changes)}
+    return {
+        person: change if keys.has_key(person) else change.copy_with_blanks(change.get_data_owner())
+        for person, change in latest.items()
+    }
 
 
 def get_benefit_stop_reason_titles(case: Case, language: str) -> dict[str, str]:

@@ -4,7 +4,7 @@ Members and signers are identified by account id. Their names stay in the commis
 """
 
 from datetime import date
-from typing import Literal
+from typing import Annotated, Literal
 from uuid import UUID
 
 from pydantic import Field
@@ -12,6 +12,7 @@ from pydantic import Field
 from shared.contracts.common import CaseFact, Contract, Decision, Digest, Instant, PublicFact
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.personal import PaperCodes, Personal
+from shared.contracts.sensitive import FreeText, Sensitive, SensitiveModel, SensitiveText
 
 
 class SittingScheduled(PublicFact):
@@ -111,7 +112,7 @@ class Giving(Proposed):
     renews: str | None = None
 
 
-class ApplicationDecided(CaseFact):
+class ApplicationDecided(CaseFact, SensitiveModel):
     """The commission or council closed its vote on this application.
 
     `step.outcome` is `granted` or `refused`. `gives` is the benefit that the members found necessary.
@@ -120,10 +121,10 @@ class ApplicationDecided(CaseFact):
     sitting: UUID
     tally: Tally
     reasons: Personal
-    gives: Proposed | None = None
+    gives: Annotated[Proposed | None, Sensitive(None)] = None
 
 
-class ApplicationDetermined(CaseFact):
+class ApplicationDetermined(CaseFact, SensitiveModel):
     """A single official, not a commission, decided on this application.
 
     - `step.outcome`: `granted` or `refused`.
@@ -133,53 +134,53 @@ class ApplicationDetermined(CaseFact):
     - `correction`: the reason for the change, if this decision replaces an earlier one.
     """
 
-    ground: str | None = None
+    ground: Annotated[str | None, Sensitive(None)] = None
     reasons: Personal | None = None
-    gives: Giving | None = None
+    gives: Annotated[Giving | None, Sensitive(None)] = None
     in_kind: Personal | None = None
     correction: Personal | None = None
     codes: PaperCodes = Field(default_factory=dict)
 
 
-class PaymentMade(CaseFact):
+class PaymentMade(CaseFact, SensitiveModel):
     """The provider released the granted benefit for the listed months. Whether it arrived is not known.
 
     `to` says where the money was sent. It names neither an account nor cash if an official recorded a payment to a
     person without payment details. It is null for goods, and in events of earlier releases.
     """
 
-    months: tuple[date, ...]
-    sum: str
+    months: Annotated[tuple[date, ...], Sensitive(())]
+    sum: SensitiveText
     to: PaymentDetails | None = None
 
 
-class PaymentSentBack(CaseFact):
+class PaymentSentBack(CaseFact, SensitiveModel):
     """The bank returned the payment for `month`, so the payment is due again.
 
     `owed` is the overpaid amount that the recipient has not yet repaid.
     """
 
     month: date
-    sum: str
-    owed: str
+    sum: SensitiveText
+    owed: SensitiveText
 
 
-class GrantStopped(CaseFact):
+class GrantStopped(CaseFact, SensitiveModel):
     """A granted benefit was stopped: from the day `since`, no money is paid and a granted right is no longer valid.
 
     `ground` is the code of the legal reason for stopping, as defined in the procedure. `owed` is the overpaid amount.
     """
 
-    ground: str
+    ground: SensitiveText
     since: date
-    owed: str
+    owed: SensitiveText
 
 
-class MoneyReturned(CaseFact):
+class MoneyReturned(CaseFact, SensitiveModel):
     """The recipient repaid part of an overpayment. `owed` is the amount that remains to be repaid."""
 
-    sum: str
-    owed: str
+    sum: SensitiveText
+    owed: SensitiveText
 
 
 class ProtocolDrawn(CaseFact):
@@ -191,12 +192,12 @@ class ProtocolDrawn(CaseFact):
     signers: Literal["all", "present"]
 
 
-class ProtocolReopened(CaseFact):
+class ProtocolReopened(CaseFact, SensitiveModel):
     """The protocol of the sitting was corrected before its approval, so it must be drawn up and signed again."""
 
     sitting: UUID
     corrected: Literal["roll-call", "note", "vote", "reasons"]
-    reason: str
+    reason: FreeText
 
 
 class ProtocolSigned(CaseFact):

@@ -4,11 +4,12 @@ Experts are identified by account id. Statements about their conflicts of intere
 store.
 """
 
-from typing import Literal
+from typing import Annotated, Literal
 from uuid import UUID
 
 from shared.contracts.common import CaseFact, Contract, Digest
 from shared.contracts.personal import Personal
+from shared.contracts.sensitive import FreeText, Sensitive, SensitiveModel
 
 
 class ExpertsNamed(CaseFact):
@@ -45,17 +46,17 @@ class Income(Contract):
     source: str
 
 
-class ReportFiled(CaseFact):
+class ReportFiled(CaseFact, SensitiveModel):
     """An official examined the case and filed a report.
 
     `step.outcome` is `positive` or `negative`. If the report is about income, `income` shows the calculation.
     """
 
     findings: Personal
-    income: Income | None = None
+    income: Annotated[Income | None, Sensitive(None)] = None
 
 
-class ReportCorrected(CaseFact):
+class ReportCorrected(CaseFact, SensitiveModel):
     """An official's report on the case was corrected, for the stated reason.
 
     `report` names the step in which it was filed. No step is reopened.
@@ -64,7 +65,7 @@ class ReportCorrected(CaseFact):
     report: str
     outcome: Literal["positive", "negative"]
     findings: Personal
-    income: Income | None = None
+    income: Annotated[Income | None, Sensitive(None)] = None
     reason: Personal
 
 
@@ -81,7 +82,7 @@ class ExpertiseConcluded(CaseFact):
     recommendations: Personal
 
 
-class ExpertiseCorrected(CaseFact):
+class ExpertiseCorrected(CaseFact, SensitiveModel):
     """A corrected version of the experts' conclusion was filed, for the stated reason.
 
     Decisions that were based on the earlier version remain valid.
@@ -93,4 +94,4 @@ class ExpertiseCorrected(CaseFact):
     recommended: bool
     points: dict[str, int]
     recommendations: Personal
-    reason: str
+    reason: FreeText

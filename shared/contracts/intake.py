@@ -5,7 +5,7 @@ data.
 """
 
 from datetime import date
-from typing import ClassVar, Literal
+from typing import Annotated, ClassVar, Literal
 from uuid import UUID
 
 from pydantic import Field
@@ -22,6 +22,7 @@ from shared.contracts.common import (
 )
 from shared.contracts.personal import PaperCodes, Personal
 from shared.contracts.schema_names import published_as
+from shared.contracts.sensitive import DataOwner, FreeText, Sensitive, SensitiveModel, SensitiveText
 
 Language = Literal["kk", "ru", "en"]
 
@@ -187,7 +188,7 @@ class CalendarPublished(PublicFact):
     rules: str
 
 
-class AnyRegistered(CaseFact):
+class AnyRegistered(CaseFact, SensitiveModel):
     """An application was received and registered. The event states the time of receipt and the overall deadline.
 
     This is version 2 of the event: the applicant may be a citizen, and need not request money.
@@ -207,18 +208,21 @@ class AnyRegistered(CaseFact):
     channel: Literal["paper", "portal"]
     applicant: AnyApplicant
     representative: Representative | None = None
-    project: AnyProject
+    project: Annotated[AnyProject, Sensitive(AnyProject(title=""))]
     documents: tuple[Document, ...]
     received_by: str | None = None
     unit: str | None = None
     what: str | None = None
-    household: tuple[Relative, ...] = ()
+    household: Annotated[tuple[Relative, ...], Sensitive(())] = ()
     total_due: Instant | None = None
     total_because: tuple[Because, ...] = ()
 
     @classmethod
     def name(cls) -> str:
         return "ApplicationRegistered"
+
+    def get_data_owner(self) -> DataOwner:
+        return DataOwner(self.applicant.person, is_private=self.applicant.kind == "citizen")
 
 
 class ApplicationRegistered(AnyRegistered):
@@ -227,10 +231,10 @@ class ApplicationRegistered(AnyRegistered):
     version: ClassVar[int] = 1
 
     applicant: Applicant
-    project: Project
+    project: Annotated[Project, Sensitive(Project(title="", amount=""))]
 
 
-class RegistrationCorrected(CaseFact):
+class RegistrationCorrected(CaseFact, SensitiveModel):
     """A clerk's data-entry error in the registration was corrected.
 
     The old value stays in the event history. `was` and `now` are encrypted, because they may be personal data.
@@ -239,7 +243,7 @@ class RegistrationCorrected(CaseFact):
     field: str
     was: Personal
     now: Personal
-    reason: str
+    reason: FreeText
 
 
 class CorrectionsAsked(StopsClock):
@@ -304,13 +308,13 @@ class ApplicationAdmitted(CaseFact):
     people: int | None = None
 
 
-class ApplicationRefused(CaseFact):
+class ApplicationRefused(CaseFact, SensitiveModel):
     """The executor (the official responsible for the case) refused the application.
 
     `ground` is the code of a legal ground for refusal, as defined in the procedure.
     """
 
-    ground: str
+    ground: SensitiveText
     reasons: Personal
     codes: PaperCodes = Field(default_factory=dict)
 

@@ -1,12 +1,14 @@
 """Integration events about a benefit after it was granted. Other such events are in `shared.contracts.commission`."""
 
 from datetime import date
+from typing import Annotated
 from uuid import UUID
 
 from pydantic import AwareDatetime
 
 from shared.contracts.common import CaseFact, Contract, PublicFact
 from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.sensitive import DataOwner, Sensitive, SensitiveModel
 
 
 class Standing(Contract):
@@ -26,7 +28,7 @@ class GrantResumed(CaseFact):
     """A benefit that had been stopped by mistake was resumed. The whole grant is valid again, and nothing is owed."""
 
 
-class ShareChanged(PublicFact):
+class ShareChanged(PublicFact, SensitiveModel):
     """The benefit of one person on a list of benefit recipients changed: for example, it was stopped or the bank
     returned its payment.
 
@@ -49,8 +51,11 @@ class ShareChanged(PublicFact):
     goods: bool
     paid_at: AwareDatetime | None
     sent_back: bool
-    standing: Standing
+    standing: Annotated[Standing, Sensitive(Standing(due=(), owed="0.00", ground=""))]
     payment: PaymentDetails | None = None
     payment_changed_at: AwareDatetime | None = None
     paid_to: PaymentDetails | None = None
     held: bool = False
+
+    def get_data_owner(self) -> DataOwner:
+        return DataOwner(self.person)

@@ -11,6 +11,7 @@ from uuid import UUID
 from shared.contracts.commission import Giving
 from shared.contracts.common import CaseFact, Contract, PublicFact
 from shared.contracts.personal import Personal
+from shared.contracts.sensitive import DataOwner, SensitiveModel, SensitiveText
 
 UnbankedPeopleRule = Literal["stay-due", "cash"]
 """What happens to the people without a bank account when their list is paid."""
@@ -34,14 +35,17 @@ class PeopleProposed(CaseFact):
     parts: int
 
 
-class PersonStruck(CaseFact):
+class PersonStruck(CaseFact, SensitiveModel):
     """A person was removed from the list of benefit recipients and receives nothing.
 
     `ground` is the code of the legal reason, as defined in the procedure.
     """
 
     person: UUID
-    ground: str
+    ground: SensitiveText
+
+    def get_data_owner(self) -> DataOwner:
+        return DataOwner(self.person)
 
 
 class ListedPerson(Contract):

@@ -1,6 +1,7 @@
 """Personal data in events. It is always stored encrypted, with one key per person."""
 
 from collections.abc import Mapping
+from copy import deepcopy
 from typing import Annotated, Any, Protocol
 from uuid import UUID
 
@@ -17,6 +18,16 @@ from pydantic import (
 )
 from pydantic.json_schema import JsonSchemaValue
 from pydantic_core import CoreSchema
+
+ENCRYPTED_VALUE_SCHEMA: JsonSchemaValue = {
+    "type": "object",
+    "x-personal-data": True,
+    "properties": {
+        "person": {"type": "string", "format": "uuid"},
+        "sealed": {"type": "string", "contentEncoding": "base64"},
+    },
+    "required": ["person", "sealed"],
+}
 
 
 class Keys(Protocol):
@@ -67,13 +78,7 @@ class Personal(BaseModel):
 
     @classmethod
     def __get_pydantic_json_schema__(cls, schema: CoreSchema, handler: GetJsonSchemaHandler) -> JsonSchemaValue:
-        text = {"type": "string"}
-        return {
-            "type": "object",
-            "x-personal-data": True,
-            "properties": {"person": {**text, "format": "uuid"}, "sealed": {**text, "contentEncoding": "base64"}},
-            "required": ["person", "sealed"],
-        }
+        return deepcopy(ENCRYPTED_VALUE_SCHEMA)
 
 
 PaperCodes = Annotated[

@@ -152,8 +152,7 @@ async def load_case_anonymously(request: Request, work: UnitOfWork, application:
     Raises NotFound if the applicant was erased, because their documents are gone.
     """
     case = await load_case(work, UUID(application))
-    if case.registered.applicant.name.text is None:
-        raise NotFound
+    case.require_not_erased()
     await access_log.record_personal_data_access(
         work.store.pool, ANONYMOUS_ACCOUNT, [case.application], request.scope["route"].path
     )

@@ -25,7 +25,7 @@ from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore, NewEventRow
 from shared.kernel.store.vault import KeyVault, derive_provider_encryption_key_id
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
-from shared.procedure.editions import PublishedEdition, load_all_editions
+from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
 from shared.transport.inbox_insert import insert_event_copies
 from tests.support.stores import FixedClock
 from tests.support.waiting import eventually
@@ -208,6 +208,11 @@ class CommissionDriver:
 
         `persons` are the people it is about, if they are not its subject.
         """
+        if isinstance(event, intake.EditionPublished):  # intake creates the provider's key with its first edition
+            provider = parse_edition(event.edition).edition.procedure.provider.code
+            await self.vault.create_key(derive_provider_encryption_key_id(provider))
+        if isinstance(event, intake.AnyRegistered):  # some tests invent a provider without an edition of its own
+            await self.vault.create_key(derive_provider_encryption_key_id(event.provider))
         keys = await self.vault.load_keys(
             persons or [UUID(subject) if len(subject) == 36 else derive_provider_encryption_key_id(PROVIDER)]
         )

@@ -14,6 +14,7 @@ import httpx
 import pytest
 
 from services.commission.access import COMMISSION_API_PREFIX
+from services.commission.entitlement.claim import YearlyBenefitClaim
 from services.commission.entitlement.recipient import BenefitRecipient
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -287,11 +288,17 @@ class TestNoMonthIsGrantedTwice:
         self, shared_office: CommissionDriver, district: District
     ) -> None:
         """April 2016 to January 2017 are ten months; the second grant begins in April 2018."""
+        first = await district.create_application(0, 1)
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(BenefitRecipient, "include_in_household", lambda *_: None)
-            await shared_office.post_ok(
-                HEAD, f"/determinations/{await district.create_application(0, 1)}/grant", what="long"
-            )
+            await shared_office.post_ok(HEAD, f"/determinations/{first}/grant", what="long")
+        registered, work = (
+            (await shared_office.load_case(first)).registered,
+            await shared_office.node.begin_unit_of_work(),
+        )
+        mark = registered.household[0].mark
+        work.save_aggregate(YearlyBenefitClaim(registered.procedure, "long", 2016, mark, first, registered.number))
+        await work.commit()
         await district.set_budget("24000.00", 2017)
         shared_office.clock.at = datetime(2017, 1, 9, 5, tzinfo=UTC)
         await district.create_grant(1, "long")

@@ -1,10 +1,12 @@
 """agencies.yaml lists the topics that agencies may read. An error in it is reported with its location."""
 
+import asyncio
 from pathlib import Path
 
 import pytest
 
 from deploy.kafka.agencies import InvalidAgenciesFile, load_agencies
+from reglament.requirements_check import check_requirements
 
 
 @pytest.fixture
@@ -48,3 +50,17 @@ def test_error_in_agencies_file_is_reported_with_its_location(path: Path, text: 
         load_agencies(path)
     assert str(raised.value).startswith(f"{path}: ")
     assert said in str(raised.value)
+
+
+def test_check_warns_about_a_granted_topic_with_sensitive_fields(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    path.write_text("- {name: taxes, topics: [ApplicationDetermined, ApplicationRegistered, ContractSigned]}")
+    monkeypatch.setenv("REGLAMENT_AGENCIES", str(path))
+    [warning] = [need for need in asyncio.run(check_requirements(path.parent)) if "agencies" in need.says]
+    assert (warning.name, warning.met, warning.warning) == ("topic ApplicationDetermined", True, True)
+    assert "taxes" in warning.says
+
+
+def test_missing_agencies_file_is_named(path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("REGLAMENT_AGENCIES", str(path))
+    with pytest.raises(InvalidAgenciesFile, match="No such file or directory; check REGLAMENT_AGENCIES"):
+        load_agencies()

@@ -2,6 +2,7 @@
 
 import asyncio
 
+from deploy.postgres.session import open_session
 from tests.journeys.filing import CABINET, INTAKE, NOTIFICATION, create_decided_sitting, create_registered_application
 from tests.journeys.installation import Installation
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
@@ -69,3 +70,21 @@ class TestAfterErasure:
         again = await type(filing)(installation, filing.number).register()
         assert again.account != filing.account
         assert (await again.get_details())["applicant"]["name"] == NAME
+
+    async def test_deleted_key_leaves_the_vaults_table_file(self, installation: Installation) -> None:
+        filing = await create_registered_application(installation)
+        await filing.refuse()
+        await filing.get_cabinet_state()
+        vault = installation.system.nodes["intake"].vault
+        key = await vault.pool.fetchval("select key from keys where person = $1", filing.account)
+        assert key in await read_vault_table_file(installation)
+        await installation.set_clock(AFTER_RETENTION)
+        await installation.send_ok(installation.operator, f"{INTAKE}/persons/{filing.account}/erasure")
+        assert key not in await read_vault_table_file(installation)
+
+
+async def read_vault_table_file(installation: Installation) -> bytes:
+    async with open_session(installation.system.postgres.build_database_dsn("reglament_vault")) as connection:
+        await connection.execute("checkpoint")
+        content: bytes = await connection.fetchval("select pg_read_binary_file(pg_relation_filepath('keys'))")
+        return content

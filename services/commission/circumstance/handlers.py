@@ -20,7 +20,11 @@ from services.commission.entitlement.payer import PayingProvider, load_payer
 from services.commission.entitlement.payment_handlers import authorize_caller_as_executor, load_entitlement_with_case
 from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.entitlement.refusals import BenefitStopDateInFuture
-from services.commission.entitlement.updates import load_recipients, save_entitlement_and_budget_on_exit
+from services.commission.entitlement.updates import (
+    load_recipients,
+    save_entitlement_and_budget_on_exit,
+    save_reasons_to_stop_benefits,
+)
 from services.commission.people.shares import load_listed_person_entitlement, stop_benefit_for_recorded_reasons
 from shared.case.case import Case
 from shared.case.refusals import UnknownRefusalGround
@@ -59,7 +63,7 @@ async def stop_all_entitlements(
     work: UnitOfWork, recipient: BenefitRecipient, circumstance: ReasonToStopBenefits
 ) -> None:
     if recipient.record_reason_to_stop_benefits(circumstance, work.now):
-        work.save_aggregate(recipient)
+        await save_reasons_to_stop_benefits(work, recipient)
         async for case, entitlement in _iter_entitlements(work, recipient):
             await stop_benefit_for_recorded_reasons(work, case, entitlement, [circumstance])
 
@@ -105,7 +109,7 @@ async def cancel_reason_to_stop_benefits(
         raise GroundIsPermanent
     recipient = (await load_recipients(work, provider, [mark]))[mark]
     lifted = recipient.cancel_reason_to_stop_benefits(command.ground, mistaken, acting.account, work.now)
-    work.save_aggregate(recipient)
+    await save_reasons_to_stop_benefits(work, recipient)
     if mistaken:
         await resume_all_entitlements(work, recipient, lifted._replace(by=acting.account), command.reason)
     return provider

@@ -14,7 +14,7 @@ from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payment_handlers import open_entitlement_for_update
 from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from services.commission.entitlement.refusals import BenefitStopDateInFuture, DateTooLongBeforeApplication
-from services.commission.entitlement.updates import get_payee_pseudonym, load_recipients
+from services.commission.entitlement.updates import get_payee_pseudonym, load_recipients, save_reasons_to_stop_benefits
 from shared.case.case import Case
 from shared.case.refusals import UnknownRefusalGround
 from shared.kernel.commands.unit_of_work import UnitOfWork
@@ -62,7 +62,7 @@ async def resume_payments(work: UnitOfWork, acting: ActorContext, key: UUID, com
         recipient.retract_mistaken_benefit_stop_reason(
             mistaken_stop.ground, mistaken_stop.arose, acting.account, work.now
         )
-        work.save_aggregate(recipient)
+        await save_reasons_to_stop_benefits(work, recipient)
         await resume_all_entitlements(
             work,
             recipient,

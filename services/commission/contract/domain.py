@@ -25,24 +25,25 @@ from shared.contracts.canonical import canonical
 from shared.contracts.common import Digest
 from shared.contracts.personal import Personal
 from shared.contracts.schema_names import published_as
+from shared.contracts.sensitive import SensitiveModel, SensitiveText
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 
 
 @published_as("Terms")
-class GrantContractTerms(BaseModel):
+class GrantContractTerms(SensitiveModel):
     """The content of a grant contract. `amount` is in tenge.
 
     The sitting's protocol, the edition of the regulation and the contract document (`file`) are identified by digests.
     Old contracts, drafted before the system stored documents, have no `file`.
     """
 
-    model_config = ConfigDict(frozen=True)
+    model_config = ConfigDict(frozen=True, json_schema_extra=None)  # the API never returns the encrypted form
 
     application: UUID
     number: str
     parties: tuple[str, ...]
-    amount: str
+    amount: SensitiveText
     protocol_number: str
     protocol_digest: Digest
     edition: Digest
@@ -57,7 +58,8 @@ class GrantContractTerms(BaseModel):
     def summary_for_signer(self) -> dict[str, object]:
         """The values shown to a party before signing, keyed by the labels of the `sign-contract` command."""
         parties = tuple(SIGNER_ROLE_BY_CONTRACT_PARTY[party] for party in self.parties)
-        return {"number": self.number, "parties": parties, "amount": self.amount, "protocol": self.protocol_number}
+        amount = {"amount": self.amount} if self.amount else {}
+        return {"number": self.number, "parties": parties, **amount, "protocol": self.protocol_number}
 
 
 class ContractSignature(BaseModel):
@@ -77,9 +79,9 @@ class GrantContract(Aggregate):
     The applicant may decline it, and the head of the office may close it if it stays unsigned.
     """
 
-    class ContractDrafted(Aggregate.Created):
+    class ContractDrafted(Aggregate.Created, SensitiveModel):
         terms: GrantContractTerms
-        text: str
+        text: SensitiveText
         digest: Digest
         channel: Literal["paper", "portal"]
         applicant: UUID
@@ -117,7 +119,7 @@ class GrantContract(Aggregate):
         at: datetime,
         code: Personal | None = None,
     ) -> None:
-        self.terms, self.text, self.digest = terms, text, digest
+        self.application, self.terms, self.text, self.digest = terms.application, terms, text, digest
         self.channel, self.applicant, self.code = channel, applicant, code
         self.signatures: dict[str, ContractSignature] = {}
         self.signed_at: dict[str, datetime] = {}

@@ -104,6 +104,7 @@ async def build_printable_decision(request: Request, work: UnitOfWork, case: Cas
 
     The caller must have checked read access.
     """
+    case.require_not_erased()
     latest = case.get_latest_event(ApplicationDetermined)
     if latest is None:
         raise NotFound

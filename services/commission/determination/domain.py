@@ -5,13 +5,14 @@ a legal ground.
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
-from typing import Literal
+from typing import Annotated, Literal
 from uuid import UUID
 
 from eventsourcing.domain import event
 
 from shared.contracts.commission import Giving
 from shared.contracts.personal import Personal
+from shared.contracts.sensitive import Sensitive, SensitiveModel
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 DecisionOutcome = Literal["granted", "refused"]
@@ -23,15 +24,15 @@ class OfficialDecision(Aggregate):
     The decision document is stored as it was signed.
     """
 
-    class DecisionMade(Aggregate.Created):
+    class DecisionMade(Aggregate.Created, SensitiveModel):
         application: UUID
         outcome: DecisionOutcome
-        ground: str | None
+        ground: Annotated[str | None, Sensitive(None)]
         reasons: Personal | None
         by: UUID
         code: Personal
         at: datetime
-        gives: Giving | None = None
+        gives: Annotated[Giving | None, Sensitive(None)] = None
         in_kind: Personal | None = None
         drawing: int = 1
         correction: Personal | None = None

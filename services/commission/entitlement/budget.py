@@ -9,11 +9,18 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.commission.entitlement.refusals import BudgetBelowReservedAmount, InsufficientBudget
-from shared.kernel.commands.aggregate import Aggregate
+from shared.contracts.sensitive import DataOwner, SensitiveModel, SensitiveText
+from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
+from shared.kernel.store.vault import derive_provider_encryption_key_id
 
 
 class YearlyBudget(Aggregate):
-    """A provider's budget for one year. Each sum is reserved when it is granted, so the budget is never exceeded."""
+    """A provider's budget for one year. Each sum is reserved when it is granted, so the budget is never exceeded.
+
+    The reserved sums must still add up after an erasure, so the provider's key (`key_id`) encrypts them.
+    """
+
+    is_cached = True
 
     class BudgetOpened(Aggregate.Created):
         provider: str
@@ -27,11 +34,11 @@ class YearlyBudget(Aggregate):
         by: UUID
         at: datetime
 
-    class MoneyReserved(Aggregate.Event):
+    class MoneyReserved(Aggregate.Event, SensitiveModel):
         application: UUID
-        sum: str
+        sum: SensitiveText
 
-    class ReservedMoneyReleased(Aggregate.Event):
+    class ReservedMoneyReleased(Aggregate.Event, SensitiveModel):
         """A sum that was reserved in the budget became available for other grants again.
 
         This happens in three situations:
@@ -42,7 +49,7 @@ class YearlyBudget(Aggregate):
         """
 
         application: UUID
-        sum: str
+        sum: SensitiveText
 
     @staticmethod
     def create_id(provider: str, year: int) -> str:
@@ -51,6 +58,10 @@ class YearlyBudget(Aggregate):
     @event(BudgetOpened)
     def __init__(self, provider: str, year: int, amount: str, by: UUID, at: datetime) -> None:
         self.year, self.amount, self.reserved = year, Decimal(amount), Decimal(0)
+        self.key_id = derive_provider_encryption_key_id(provider)
+
+    def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner:
+        return DataOwner(self.key_id)
 
     @property
     def remaining_amount(self) -> Decimal:

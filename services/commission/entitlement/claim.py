@@ -1,4 +1,8 @@
-"""The `YearlyBenefitClaim` aggregate, which prevents granting the same benefit to a person twice in one year."""
+"""The `YearlyBenefitClaim` aggregate, with which earlier releases prevented granting a benefit twice in one year.
+
+A claim's stream name gives the benefit's category away, so no new claims are made: `BenefitRecipient` links a person to
+their grants instead. Stored claims are still honoured, and released when their decision is corrected.
+"""
 
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
@@ -44,5 +48,5 @@ class YearlyBenefitClaim(Aggregate):
         self.is_held = False
 
     @event(BenefitClaimedAgain)
-    def claim_benefit_for_application(self, application: UUID, number: str) -> None:
+    def _record_benefit_claimed_again(self, application: UUID, number: str) -> None:
         self.application, self.number, self.is_held = application, number, True

@@ -5,7 +5,7 @@
 from collections.abc import Collection
 from datetime import date, datetime, tzinfo
 from decimal import Decimal
-from typing import NamedTuple
+from typing import Annotated, NamedTuple
 from uuid import UUID, uuid5
 
 from eventsourcing.domain import event
@@ -29,7 +29,8 @@ from shared.contracts.money import Standing
 from shared.contracts.payment_details import PaymentDetails
 from shared.contracts.people import ListedPerson
 from shared.contracts.personal import Personal
-from shared.kernel.commands.aggregate import Aggregate
+from shared.contracts.sensitive import DataOwner, Sensitive, SensitiveModel
+from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
 from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
 
 
@@ -87,6 +88,11 @@ class PaymentStop(NamedTuple):
     arose: date
 
 
+BLANK_STOP = PaymentStop(date.min, "", date.min)
+BLANK_BENEFIT = Giving(what="", count="", sum="0.00", payments=0, first=date.min, total="0.00")
+"""What remains of a benefit after its recipient's data was erased."""
+
+
 def make_entitlement_key(application: UUID, share: RecipientListPersonEntry | None) -> UUID:
     return uuid5(application, str(share.of.person)) if share else application
 
@@ -97,11 +103,11 @@ class Entitlement(Aggregate):
     Each payment is identified by its month.
     """
 
-    class BenefitGranted(Aggregate.Created):
+    class BenefitGranted(Aggregate.Created, SensitiveModel):
         """A benefit was granted. `budget` is the stream id of the budget in which its cost is reserved."""
 
         application: UUID
-        gives: Giving
+        gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
         at: datetime
         budget: str | None = None
         share: RecipientListPersonEntry | None = None
@@ -111,13 +117,13 @@ class Entitlement(Aggregate):
         payment.
         """
 
-    class BenefitGrantedAgain(Aggregate.Event):
+    class BenefitGrantedAgain(Aggregate.Event, SensitiveModel):
         """The benefit was granted again by a corrected decision.
 
         The bank account and any stops of payments are kept.
         """
 
-        gives: Giving
+        gives: Annotated[Giving, Sensitive(BLANK_BENEFIT)]
         budget: str | None
 
     class BankAccountSet(Aggregate.Event):
@@ -135,8 +141,8 @@ class Entitlement(Aggregate):
 
         at: datetime
 
-    class BenefitPaid(Aggregate.Event):
-        months: tuple[date, ...]
+    class BenefitPaid(Aggregate.Event, SensitiveModel):
+        months: Annotated[tuple[date, ...], Sensitive(())]
         by: UUID
         at: datetime
         to: PaymentDetails | None = None
@@ -153,23 +159,23 @@ class Entitlement(Aggregate):
         at: datetime
         details_changed: bool = False
 
-    class BenefitStopped(Aggregate.Event):
-        stop: PaymentStop
+    class BenefitStopped(Aggregate.Event, SensitiveModel):
+        stop: Annotated[PaymentStop, Sensitive(BLANK_STOP)]
         by: UUID
         at: datetime
 
-    class BenefitResumed(Aggregate.Event):
+    class BenefitResumed(Aggregate.Event, SensitiveModel):
         """The benefit was resumed because it had been stopped by mistake."""
 
-        stop: PaymentStop
+        stop: Annotated[PaymentStop, Sensitive(BLANK_STOP)]
         reason: Personal
         by: UUID
         at: datetime
 
-    class OverpaymentRepaid(Aggregate.Event):
+    class OverpaymentRepaid(Aggregate.Event, SensitiveModel):
         """The recipient repaid some or all of an overpayment."""
 
-        sum: str
+        sum: Annotated[str, Sensitive("0.00")]
         by: UUID
         at: datetime
 
@@ -207,6 +213,9 @@ class Entitlement(Aggregate):
         self.annulled = False
 
     # -- reading
+
+    def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner | None:
+        return DataOwner(self.share.of.person) if self.share else get_applicant(str(self.application))
 
     @property
     def benefit_stopped_since(self) -> date | None:
@@ -252,7 +261,7 @@ class Entitlement(Aggregate):
     @property
     def last_benefit_date(self) -> date:
         """The last valid day of a non-cash benefit, or the month of the last payment of a money benefit."""
-        return date.min if self.annulled else self.gives.last or self.months[-1]
+        return date.min if self.annulled else self.gives.last or max(self.months, default=date.min)
 
     @property
     def months_covered_by_benefit(self) -> set[date]:
@@ -310,6 +319,13 @@ class Entitlement(Aggregate):
             (candidate for candidate in self.stops if candidate.ground == ground and arose in (None, candidate.arose)),
             default=None,
         )
+
+    def blank_sensitive_fields(self) -> None:
+        """Forget the benefit, its payments and its stops, as an erasure does. No event is written.
+
+        Events of earlier releases hold them unencrypted, so deleting the recipient's key does not remove them.
+        """
+        self.gives, self.months, self.paid_months, self.stops, self.repayments = BLANK_BENEFIT, [], (), [], []
 
     # -- rules
 
@@ -424,7 +440,7 @@ class Entitlement(Aggregate):
 
     @event(BenefitResumed)
     def _record_benefit_resumed(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime) -> None:
-        self.stops.remove(stop)
+        self.stops = [other for other in self.stops if other != stop]
 
     @event(OverpaymentRepaid)
     def _record_overpayment_repaid(self, sum: str, by: UUID, at: datetime) -> None:

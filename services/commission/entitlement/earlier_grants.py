@@ -3,6 +3,7 @@
 It includes grants under earlier acts of the same provider.
 """
 
+from collections.abc import Iterable
 from datetime import date
 from typing import NamedTuple
 from uuid import UUID
@@ -37,14 +38,18 @@ def list_beneficiary_pseudonyms(case: Case, definition: BenefitDefinition) -> li
     return [mark for mark in (case.registered.applicant.mark, *(relative.mark for relative in relatives)) if mark]
 
 
-def get_benefit_claim_stream_ids(case: Case, definition: BenefitDefinition, year: int) -> dict[str, str]:
-    """Return the stream id of each beneficiary's claim on this benefit for the year, by the person's pseudonymous
-    id.
-    """
-    return {
-        mark: YearlyBenefitClaim.create_id(case.registered.procedure, definition.code, year, mark)
+async def load_held_claims(
+    work: UnitOfWork, case: Case, definition: BenefitDefinition, years: Iterable[int]
+) -> list[YearlyBenefitClaim]:
+    """Return the claims on this benefit that earlier releases recorded for the case's beneficiaries in these years."""
+    streams = [
+        YearlyBenefitClaim.create_id(case.registered.procedure, definition.code, year, mark)
+        for year in years
         for mark in list_beneficiary_pseudonyms(case, definition)
-    }
+    ]
+    await work.prefetch_events((), streams)
+    claims = [await work.find_aggregate(YearlyBenefitClaim, stream) for stream in streams]
+    return [claim for claim in claims if claim and claim.is_held]
 
 
 async def link_application_to_beneficiaries(
@@ -99,17 +104,8 @@ async def _find_recent_benefit_applications(work: UnitOfWork, case: Case, defini
     application_year, current_year = (
         case.calendar.to_local_date(at).year for at in (case.registered.moments["receipt"], work.now)
     )
-    streams = [
-        stream
-        for year in range(application_year - 1, current_year + 1)
-        for stream in get_benefit_claim_stream_ids(case, definition, year).values()
-    ]
-    await work.prefetch_events((), streams)
-    return {
-        claim.application
-        for stream in streams
-        if (claim := await work.find_aggregate(YearlyBenefitClaim, stream)) and claim.is_held
-    }
+    years = range(application_year - 1, current_year + 1)
+    return {claim.application for claim in await load_held_claims(work, case, definition, years)}
 
 
 def get_benefit_start_date(case: Case, earlier_grants: list[EarlierGrant]) -> date:

@@ -8,19 +8,22 @@ from decimal import Decimal
 
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.calculation import calculate_benefit
-from services.commission.entitlement.claim import YearlyBenefitClaim
 from services.commission.entitlement.commands import SetBudget
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.earlier_grants import (
     EarlierGrant,
     find_earlier_grants,
-    get_benefit_claim_stream_ids,
     get_benefit_start_date,
     link_application_to_beneficiaries,
+    load_held_claims,
 )
 from services.commission.entitlement.refusals import BenefitAlreadyGrantedThisYear, NoBudgetForYear
 from services.commission.entitlement.renewal import RenewableNonCashBenefit
-from services.commission.entitlement.updates import apply_reasons_to_stop_benefit, save_entitlement_and_budget_on_exit
+from services.commission.entitlement.updates import (
+    apply_reasons_to_stop_benefit,
+    save_budget,
+    save_entitlement_and_budget_on_exit,
+)
 from shared.calendar.deadline import ONE_DAY
 from shared.case.case import Case
 from shared.case.figures import load_entered_reference_amounts
@@ -72,7 +75,7 @@ async def grant_benefit(
     benefit = benefit.model_copy(update={"renews": renewed and renewed.number})
     _require_benefit_not_granted_yet(gives, benefit, earlier_grants, day.year)
     if gives.once_a_year:
-        await _reserve_once_a_year_benefit(work, case, gives, benefit, day.year)
+        await _require_no_yearly_claim(work, case, gives, benefit, day.year)
     await reserve_money_in_budget(work, case, gives, benefit, day.year)
     entitlement = await _save_granted_entitlement(work, case, gives, benefit, at, day.year)
     if applicant := await link_application_to_beneficiaries(work, case, definition):
@@ -104,10 +107,8 @@ async def revoke_benefit(work: UnitOfWork, case: Case, gives: BenefitRules, at: 
     async with save_entitlement_and_budget_on_exit(work, entitlement):
         entitlement.annul_grant()
     if gives.once_a_year:
-        for stream in get_benefit_claim_stream_ids(
-            case, gives.get_benefit(entitlement.gives.what), case.calendar.to_local_date(at).year
-        ).values():
-            claim = await work.load_aggregate(YearlyBenefitClaim, stream)
+        definition, year = gives.get_benefit(entitlement.gives.what), case.calendar.to_local_date(at).year
+        for claim in await load_held_claims(work, case, definition, [year]):
             claim.release_benefit_claim()
             work.save_aggregate(claim)
 
@@ -131,7 +132,7 @@ async def reserve_money_in_budget(
     if budget is None:
         raise NoBudgetForYear(year=year, paragraph=gives.budget.paragraph)
     budget.reserve_money(case.application, Decimal(benefit.total))
-    work.save_aggregate(budget)
+    await save_budget(work, budget)
 
 
 async def release_money_reserved_in_budget(
@@ -142,7 +143,7 @@ async def release_money_reserved_in_budget(
         return
     budget = await work.load_aggregate(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year))
     budget.release_reserved_money(case.application, amount)
-    work.save_aggregate(budget)
+    await save_budget(work, budget)
 
 
 def _require_benefit_not_granted_yet(
@@ -167,22 +168,13 @@ def _require_benefit_not_granted_yet(
         )
 
 
-async def _reserve_once_a_year_benefit(
+async def _require_no_yearly_claim(
     work: UnitOfWork, case: Case, gives: BenefitRules, benefit: Giving, year: int
 ) -> None:
-    definition, registered = gives.get_benefit(benefit.what), case.registered
-    claim_streams = get_benefit_claim_stream_ids(case, definition, year)
+    """Raise BenefitAlreadyGrantedThisYear if an earlier release recorded this year's grant only as a claim."""
+    definition = gives.get_benefit(benefit.what)
     assert gives.once_a_year
-    await work.prefetch_events((), claim_streams.values())
-    for mark, stream in claim_streams.items():
-        if (claim := await work.find_aggregate(YearlyBenefitClaim, stream)) is None:
-            claim = YearlyBenefitClaim(
-                registered.procedure, definition.code, year, mark, case.application, registered.number
-            )
-        elif claim.is_held:
-            raise BenefitAlreadyGrantedThisYear(
-                number=claim.number, what=definition.title, paragraph=gives.once_a_year.paragraph
-            )
-        else:
-            claim.claim_benefit_for_application(case.application, registered.number)
-        work.save_aggregate(claim)
+    if claims := await load_held_claims(work, case, definition, [year]):
+        raise BenefitAlreadyGrantedThisYear(
+            number=claims[0].number, what=definition.title, paragraph=gives.once_a_year.paragraph
+        )

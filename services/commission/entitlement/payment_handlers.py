@@ -114,9 +114,15 @@ def authorize_caller_as_executor(work: UnitOfWork, acting: ActorContext, provide
 
 
 async def load_entitlement_with_case(work: UnitOfWork, key: UUID) -> tuple[Case, Entitlement]:
-    """Load an entitlement together with the case that granted it. Raises NotFound."""
+    """Load an entitlement together with the case that granted it. Raises NotFound.
+
+    The entitlement of an erased recipient is blank.
+    """
     entitlement = await work.load_aggregate(Entitlement, Entitlement.create_id(key))
-    return await load_case(work, entitlement.application), entitlement
+    case = await load_case(work, entitlement.application)
+    if get_payee(case, entitlement).is_personal_data_erased:
+        entitlement.blank_sensitive_fields()
+    return case, entitlement
 
 
 @asynccontextmanager

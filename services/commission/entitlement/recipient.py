@@ -5,13 +5,15 @@ death).
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import date, datetime
-from typing import NamedTuple
+from typing import Annotated, NamedTuple
 from uuid import UUID
 
 from eventsourcing.domain import event
 
 from services.commission.entitlement.refusals import BenefitStopReasonNotRecorded
-from shared.kernel.commands.aggregate import Aggregate
+from shared.contracts.sensitive import DataOwner, Sensitive, SensitiveModel
+from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
+from shared.kernel.store.vault import derive_provider_encryption_key_id
 
 
 class ReasonToStopBenefits(NamedTuple):
@@ -22,6 +24,9 @@ class ReasonToStopBenefits(NamedTuple):
     ground: str
     since: date
     by: UUID
+
+
+BLANK_REASON = ReasonToStopBenefits("", date.min, UUID(int=0))
 
 
 class RecipientListMembership(NamedTuple):
@@ -37,6 +42,8 @@ class BenefitRecipient(Aggregate):
 
     Grants and reasons to stop benefits are written to this same stream. A concurrent grant and stop therefore cause a
     version conflict instead of missing each other.
+
+    `key_id` names the key that encrypts new reasons. It is the provider's, because the person may have none.
     """
 
     class RecipientRegistered(Aggregate.Created):
@@ -59,16 +66,16 @@ class BenefitRecipient(Aggregate):
 
         entitlement: UUID
 
-    class BenefitStopReasonRecorded(Aggregate.Event):
-        circumstance: ReasonToStopBenefits
+    class BenefitStopReasonRecorded(Aggregate.Event, SensitiveModel):
+        circumstance: Annotated[ReasonToStopBenefits, Sensitive(BLANK_REASON)]
         at: datetime
 
-    class BenefitStopReasonCancelled(Aggregate.Event):
+    class BenefitStopReasonCancelled(Aggregate.Event, SensitiveModel):
         """A recorded reason to stop the person's benefits was cancelled, because it was a mistake or no longer
         applies.
         """
 
-        circumstance: ReasonToStopBenefits
+        circumstance: Annotated[ReasonToStopBenefits, Sensitive(BLANK_REASON)]
         mistaken: bool
         by: UUID
         at: datetime
@@ -79,11 +86,23 @@ class BenefitRecipient(Aggregate):
 
     @event(RecipientRegistered)
     def __init__(self, provider: str, mark: str) -> None:
-        self.mark = mark
+        self.mark, self.key_id = mark, derive_provider_encryption_key_id(provider)
         self.applications: set[UUID] = set()
         self.households: set[UUID] = set()
         self.lists: list[RecipientListMembership] = []
-        self.circumstances: list[ReasonToStopBenefits] = []
+        self._recorded_at: dict[ReasonToStopBenefits, datetime] = {}
+
+    @property
+    def circumstances(self) -> list[ReasonToStopBenefits]:
+        """The recorded reasons to stop the person's benefits, oldest record first."""
+        return [reason for reason in self._recorded_at if reason != BLANK_REASON]
+
+    def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner:
+        return DataOwner(self.key_id)
+
+    def forget_reasons_recorded_before(self, erased_at: datetime) -> None:
+        """Ignore the reasons that were recorded before the person's data was erased. No event is written."""
+        self._recorded_at = {reason: at for reason, at in self._recorded_at.items() if at >= erased_at}
 
     def find_recipient_list_membership(self, procedure: str, day: date) -> RecipientListMembership | None:
         """Return the person's entry in a list of benefit recipients for this procedure and day (such as a holiday).
@@ -158,10 +177,10 @@ class BenefitRecipient(Aggregate):
 
     @event(BenefitStopReasonRecorded)
     def _record_benefit_stop_reason_added(self, circumstance: ReasonToStopBenefits, at: datetime) -> None:
-        self.circumstances.append(circumstance)
+        self._recorded_at[circumstance] = at
 
     @event(BenefitStopReasonCancelled)
     def _record_benefit_stop_reason_cancelled(
         self, circumstance: ReasonToStopBenefits, mistaken: bool, by: UUID, at: datetime
     ) -> None:
-        self.circumstances.remove(circumstance)
+        self._recorded_at.pop(circumstance, None)

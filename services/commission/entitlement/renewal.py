@@ -39,7 +39,7 @@ async def find_renewable_non_cash_benefits(work: UnitOfWork, case: Case) -> list
     active = [
         (earlier_case, entitlement)
         for earlier_case, entitlement in entitlements
-        if earlier_case.procedure.code == case.procedure.code and not entitlement.annulled
+        if earlier_case.procedure.code == case.procedure.code and not (entitlement.annulled or earlier_case.is_erased)
     ]
     renewed, applied = (
         {entitlement.gives.renews for _, entitlement in active},

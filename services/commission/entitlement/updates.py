@@ -5,9 +5,11 @@ from contextlib import asynccontextmanager
 
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.erasures import forget_reasons_of_erased_recipients
 from services.commission.entitlement.payee import find_hold_reason
 from services.commission.entitlement.recipient import BenefitRecipient, ReasonToStopBenefits
 from shared.case.case import Case
+from shared.case.loading import load_case
 from shared.contracts.people import part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -25,7 +27,7 @@ async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Ent
         (budget.reserve_money if difference > 0 else budget.release_reserved_money)(
             entitlement.application, abs(difference)
         )
-        work.save_aggregate(budget)
+        await save_budget(work, budget)
     if entitlement.share:
         await work.prepare_to_record_events(part_of(entitlement.application, entitlement.share.part))
     work.save_aggregate(entitlement)
@@ -38,6 +40,22 @@ async def tell_recipient_if_payment_is_held(work: UnitOfWork, case: Case, entitl
             entitlement.tell_recipient_of_hold(work.now)
 
 
+async def save_budget(work: UnitOfWork, budget: YearlyBudget) -> None:
+    await work.load_person_keys([budget.key_id])
+    work.save_aggregate(budget)
+
+
+async def save_reasons_to_stop_benefits(work: UnitOfWork, recipient: BenefitRecipient) -> None:
+    """Save a recipient whose reasons to stop benefits have changed.
+
+    A person who has applied has their own key. That key is then used, so that an erasure destroys the reasons.
+    """
+    cases = [await load_case(work, application) for application in recipient.applications]
+    recipient.key_id = next((case.person for case in cases if not case.is_erased), recipient.key_id)
+    await work.load_person_keys([recipient.key_id])
+    work.save_aggregate(recipient)
+
+
 async def load_recipients(work: UnitOfWork, provider: str, marks: Sequence[str]) -> dict[str, BenefitRecipient]:
     """Return the service provider's benefit recipients, keyed by pseudonymous person id.
 
@@ -45,10 +63,12 @@ async def load_recipients(work: UnitOfWork, provider: str, marks: Sequence[str])
     """
     streams = {mark: BenefitRecipient.create_id(provider, mark) for mark in marks}
     await work.prefetch_events((), streams.values())
-    return {
+    recipients = {
         mark: await work.find_aggregate(BenefitRecipient, stream) or BenefitRecipient(provider, mark)
         for mark, stream in streams.items()
     }
+    await forget_reasons_of_erased_recipients(work, list(recipients.values()))
+    return recipients
 
 
 async def apply_reasons_to_stop_benefit(

@@ -133,7 +133,7 @@ async def download_pay_list(
             get_personal_text_or_empty(line.number),
             get_personal_text_or_empty(line.name),
             get_cash_label(language) if line.cash else get_personal_text_or_empty(line.account),
-            line.sum,
+            line.sum if line.number.text else "",
             get_personal_text_or_empty(line.address),
         )
         for position, line in enumerate(pay_list.lines, 1)

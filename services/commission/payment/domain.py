@@ -10,13 +10,15 @@ from typing import NamedTuple
 from uuid import UUID
 
 from eventsourcing.domain import event
-from pydantic import BaseModel, ConfigDict
+from pydantic import ConfigDict
 
 from shared.contracts.personal import Personal
-from shared.kernel.commands.aggregate import Aggregate, DomainEvent
+from shared.contracts.sensitive import DataOwner, SensitiveModel, SensitiveText
+from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
+from shared.kernel.store.vault import derive_provider_encryption_key_id
 
 
-class PayListLine(BaseModel):
+class PayListLine(SensitiveModel):
     model_config = ConfigDict(frozen=True)
 
     application: UUID
@@ -24,8 +26,11 @@ class PayListLine(BaseModel):
     name: Personal
     account: Personal
     address: Personal
-    sum: str
+    sum: SensitiveText
     cash: bool = False
+
+    def get_data_owner(self) -> DataOwner:
+        return DataOwner(self.number.person)
 
 
 class IssuedPayList(Aggregate):
@@ -53,14 +58,17 @@ class PayListSummary(NamedTuple):
 
 
 class PayListRegister(Aggregate):
-    """The numbered register of a provider's pay lists. It holds totals only, no personal data."""
+    """The numbered register of a provider's pay lists.
+
+    It holds only totals. The provider's key (`key_id`) encrypts them, because a list may pay a single person.
+    """
 
     class PayListRegisterOpened(Aggregate.Created):
         provider: str
 
-    class PayListAddedToRegister(Aggregate.Event):
+    class PayListAddedToRegister(Aggregate.Event, SensitiveModel):
         people: int
-        sum: str
+        sum: SensitiveText
         by: UUID
         at: datetime
 
@@ -71,6 +79,10 @@ class PayListRegister(Aggregate):
     @event(PayListRegisterOpened)
     def __init__(self, provider: str) -> None:
         self.lists: list[PayListSummary] = []
+        self.key_id = derive_provider_encryption_key_id(provider)
+
+    def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner:
+        return DataOwner(self.key_id)
 
     @event(PayListAddedToRegister)
     def add_pay_list_to_register(self, people: int, sum: str, by: UUID, at: datetime) -> None:

@@ -6,6 +6,7 @@ from datetime import date
 from services.commission.circumstance import api as circumstances
 from services.commission.entitlement import api
 from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.payee import get_payee
 from shared.case.case import Case
 from shared.case.payment_status import get_benefit_stop_reason_titles, is_granted_in_kind
 from shared.texts.languages import Language
@@ -15,6 +16,8 @@ from shared.web.available_commands.offer import CandidateCommand
 def offer_entitlement_commands(
     case: Case, entitlement: Entitlement, today: date, language: Language
 ) -> Iterator[CandidateCommand]:
+    if get_payee(case, entitlement).is_personal_data_erased:
+        return
     path_params, grounds = {"entitlement": entitlement.key}, get_benefit_stop_reason_titles(case, language)
     due = {"total": f"{entitlement.calculate_sum_for_months(entitlement.get_months_due_for_payment(today)):.2f}"}
     if is_granted_in_kind(case):

@@ -106,6 +106,7 @@ async def send_payments(work: UnitOfWork, acting: ActorContext, provider: str, p
     register.add_pay_list_to_register(
         len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now
     )
+    await work.load_person_keys([register.key_id])
     work.save_aggregate(register)
     work.save_aggregate(IssuedPayList(provider, len(register.lists), tuple(lines)))
     return str(len(register.lists))

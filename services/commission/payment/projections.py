@@ -26,7 +26,7 @@ CREATE_TABLE_SQL = """create table {table}(
   subject text not null, entitlement uuid not null, provider text not null, number text not null, sum numeric not null,
   has_details boolean not null,
   goods boolean not null, due date[] not null, owed numeric not null, stopped boolean not null, changed timestamptz not null,
-  primary key (subject, entitlement)
+  person uuid not null, primary key (subject, entitlement)
 );
 create index on {table}(provider)"""
 HAS_PAYMENT_DETAILS_SQL = (
@@ -83,13 +83,20 @@ def is_entitlement_projection_event(row: EventRow) -> bool:
 def project_entitlements(subject: str, rows: list[EventRow], context: ProjectionContext) -> ReadModelRows:
     entries = [
         {"entitlement": s.entitlement, "provider": s.provider, "number": s.number, "sum": s.sum, "goods": s.goods}
+        | {"person": s.person}
         | _build_status_columns(s.standing, s.happened_at, s.payment)
-        for s in get_latest_changes_by_list_recipient(rows).values()
+        for s in get_latest_changes_by_list_recipient(rows, context.keys).values()
+        if context.keys.has_key(s.person)
     ]
     if any(row.type == ApplicationDetermined.name() for row in rows):
         case = context.get_case("commission", subject, rows)
         if (gives := get_granted_benefit(case)) and gives.payments:
-            identity = {"entitlement": subject, "provider": case.registered.provider, "number": case.registered.number}
+            identity = {
+                "entitlement": subject,
+                "provider": case.registered.provider,
+                "number": case.registered.number,
+                "person": case.person,
+            }
             status_columns = _build_status_columns(
                 calculate_payment_status(case, gives),
                 max(event.at for event in case.events.values()),
@@ -110,7 +117,12 @@ def _build_status_columns(status: Standing, changed: datetime, details: PaymentD
 
 
 ENTITLEMENTS_PROJECTION = Projection(
-    "entitlements", CREATE_TABLE_SQL, is_entitlement_projection_event, load_projection_context, project_entitlements
+    "entitlements",
+    CREATE_TABLE_SQL,
+    is_entitlement_projection_event,
+    load_projection_context,
+    project_entitlements,
+    person_column="person",
 )
 
 

@@ -64,7 +64,9 @@ class PaymentsOverviewResponse(PayerTotalsResponse):
 
 @published_as("EntitlementShown")
 class EntitlementResponse(BaseModel):
-    """A granted benefit and its payment status. Personal fields are empty after the recipient's data is erased.
+    """A granted benefit and its payment status.
+
+    After the recipient's data is erased, the personal fields, the benefit and its payments are empty.
 
     - `gives`: texts that describe the benefit and its amount.
     - `goods`: whether goods are given instead of money.
@@ -139,6 +141,7 @@ def build_entitlement_response(
         entitlement.get_months_due_for_payment(today),
     )
     shows_account = can_read(reader, CasePart.BANK_ACCOUNTS, CaseScope.from_case(case))
+    benefit_texts = {} if payee.is_personal_data_erased else describe_benefit(case.procedure, entitlement.gives)
     return EntitlementResponse(
         id=entitlement.key,
         provider=case.registered.provider,
@@ -150,7 +153,7 @@ def build_entitlement_response(
         account_withheld=bool(payee.account) and not shows_account,
         cash=payee.cash,
         held=find_hold_reason(case, entitlement) if status.due else None,
-        gives={name: texts[language] for name, texts in describe_benefit(case.procedure, entitlement.gives).items()},
+        gives={name: texts[language] for name, texts in benefit_texts.items()},
         goods=is_granted_in_kind(case),
         due=f"{entitlement.calculate_sum_for_months(months):.2f}",
         months=list(months),

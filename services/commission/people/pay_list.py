@@ -56,7 +56,7 @@ def render_pay_list(pay_rows: list[PayListRow], language: Language) -> bytes:
         sheet.append(
             [
                 _make_spreadsheet_cell(sheet, value)
-                for value in (position, number, name, account, Decimal(amount), address)
+                for value in (position, number, name, account, amount and Decimal(amount), address)
             ]
         )
     buffer = BytesIO()

@@ -72,7 +72,7 @@ class ResultDocuments(Aggregate):
         codes: dict[str, Personal],
     ) -> None:
         self.terms, self.reasons, self.digests, self.codes = terms, reasons, digests, codes
-        self.prepared_at = [at]
+        self.application, self.prepared_at = terms.application, [at]
         self.signed_by: UUID | None = None
         self.signed_at: datetime | None = None
         self.numbers: dict[str, str] = {}

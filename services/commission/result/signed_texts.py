@@ -7,16 +7,17 @@ from collections.abc import Mapping
 from typing import Literal
 from uuid import UUID
 
-from pydantic import BaseModel, ConfigDict
+from pydantic import ConfigDict, Field
 
 from shared.contracts.canonical import canonical, digest_of
 from shared.contracts.common import Digest
+from shared.contracts.sensitive import SensitiveModel, SensitiveText
 
 COVER_LETTER_DOCUMENT_CODE = "cover-letter"
 REFUSAL_DOCUMENT_CODE = "refusal"
 
 
-class ResultDocumentData(BaseModel):
+class ResultDocumentData(SensitiveModel):
     """The data about a commission's decision that goes into an application's result documents.
 
     - `papers`: the codes of the result documents.
@@ -35,11 +36,11 @@ class ResultDocumentData(BaseModel):
     body: str
     protocol_number: str
     protocol_digest: Digest
-    title: str
-    amount: str
+    title: SensitiveText
+    amount: SensitiveText
     edition: Digest
     form: int = 1
-    files: dict[str, Digest] = {}
+    files: dict[str, Digest] = Field(default_factory=dict)
 
 
 def select_result_documents(document_codes: tuple[str, ...], outcome: str) -> tuple[str, ...]:

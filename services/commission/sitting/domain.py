@@ -25,7 +25,8 @@ from services.commission.sitting.signing import CorrectionKind, ProtocolSigning
 from services.commission.sitting.state import AgendaItem
 from services.commission.sitting.voting import MemberVoteChoice, VoteCountResult
 from shared.contracts.personal import Personal
-from shared.kernel.commands.aggregate import Aggregate, DomainEvent
+from shared.contracts.sensitive import DataOwner, FreeText, SensitiveModel
+from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
 
 ReasonsByApplication = Mapping[UUID, Personal]
 """New reasons, by application, for the decisions that a correction reverses."""
@@ -36,22 +37,30 @@ class Sitting(ProtocolSigning):
     §5.3-5.6).
     """
 
-    class RollCallCorrected(Aggregate.Event):
+    class RollCallCorrected(Aggregate.Event, SensitiveModel):
         present: tuple[UUID, ...]
         quorum: bool
-        reason: str
+        reason: FreeText
         at: datetime
 
-    class DiscussionNoteCorrected(Aggregate.Event):
+    class DiscussionNoteCorrected(Aggregate.Event, SensitiveModel):
         application: UUID
         note: Personal
-        reason: str
+        reason: FreeText
 
-    class VoteCorrected(Aggregate.Event):
+    class VoteCorrected(Aggregate.Event, SensitiveModel):
         application: UUID
         member: UUID
         choice: MemberVoteChoice
-        reason: str
+        reason: FreeText
+
+    def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner | None:
+        """Return the applicant of the event's agenda item.
+
+        A text about the whole sitting, such as the reason for a correction, is encrypted for its first applicant.
+        """
+        applications = [vars(event)["application"]] if "application" in vars(event) else self.items
+        return next(filter(None, (get_applicant(str(application)) for application in applications)), None)
 
     # -- rules: a correction voids all signatures; nothing can be corrected after the approval
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 from datetime import datetime
+from typing import Annotated
 from uuid import UUID
 
 from eventsourcing.domain import event
@@ -31,6 +32,7 @@ from services.commission.sitting.state import AgendaItem, RollCall
 from services.commission.sitting.voting import MemberVoteChoice, VoteCountResult, count_votes, has_quorum
 from shared.contracts.commission import Proposed
 from shared.contracts.personal import Personal
+from shared.contracts.sensitive import Sensitive, SensitiveModel
 from shared.kernel.commands.aggregate import Aggregate
 from shared.refusal import Refused
 
@@ -60,11 +62,11 @@ class SittingMeeting(SittingAgenda):
         at: datetime
         conclusion: str | None = None
 
-    class BenefitProposed(Aggregate.Event):
+    class BenefitProposed(Aggregate.Event, SensitiveModel):
         """A benefit and its quantity were proposed for the commission to vote on."""
 
         application: UUID
-        gives: Proposed
+        gives: Annotated[Proposed, Sensitive(Proposed(what="", count=""))]
 
     class MemberVoted(Aggregate.Event):
         application: UUID

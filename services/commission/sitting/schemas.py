@@ -263,7 +263,7 @@ def _build_agenda_item_response(
 ) -> AgendaItemResponse:
     summary: dict[str, Any] = case.summary if case else {}
     proposed_benefit = item.proposed
-    definition = summary["gives"][proposed_benefit.what] if proposed_benefit and summary else None
+    definition = summary["gives"].get(proposed_benefit.what) if proposed_benefit and summary else None
     state = item.removal_reason or (item.vote_count.outcome if item.vote_count else "voting" if item.note else "ahead")
     return AgendaItemResponse(
         application=item.application,

@@ -35,6 +35,7 @@ from services.commission.sitting.state import (
 )
 from shared.contracts.canonical import digest_of
 from shared.contracts.personal import Personal
+from shared.contracts.sensitive import FreeText, SensitiveModel
 from shared.kernel.commands.aggregate import Aggregate
 
 CorrectionKind = Literal["roll-call", "note", "vote", "reasons"]
@@ -52,11 +53,11 @@ class ProtocolSigning(SittingMeeting):
         form: int = 1
         files: dict[str, str] = Field(default_factory=dict)
 
-    class ProtocolReopened(Aggregate.Event):
+    class ProtocolReopened(Aggregate.Event, SensitiveModel):
         """A correction reopened the protocol, which voids all its signatures."""
 
         corrected: CorrectionKind
-        reason: str
+        reason: FreeText
         at: datetime
 
     class ProtocolSigned(Aggregate.Event):

@@ -20,10 +20,6 @@ from shared.procedure.format import ProcedureStep
 from shared.texts.amounts import format_money
 
 
-def get_report_kind(income: Income | None) -> str:
-    return "income" if income else "report"
-
-
 def build_report_document(
     case: Case,
     step: ProcedureStep,
@@ -54,7 +50,9 @@ def build_report_document(
         "signed": [build_signature_line_values(case, official, role, at)],
         **({"provider": role} if case.get_step_performer(step) != step.role else {}),
     }
-    return PdfDocument(get_report_kind(income), case.edition, case.calendar.to_local_date(at), values, specimen)
+    return PdfDocument(
+        "income" if income else "report", case.edition, case.calendar.to_local_date(at), values, specimen
+    )
 
 
 def _format_income_details(income: Income) -> dict[str, Any]:

@@ -5,13 +5,14 @@ consent.
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
-from typing import Literal
+from typing import Annotated, Literal
 from uuid import UUID
 
 from eventsourcing.domain import event
 
 from shared.contracts.expertise import Income
 from shared.contracts.personal import Personal
+from shared.contracts.sensitive import Sensitive, SensitiveModel
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 ReportVerdict = Literal["positive", "negative"]
@@ -24,19 +25,19 @@ class OfficialReport(Aggregate):
     If the step only forwards documents to another office, the report has no findings.
     """
 
-    class ReportCreated(Aggregate.Created):
+    class ReportCreated(Aggregate.Created, SensitiveModel):
         application: UUID
         step: str
         outcome: ReportStepOutcome
         findings: Personal | None
         by: UUID
         at: datetime
-        income: Income | None = None
+        income: Annotated[Income | None, Sensitive(None)] = None
 
-    class OfficialReportCorrected(Aggregate.Event):
+    class OfficialReportCorrected(Aggregate.Event, SensitiveModel):
         outcome: ReportVerdict
         findings: Personal
-        income: Income | None
+        income: Annotated[Income | None, Sensitive(None)]
         reason: Personal
         by: UUID
         at: datetime

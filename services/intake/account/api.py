@@ -362,7 +362,9 @@ async def erase_account(request: Request, account: UUID, by: OperatorRequestWith
     node = get_service_node(request)
     await node.execute_command(partial(erasure.close_account, account=account), by.event_actor)
     await erasure.delete_personal_data(await node.begin_unit_of_work(by.event_actor), account)
-    return await by.execute(erasure.publish_applicant_erased, account)
+    accepted = await by.execute(erasure.publish_applicant_erased, account)
+    await node.vault.purge_deleted_keys()
+    return accepted
 
 
 @router.get("/people", name="people", summary="List the holders of a role at a provider, sorted by name")

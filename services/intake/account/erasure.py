@@ -69,9 +69,8 @@ async def close_account(work: UnitOfWork, account: UUID) -> str:
 
 async def _has_active_benefit(work: UnitOfWork, case: Case, account: Account) -> bool:
     if part := account.list_part_by_application.get(case.application):
-        share = get_latest_changes_by_list_recipient(await work.load_events(part_of(case.application, part))).get(
-            account.account
-        )
+        rows = await work.load_events(part_of(case.application, part))
+        share = get_latest_changes_by_list_recipient(rows, work.key_ring).get(account.account)
         return share is not None and _has_unsettled_payments(share.standing)
     if (gives := get_granted_benefit(case)) is None:
         return False

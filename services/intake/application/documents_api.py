@@ -142,6 +142,7 @@ async def _load_receipt(request: Request, case: Case, code: OneTimeCodeOnReceipt
 
 async def _load_refusal_document(request: Request, case: Case) -> PdfDocument:
     """Return the refusal document. Raise NotFound if the application was not refused."""
+    case.require_not_erased()
     if (refused := case.get_latest_event(ApplicationRefused)) is None:
         raise NotFound
     work = await get_service_node(request).begin_unit_of_work()

@@ -20,6 +20,7 @@ from services.intake.application.registration import (
     StoredRepresentative,
 )
 from shared.contracts.personal import Personal
+from shared.contracts.sensitive import FreeText, SensitiveModel, SensitiveText
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 ApplicantRequestChannel = Literal["cabinet", "chancellery"]
@@ -45,11 +46,11 @@ class Application(Aggregate):
         consent: bool
         signed: SignedApplication | None = None
 
-    class RegistrationFieldCorrected(Aggregate.Event):
+    class RegistrationFieldCorrected(Aggregate.Event, SensitiveModel):
         field: str
         was: Personal
         now: Personal
-        reason: str
+        reason: FreeText
         at: datetime
 
     class CorrectionsRequested(Aggregate.Event):
@@ -93,9 +94,9 @@ class Application(Aggregate):
         at: datetime
         people: int | None = None
 
-    class RefusedAfterDocumentCheck(Aggregate.Event):
+    class RefusedAfterDocumentCheck(Aggregate.Event, SensitiveModel):
         step: str
-        ground: str
+        ground: SensitiveText
         reasons: Personal
         at: datetime
         code: Personal | None = None

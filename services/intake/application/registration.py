@@ -5,13 +5,14 @@ Both use the same field names, so these models can also be built from the integr
 """
 
 from datetime import date
-from typing import Literal
+from typing import Annotated, Literal
 from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict
 
 from shared.contracts.common import Instant
 from shared.contracts.personal import Personal
+from shared.contracts.sensitive import Sensitive, SensitiveModel
 from shared.texts.languages import Language
 
 COMMON_APPLICATION_FORM_FIELDS = ("title", "kind_of_activity", "amount")
@@ -109,12 +110,13 @@ class CorrectableRegistrationFields(StoredRegistrationBaseModel):
         return {field: text or "" for field, text in fields.items()}
 
 
-class StoredApplicationRegistration(CorrectableRegistrationFields):
+class StoredApplicationRegistration(CorrectableRegistrationFields, SensitiveModel):
     """The data of a registered application, as stored in its domain event.
 
     `step`, `ends` and the total deadline are always empty here. Only the integration event fills them in.
     """
 
+    project: Annotated[StoredFormAnswers, Sensitive(StoredFormAnswers(title=""))]
     happened_at: Instant
     step: None = None
     moments: dict[str, Instant] = {}
@@ -128,6 +130,6 @@ class StoredApplicationRegistration(CorrectableRegistrationFields):
     received_by: str | None = None
     unit: str | None = None
     what: str | None = None
-    household: tuple[StoredHouseholdMember, ...] = ()
+    household: Annotated[tuple[StoredHouseholdMember, ...], Sensitive(())] = ()
     total_due: None = None
     total_because: tuple[()] = ()

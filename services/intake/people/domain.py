@@ -14,6 +14,7 @@ from pydantic import BaseModel, ConfigDict
 
 from services.intake.people.refusals import RecipientAlreadyExcluded, RecipientListAlreadyUploaded
 from shared.contracts.personal import Personal
+from shared.contracts.sensitive import DataOwner, SensitiveModel, SensitiveText
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 RECIPIENTS_PER_BATCH = 100
@@ -61,7 +62,7 @@ class BenefitRecipientList(Aggregate):
         by: UUID
         at: datetime
 
-    class RecipientExcluded(Aggregate.Event):
+    class RecipientExcluded(Aggregate.Event, SensitiveModel):
         """A person was excluded from the list of benefit recipients.
 
         `ground` is the code of the legal ground for excluding them.
@@ -69,9 +70,12 @@ class BenefitRecipientList(Aggregate):
 
         person: UUID
         part: int
-        ground: str
+        ground: SensitiveText
         by: UUID
         at: datetime
+
+        def get_data_owner(self) -> DataOwner:
+            return DataOwner(self.person)
 
     @staticmethod
     def create_id(application: UUID) -> str:

@@ -5,6 +5,8 @@ from dataclasses import dataclass
 from typing import NamedTuple
 from uuid import UUID
 
+from pydantic_core import from_json
+
 from services.intake.people.domain import (
     RECIPIENTS_PER_BATCH,
     BenefitRecipientList,
@@ -12,6 +14,7 @@ from services.intake.people.domain import (
     RecipientListEntry,
 )
 from shared.case.payment_status import get_latest_changes_by_list_recipient
+from shared.contracts.money import ShareChanged
 from shared.contracts.people import PeopleGranted, part_of
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import NotFound
@@ -74,10 +77,13 @@ async def load_recipient_list_state(work: UnitOfWork, people_list: BenefitRecipi
         for entry in grants
         for person, other in entry.doubled.items()
     }
+    keys = await work.vault.load_keys(
+        UUID(from_json(row.data)["person"]) for row in rows if row.type == ShareChanged.name()
+    )
     exclusions |= {
         p: BenefitExclusionReason(s.part, s.standing.ground)
-        for p, s in get_latest_changes_by_list_recipient(rows).items()
-        if s.standing.ground
+        for p, s in get_latest_changes_by_list_recipient(rows, keys).items()
+        if s.standing.ground is not None
     }
     return RecipientListState(
         people_list, {entry.part: entry for entry in grants}, exclusions, await _load_settlements(work, people_list)

@@ -59,7 +59,7 @@ def build_recipient_page_response(
             number=entry.number.text,
             name=entry.name.text,
             address=entry.address.text if entry.address else None,
-            struck=grounds[exclusion.ground] if exclusion and exclusion.ground else None,
+            struck=grounds[exclusion.ground] if exclusion and exclusion.ground and entry.number.text else None,
             elsewhere=exclusion.elsewhere if exclusion else None,
         )
 

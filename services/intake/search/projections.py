@@ -149,7 +149,7 @@ def build_application_rows(subject: str, rows: list[EventRow], context: Projecti
         for o in case.progress.open_steps
         if not o.step.automatic
     )
-    project_title = case.corrected_fields.get("project.title", registered.project.title)
+    project_title = case.corrected_fields.get("project.title") or registered.project.title
     applicant = case.corrected_fields.get("applicant.name", registered.applicant.name.text)
     row = {
         "subject": subject,
@@ -181,6 +181,7 @@ APPLICATIONS_PROJECTION = Projection(
     load_projection_context,
     build_application_rows,
     person_column="person",
+    fold_version=2,
     inputs_version=get_all_calendar_data_versions,
 )
 

@@ -10,7 +10,7 @@ from typing import Any
 from uuid import uuid5
 
 from services.notification.cabinet.notice_params import build_decision_notice_params, get_decision_maker_title
-from services.notification.cabinet.payment_messages import find_hold_message_trigger, select_payment_message
+from services.notification.cabinet.payment_messages import find_hold_message_trigger, format_sum, select_payment_message
 from services.notification.cabinet.titles import get_action_title, get_benefit_stop_reason_title, join_document_titles
 from shared.case.applicant_turns import StartedApplicantStep, iter_started_applicant_steps
 from shared.case.case import Case
@@ -294,7 +294,7 @@ def _build_commission_event_message(
         case GrantResumed():
             return "grant-resumed", {}
         case MoneyReturned():
-            return "money-returned", {"sum": format_money(body.sum), **build_amount_owed_params(body.owed)}
+            return "money-returned", {"sum": format_sum(body.sum), **build_amount_owed_params(body.owed)}
         case ResultIssued():
             registered = {"registered": ", ".join(body.numbers.values())} if body.numbers else {}
             return f"result-{_get_main_result_document_code(body)}", {
@@ -306,7 +306,7 @@ def _build_commission_event_message(
 
 def _build_benefit_stopped_message(case: Case, body: GrantStopped) -> tuple[str, MessageTemplateParams]:
     ground, determined = (
-        {"ground": get_benefit_stop_reason_title(case.procedure, body.ground)},
+        {"ground": get_benefit_stop_reason_title(case.procedure, body.ground) if body.ground else None},
         case.get_latest_event(ApplicationDetermined),
     )
     if determined and determined.gives and determined.gives.last:
@@ -315,8 +315,8 @@ def _build_benefit_stopped_message(case: Case, body: GrantStopped) -> tuple[str,
 
 
 def build_amount_owed_params(amount: str) -> MessageTemplateParams:
-    """Return the message parameter `owed` (the amount to repay), or no parameters if the amount is zero."""
-    return {"owed": format_money(amount)} if Decimal(amount) else {}
+    """Return the message parameter `owed` (the amount to repay), or no parameters if the amount is zero or erased."""
+    return {"owed": format_money(amount)} if amount and Decimal(amount) else {}
 
 
 def _build_expert_review_params(case: Case) -> MessageTemplateParams:

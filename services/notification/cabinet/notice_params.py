@@ -39,7 +39,7 @@ def build_decision_notice_params(case: Case, notice: CaseFact) -> dict[str, Any]
         # The official who decided on the protocol may have given more reasons.
         params.setdefault("reasons", decided.reasons.text)
         params["protocol_day"] = case.format_local_time(decided.happened_at)
-    return params
+    return params | {"ground": None, "what": None, "sum": None} if case.is_erased else params
 
 
 def get_decision_maker_title(case: Case) -> dict[str, str]:

@@ -17,19 +17,24 @@ def select_payment_message(case: Case, body: CaseFact) -> tuple[str, Mapping[str
     """Return the template and parameters of the message about an event, or None if it is not about a payment."""
     match body:
         case PaymentMade(to=to):
-            params = {"sum": format_money(body.sum)}
+            params = {"sum": format_sum(body.sum)}
             if is_granted_in_kind(case):
                 return "goods-handed-over", params
             if to and to.iban:
                 return "payment-made", {**params, "account": to.account_ending}
             return ("payment-in-cash" if to.cash else "payment-recorded") if to else "payment-made", params
         case PaymentSentBack():
-            return "payment-sent-back", {"sum": format_money(body.sum)}
+            return "payment-sent-back", {"sum": format_sum(body.sum)}
         case PaymentDetailsChanged(payment=details):
             return ("cash-chosen", {}) if details.cash else ("account-changed", {"account": details.account_ending})
         case PaymentHeld():
             return "payment-held", {}
     return None
+
+
+def format_sum(amount: str) -> str | None:
+    """Format a sum for a message. Return None for an erased sum, which the message then calls "erased"."""
+    return format_money(amount) if amount else None
 
 
 def find_hold_message_trigger(case: Case, held: CaseEvent) -> CaseEvent | None:

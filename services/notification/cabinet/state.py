@@ -366,9 +366,7 @@ def build_case_result_json(case: Case) -> JsonObject | None:
     if isinstance(ended.ending_event.body, ContractSigned):
         fields |= {"papers": {"contract": None}, "href": CONTRACTS_URL_PATH + case.subject}
     for body in (f.body for f in case.events.values() if f in case.progress.effective_events):
-        if isinstance(body, ApplicationRefused):
-            fields |= {"ground": build_display_name_placeholder("ground", body.ground), "reasons": body.reasons.text}
-        if isinstance(body, ApplicationDetermined) and body.ground:
+        if isinstance(body, ApplicationRefused | ApplicationDetermined) and body.ground:
             fields |= {
                 "ground": build_display_name_placeholder("ground", body.ground),
                 "reasons": body.reasons and body.reasons.text,

@@ -53,7 +53,7 @@ def _build_rows_for_recipient_batch(subject: str, rows: list[EventRow], context:
     granted_parts = [PeopleGranted.model_validate_json(row.data) for row in rows if row.type == PeopleGranted.name()]
     share_by_person = {
         person: share.model_dump(mode="json", exclude={"payment", "paid_to"})
-        for person, share in get_latest_changes_by_list_recipient(rows).items()
+        for person, share in get_latest_changes_by_list_recipient(rows, context.keys).items()
     }
     return [
         {

@@ -1,6 +1,7 @@
 payments: {kk: "Төлемдер", ru: "Выплаты", en: "Payments"}
 to-be-paid: {kk: "Төленуге тиіс: {0}", ru: "К выплате: {0}", en: "To be paid: {0}"}
 recipients: {kk: "Алушылар саны: {0}", ru: "Получателей: {0}", en: "Recipients: {0}"}
+applicant-erased: {kk: "Бұл адамның деректері жойылған", ru: "Данные этого человека удалены", en: "This person's data was erased"}
 all-is-paid: {kk: "Бүгін төленетін ештеңе жоқ", ru: "На сегодня выплачивать нечего", en: "No payments are due today"}
 payments-due: {kk: "Төленуге тиіс", ru: "К выплате", en: "Due"}
 payments-unbanked: {kk: "Шоты жоқ", ru: "Без счёта", en: "Without a bank account"}

@@ -4,7 +4,7 @@ An event does not contain its id, time or actor. The unit of work stores these n
 """
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import UTC, datetime
 from typing import Any, ClassVar, TypeVar, cast
 
@@ -13,9 +13,13 @@ from eventsourcing.utils import get_topic
 from pydantic import BaseModel, ConfigDict
 
 from shared.contracts.personal import Keys
+from shared.contracts.sensitive import DataOwner, EncryptionContext
 
 EVENT_ENVELOPE_FIELDS = {"originator_id", "originator_version", "originator_topic", "timestamp"}
 PLACEHOLDER_TIMESTAMP = datetime(1970, 1, 1, tzinfo=UTC)
+
+ApplicantLookup = Callable[[str], DataOwner | None]
+"""Returns the applicant of the application with this id, or None if the unit of work has not loaded that case."""
 
 
 class DomainEvent(BaseModel, CanMutateAggregate[str]):
@@ -66,6 +70,14 @@ class Aggregate(BaseAggregate[str]):
     class Created(DomainEvent, CanInitAggregate[str]):
         originator_topic: str
 
+    def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner | None:
+        """Return whose key encrypts the event's sensitive fields.
+
+        By default it is the applicant of the `application` that the event, or else the aggregate, names.
+        """
+        application = vars(event).get("application") or vars(self).get("application")
+        return get_applicant(str(application)) if application else None
+
 
 AggregateT = TypeVar("AggregateT", bound=Aggregate)
 
@@ -77,8 +89,8 @@ class EventRegistry:
         self.classes: dict[str, type[DomainEvent]] = {name: cls for table in tables for name, cls in table.items()}
         self.names = {cls: name for name, cls in self.classes.items()}
 
-    def serialize_event(self, event: DomainEvent, keys: Keys) -> str:
-        return event.model_dump_json(exclude=EVENT_ENVELOPE_FIELDS, context=keys)
+    def serialize_event(self, event: DomainEvent, context: Keys | EncryptionContext) -> str:
+        return event.model_dump_json(exclude=EVENT_ENVELOPE_FIELDS, context=context)
 
     def deserialize_event(
         self, stored_name: str, version: int, data: str, envelope: dict[str, Any], keys: Keys

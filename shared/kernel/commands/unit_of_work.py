@@ -5,7 +5,7 @@ integration events, which are written in the same transaction.
 """
 
 import json
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence, Set
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import partial
@@ -16,6 +16,7 @@ from uuid import UUID, uuid4
 from pydantic_core import from_json
 
 from shared.contracts.common import CaseFact, PublicFact
+from shared.contracts.sensitive import DataOwner, EncryptionContext
 from shared.identity.roles import Role
 from shared.kernel.commands import cache
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent, EventRegistry, build_event_envelope
@@ -91,6 +92,7 @@ class UnitOfWork:
     - `now`: the time used for legal deadlines. It is read once, at the start.
     - `cause`: the id of the event being handled.
     - `idempotency_key`: the command's key. It is cleared after the check for a duplicate command.
+    - `unencrypted_events`: the integration events whose sensitive fields stay readable, because an agency reads them.
     - `loaded_subjects`: objects built from integration events, such as cases, keyed by id.
     """
 
@@ -102,6 +104,7 @@ class UnitOfWork:
     correlation: str = ""
     cause: UUID | None = None
     idempotency_key: IdempotencyKey | None = None
+    unencrypted_events: Set[type[PublicFact]] = frozenset()
     loaded_subjects: dict[str, Any] = field(default_factory=dict)
     pending_rows: list[NewEventRow] = field(default_factory=list)
     _pending_documents: list[tuple[UUID, bytes]] = field(default_factory=list)
@@ -237,7 +240,7 @@ class UnitOfWork:
         if aggregate.is_lockable and aggregate.pending_events:
             self._stream_locks.add(StreamLock(aggregate.id, None))
         for event in cast("Sequence[DomainEvent]", aggregate.collect_events()):
-            self._queue_event_row(aggregate.id, None, *self._serialize_domain_event(event))
+            self._queue_event_row(aggregate.id, None, *self._serialize_domain_event(event, aggregate))
             for subject, stored_event in self.service.publish(event, aggregate, self):
                 self.record_integration_event(subject, stored_event)
 
@@ -249,7 +252,7 @@ class UnitOfWork:
         stream = self._get_integration_event_stream(subject)
         if stream not in self._stream_heads:
             self._assumed_new_streams.add(stream)
-        data = event.model_dump_json(context=self._keys)
+        data = self._serialize_integration_event(subject, event)
         check_event_size(data)
         row = self._queue_event_row(stream, subject, event.name(), data, event.version)
         link_event_spans(
@@ -352,9 +355,21 @@ class UnitOfWork:
             row.type, from_json(row.meta)["class_version"], row.data, envelope_fields, self._keys
         )
 
-    def _serialize_domain_event(self, event: DomainEvent) -> tuple[str, str, int]:
+    def _serialize_domain_event(self, event: DomainEvent, aggregate: Aggregate) -> tuple[str, str, int]:
         registry = self.service.event_registry
-        return registry.names[type(event)], registry.serialize_event(event, self._keys), event.class_version
+        context = EncryptionContext.for_event(event, self._keys, aggregate.get_data_owner(event, self._get_applicant))
+        return registry.names[type(event)], registry.serialize_event(event, context), event.class_version
+
+    def _serialize_integration_event(self, subject: str, event: PublicFact) -> str:
+        if type(event) in self.unencrypted_events:
+            return event.model_dump_json(context=self._keys)
+        return event.model_dump_json(
+            context=EncryptionContext.for_event(event, self._keys, self._get_applicant(subject))
+        )
+
+    def _get_applicant(self, subject: str) -> DataOwner | None:
+        """Return the owner of a loaded case's sensitive fields. Other subjects have none."""
+        return getattr(self.loaded_subjects.get(subject), "data_owner", None)
 
     def _remember_stream_head(self, stream: str, rows: Sequence[EventRow]) -> None:
         """Remember the stream's last version and hash, but only the first time that the stream is read.

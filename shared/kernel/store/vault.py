@@ -3,6 +3,7 @@
 Deleting a key makes that person's data unreadable forever (crypto-shredding).
 """
 
+import asyncio
 import base64
 import os
 import re
@@ -18,6 +19,7 @@ from shared.contracts.personal import NoKeys
 from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.store.read_batching import ReadBatcher
 from shared.kernel.store.revocations import RevocationList
+from shared.refusal import DatabaseUnavailable
 
 ENCRYPTED_VALUE_PATTERN = re.compile(r'"person":\s*"([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})",\s*"sealed"')
 CREATE_KEYS_TABLE_SQL = (
@@ -28,7 +30,22 @@ SELECT_KEYS_SQL = "select person, key from keys where person = any($1::uuid[])"
 INSERT_KEY_SQL = "insert into keys(person, key) values($1, $2) on conflict do nothing returning key"
 INSERT_KEYS_SQL = "insert into keys(person, key) select * from unnest($1::uuid[], $2::bytea[]) on conflict do nothing"
 DELETE_KEY_SQL = "delete from keys where person = $1"
+# Without this, PostgreSQL copies sample keys into its statistics. Setting the type drops the samples that it has.
+DISABLE_KEY_STATISTICS_SQL = "alter table keys alter key type bytea, alter key set statistics 0"
+HAS_KEY_STATISTICS_SQL = (
+    "select attstattarget is distinct from 0 from pg_attribute where attrelid = 'keys'::regclass and attname = 'key'"
+)
+NEXT_TRANSACTION_SQL = "select pg_snapshot_xmax(pg_current_snapshot())::text"
+HAVE_OLDER_TRANSACTIONS_ENDED_SQL = """select pg_snapshot_xmin(pg_current_snapshot()) >= $1::text::xid8 and not exists(
+  select from pg_stat_activity where datname = current_database() and backend_type = 'client backend'
+  and age(backend_xmin) > age($1::text::xid8::xid))"""
+REWRITE_KEYS_TABLE_SQL = "vacuum (full) keys"
+REWRITE_LOCK_TIMEOUT_SQL = "set lock_timeout = '2s'"
+OLDER_TRANSACTIONS_TIMEOUT_SECONDS = 10.0
+OLDER_TRANSACTIONS_POLL_SECONDS = 0.02
 NONCE_BYTES = 12
+PADDING_BYTE = b"\xff"
+"""UTF-8 never contains this byte, so padding cannot be mistaken for text."""
 PROVIDER_KEY_UUID_NAMESPACE = UUID("0d7f3c55-6f0e-4c1b-8d0c-5f6a0c1f4e2b")
 
 
@@ -60,23 +77,22 @@ class KeyRing:
     def __eq__(self, other: object) -> bool:
         return isinstance(other, KeyRing) and self._keys == other._keys
 
-    def seal(self, person: UUID, text: str) -> str:
-        """Encrypt a text with the person's key and return it as base64. Raises NoKeys if the key is missing."""
-        if person not in self._keys:
-            raise NoKeys(f"there is no key for person {person}")
-        nonce = os.urandom(NONCE_BYTES)
-        ciphertext = AESGCM(self._keys[person]).encrypt(nonce, text.encode(), person.bytes)
-        return base64.b64encode(nonce + ciphertext).decode()
+    def seal(self, person: UUID, text: str, block_bytes: int = 1) -> str:
+        """Encrypt a text with the person's key and return it as base64. Raises NoKeys if the key is missing.
+
+        The text is first padded to a multiple of `block_bytes`, which hides its exact length.
+        """
+        content = text.encode()
+        padded = content + PADDING_BYTE * (-len(content) % block_bytes)
+        return base64.b64encode(self.encrypt_bytes(person, padded)).decode()
 
     def open(self, person: UUID, sealed: str) -> str | None:
         """Decrypt a text with the person's key. Return None if the key is missing or does not match."""
-        if person not in self._keys:
-            return None
-        raw = base64.b64decode(sealed)
         try:
-            return AESGCM(self._keys[person]).decrypt(raw[:NONCE_BYTES], raw[NONCE_BYTES:], person.bytes).decode()
+            padded = self.decrypt_bytes(person, base64.b64decode(sealed)) if person in self._keys else None
         except InvalidTag:
             return None
+        return None if padded is None else padded.rstrip(PADDING_BYTE).decode()
 
     def encrypt_bytes(self, person: UUID, content: bytes) -> bytes:
         if person not in self._keys:
@@ -152,6 +168,28 @@ class KeyVault:
 
     async def delete_key(self, person: UUID) -> None:
         await self.pool.execute(DELETE_KEY_SQL, person)
+
+    async def purge_deleted_keys(self) -> None:
+        """Rewrite the table, because PostgreSQL leaves the bytes of a deleted row in the table's file.
+
+        A rewrite keeps the rows that an older transaction can still see, so it waits for those transactions. Raises
+        DatabaseUnavailable if they do not end, or if the table is in use for long, for example by a backup.
+        """
+        async with self.pool.acquire() as connection:
+            next_transaction = await connection.fetchval(NEXT_TRANSACTION_SQL)
+            for _ in range(int(OLDER_TRANSACTIONS_TIMEOUT_SECONDS / OLDER_TRANSACTIONS_POLL_SECONDS)):
+                if await connection.fetchval(HAVE_OLDER_TRANSACTIONS_ENDED_SQL, next_transaction):
+                    break
+                await asyncio.sleep(OLDER_TRANSACTIONS_POLL_SECONDS)
+            else:
+                raise DatabaseUnavailable
+            await connection.execute(REWRITE_LOCK_TIMEOUT_SQL)
+            try:
+                await connection.execute(REWRITE_KEYS_TABLE_SQL)
+            except asyncpg.LockNotAvailableError as error:
+                raise DatabaseUnavailable from error
+            finally:
+                await connection.execute("reset lock_timeout")
 
     async def close(self) -> None:
         await self.pool.close()

@@ -10,6 +10,7 @@ from fastapi import APIRouter, Query, Request
 from pydantic import BaseModel, Field, Json
 from pydantic_core import from_json, to_json
 
+from shared.case.erasure import blank_stored_events_of_erased_persons
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_officials
 from shared.case.read_access import CasePart, can_read_every_case
 from shared.contracts.intake import ActPapersPublished, CalendarPublished, EditionPublished, FigureSet, PolicySet
@@ -48,6 +49,7 @@ class FactShown(BaseModel):
     """An integration event as this service stores it. Personal fields stay encrypted.
 
     An operator who is not also an auditor gets only the step, the times and the ids in `data` of an event about people.
+    After an erasure, the person's sensitive fields are blank even if they are stored unencrypted.
     """
 
     id: UUID
@@ -82,7 +84,7 @@ class ReadModelRebuiltResponse(BaseModel):
 
 
 def _build_event_response(
-    row: EventRow, names_by_account: Mapping[str, str], language: Language, whole: bool
+    row: EventRow, data: str, names_by_account: Mapping[str, str], language: Language, whole: bool
 ) -> FactShown:
     is_withheld = not whole and row.type not in EVENT_TYPES_WITHOUT_PEOPLE
     return FactShown(
@@ -96,7 +98,7 @@ def _build_event_response(
         recorded_at=row.at,
         by=None if is_withheld and _is_by_applicant(row) else names_by_account.get(_get_actor_account(row)),
         origin=row.origin,
-        data=_withhold_event_fields(row.data) if is_withheld else row.data,
+        data=_withhold_event_fields(data) if is_withheld else data,
         withheld=is_withheld,
         meta=row.meta,
     )
@@ -141,7 +143,10 @@ async def _build_event_responses(
         for official in officials.values()
         if official.name != UNKNOWN_NAME_PLACEHOLDER
     }
-    return [_build_event_response(row, names_by_account, language, whole) for row in rows]
+    blanked = await blank_stored_events_of_erased_persons(work, rows)
+    return [
+        _build_event_response(row, blanked.get(row.id, row.data), names_by_account, language, whole) for row in rows
+    ]
 
 
 def _get_actor_account(row: EventRow) -> str:

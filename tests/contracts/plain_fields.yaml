@@ -1,0 +1,87 @@
+# The fields of stored events that hold a text or a sum unencrypted, under the reason why that is acceptable.
+# A field that tells something about a person does not belong here: see "Sensitive fields" in CONTRIBUTING.md.
+
+Written only by earlier releases: >
+  ExpertExamination.ExpertReplaced.reason YearlyBenefitClaim.BenefitClaimed.mark
+  YearlyBenefitClaim.BenefitClaimed.number YearlyBenefitClaim.BenefitClaimed.procedure
+  YearlyBenefitClaim.BenefitClaimed.what YearlyBenefitClaim.BenefitClaimedAgain.number
+
+The benefit of a list of recipients, which belongs to many people: >
+  AnyRegistered.what GrantedRecipientBatch.RecipientBatchGranted.gives ListPaid.sum PeopleGranted.gives
+  RecipientListPayment.RecipientListPaid.sum ShareChanged.sum StoredApplicationRegistration.what
+
+A keyed hash of an IIN or of a package: >
+  Account.AccountOpened.holder AnyApplicant.mark BenefitRecipient.RecipientRegistered.mark
+  DocumentPackage.DocumentPackageFirstUsed.package ListedPerson.mark RecipientListEntry.mark StoredApplicant.mark
+
+An error code of the mail server: >
+  ConvocationNotDelivered.reason EmailDelivery.Failed.reason EmailDelivery.GivenUp.reason NewWorkNotDelivered.reason
+  NoticeNotDelivered.reason
+
+About a sitting as a whole, and told to all its members: >
+  ApplicationScheduled.place SittingAgenda.SittingCancelled.reason SittingAgenda.SittingConvened.place
+  SittingAgenda.SittingPostponed.reason SittingCancelled.reason SittingScheduled.place
+
+The points that experts gave a project: >
+  ExpertFindings.points ExpertiseConcluded.points ExpertiseCorrected.points
+
+Published rules, or an office's own settings: >
+  ActPapersPublished.requisites ActPapersPublished.templates CalendarPublished.confirmed CalendarPublished.corrected
+  CalendarPublished.release CalendarPublished.replaces CalendarPublished.rules CriterionPointRange.criterion
+  EditionPublished.edition EditionPublished.procedure FigureSet.figure FigureSet.source FigureSet.tenge
+  LegalActAggregate.CallForApplicationsAnnounced.call LegalActAggregate.CallForApplicationsAnnounced.procedure
+  LegalActAggregate.LegalActHistoryStarted.code LegalActFileProblem.file LegalActFileProblem.says PolicySet.policy
+  PolicySet.provider Quorum.more_than SittingRules.zone YearlyBudget.BudgetAmountChanged.amount
+  YearlyBudget.BudgetOpened.amount YearlyBudget.BudgetOpened.provider
+
+A digest, a list of digests, or a document's address or format: >
+  AgendaEntry.conclusion AnyRegistered.edition Application.DocumentsSentToInstitute.digests
+  BenefitRecipientList.RecipientListProposed.file ContractDrawn.digest ContractPartySigned.digest
+  ContractPartySigned.scan ContractSignature.scan ContractSigned.digest ContractSigned.scan Document.digest
+  Document.media_type ExpertExamination.ConclusionCorrected.corrects ExpertExamination.ConclusionCorrected.digest
+  ExpertExamination.ConclusionSubmitted.digest ExpertExamination.ExaminationOpened.materials ExpertiseConcluded.digest
+  ExpertiseCorrected.corrects ExpertiseCorrected.digest GrantContract.ContractDrafted.digest GrantContractTerms.edition
+  GrantContractTerms.file GrantContractTerms.protocol_digest IssuedDocument.Issued.digest IssuedDocument.Issued.file
+  IssuedDocument.Issued.place MaterialsSent.digests ProtocolApproved.digest ProtocolDrawn.digest ProtocolSigned.digest
+  ProtocolSigning.ProtocolDrafted.digest ProtocolSigning.ProtocolDrafted.files ProtocolSigning.ProtocolSigned.digest
+  ResultDocumentData.edition ResultDocumentData.files ResultDocumentData.protocol_digest
+  ResultDocuments.DocumentsPrepared.digests ResultDocuments.DocumentsPreparedAgain.digests ResultIssued.papers
+  ResultPrepared.papers ResultSigned.papers SignedApplication.file SignedApplication.text
+  SignedText.FirstSignatureAdded.digest SittingMeeting.AgendaItemDecided.conclusion
+  SittingMeeting.AgendaItemDiscussed.conclusion StepDone.pins StoredApplicationRegistration.edition
+  StoredFiledDocument.digest StoredFiledDocument.media_type
+
+The number of a case, a protocol or a document: >
+  AnyRegistered.number DecidingBody.SittingDateSet.number DocumentPackage.DocumentPackageFirstUsed.number
+  DocumentPackage.DocumentPackageReused.number GrantContractTerms.number GrantContractTerms.protocol_number
+  GrantedRecipientBatch.RecipientBatchGranted.doubled GrantedRecipientBatch.RecipientBatchGranted.number
+  PeopleGranted.doubled PeopleGranted.number ProtocolApproved.number ProtocolDrawn.number
+  ProtocolSigning.ProtocolDrafted.number RecipientListMembership.number ResultDocumentData.number
+  ResultDocumentData.protocol_number ResultDocuments.DocumentsRegistered.numbers ResultIssued.numbers
+  ResultRegistered.numbers ShareChanged.number StoredApplicationRegistration.number
+
+The code of an office, a role or a settlement: >
+  AbsencesRecorded.provider AccountRoleGrant.provider ActionDueSoon.to ActionEscalated.to AnyRegistered.provider
+  AnyRegistered.received_by AnyRegistered.unit BenefitRecipient.RecipientRegistered.provider ContractDrawn.parties
+  ContractSigned.parties DecidingBody.DecidingBodyFormed.kind DecidingBody.DecidingBodyFormed.provider
+  Entitlement.BenefitGranted.budget Entitlement.BenefitGrantedAgain.budget
+  ExecutorAbsences.FirstAbsenceRecorded.provider GrantContract.SignedByParty.party GrantContractTerms.parties
+  IssuedPayList.PayListIssued.provider Office.provider Office.role PayListRegister.PayListRegisterOpened.provider
+  ResultDocumentData.body ShareChanged.provider StepDone.part StepDone.parts StepDone.role
+  StoredApplicationRegistration.provider StoredApplicationRegistration.received_by StoredApplicationRegistration.unit
+
+A code from the procedure that says what was done and when, or names a document or a field: >
+  ActionDueSoon.action ActionDueSoon.open_step ActionEscalated.action ActionEscalated.escalated_step
+  ActionEscalated.outcome AnyRegistered.procedure ApplicantNotice.Sent.outcome ApplicantNotice.Sent.step
+  ApplicantNotice.Sent.template ApplicantNotified.template Application.AdmittedAfterDocumentCheck.step
+  Application.CorrectionsRequested.documents Application.DocumentsSentToInstitute.step
+  Application.FollowUpDocumentsRecorded.outcome Application.FollowUpDocumentsRecorded.step
+  Application.RefusedAfterDocumentCheck.step Application.RegistrationFieldCorrected.field ApplicationDetermined.codes
+  ApplicationRefused.codes Because.code Because.params CaseFact.ends CaseFact.moments ContractSigned.codes
+  CorrectionsAsked.documents Document.code EscalationWithdrawn.action EscalationWithdrawn.escalated_step
+  EscalationWithdrawn.outcome ExpertExamination.ExaminationOpened.step OfficialReport.ReportCreated.step
+  RecipientListMembership.procedure RegistrationCorrected.field ReportCorrected.report Representative.power_of_attorney
+  ResultDocumentData.papers ResultDocuments.DocumentsPrepared.codes ResultDocuments.DocumentsPreparedAgain.codes
+  ResultIssued.codes StepDone.action StepDone.outcome StepDone.paragraph StepDone.step
+  StoredApplicationRegistration.moments StoredApplicationRegistration.procedure StoredFiledDocument.code
+  StoredRepresentative.power_of_attorney
