@@ -1,7 +1,9 @@
-"""The intake service's event handlers (reactions) for events from other services."""
+"""The intake service's event handlers (reactions)."""
 
+from services.intake.account.strong_login.reactions import when_strong_login_is_switched_on_then_end_password_sessions
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, get_withdrawal_trigger_event_names
+from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
 from shared.kernel.subscriptions.reactions import Reaction
@@ -15,6 +17,7 @@ async def when_a_case_comes_back_then_answer_withdrawal(work: UnitOfWork, row: E
     await answer_withdrawal_requests(work, await load_case(work, row.subject or ""))
 
 
-REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = dict.fromkeys(
-    get_withdrawal_trigger_event_names("intake"), when_a_case_comes_back_then_answer_withdrawal
-)
+REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
+    **dict.fromkeys(get_withdrawal_trigger_event_names("intake"), when_a_case_comes_back_then_answer_withdrawal),
+    PolicySet.name(): when_strong_login_is_switched_on_then_end_password_sessions,
+}

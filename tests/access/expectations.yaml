@@ -69,6 +69,15 @@ intake:
   POST /sessions/others/end: logged-in
   POST /sessions/{session}/end: logged-in
 
+  POST /sessions/second-factor: public
+  POST /second-factor/enrolments: public
+  POST /second-factor/confirmations: public
+  GET /accounts/me/second-factor: logged-in
+  POST /accounts/me/second-factor/tickets: logged-in
+  POST /accounts/me/second-factor/recovery-codes: logged-in
+  POST /accounts/me/second-factor/removal: logged-in
+  POST /accounts/{account}/second-factor/reset: operator
+
   POST /accounts/claims: public
   POST /accounts/passwords: public
   GET /accounts/me: logged-in

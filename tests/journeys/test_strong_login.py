@@ -14,9 +14,11 @@ from reglament.client.client import Client
 from reglament.demo.signing import log_in_with_certificate
 from services.intake.account.strong_login import tickets
 from services.intake.account.strong_login.handlers import load_second_factor
-from tests.journeys.filing import INTAKE, create_registered_application
+from shared.case.policies import POLICIES_SUBJECT
+from tests.journeys.filing import INTAKE, NOTIFICATION, create_registered_application
 from tests.journeys.installation import Installation
 from tests.journeys.login_attempts import PASSWORD, PROVIDER, Official, generate_totp_code, get_outcome, new_address
+from tests.support.waiting import eventually
 
 MINE = f"{INTAKE}/accounts/me/second-factor"
 
@@ -32,12 +34,16 @@ async def policy_off_afterwards(installation: Installation) -> AsyncIterator[Non
     yield
     for provider in (PROVIDER, "sozak-social"):
         await set_policy(installation, provider, on=False)
+    await installation.wait_until_consistent(POLICIES_SUBJECT)
+    for stage in (installation.stage, *installation.stages.values()):
+        stage._clients.clear()  # the policy has ended the sessions that other tests would reuse
 
 
 @pytest.fixture
 async def head(installation: Installation, policy_off_afterwards: None) -> Official:
     """The head of a provider that has the policy on."""
     await set_policy(installation, PROVIDER, on=True)
+    await installation.wait_until_consistent(POLICIES_SUBJECT)
     return await Official.create(installation)
 
 
@@ -63,7 +69,18 @@ class TestWhoIsCovered:
     ) -> None:
         official = await Official.create(installation)
         session = (await official.log_in()).json()
+        by_certificate = await log_in_with_certificate(installation.http, official.number)
+        uncovered = await Official.create(installation, "executor", "sozak-social")
+        uncovered_session = (await uncovered.log_in()).json()
         await set_policy(installation, PROVIDER, on=True)
+
+        async def is_token_refused() -> bool:
+            answer = await installation.send(official.make_client(session), f"{NOTIFICATION}/work", method="GET")
+            return answer.status_code == 401
+
+        await eventually(is_token_refused)
+        assert await by_certificate.get(MINE)
+        assert get_outcome(await uncovered.post("/sessions/renewals", renewal=uncovered_session["renewal"])) == "ok"
         assert get_outcome(await official.post("/sessions/renewals", renewal=session["renewal"])) == "session-over"
         await set_policy(installation, PROVIDER, on=False)
         assert get_outcome(await official.log_in()) == "ok"

@@ -114,7 +114,7 @@ class Authenticator:
             and await sessions.is_opened_by_password_alone(pool, session)
             and await is_second_factor_needed(work, account)
         ):
-            await sessions.end_session(pool, account.account, session)
+            await sessions.revoke_sessions(pool, account.account, None, LoginWay.PASSWORD)
             raise LoginSessionNoLongerValid
         await sessions.renew_session(pool, account, session, renewal_count)
         return self._issue_tokens(account, session, renewal_count + 1)

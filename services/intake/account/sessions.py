@@ -53,6 +53,7 @@ RENEW_SESSION_SQL = f"""update sessions set renewals = $6 + 1, used = case renew
 ADD_SESSION_CREDENTIAL_SQL = "update sessions set credentials = credentials || $3::uuid where id = $1 and account = $2"
 DELETE_SESSION_SQL = "delete from sessions where id = $1 and account = $2 returning id"
 DELETE_OTHER_SESSIONS_SQL = "delete from sessions where account = $1 and id is distinct from $2 returning id"
+DELETE_SESSIONS_BY_WAY_SQL = "delete from sessions where account = $1 and way = coalesce($2, way) returning id"
 DELETE_ACCOUNT_SESSIONS_SQL = "delete from sessions where account = $1"
 
 
@@ -156,6 +157,17 @@ async def end_other_sessions(pool: DbPool, account: UUID, session: UUID | None) 
     for row in await pool.fetch(DELETE_OTHER_SESSIONS_SQL, account, session):
         await write_security_entry(
             pool, SecurityEntryKind.SESSION_ENDED, actor=account, subject=account, session=row["id"]
+        )
+
+
+async def revoke_sessions(pool: DbPool, account: UUID, actor: UUID | None, way: LoginWay | None = None) -> None:
+    """End the account's sessions by the decision of an operator, or of the system if `actor` is None.
+
+    With `way`, end only the sessions that were opened in that way.
+    """
+    for row in await pool.fetch(DELETE_SESSIONS_BY_WAY_SQL, account, way):
+        await write_security_entry(
+            pool, SecurityEntryKind.SESSION_ENDED, actor=actor, subject=account, session=row["id"]
         )
 
 

@@ -134,7 +134,7 @@ async def remove_my_second_factor(request: Request, caller: AnyCaller, command: 
 async def reset_second_factor(request: Request, account: UUID, by: OperatorCommandRequest) -> CommandAcceptedResponse:
     """Remove a lost second factor. The holder is told, and enrols again at the next login."""
     accepted = await by.execute(handlers.reset_second_factor, account)
-    await sessions.end_other_sessions(get_service_node(request).store.pool, account, None)
+    await sessions.revoke_sessions(get_service_node(request).store.pool, account, by.actor_context.account)
     return accepted
 
 

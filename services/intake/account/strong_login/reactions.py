@@ -1,0 +1,27 @@
+"""End the sessions that a password alone opened, when the `strong-login` policy starts to cover their holders."""
+
+from services.intake.account import accounts, sessions
+from services.intake.account.strong_login.policy import get_role_scopes, load_covered_scopes
+from shared.case.policies import Policy
+from shared.contracts.intake import PolicySet
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.store.security_log import LoginWay
+
+OFFICIALS_BY_SESSION_WAY_SQL = """select distinct sessions.account from sessions join events opened
+    on opened.type in ('account.opened', 'account.opened-anew') and opened.data::jsonb ->> 'account' = sessions.account::text
+  where sessions.way = $1 and opened.stream in (select stream from events where type = 'account.granted')"""
+
+
+async def when_strong_login_is_switched_on_then_end_password_sessions(work: UnitOfWork, row: EventRow) -> None:
+    """End the covered sessions now, so that their access tokens do not work until they expire.
+
+    The sessions are deleted outside the reaction's transaction. That is safe, because a repeat finds nothing to do.
+    """
+    event = work.parse_event(PolicySet, row)
+    if event.policy != Policy.STRONG_LOGIN or not event.on:
+        return
+    covered = await load_covered_scopes(work)
+    for (account,) in await work.store.pool.fetch(OFFICIALS_BY_SESSION_WAY_SQL, LoginWay.PASSWORD):
+        if covered & get_role_scopes(await accounts.load_account_by_current_or_former_id(work, account)):
+            await sessions.revoke_sessions(work.store.pool, account, None, LoginWay.PASSWORD)
