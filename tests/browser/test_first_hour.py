@@ -4,6 +4,7 @@ import asyncio
 import re
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from playwright.async_api import Browser, Page, expect
 
@@ -11,6 +12,7 @@ from reglament.demo.people import DEMO_PASSWORD, make_valid_iin_or_bin
 from tests.browser.test_evaluating import PHONE, click_link, submit_command
 from tests.browser.visitors import Visitors
 from tests.faults.process import SystemProcess
+from tests.journeys.login_attempts import generate_totp_code
 from tests.support.waiting import eventually
 
 OPERATOR_IIN = make_valid_iin_or_bin("64040430004")
@@ -39,6 +41,7 @@ async def test_new_operator_gets_from_the_printed_code_to_a_first_receipt(browse
                 await page.goto("/login")
                 await click_link(page, "Choose a password")
                 await submit_form(page, number=CLERK_IIN, code=code, password=DEMO_PASSWORD)
+                await set_up_second_factor(page)
                 await register_application(page)
                 await expect(page.locator("main")).to_contain_text(re.compile(r"ABA/\d{4}/000001"))
                 await expect(page.locator("main")).to_contain_text(ONE_TIME_CODE_PATTERN)
@@ -55,8 +58,31 @@ async def adopt_procedure(page: Page) -> None:
     names = {f"name.{language}": PROVIDER for language in ("kk", "ru", "en")}
     days = dict.fromkeys(("adopted", "registered", "since"), str(before))
     await submit_form(page, code="abai-2027", prefix="ABA", number="12/3", registered_as="7001", **names, **days)
+    await wait_for_login_page(page)  # the form preselects strong-login, which ends the operator's password session
+    await submit_form(page, number=OPERATOR_IIN, password=DEMO_PASSWORD)
+    await set_up_second_factor(page)
     await submit_command(page, "Announce a call for applications", opens=f"{before}T09:00", closes=f"{ahead}T18:00")
     await click_link(page, "What to set up before work can begin")
+
+
+async def wait_for_login_page(page: Page) -> None:
+    """Wait until the session has ended, and open the login page that leads back to the current page."""
+    destination = page.url
+
+    async def is_logged_out() -> bool:
+        await page.goto(destination)
+        return await page.get_by_role("link", name="Log in").count() > 0
+
+    await eventually(is_logged_out)
+    if urlsplit(page.url).path != "/login":
+        await page.goto(f"/login?to={urlsplit(destination).path}")
+
+
+async def set_up_second_factor(page: Page) -> None:
+    secret = (await page.locator(".secret").inner_text()).replace(" ", "")
+    await submit_form(page, code=generate_totp_code(secret))
+    await expect(page.locator(".secret")).to_have_count(10)
+    await submit_form(page)
 
 
 async def add_clerk(page: Page) -> str:

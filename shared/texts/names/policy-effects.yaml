@@ -8,6 +8,6 @@ separate-duties:
   ru: Кто регистрировал или проверял заявку, тот не решает, а кто решал, тот не платит. Никто не даёт роль или место в комиссии самому себе, и комиссия не может быть слишком малой.
   en: An official who registered or checked an application does not decide it, and one who decided does not pay. Nobody grants themselves a role or a seat, and a commission has a minimum size.
 strong-login:
-  kk: Қызметкерлер ЭЦҚ арқылы немесе құпиясөзбен және телефондағы қосымшаның кодымен кіреді. Бұл операторлар мен аудиторларға да қатысты. Кең тараған құпиясөздер қабылданбайды.
-  ru: Сотрудники входят по ЭЦП либо по паролю и коду из приложения на телефоне. Это касается и операторов с аудиторами. Распространённые пароли не принимаются.
-  en: Officials log in by certificate, or by password and a code from an app on their phone. This includes operators and auditors. Common passwords are refused.
+  kk: Қызметкерлер ЭЦҚ арқылы немесе құпиясөзбен және телефондағы қолданбаның кодымен кіреді. Бұл операторлар мен аудиторларға да қатысты. Кең тараған құпиясөздер қабылданбайды. Тек құпиясөзбен кіргендер, соның ішінде сіз де, бірден қайта кіріп, қолданбаны қосуы керек болады.
+  ru: Сотрудники входят по ЭЦП либо по паролю и коду из приложения на телефоне. Это касается и операторов с аудиторами. Распространённые пароли не принимаются. Всем, кто вошёл только по паролю, в том числе вам, сразу придётся войти заново и подключить приложение.
+  en: Officials log in by certificate, or by password and a code from an app on their phone. This includes operators and auditors. Common passwords are refused. Anyone who logged in by password alone, including you, must at once log in again and set up the app.
