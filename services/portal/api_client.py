@@ -3,12 +3,13 @@
 import base64
 import json
 from collections.abc import Awaitable, Mapping
+from contextvars import ContextVar
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
 import httpx
 
-from shared.identity.source_address import build_source_address_headers
+from shared.identity.source_address import OPTIONAL_READ_HEADER, build_source_address_headers, get_signed_source_address
 
 ResultT = TypeVar("ResultT")
 INTAKE_API_PATH = "/api/intake/v1"
@@ -16,6 +17,8 @@ INTAKE_API_PATH = "/api/intake/v1"
 CASE_HANDLING_SERVICES = ("intake", "expertise", "commission", "notification")
 """The services that handle cases. Each lists an application's available commands under the same path."""
 ALL_SERVICES = (*CASE_HANDLING_SERVICES, "scoring")
+
+_is_call_optional = ContextVar("is_call_optional", default=False)
 
 
 class ApiError(Exception):
@@ -70,13 +73,19 @@ def read_token_claims(token: str | None) -> dict[str, Any]:
 
 
 async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> ResultT | None:
-    """Await an API call. Return None if the user may not see the resource (403 or 404)."""
+    """Await an API call. Return None if the user may not see the resource (403 or 404).
+
+    The user did not ask for that resource, so the API is told not to record a refusal in the security log.
+    """
+    token = _is_call_optional.set(True)
     try:
         return await api_call
     except ApiError as problem:
         if problem.status not in (403, 404):
             raise
         return None
+    finally:
+        _is_call_optional.reset(token)
 
 
 @dataclass
@@ -126,6 +135,8 @@ class ApiClient:
     ) -> httpx.Response:
         all_headers = {"Accept-Language": self.language, "User-Agent": self.browser, **(headers or {})}
         all_headers |= {name.decode(): value.decode() for name, value in build_source_address_headers()}
+        if method == "GET" and _is_call_optional.get() and (signed := get_signed_source_address()):
+            all_headers[OPTIONAL_READ_HEADER] = signed
         if self.token:
             all_headers["Authorization"] = f"Bearer {self.token}"
         try:

@@ -92,9 +92,9 @@ async def fetch_case_documents(visit: PortalRequestContext, application: str) ->
 async def _none_if_unavailable(api_call: Awaitable[Any]) -> Any:
     """Await an API call. Return None if the service does not know the application yet or has nothing for this user."""
     try:
-        return await api_call
+        return await none_if_forbidden_or_not_found(api_call)
     except ApiError as problem:
-        if problem.status not in (403, 404, 409):
+        if problem.status != 409:
             raise
         return None
 

@@ -17,6 +17,11 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from shared.identity.digests import compute_keyed_digest
 
 SOURCE_ADDRESS_HEADER = b"reglament-source"
+OPTIONAL_READ_HEADER = "Reglament-Optional"
+"""Marks a read that the portal makes only to learn whether the user may see a part of a page.
+
+Its value is that of the signed source header, so no client can set it. A refusal of such a read is no security event.
+"""
 
 
 class _SignedAddress(NamedTuple):
@@ -37,6 +42,12 @@ def build_source_address_headers() -> list[tuple[bytes, bytes]]:
     """Return the headers that pass the current request's source address on to another process of the installation."""
     source = _current_source.get()
     return [(SOURCE_ADDRESS_HEADER, source.header_value)] if source else []
+
+
+def get_signed_source_address() -> str | None:
+    """Return the current request's address with its signature, which only this installation's processes know."""
+    source = _current_source.get()
+    return source.header_value.decode() if source else None
 
 
 class SourceAddressMiddleware:

@@ -1,5 +1,6 @@
 """Record refusals of access in the security log, within limits that keep a client from filling the disk."""
 
+import hmac
 from collections import Counter
 from collections.abc import Hashable
 from contextlib import suppress
@@ -9,7 +10,7 @@ from uuid import UUID
 from asyncpg import ReadOnlySQLTransactionError
 from starlette.requests import HTTPConnection
 
-from shared.identity.source_address import get_source_address
+from shared.identity.source_address import OPTIONAL_READ_HEADER, get_signed_source_address, get_source_address
 from shared.identity.tokens import TokenInvalid, TokenRevoked
 from shared.kernel.store.security_log import SecurityEntryKind, write_security_entry
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS
@@ -55,7 +56,7 @@ async def record_refusal(connection: HTTPConnection, refused: Refused) -> None:
     The entry has the route's template and the ids in its path, but never the URL, which may contain user input.
     """
     state, scope = connection.app.state, connection.scope
-    if not isinstance(refused, RECORDED_REFUSALS) or not hasattr(state, "node"):
+    if not isinstance(refused, RECORDED_REFUSALS) or not hasattr(state, "node") or _is_optional_read(connection):
         return
     account, route = scope.get(TOKEN_ACCOUNT_SCOPE_KEY), getattr(scope.get("route"), "path", None)
     ids = _find_ids_in_path(connection)
@@ -64,6 +65,11 @@ async def record_refusal(connection: HTTPConnection, refused: Refused) -> None:
         subject = details.pop("account", None)
         with suppress(*TRANSIENT_ERRORS, ReadOnlySQLTransactionError):
             await write_security_entry(state.node.store.pool, kind, actor=account, subject=subject, **details)
+
+
+def _is_optional_read(connection: HTTPConnection) -> bool:
+    marker, signed = connection.headers.get(OPTIONAL_READ_HEADER, ""), get_signed_source_address()
+    return signed is not None and hmac.compare_digest(marker.encode(), signed.encode())
 
 
 def _find_ids_in_path(connection: HTTPConnection) -> dict[str, UUID]:

@@ -77,7 +77,8 @@ async def test_refused_command_leaves_no_entry_of_a_grant(counter: IntakeClient)
 
 async def test_refusals_of_one_account_are_recorded_up_to_a_limit(counter: IntakeClient, monkeypatch) -> None:
     monkeypatch.setattr(refusal_log, "MAX_ENTRIES_PER_CALLER", 2)
-    first, second = (counter.auth_headers(Role.EXECUTOR, account=uuid4()) for _ in range(2))
+    forged_marker = {"Reglament-Optional": "127.0.0.1 0"}
+    first, second = (counter.auth_headers(Role.EXECUTOR, account=uuid4()) | forged_marker for _ in range(2))
     for headers in (first, first, first, first, first, second):
         assert (await counter.client.get(f"{PREFIX}/accounts/{uuid4()}", headers=headers)).status_code == 403
     kinds = [e["kind"] for e in await read_entries(counter)]

@@ -26,10 +26,11 @@ def get_visible_text(response: httpx.Response) -> str:
 
 
 async def test_log_shows_logins_failures_refusals_and_grants_with_their_source(installation: Installation) -> None:
-    official = await Official.create(installation, EXECUTOR)
+    official = await Official.create(installation, EXECUTOR | {"role": "chancellery"})
     async with httpx.AsyncClient(base_url=installation.url, headers=BEHIND_PROXY, trust_env=False) as browser:
         for password in ("қате құпиясөз", DEMO_PASSWORD):
             await browser.post("/login", data={"number": official.number, "password": password})
+        assert (await browser.get("/")).status_code == 200
         assert [(await browser.get("/system")).status_code for _ in range(2)] == [403, 403]
         await browser.post("/logout")
     log = await installation.operator.get(f"{INTAKE}/security-log", account=official.account)
@@ -45,6 +46,10 @@ async def test_log_shows_logins_failures_refusals_and_grants_with_their_source(i
     routes = [e["details"]["route"] for e in log["items"] if e["kind"] == "access-refused"]
     assert len(routes) == len(set(routes))
     assert official.number not in str(log)
+    in_commission = await installation.operator.get(f"{COMMISSION}/security-log", account=official.account)
+    assert not [
+        e for e in in_commission["items"] if e["details"]["route"].endswith("/waiting")
+    ]  # the home page tried it
     operator = installation.make_client(None, AccountRoleGrant(role=Role.OPERATOR))
     await installation.send_refused(operator, f"{INTAKE}/security-log", method="GET", code="wrong-role", status=403)
 

@@ -20,7 +20,7 @@ log-everybody: {kk: "Барлығын көрсету", ru: "Показать в�
 log-choose-person: {kk: "Адамды таңдаңыз", ru: "Выберите человека", en: "Choose the person"}
 log-no-person: {kk: "Мұндай адам табылмады.", ru: "Такой человек не найден.", en: "No such person was found."}
 log-empty: {kk: "Мұндай жазба жоқ.", ru: "Таких записей нет.", en: "No matching entries."}
-log-by: {kk: "Орындаған", ru: "Выполнил(а)", en: "By"}
+log-by: {kk: "орындаған", ru: "автор действия", en: "by"}
 log-application: {kk: "өтінім", ru: "заявка", en: "application"}
 log-body: {kk: "құрамы", ru: "состав", en: "members"}
 log-address: {kk: "мекенжайы {0}", ru: "адрес {0}", en: "address {0}"}
