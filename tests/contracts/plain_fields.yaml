@@ -46,10 +46,11 @@ A digest, a list of digests, or a document's address or format: >
   ProtocolSigning.ProtocolDrafted.digest ProtocolSigning.ProtocolDrafted.files ProtocolSigning.ProtocolSigned.digest
   ResultDocumentData.edition ResultDocumentData.files ResultDocumentData.protocol_digest
   ResultDocuments.DocumentsPrepared.digests ResultDocuments.DocumentsPreparedAgain.digests ResultIssued.papers
-  ResultPrepared.papers ResultSigned.papers SignedApplication.file SignedApplication.text
-  SignedText.FirstSignatureAdded.digest SittingMeeting.AgendaItemDecided.conclusion
-  SittingMeeting.AgendaItemDiscussed.conclusion StepDone.pins StoredApplicationRegistration.edition
-  StoredFiledDocument.digest StoredFiledDocument.media_type
+  ResultPrepared.papers ResultSigned.papers SecondFactor.RecoveryCodeAccepted.digest
+  SecondFactor.RecoveryCodesReplaced.recovery_digests SecondFactor.SecondFactorEnrolled.recovery_digests
+  SignedApplication.file SignedApplication.text SignedText.FirstSignatureAdded.digest
+  SittingMeeting.AgendaItemDecided.conclusion SittingMeeting.AgendaItemDiscussed.conclusion StepDone.pins
+  StoredApplicationRegistration.edition StoredFiledDocument.digest StoredFiledDocument.media_type
 
 The number of a case, a protocol or a document: >
   AnyRegistered.number DecidingBody.SittingDateSet.number DocumentPackage.DocumentPackageFirstUsed.number
@@ -62,13 +63,17 @@ The number of a case, a protocol or a document: >
 
 The code of an office, a role or a settlement: >
   AbsencesRecorded.provider AccountRoleGrant.provider ActionDueSoon.to ActionEscalated.to AnyRegistered.provider
-  AnyRegistered.received_by AnyRegistered.unit BenefitRecipient.RecipientRegistered.provider ContractDrawn.parties
-  ContractSigned.parties DecidingBody.DecidingBodyFormed.kind DecidingBody.DecidingBodyFormed.provider
-  Entitlement.BenefitGranted.budget Entitlement.BenefitGrantedAgain.budget
-  ExecutorAbsences.FirstAbsenceRecorded.provider GrantContract.SignedByParty.party GrantContractTerms.parties
-  IssuedPayList.PayListIssued.provider Office.provider Office.role PayListRegister.PayListRegisterOpened.provider
-  ResultDocumentData.body ShareChanged.provider StepDone.part StepDone.parts StepDone.role
-  StoredApplicationRegistration.provider StoredApplicationRegistration.received_by StoredApplicationRegistration.unit
+  AnyRegistered.received_by AnyRegistered.unit BenefitRecipient.RecipientRegistered.provider
+  ConfirmationQueue.QueueOpened.provider ContractDrawn.parties ContractSigned.parties
+  DecidingBody.DecidingBodyFormed.kind DecidingBody.DecidingBodyFormed.provider Entitlement.BenefitGranted.budget
+  Entitlement.BenefitGrantedAgain.budget ExecutorAbsences.FirstAbsenceRecorded.provider
+  GrantContract.SignedByParty.party GrantContractTerms.parties IssuedPayList.PayListIssued.provider Office.provider
+  Office.role PayListRegister.PayListRegisterOpened.provider Proposal.provider ResultDocumentData.body
+  ShareChanged.provider StepDone.part StepDone.parts StepDone.role StoredApplicationRegistration.provider
+  StoredApplicationRegistration.received_by StoredApplicationRegistration.unit
+
+The kind of a queued command, with the id of what it changes: >
+  Proposal.target QueuedRequest.target
 
 A code from the procedure that says what was done and when, or names a document or a field: >
   ActionDueSoon.action ActionDueSoon.open_step ActionEscalated.action ActionEscalated.escalated_step

@@ -3,9 +3,9 @@
 import asyncio
 import re
 from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
-from uuid import UUID
 
 import httpx
 import pytest
@@ -13,15 +13,20 @@ from aiokafka import AIOKafkaConsumer
 
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
 from reglament.service_apps import build_service_node
-from shared.contracts.sensitive import EncryptionContext
+from shared.contracts.intake import AnyRegistered
+from shared.contracts.sensitive import DataOwner, EncryptionContext
 from shared.contracts.topics import READERS
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.subscriptions.held_events import list_held_back_events
 from shared.transport.cluster import KafkaCluster
 from tests.journeys.conftest import EMBEDDED_ONLY
+from tests.journeys.filing import create_registered_application
 from tests.journeys.installation import Installation
 from tests.journeys.test_dry_runs import DRY_RUN_HEADERS
+from tests.journeys.test_people_lists import approve_list, pay_list, propose_list
 from tests.journeys.test_social_assistance import prepare_hardship_case
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
@@ -114,6 +119,15 @@ async def test_topic_granted_to_an_agency_keeps_its_released_form(
     assert "veiled" not in readable["ApplicationDetermined"]
 
 
+@contextmanager
+def store_events_in(form: str) -> Iterator[None]:
+    """Store new events as `encrypted`, or as an earlier release did (`released`)."""
+    with pytest.MonkeyPatch.context() as patch:
+        if form == "released":
+            patch.setattr(EncryptionContext, "for_event", lambda event, keys, owner: keys)
+        yield
+
+
 async def list_case_paths(installation: Installation, case: ExampleCaseDriver) -> list[str]:
     """Return every API route that reads the case, its sitting or its entitlement, and the portal's pages of them."""
     ids = dict.fromkeys(("application", "entitlement", "subject"), case.application) | {"sitting": case.sitting}
@@ -132,22 +146,38 @@ async def open_path(installation: Installation, reader: Client, path: str) -> ht
     return await installation.http.get(path, headers=headers)
 
 
-async def erase_applicant(installation: Installation, case: ExampleCaseDriver) -> UUID:
-    person = (await installation.load_case("intake", case.application)).person
-    await case.stage.move_demo_clock(case.parse_local_time("2021-05-06 10:00"))
+async def assert_nothing_is_shown(
+    installation: Installation, reader: Client, paths: list[str], secrets: re.Pattern[str]
+) -> None:
+    for path in paths:
+        response = await open_path(installation, reader, path)
+        assert response.status_code < 500, path
+        assert not secrets.findall(response.text), path
+
+
+async def assert_read_models_hold_nothing(installation: Installation, subject: str, secrets: re.Pattern[str]) -> None:
+    """Assert that nothing is dead-lettered, and that a rebuild computes the subject's rows without the secrets."""
+    for node in (installation.system.nodes[service] for service in CASE_SERVICES):
+        assert not [held for held in await list_held_back_events(node.store) if held.subject == subject]
+        for projector in node.read_model_projectors:
+            rows, holds = await projector.read_events_and_compute_rows([subject])
+            assert (holds, secrets.findall("".join(rows))) == ([], []), projector.projection.name
+
+
+async def erase_applicant(installation: Installation, case: ExampleCaseDriver, person: str = "") -> None:
+    """Erase the applicant, or another person of the case, after the retention period."""
+    person = person or str((await installation.load_case("intake", case.application)).person)
+    await case.stage.move_demo_clock(case.parse_local_time("2026-05-06 10:00"))
     await installation.send_ok(installation.operator, f"/api/intake/v1/persons/{person}/erasure")
-    await installation.wait_until_consistent(str(person))
-    return person
+    await installation.wait_until_consistent(person)
 
 
 @pytest.mark.parametrize("every_role", [False, pytest.param(True, marks=pytest.mark.exhaustive)])
 @pytest.mark.parametrize("form", ["encrypted", "released"])
 async def test_erased_case_opens_everywhere_and_shows_nothing(
-    installation: Installation, form: str, every_role: bool, monkeypatch: pytest.MonkeyPatch
+    installation: Installation, form: str, every_role: bool
 ) -> None:
-    with monkeypatch.context() as earlier_release:
-        if form == "released":
-            earlier_release.setattr(EncryptionContext, "for_event", lambda event, keys, owner: keys)
+    with store_events_in(form):
         case = await play_stopped_benefit(installation)
     readers = [await case.stage.get_client("head"), installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))]
     if every_role:
@@ -162,19 +192,12 @@ async def test_erased_case_opens_everywhere_and_shows_nothing(
     await erase_applicant(installation, case)
 
     for reader in readers:
-        for path in paths:
-            response = await open_path(installation, reader, path)
-            assert response.status_code < 500, path
-            assert not SECRETS.findall(response.text), path
+        await assert_nothing_is_shown(installation, reader, paths, SECRETS)
     for path in (f"/cases/{case.application}", f"/entitlements/{case.application}"):
         assert "data was erased" in (await open_path(installation, readers[0], path)).text
     assert (await installation.send(executor, lifted, lifting, headers=DRY_RUN_HEADERS)).status_code == 422
     assert await readers[0].get(budget) == budget_before
-    for node in map(installation.system.nodes.get, CASE_SERVICES):
-        assert not [held for held in await list_held_back_events(node.store) if held.subject == case.application]
-        for projector in node.read_model_projectors:
-            rows, holds = await projector.read_events_and_compute_rows([case.application])
-            assert (holds, SECRETS.findall("".join(rows))) == ([], []), projector.projection.name
+    await assert_read_models_hold_nothing(installation, case.application, SECRETS)
 
 
 @EMBEDDED_ONLY
@@ -188,3 +211,85 @@ async def test_reason_to_stop_that_is_recorded_after_an_erasure_counts(installat
     )
     await executor.command(f"{PAYMENTS}/circumstances", reason | {"since": "2015-12-05"})
     await executor.command(f"{PAYMENTS}/circumstances/lifted", reason | {"why": "mistaken", "reason": "-"})
+
+
+@EMBEDDED_ONLY
+async def test_business_keeps_its_title_readable_but_not_a_corrections_reason(installation: Installation) -> None:
+    since, filing = await read_last_positions(installation), await create_registered_application(installation)
+    correction = {"reason": CORRECTION_REASON, "name": "Әлия Бекова"}
+    await installation.send_ok("clerk", f"/api/intake/v1/applications/{filing.id}/corrections", correction)
+    details = await filing.get_details()
+    stored = "".join(text for _, text in await read_stored_events(installation, since))
+    assert (details["project"]["title"] in stored, CORRECTION_REASON in stored) == (True, False)
+    assert details["corrections"][0]["reason"] == CORRECTION_REASON
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("form", ["encrypted", "released"])
+async def test_erased_person_on_a_list_keeps_no_ground(installation: Installation, form: str) -> None:
+    since, number = await read_last_positions(installation), installation.new_iin()
+    with store_events_in(form):
+        case = await propose_list(installation, (installation.new_iin(), "Бекзат"), (number, "Айгүл"))
+        await approve_list(case)
+        executor, reason = await case.stage.get_client("executor"), {"number": number, "ground": "institution"}
+        await executor.command(f"{PAYMENTS}/circumstances", reason | {"since": "2016-04-17"})
+        await pay_list(installation, case)
+        await installation.wait_until_consistent(f"{case.application}:1")
+    readable = {kind for kind, text in await read_stored_events(installation, since) if SECRETS.search(text)}
+    assert readable == (set() if form == "encrypted" else {"ShareChanged", "entitlement.stopped", "recipient.told"})
+    struck = f"/api/intake/v1/applications/{case.application}/people/struck"
+    [line] = (await executor.get(struck))["lines"]
+    assert SECRETS.search(line["struck"])
+
+    await erase_applicant(installation, case, line["person"])
+
+    paths = [struck, f"/cases/{case.application}/people", f"/api/commission/v1/facts/{case.application}:1"]
+    for reader in (executor, installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR))):
+        await assert_nothing_is_shown(installation, reader, paths, SECRETS)
+    assert (await executor.get(struck))["struck"] == 1
+    lifting = reason | {"why": "no-longer-so", "reason": "-"}
+    assert (await installation.send(executor, f"{PAYMENTS}/circumstances/lifted", lifting)).status_code == 422
+    await assert_read_models_hold_nothing(installation, f"{case.application}:1", SECRETS)
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+@pytest.mark.parametrize("form", ["encrypted", "released"])
+@pytest.mark.parametrize(
+    ("procedure", "example"),
+    [
+        ("karaganda-2019/innovation-projects", "portal-granted"),
+        ("karaganda-2019/infrastructure", "granted"),
+        ("karaganda-2019/new-business-ideas", "refused"),
+        ("sozak-2015/hardship", "refused"),
+    ],
+)
+async def test_citizens_case_of_any_procedure_opens_after_erasure(
+    installation: Installation, procedure: str, example: str, form: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """No bundled act gives a citizen a contract or an expert examination, so every applicant counts as one here."""
+    monkeypatch.setattr(AnyRegistered, "get_data_owner", lambda event: DataOwner(event.applicant.person))
+    published, example_case = load_example_case(procedure, example)
+    start = parse_local_time(example_case.acts[0].at, published.edition.act.zone)
+    case = ExampleCaseDriver(await installation.get_stage(procedure, start), example_case)
+    amount = {"amount": "1234567.00"} if "amount" in case.applicant.project else {}
+    case.applicant = replace(case.applicant, project={**case.applicant.project, "title": TITLE, **amount})
+    grounds = (f'"{ground.code}"|{ground.title.en}' for ground in published.edition.procedure.refusal_grounds)
+    secrets = re.compile("|".join((TITLE, r"1\s?234\s?567", *grounds)))
+    since = await read_last_positions(installation)
+    with store_events_in(form):
+        await case.play_all_actions()
+        await installation.wait_until_consistent(case.application)
+    readable = {kind for kind, text in await read_stored_events(installation, since) if secrets.search(text)}
+    assert bool(readable) == (form == "released"), readable
+
+    await erase_applicant(installation, case)
+
+    paths = await list_case_paths(installation, case)
+    for reader in (
+        await case.stage.get_client("head"),
+        installation.make_client(None, AccountRoleGrant(role=Role.AUDITOR)),
+    ):
+        await assert_nothing_is_shown(installation, reader, paths, secrets)
+    await assert_read_models_hold_nothing(installation, case.application, secrets)

@@ -11,7 +11,8 @@ from pydantic import BaseModel, ConfigDict
 
 from services.commission.confirmation.refusals import ConfirmationAlreadyClosed, SecondOfficialNeeded
 from shared.contracts.personal import Personal
-from shared.kernel.commands.aggregate import Aggregate, DomainEvent
+from shared.contracts.sensitive import DataOwner
+from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
 
 ConfirmationKind = Literal[
     "account",
@@ -90,6 +91,10 @@ class ConfirmationRequest(Aggregate):
         self.state: ConfirmationState = "waiting"
         self.note: Personal | None = None
         self.closed_by: UUID | None = None
+
+    def get_data_owner(self, event: DomainEvent, get_applicant: ApplicantLookup) -> DataOwner | None:
+        """Return the person whom the command concerns. It is then padded, so that its length tells no ground or sum."""
+        return DataOwner(self.command.person) if self.command else None
 
     def require_waiting(self) -> None:
         if self.state != "waiting":

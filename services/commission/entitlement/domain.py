@@ -326,6 +326,7 @@ class Entitlement(Aggregate):
         Events of earlier releases hold them unencrypted, so deleting the recipient's key does not remove them.
         """
         self.gives, self.months, self.paid_months, self.stops, self.repayments = BLANK_BENEFIT, [], (), [], []
+        self.sent_payments = []
 
     # -- rules
 

@@ -141,7 +141,7 @@ class RegisterApplication(Command):
 
 
 class CorrectRegistration(Command):
-    """Correct data-entry errors in a registration. Only the given fields change. `reason` must not name any person."""
+    """Correct data-entry errors in a registration. Only the given fields change."""
 
     reason: Annotated[NonEmptyInputText, Field(max_length=300, examples=["misspelt at the counter"])]
     name: NameText | None = None

@@ -125,6 +125,7 @@ async def download_refusal_document(request: Request, application: UUID, caller:
 
 async def _load_application_form(request: Request, case: Case) -> PdfDocument:
     """Return the signed application form. Raise NotFound if the application was filed at the counter."""
+    case.require_not_erased()
     work = await get_service_node(request).begin_unit_of_work()
     signed_application = (await work.load_aggregate(Application, Application.create_id(case.application))).signed
     if signed_application is None:
