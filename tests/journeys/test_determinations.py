@@ -11,8 +11,10 @@ import pytest
 import pytest_asyncio
 
 from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.environment import make_fictional_iban
 from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import load_example_case
+from reglament.demo.online_filing import DRAFTS_PATH, fill_draft_application
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.documents.pdf_text import extract_pdf_text
 from tests.journeys.conftest import run_installation
@@ -335,3 +337,16 @@ async def test_blocked_grant_command_shows_its_reason(installation: Installation
     case = await play_until_before(installation, HARDSHIP, "determine")
     await case.stage.move_demo_clock(case.parse_local_time("2019-01-10 10:00"))  # a year without a budget
     assert "2019" in (await get_available_commands(case, "head", COMMISSION))["grant-service"]["blocked"]["detail"]
+
+
+async def test_draft_form_requires_the_way_of_payment_and_shows_the_answer(installation: Installation) -> None:
+    case = await play_until_before(installation, GREENHOUSE, "notify")
+    applicant = await case.get_applicant_client()
+    draft = f"{DRAFTS_PATH}/{await fill_draft_application(applicant, case.applicant, case.stage.published.edition)}"
+    [own_data] = [c for c in await applicant.get(f"{draft}/commands") if c["name"] == "give-own-data"]
+    shown = await applicant.get(draft)
+    assert "payment" in own_data["form"]["required"]
+    assert shown["parts"][0]["says"][-1]["value"] == make_fictional_iban(case.applicant.number)
+    details = {name: value for name, value in case.applicant.to_payload().items() if name != "number"}
+    refused = await installation.send(applicant, own_data["href"], {**details, "payment": {}})
+    assert (refused.status_code, "/payment/iban" in refused.text) == (422, True)
