@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from typing import Any
+from typing import Any, cast
 
 import yaml
 
@@ -85,7 +85,7 @@ def _require_shallow_nesting(text: str) -> None:
             levels_inside[-1] = max(levels_inside[-1], levels_by_anchor.get(event.anchor, 0))
         if len(anchors) + levels_inside[-1] > MAX_NESTING_LEVELS:
             problem = f"nested more than {MAX_NESTING_LEVELS} levels deep"
-            raise YamlNestedTooDeeply(problem=problem, problem_mark=event.start_mark)
+            raise YamlNestedTooDeeply(problem=problem, problem_mark=cast("yaml.Mark", event.start_mark))
 
 
 def _find_child_node(node: yaml.Node | None, step: str | int) -> tuple[yaml.Node, yaml.Node] | None:

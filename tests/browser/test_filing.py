@@ -40,6 +40,7 @@ async def fill_draft(page: Page, visitors: Visitors, number: str) -> None:
 async def sign_and_file(page: Page) -> str:
     """Review the draft, sign it and return the application's id."""
     await page.click("[data-command=file-application]")
+    assert "Дербес деректер операторы: Қарағанды" in await page.locator("#consent").inner_text()
     await page.check("[name=consent]")
     await page.press("[name=consent]", "Enter")
     await page.wait_for_url("**/cases/*")

@@ -22,7 +22,7 @@ def build_consent_schema(edition: RegulationEdition, language: Language, *, at_c
         "years": get_case_retention_years(),
     }
     parts = ("operator", "purpose", "data", *(["household"] if has_household else []), "recipients", "period")
-    schema = {"type": "boolean", "description": "\n".join(texts[part].render(language, params) for part in parts)}
+    schema = {"type": "boolean", "description": "\n\n".join(texts[part].render(language, params) for part in parts)}
     if has_household:
         schema["title"] = texts["applicant-and-household" if at_counter else "own-and-household"].render(language, {})
     return schema

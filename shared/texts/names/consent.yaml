@@ -4,17 +4,17 @@ operator:
   ru: "Оператор персональных данных: {provider}."
   en: "Operator of the personal data: {provider}."
 purpose:
-  kk: "Мақсаты: өтінімді қарау және «{service}» қызметін көрсету."
-  ru: "Цель: рассмотреть заявку и оказать услугу «{service}»."
-  en: "Purpose: to consider the application and provide the service “{service}”."
+  kk: "Мақсаты: өтінімді қарау және мына қызметті көрсету: {service}."
+  ru: "Цель: рассмотреть заявку и оказать услугу: {service}."
+  en: "Purpose: to consider the application and provide this service: {service}."
 data:
   kk: "Деректер: аты-жөні, ЖСН немесе БСН, байланыс деректері, өтінімдегі жауаптар, қоса берілген құжаттар және оларды тексеру нәтижелері."
   ru: "Данные: ФИО, ИИН или БИН, контакты, ответы в заявке, приложенные документы и результаты их проверки."
   en: "Data: name, IIN or BIN, contact details, the answers in the application, the attached documents and the results of checking them."
 household:
-  kk: "Сондай-ақ отбасы мүшелерінің аты-жөні, ЖСН-і және табысы."
-  ru: "А также ФИО, ИИН и доходы членов семьи."
-  en: "Also the names, IINs and incomes of the household members."
+  kk: "Отбасы мүшелері туралы деректер: аты-жөні, ЖСН-і және табысы."
+  ru: "Данные членов семьи: ФИО, ИИН и доходы."
+  en: "Data of the household members: names, IINs and incomes."
 recipients:
   kk: "Кімге беріледі: қызмет көрсетуге қатысатын ұйымдар мен адамдарға; ақша төленсе, банкке."
   ru: "Кому передаются: организациям и лицам, которые участвуют в оказании услуги; при выплате денег – банку."
