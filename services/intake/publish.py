@@ -1,7 +1,8 @@
 """Translate the intake service's domain events into integration events.
 
 Events about applications, lists of benefit recipients and absences are published. For an account, only the contact
-details are published. Events that track duplicate sets of documents are not published.
+details are published here; `account/notices.py` publishes the notices to its holder. Events that track
+duplicate sets of documents are not published.
 """
 
 from collections.abc import Iterable
@@ -40,7 +41,9 @@ def translate_to_integration_events(
     if isinstance(aggregate, SecondFactor):
         record_second_factor_security_entry(event, aggregate, work)
     if isinstance(aggregate, Account) and isinstance(event, Account.ContactDetailsSet):
-        contact_event = ContactGiven(happened_at=work.now, email=event.email, language=event.language)
+        contact_event = ContactGiven(
+            happened_at=work.now, email=event.email, language=event.language, counter_scope=event.counter_scope
+        )
         yield str(aggregate.account), contact_event
     if isinstance(aggregate, BenefitRecipientList | RecipientListBatch):
         yield from recipient_event_to_integration_events(event, aggregate)

@@ -6,8 +6,8 @@ from datetime import datetime, time, timedelta
 from shared.case.assignment import get_involved_offices
 from shared.case.case import Case
 from shared.case.refusals import UnknownApplication
+from shared.contracts.counter_scope import CounterScope
 from shared.contracts.intake import Representative, RepresentativeNamed
-from shared.identity.counter_scope import CounterScope
 from shared.identity.tokens import Caller
 from shared.refusal import Forbidden
 
@@ -70,7 +70,7 @@ def get_power_of_attorney_end(case: Case, representative: Representative) -> dat
 
 def is_case_in_scope(case: Case, scope: CounterScope | None) -> bool:
     """Return whether a login with this scope reaches the case. A login without a scope is not limited."""
-    return scope is None or scope.covers_application(case.application, _iter_reading_offices(case))
+    return scope is None or scope.covers_application(case.application, iter_reading_offices(case))
 
 
 def require_case_in_scope(case: Case, caller: Caller) -> None:
@@ -79,7 +79,8 @@ def require_case_in_scope(case: Case, caller: Caller) -> None:
         raise UnknownApplication
 
 
-def _iter_reading_offices(case: Case) -> Iterator[str]:
+def iter_reading_offices(case: Case) -> Iterator[str]:
+    """Yield the offices whose officials may read the case: its provider and the offices that it has reached."""
     yield case.registered.provider
     yield from get_involved_offices(case)
 

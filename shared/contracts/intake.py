@@ -20,6 +20,7 @@ from shared.contracts.common import (
     StartsClock,
     StopsClock,
 )
+from shared.contracts.counter_scope import CounterScope
 from shared.contracts.personal import PaperCodes, Personal
 from shared.contracts.schema_names import published_as
 from shared.contracts.sensitive import DataOwner, FreeText, Sensitive, SensitiveModel, SensitiveText
@@ -357,10 +358,42 @@ class PasswordCodeGiven(CaseFact):
 class ContactGiven(PublicFact):
     """An account holder gave a new e-mail address and language, which replace the previous ones.
 
-    The event's `subject` is the account's id.
+    The event's `subject` is the account's id. `counter_scope` is set if the holder had logged in with a password from
+    a counter. The address then applies only to the cases that this password opens.
     """
 
     email: Personal
+    language: Language
+    counter_scope: CounterScope | None = None
+
+
+AccountChangeKind = Literal[
+    "code-issued",
+    "code-requested",
+    "name-requested",
+    "password-set",
+    "counter-password-set",
+    "password-voided",
+    "office-added",
+    "name-changed",
+    "address-changed",
+]
+
+
+class AccountChanged(PublicFact):
+    """Something happened to an account that its holder must be told about. The event's `subject` is the account's id.
+
+    - `official`: the name of the official who did it, unless the holder did.
+    - `office`: the provider or other office that is responsible, if any.
+    - `password`: the key of the account's password afterwards, if that password came from a counter.
+    - `emails`: the holder's addresses that were known before the change.
+    """
+
+    change: AccountChangeKind
+    official: Personal | None = None
+    office: str | None = None
+    password: UUID | None = None
+    emails: tuple[Personal, ...] = ()
     language: Language
 
 

@@ -42,6 +42,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         intake.RepresentativeNamed,
         intake.PasswordCodeGiven,
         intake.ContactGiven,
+        intake.AccountChanged,
         intake.OfficialNamed,
         intake.ApplicantErased,
         intake.ActPapersPublished,

@@ -20,7 +20,7 @@ from cryptography.hazmat.primitives.serialization import (
 from jwt.types import Options
 from pydantic import BaseModel, ConfigDict, ValidationError
 
-from shared.identity.counter_scope import CounterScope
+from shared.contracts.counter_scope import CounterScope
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.refusal import Forbidden, Unauthenticated
 from shared.texts.languages import Language

@@ -33,7 +33,7 @@ UNLISTED_COMMANDS = {
     r"scoring/v1/.*/effects": "it is a what-if query and changes nothing",
 }
 """Path patterns of commands that are never listed as available, each with the reason."""
-PREFILLED_FIELDS = {"procedure", "digest", "party", "papers", "role", "password", "must_be_new", "seat"}
+PREFILLED_FIELDS = {"procedure", "digest", "party", "papers", "role", "password", "must_be_new", "seat", "request"}
 """Fields that the user never fills in, because the available command supplies them."""
 NamedEndpoint = tuple[str, Callable[..., Any]]
 

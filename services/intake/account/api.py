@@ -15,8 +15,9 @@ from services.intake.access import (
     OperatorCommandRequest,
     OperatorRequestWithoutDryRun,
 )
-from services.intake.account import accounts, certificate_login, commands, erasure, handlers, sessions
+from services.intake.account import accounts, certificate_login, commands, erasure, handlers, redeeming, sessions
 from services.intake.account.attempt_limiter import Attempt, build_caller_attempt, limit_failed_attempts
+from services.intake.account.domain import PASSWORD_CODE_LIFETIME
 from services.intake.account.login import get_authenticator, get_installation_secret, get_login_device
 from services.intake.account.schemas import (
     AccountResponse,
@@ -190,7 +191,7 @@ async def activate_account_with_receipt_code(
     command: commands.ActivateApplicantAccount,
     key: Annotated[IdempotencyKey, Depends(require_idempotency_key)],
 ) -> CommandAcceptedResponse:
-    handler = partial(handlers.activate_applicant_account, secret=get_installation_secret(request), command=command)
+    handler = partial(redeeming.activate_applicant_account, secret=get_installation_secret(request), command=command)
     return await _run_command_with_attempt_limit(request, key, command.number, handler)
 
 
@@ -205,7 +206,7 @@ async def set_password_with_one_time_code(
     command: commands.SetPasswordWithOneTimeCode,
     key: Annotated[IdempotencyKey, Depends(require_idempotency_key)],
 ) -> CommandAcceptedResponse:
-    handler = partial(handlers.set_password_with_code, secret=get_installation_secret(request), command=command)
+    handler = partial(redeeming.set_password_with_code, secret=get_installation_secret(request), command=command)
     return await _run_command_with_attempt_limit(request, key, command.number, handler)
 
 
@@ -255,6 +256,7 @@ async def get_my_account(request: Request, caller: AnyCaller) -> AccountResponse
     return build_account_response(
         await accounts.load_account_by_id(await get_service_node(request).begin_unit_of_work(), caller.account),
         is_own=True,
+        scope=caller.counter_scope,
     )
 
 
@@ -297,7 +299,7 @@ async def issue_password_setup_code(
     secret = get_installation_secret(request)
     accepted = await by.execute(handlers.issue_password_code, secret, command)
     return PasswordSetupCodeResponse(
-        code=derive_one_time_code(secret, UUID(accepted.id)), days=handlers.PASSWORD_CODE_LIFETIME.days
+        code=derive_one_time_code(secret, UUID(accepted.id)), days=PASSWORD_CODE_LIFETIME.days
     )
 
 
@@ -317,7 +319,7 @@ async def issue_code_to_new_applicant(
     secret = get_installation_secret(request)
     accepted = await by.execute(handlers.issue_password_code_to_new_applicant, secret, command)
     return PasswordSetupCodeResponse(
-        code=derive_one_time_code(secret, UUID(accepted.id)), days=handlers.PASSWORD_CODE_LIFETIME.days
+        code=derive_one_time_code(secret, UUID(accepted.id)), days=PASSWORD_CODE_LIFETIME.days
     )
 
 

@@ -1,6 +1,7 @@
 """Request bodies of the account commands, and field types that other commands share."""
 
 from typing import Annotated
+from uuid import UUID
 
 from pydantic import AfterValidator, BeforeValidator, Field
 
@@ -147,6 +148,12 @@ class IssuePasswordCodeAtCounter(Command):
     representative: bool = Field(False, description="Issue the code to the representative, not the applicant")
 
 
+class DecideCounterRequest(Command):
+    """Confirm or decline a clerk's request to replace the password or name of an account that is in use elsewhere."""
+
+    request: UUID
+
+
 @published_as("GiveFirstCode")
 class IssuePasswordCodeToNewApplicant(Command):
     """Issue a one-time code to a person who wants to apply online but has no digital signature and no application
@@ -183,7 +190,7 @@ class SetPassword(Command):
 
 
 class ChangePassword(Command):
-    """Change the caller's password. The old password is required, except from an applicant who has none yet."""
+    """Change the caller's password. The old password is required, except after a login by certificate."""
 
     old: str = Field("", max_length=200, examples=["correct horse battery"])
     new: Password

@@ -5,7 +5,8 @@ The account id is also the person id, which selects the key that encrypts the ho
 data is erased and they apply again, they get a new person id.
 """
 
-from datetime import datetime
+from datetime import datetime, timedelta
+from enum import StrEnum
 from typing import NamedTuple
 from uuid import UUID
 
@@ -18,14 +19,26 @@ from services.intake.account.refusals import (
     ApplicantAlreadyHasCase,
     AssigneeLacksExecutorRole,
     ClerkCannotIssueCodeToOfficial,
+    CounterRequestNotOpen,
     ErasureBlockedByOfficialRole,
+    SecondOfficialMustConfirm,
 )
+from shared.contracts.counter_scope import CounterScope
 from shared.contracts.personal import Personal
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 from shared.texts.languages import Language
 
 APPLICANT_ROLE_GRANT = AccountRoleGrant(role=Role.APPLICANT)
+PASSWORD_CODE_LIFETIME = timedelta(days=7)
+
+
+class IdentifiedBy(StrEnum):
+    """Who identified the person who chose a password. A password from a counter is the weakest: the clerk saw its code."""
+
+    COUNTER = "counter"
+    OPERATOR = "operator"
+    CERTIFICATE = "certificate"
 
 
 class OneTimePasswordSetupCode(NamedTuple):
@@ -35,12 +48,32 @@ class OneTimePasswordSetupCode(NamedTuple):
     - `until`: when the code expires.
     - `application`: the application on whose receipt a counter clerk printed the code, if any.
     - `first`: true if a counter clerk issued the code to a person who has not applied yet.
+    - `offices`: the offices for which a counter clerk issued the code. Empty in codes of earlier releases.
     """
 
     id: UUID
     until: datetime
     application: UUID | None = None
     first: bool = False
+    offices: tuple[str, ...] = ()
+
+    @property
+    def is_from_counter(self) -> bool:
+        return self.first or self.application is not None
+
+
+class CounterRequest(NamedTuple):
+    """A clerk's request to change an account that is in use elsewhere. It needs a second official's confirmation.
+
+    With `name`, the request is to rename the holder. Otherwise it is for a password code, which has the request's id.
+    """
+
+    id: UUID
+    application: UUID
+    office: str
+    clerk: UUID
+    until: datetime
+    name: Personal | None = None
 
 
 class Account(Aggregate):
@@ -62,15 +95,45 @@ class Account(Aggregate):
     class ContactDetailsSet(Aggregate.Event):
         email: Personal
         language: Language
+        counter_scope: CounterScope | None = None
 
     class PasswordSet(Aggregate.Event):
+        """Events of earlier releases have no `identified_by`, and their passwords are not limited."""
+
         credential: UUID
+        identified_by: IdentifiedBy | None = None
+        counter_scope: CounterScope | None = None
+
+    class OfficesAddedToPassword(Aggregate.Event):
+        """The holder entered another counter's code together with the current password."""
+
+        offices: tuple[str, ...]
+        application: UUID | None
+
+    class CounterPasswordVoided(Aggregate.Event):
+        pass
+
+    class PasswordCodeCancelled(Aggregate.Event):
+        pass
+
+    class CounterRequestMade(Aggregate.Event):
+        request: UUID
+        application: UUID
+        office: str
+        clerk: UUID
+        until: datetime
+        name: Personal | None
+
+    class CounterRequestClosed(Aggregate.Event):
+        request: UUID
+        confirmed: bool
 
     class PasswordCodeIssued(Aggregate.Event):
         code: UUID
         until: datetime
         application: UUID | None = None
         first: bool = False
+        offices: tuple[str, ...] = ()
 
     class RoleGranted(Aggregate.Event):
         grant: AccountRoleGrant
@@ -119,13 +182,21 @@ class Account(Aggregate):
         self.account, self.number = account, number
         self.name: Personal | None = None
         self.language: Language = "kk"
+        self.former_name: Personal | None = None
         self.email: Personal | None = None
+        self.former_email: Personal | None = None
+        self.email_scope: CounterScope | None = None
+        self.unlimited_email: Personal | None = None
         self.contact_language: Language | None = None
         self.grants: tuple[AccountRoleGrant, ...] = ()
         self.applications: tuple[UUID, ...] = ()
         self.represented_applications: tuple[UUID, ...] = ()
         self.list_part_by_application: dict[UUID, int] = {}
         self.credential: UUID | None = None
+        self.identified_by: IdentifiedBy | None = None
+        self.counter_scope: CounterScope | None = None
+        self.used_receipts: tuple[UUID, ...] = ()
+        self.counter_requests: dict[UUID, CounterRequest] = {}
         self.password_code: OneTimePasswordSetupCode | None = None
         self.claimed = self.erased = False
 
@@ -147,6 +218,22 @@ class Account(Aggregate):
     def related_application_ids(self) -> tuple[UUID, ...]:
         return *self.list_part_by_application, *self.applications, *self.represented_applications
 
+    @property
+    def is_in_use(self) -> bool:
+        """Whether somebody can already log in, with a password or by certificate."""
+        return self.claimed or self.credential is not None
+
+    def get_visible_email(self, scope: CounterScope | None) -> Personal | None:
+        """Return the address that a login with this scope may see: a counter's password sees only its offices' address."""
+        given_under = self.email_scope
+        if scope is None or (given_under and set(given_under.offices) <= set(scope.offices)):
+            return self.email
+        return None
+
+    def list_open_requests(self, now: datetime) -> list[CounterRequest]:
+        """Return the clerks' requests that can still be confirmed. A counter cannot change an official's account."""
+        return [] if self.official_roles else [r for r in self.counter_requests.values() if now <= r.until]
+
     # -- rules
 
     def reopen_erased_account(self, account: UUID, number: Personal) -> None:
@@ -159,21 +246,83 @@ class Account(Aggregate):
         if self.name is None or (self.name.text, self.language) != (name.text, language):
             self._apply_holder_name_set(name, language)
 
-    def set_contact(self, email: Personal, language: Language) -> None:
-        """Set the holder's email address and preferred language. Raise AccountErased if the account is erased."""
-        self._require_not_erased()
-        if self.email is None or (self.email.text, self.contact_language) != (email.text, language):
-            self._apply_contact_details_set(email, language)
+    def set_contact(self, email: Personal, language: Language, scope: CounterScope | None = None) -> None:
+        """Set the holder's email address and preferred language. Raise AccountErased if the account is erased.
 
-    def set_password(self, credential: UUID) -> None:
-        """Record the id of the new password hash, which is stored separately.
+        `scope` is that of the login in which the holder gave them, if the password came from a counter.
+        """
+        self._require_not_erased()
+        if (self.email, self.contact_language, self.email_scope) != (email, language, scope):
+            self._apply_contact_details_set(email, language, scope)
+
+    def set_password(
+        self, credential: UUID, identified_by: IdentifiedBy | None, scope: CounterScope | None = None
+    ) -> None:
+        """Record the id of the new password hash, which is stored separately, and how its holder was identified.
 
         Raise AccountErased if the account is erased.
         """
         self._require_not_erased()
-        self._apply_password_set(credential)
+        self._apply_password_set(credential, identified_by, scope)
 
-    def issue_password_code(self, code: UUID, until: datetime, application: UUID | None = None) -> None:
+    def add_offices_to_password(self, offices: tuple[str, ...], application: UUID | None) -> None:
+        """Let the current password open the cases of more offices, whose clerk has identified the holder too.
+
+        An address that was given with this password then applies to those cases as well.
+        """
+        before = self.counter_scope
+        self._apply_offices_added(offices, application)
+        if before and (email := self.get_visible_email(before)):
+            self.set_contact(email, self.contact_language or self.language, self.counter_scope)
+
+    def void_counter_access(self) -> None:
+        """Cancel a password and a code that came from a counter, because a clerk may know them."""
+        if self.credential and self.identified_by is IdentifiedBy.COUNTER:
+            self._apply_counter_password_voided()
+        if self.password_code and self.password_code.is_from_counter:
+            self._apply_password_code_cancelled()
+
+    def cancel_password_code(self, code: UUID) -> None:
+        """Use up a code, or the request for it, without setting a password."""
+        if code in self.counter_requests:
+            self._apply_counter_request_closed(code, confirmed=False)
+        elif self.password_code and self.password_code.id == code:
+            self._apply_password_code_cancelled()
+
+    def make_counter_request(self, request: CounterRequest) -> None:
+        """Record a clerk's request. It replaces an earlier request of the same kind in the same case.
+
+        Raise AccountErased or ClerkCannotIssueCodeToOfficial.
+        """
+        self._require_not_erased()
+        if self.official_roles:
+            raise ClerkCannotIssueCodeToOfficial
+        self._apply_counter_request_made(*request)
+
+    def confirm_counter_request(self, request: UUID, application: UUID, by: UUID, now: datetime) -> CounterRequest:
+        """Carry out a clerk's request and return it. Raise CounterRequestNotOpen or SecondOfficialMustConfirm."""
+        asked = self._get_open_request(request, application, now)
+        if by == asked.clerk:
+            raise SecondOfficialMustConfirm
+        self._apply_counter_request_closed(request, confirmed=True)
+        if asked.name:
+            self.set_name(asked.name, self.language)
+        else:
+            self.issue_password_code(asked.id, now + PASSWORD_CODE_LIFETIME, application, offices=(asked.office,))
+        return asked
+
+    def decline_counter_request(self, request: UUID, application: UUID, now: datetime) -> None:
+        self._apply_counter_request_closed(self._get_open_request(request, application, now).id, confirmed=False)
+
+    def _get_open_request(self, request: UUID, application: UUID, now: datetime) -> CounterRequest:
+        for asked in self.list_open_requests(now):
+            if (asked.id, asked.application) == (request, application):
+                return asked
+        raise CounterRequestNotOpen
+
+    def issue_password_code(
+        self, code: UUID, until: datetime, application: UUID | None = None, offices: tuple[str, ...] = ()
+    ) -> None:
         """Issue a one-time code that replaces any earlier code and expires when a password is set.
 
         Raise AccountErased, or ClerkCannotIssueCodeToOfficial if a clerk issues it to an official.
@@ -181,13 +330,13 @@ class Account(Aggregate):
         self._require_not_erased()
         if application and self.official_roles:
             raise ClerkCannotIssueCodeToOfficial
-        self._apply_password_code_issued(code, until, application, first=False)
+        self._apply_password_code_issued(code, until, application, first=False, offices=offices)
 
-    def issue_password_code_to_new_applicant(self, code: UUID, until: datetime) -> None:
+    def issue_password_code_to_new_applicant(self, code: UUID, until: datetime, offices: tuple[str, ...]) -> None:
         """Issue a one-time code for setting a password to a person who has never applied.
 
-        The account's holder is not notified of this code and would not notice misuse. So the code is issued only for an
-        account without private data.
+        There is usually no address at which the holder could be told of this code. So it is issued only for an account
+        without private data.
 
         Raise ClerkCannotIssueCodeToOfficial if the holder is an official, or ApplicantAlreadyHasCase if the holder has
         a case. Raise AccountInUse if the holder could already log in, because the account may then contain a draft.
@@ -196,9 +345,9 @@ class Account(Aggregate):
             raise ClerkCannotIssueCodeToOfficial
         if self.related_application_ids:
             raise ApplicantAlreadyHasCase
-        if self.claimed or self.credential:
+        if self.is_in_use:
             raise AccountInUse
-        self._apply_password_code_issued(code, until, None, first=True)
+        self._apply_password_code_issued(code, until, None, first=True, offices=offices)
 
     def is_password_code_valid(self, code: OneTimePasswordSetupCode, now: datetime) -> bool:
         """Return whether a one-time code for setting this account's password is still valid.
@@ -213,8 +362,11 @@ class Account(Aggregate):
         return now <= code.until and not invalidated
 
     def grant_role(self, grant: AccountRoleGrant) -> None:
+        """Grant a role. A first official role voids a password from a counter, which must never open an office."""
         self._require_not_erased()
         if grant not in self.grants:
+            if grant.role != Role.APPLICANT and not self.official_roles:
+                self.void_counter_access()
             self._apply_role_granted(grant)
 
     def revoke_role(self, grant: AccountRoleGrant) -> None:
@@ -295,19 +447,69 @@ class Account(Aggregate):
 
     @event(AccountHolderNameSet)
     def _apply_holder_name_set(self, name: Personal, language: Language) -> None:
-        self.name, self.language = name, language
+        self.former_name, self.name, self.language = self.name, name, language
 
     @event(ContactDetailsSet)
-    def _apply_contact_details_set(self, email: Personal, language: Language) -> None:
-        self.email, self.contact_language, self.language = email, language, language
+    def _apply_contact_details_set(
+        self, email: Personal, language: Language, counter_scope: CounterScope | None
+    ) -> None:
+        self.former_email, self.email, self.email_scope = self.email, email, counter_scope
+        self.contact_language = self.language = language
+        if counter_scope is None:
+            self.unlimited_email = email
 
     @event(PasswordSet)
-    def _apply_password_set(self, credential: UUID) -> None:
-        self.credential, self.password_code = credential, None
+    def _apply_password_set(
+        self, credential: UUID, identified_by: IdentifiedBy | None, counter_scope: CounterScope | None
+    ) -> None:
+        if identified_by is None and self._is_old_password_from_counter():
+            identified_by = IdentifiedBy.COUNTER
+        self.credential, self.identified_by, self.counter_scope = credential, identified_by, counter_scope
+        self.password_code = None
+        self.counter_requests = {key: asked for key, asked in self.counter_requests.items() if asked.name}
+
+    def _is_old_password_from_counter(self) -> bool:
+        """Tell from the preceding events whether a password of an earlier release was chosen with a clerk's code."""
+        follows_code = self.password_code is not None and self.password_code.is_from_counter
+        follows_receipt = self.credential is None and bool(self.used_receipts)
+        return (follows_code or follows_receipt) and not self.official_roles
+
+    @event(OfficesAddedToPassword)
+    def _apply_offices_added(self, offices: tuple[str, ...], application: UUID | None) -> None:
+        if scope := self.counter_scope:
+            self.counter_scope = CounterScope(offices=tuple(dict.fromkeys((*scope.offices, *offices))), key=scope.key)
+        self.used_receipts += (application,) if application else ()
+        if self.password_code and self.password_code.is_from_counter:
+            self.password_code = None  # one clerk issued it while the password was that office's alone
+
+    @event(CounterPasswordVoided)
+    def _apply_counter_password_voided(self) -> None:
+        self.credential = self.identified_by = self.counter_scope = None
+        self.email, self.email_scope = self.unlimited_email, None
+
+    @event(PasswordCodeCancelled)
+    def _apply_password_code_cancelled(self) -> None:
+        self.password_code = None
+
+    @event(CounterRequestMade)
+    def _apply_counter_request_made(
+        self, request: UUID, application: UUID, office: str, clerk: UUID, until: datetime, name: Personal | None
+    ) -> None:
+        self.counter_requests = {
+            key: asked
+            for key, asked in self.counter_requests.items()
+            if (asked.application, asked.name is None) != (application, name is None)
+        } | {request: CounterRequest(request, application, office, clerk, until, name)}
+
+    @event(CounterRequestClosed)
+    def _apply_counter_request_closed(self, request: UUID, confirmed: bool) -> None:  # noqa: ARG002 - stored only in the event
+        del self.counter_requests[request]
 
     @event(PasswordCodeIssued)
-    def _apply_password_code_issued(self, code: UUID, until: datetime, application: UUID | None, first: bool) -> None:
-        self.password_code = OneTimePasswordSetupCode(code, until, application, first)
+    def _apply_password_code_issued(
+        self, code: UUID, until: datetime, application: UUID | None, first: bool, offices: tuple[str, ...]
+    ) -> None:
+        self.password_code = OneTimePasswordSetupCode(code, until, application, first, offices)
 
     @event(RoleGranted)
     def _apply_role_granted(self, grant: AccountRoleGrant) -> None:
@@ -330,13 +532,15 @@ class Account(Aggregate):
         self.represented_applications = (*self.represented_applications, application)
 
     @event(AccountActivatedByHolder)
-    def _apply_account_activated(self, application: UUID | None) -> None:  # noqa: ARG002 - stored only in the event
+    def _apply_account_activated(self, application: UUID | None) -> None:
         self.claimed = True
+        self.used_receipts += (application,) if application else ()
 
     @event(AccountHolderDataErased)
     def _apply_holder_data_erased(self) -> None:
         self.erased, self.claimed, self.grants = True, False, ()
-        self.credential = self.password_code = None
+        self.credential = self.password_code = self.identified_by = self.counter_scope = None
+        self.counter_requests = {}
 
 
 class FirstOperatorAppointment(Aggregate):
@@ -364,6 +568,11 @@ EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "account.contact-given": Account.ContactDetailsSet,
     "account.password-set": Account.PasswordSet,
     "account.password-code-given": Account.PasswordCodeIssued,
+    "account.password-code-cancelled": Account.PasswordCodeCancelled,
+    "account.password-offices-added": Account.OfficesAddedToPassword,
+    "account.password-voided": Account.CounterPasswordVoided,
+    "account.counter-asked": Account.CounterRequestMade,
+    "account.counter-answered": Account.CounterRequestClosed,
     "account.granted": Account.RoleGranted,
     "account.revoked": Account.RoleRevoked,
     "account.applied": Account.ApplicationFiled,

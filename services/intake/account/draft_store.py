@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from typing import Any, NamedTuple
 from uuid import UUID, uuid4
 
+from shared.contracts.counter_scope import CounterScope
 from shared.kernel.postgres.pool import DbPool
 from shared.kernel.store.event_store import Conflict
 from shared.kernel.store.vault import KeyRing
@@ -17,8 +18,8 @@ DRAFT_RETENTION_PERIOD = timedelta(days=60)
 DRAFT_IS_FILED_SQL = "exists(select from events where stream = 'application:' || drafts.id)"
 DELETE_EXPIRED_DRAFTS_SQL = "delete from drafts where saved < now() - $1::interval"
 DELETE_FILED_DRAFTS_SQL = f"delete from drafts where account = $1 and {DRAFT_IS_FILED_SQL}"
-INSERT_DRAFT_SQL = """insert into drafts(id, account, procedure, sealed) values($1, $2, $3, $4)
-  on conflict (account, procedure) do update set procedure = excluded.procedure returning id"""
+INSERT_DRAFT_SQL = """insert into drafts(id, account, procedure, sealed, counter_password) values($1, $2, $3, $4, $5)
+  on conflict (account, procedure, counter_password) do update set procedure = excluded.procedure returning id"""
 UPDATE_DRAFT_SQL = """update drafts set sealed = $3, handed_in = $4, saved = now()
   where id = $1 and account = $2 and saved = $5 returning id"""
 SELECT_DRAFTS_SQL = "select id, account, procedure, sealed, saved from drafts"
@@ -45,14 +46,18 @@ class StoredDraft(NamedTuple):
     saved: datetime
 
 
-async def get_or_create_draft(pool: DbPool, keys: KeyRing, account: UUID, procedure: str, content: bytes) -> UUID:
+async def get_or_create_draft(
+    pool: DbPool, keys: KeyRing, account: UUID, procedure: str, content: bytes, scope: CounterScope | None
+) -> UUID:
     """Return the id of the account's draft application for this procedure, creating the draft if needed.
 
-    First delete the account's old drafts that have already been filed as applications.
+    First delete the account's old drafts that have already been filed as applications. A password from a counter, whose
+    `scope` is given, has drafts of its own.
     """
     await pool.execute(DELETE_FILED_DRAFTS_SQL, account)
+    new_id, password = (scope.create_application_id(), scope.key) if scope else (uuid4(), None)
     draft_id: UUID = await pool.fetchval(
-        INSERT_DRAFT_SQL, uuid4(), account, procedure, keys.encrypt_bytes(account, content)
+        INSERT_DRAFT_SQL, new_id, account, procedure, keys.encrypt_bytes(account, content), password
     )
     return draft_id
 

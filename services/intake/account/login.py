@@ -130,6 +130,7 @@ class Authenticator:
             session=session,
             account_version=account.version,
             holder=account.holder,
+            counter_scope=account.counter_scope,
         )
         renewal = sessions.sign_refresh_token(self.key, session, renewal_count)
         return SessionTokensResponse(token=token, expires_at=expires_at, account=account.account, renewal=renewal)

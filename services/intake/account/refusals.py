@@ -1,6 +1,6 @@
 """Errors raised when an account cannot be opened, used or erased."""
 
-from shared.refusal import NotFound, Refused, Unauthenticated
+from shared.refusal import Forbidden, NotFound, Refused, Unauthenticated
 
 
 class LoginFailed(Unauthenticated):
@@ -69,6 +69,18 @@ class PasswordCodeNotAccepted(Refused):
     status = 422
 
 
+class CodeNotConfirmed(Refused):
+    """The code cannot replace the password yet, because no second official has confirmed it."""
+
+
+class CounterRequestNotOpen(Refused):
+    """The clerk's request does not exist in this case, or was decided or replaced, or has lapsed."""
+
+
+class SecondOfficialMustConfirm(Forbidden):
+    """The clerk who made a request cannot confirm it."""
+
+
 class FirstOperatorAlreadyExists(Refused, code="operator-there"):
     """The setup code for creating the first operator (system administrator) is no longer valid, because one was already
     created.
@@ -131,7 +143,7 @@ class AccountErased(Refused):
 class AccountAlreadyActivated(Refused, code="already-claimed"):
     """The applicant's cabinet (personal account page) is already activated.
 
-    The operator can reset a forgotten password.
+    A counter or the operator gives a code for a forgotten password.
     """
 
 

@@ -6,6 +6,7 @@ from uuid import UUID
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.account.domain import Account
+from shared.contracts.counter_scope import CounterScope
 from shared.contracts.schema_names import published_as
 from shared.identity.roles import AccountRoleGrant
 from shared.texts.languages import Language
@@ -98,13 +99,16 @@ class AccountSelectOption(BaseModel):
     title: str = Field(examples=["Ерлан Сағатов"])
 
 
-def build_account_response(account: Account, *, is_own: bool = False) -> AccountResponse:
+def build_account_response(
+    account: Account, *, is_own: bool = False, scope: CounterScope | None = None
+) -> AccountResponse:
+    email = account.get_visible_email(scope)
     return AccountResponse(
         account=account.account,
         number=account.number.text if is_own else None,
         name=account.name.text if account.name else None,
         language=account.language,
-        email=account.email.text if account.email else None,
+        email=email.text if email else None,
         grants=account.access_token_grants,
         has_password=account.credential is not None,
         claimed=account.claimed,

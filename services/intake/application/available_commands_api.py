@@ -5,6 +5,7 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
+from services.intake.account.counter_api import list_counter_request_commands
 from services.intake.application.available_commands import list_available_commands
 from shared.case.loading import load_case
 from shared.web.available_commands import filter_available_commands
@@ -24,5 +25,10 @@ router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["commands"], dependencies=[De
 async def list_application_commands(
     request: Request, application: UUID, caller: AnyCaller, language: RequestLanguage
 ) -> list[AvailableCommandResponse]:
-    case = await load_case(await get_service_node(request).begin_unit_of_work(), application)
-    return await filter_available_commands(request, list_available_commands(case, caller, language), case)
+    work = await get_service_node(request).begin_unit_of_work()
+    case = await load_case(work, application)
+    offers = [
+        *await list_counter_request_commands(work, case, caller),
+        *list_available_commands(case, caller, language),
+    ]
+    return await filter_available_commands(request, offers, case)

@@ -9,14 +9,16 @@ from pydantic_core import from_json
 
 from services.intake.access import INTAKE_API_PREFIX, OfficialCaller
 from services.intake.account import accounts
+from services.intake.account.counter import get_holder_name_in_case
 from services.intake.account.login import get_installation_secret
+from services.intake.account.redeeming import is_original_code_usable, list_issued_codes
 from services.intake.application.receipt import ApplicationReceiptResponse, OneTimeCodeOnReceipt, build_receipt_response
 from services.intake.application.schemas import ApplicationResponse, build_application_response
 from shared.case.case import Case
 from shared.case.corrections import EVENTS_WITH_DOCUMENTS
 from shared.case.loading import load_case
 from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_read_access, require_reader
-from shared.case.representation import can_act_for_applicant, get_representative, is_filed_by_representative
+from shared.case.representation import can_act_for_applicant, get_representative
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import ApplicationRegistered, MaterialsSent
 from shared.identity.digests import derive_one_time_code
@@ -63,7 +65,7 @@ async def get_receipt(
 ) -> ApplicationReceiptResponse:
     case = await _load_case_for_clerk(request, application, caller)
     clerk = await find_account_that_caused_last_event(request, application, ApplicationRegistered)
-    return build_receipt_response(case, clerk, await find_one_time_code_for_receipt(request, case), language)
+    return build_receipt_response(case, clerk, await find_one_time_code_for_receipt(request, case, caller), language)
 
 
 @router.get(
@@ -148,30 +150,27 @@ async def find_account_that_caused_last_event(
     return UUID(account) if account else None
 
 
-async def find_one_time_code_for_receipt(request: Request, case: Case) -> OneTimeCodeOnReceipt | None:
+async def find_one_time_code_for_receipt(request: Request, case: Case, caller: Caller) -> OneTimeCodeOnReceipt | None:
     """Return the one-time code to print on an application's receipt, or None if there is no usable code.
 
-    The first choice is the latest valid password code that a clerk issued for this application. The second choice is
-    the account activation code created at registration, if the applicant can still use it.
+    The first choice is the latest password code that a clerk issued for this application. It opens all of the holder's
+    cases at the provider, so only the provider's clerks see it. The second choice is the account activation code
+    created at registration, if the applicant can still use it.
     """
-    work, secret, valid_codes = (
-        await get_service_node(request).begin_unit_of_work(),
-        get_installation_secret(request),
-        [],
-    )
-    representative, applicant = get_representative(case), case.registered.applicant.account
-    for holder in (applicant, representative.account if representative and representative.until else None):
-        account = await accounts.load_account_by_current_or_former_id(work, holder) if holder else None
-        code = account.password_code if account and account.account == holder else None
-        if account and code and code.application == case.application and account.is_password_code_valid(code, work.now):
-            name = account.name.text if account.name else None
-            valid_codes.append((code.until, OneTimeCodeOnReceipt(derive_one_time_code(secret, code.id), name)))
-    if valid_codes:
-        return max(valid_codes, key=itemgetter(0))[1]
-    account = await accounts.load_account_by_current_or_former_id(work, applicant)
-    usable = account.account == applicant and not (
-        account.claimed or account.erased or is_filed_by_representative(case)
-    )
+    work, secret = await get_service_node(request).begin_unit_of_work(), get_installation_secret(request)
+    representative, issued = get_representative(case), []
+    holders = [case.person, *([representative.account] if representative and representative.until else [])]
+    is_provider_clerk = caller.has_role(case.get_current_step("register").role, provider=case.registered.provider)
+    for holder in filter(None, holders) if is_provider_clerk else ():
+        account = await accounts.load_account_by_current_or_former_id(work, holder)
+        for code in list_issued_codes(work, account) if account.account == holder else ():
+            if code.application == case.application:
+                text, name = derive_one_time_code(secret, code.id), get_holder_name_in_case(case, account)
+                issued.append((code.until, OneTimeCodeOnReceipt(text, name, code.id in account.counter_requests)))
+    if issued:
+        return max(reversed(issued), key=itemgetter(0))[1]
+    account = await accounts.load_account_by_current_or_former_id(work, case.person)
+    usable = account.account == case.person and is_original_code_usable(account, case)
     return OneTimeCodeOnReceipt(derive_one_time_code(secret, case.application)) if usable else None
 
 

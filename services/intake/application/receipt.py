@@ -20,11 +20,12 @@ class OneTimeCodeOnReceipt(NamedTuple):
     """A one-time password code printed on a receipt.
 
     `holder` names the person whose account the code is for. It is None for the code that the applicant got at
-    registration.
+    registration. `unconfirmed` is true while the code waits for a second official.
     """
 
     code: str
     holder: str | None = None
+    unconfirmed: bool = False
 
 
 @published_as("Receipt")
@@ -47,8 +48,11 @@ class ApplicationReceiptResponse(BaseModel):
     documents: tuple[Document, ...]
     register_by: DeadlineWithExplanation | None
     total: DeadlineWithExplanation | None
-    code: str | None = Field(description="One-time cabinet code; null once it is open", examples=["7K3QD-M0XRT-9AB"])
+    code: str | None = Field(description="One-time cabinet code; null if none is needed", examples=["7K3QD-M0XRT-9AB"])
     code_for: str | None = Field(None, description="Name of the cabinet's owner; null for the applicant")
+    code_unconfirmed: bool = Field(
+        False, description="The code sets a new password only once a second official confirms"
+    )
     warning: str | None = Field(description="For the clerk: an anomaly in the applicant's IIN or BIN")
 
 
@@ -71,6 +75,7 @@ def build_receipt_response(
         total=_build_total_deadline(case, language) if registered.total_due else None,
         code=code and code.code,
         code_for=code and code.holder,
+        code_unconfirmed=bool(code and code.unconfirmed),
         warning=_get_iin_or_bin_warning(case, language),
     )
 

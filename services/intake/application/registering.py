@@ -10,6 +10,9 @@ from datetime import datetime
 from uuid import UUID, uuid4
 
 from services.intake.account import accounts
+from services.intake.account.counter import get_counter_office, take_name_from_application
+from services.intake.account.domain import Account
+from services.intake.account.notices import save_account
 from services.intake.application import submission
 from services.intake.application.commands import RegisterApplication
 from services.intake.application.counter import find_clerk_registering_office
@@ -37,6 +40,7 @@ from shared.case.loading import load_case
 from shared.case.parties import require_caller_not_party
 from shared.case.refusals import StatedTimeInFuture
 from shared.contracts.intake import AnyRegistered
+from shared.contracts.personal import Personal
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.store import documents
@@ -74,8 +78,8 @@ async def complete_registration(
     registration = draft.model_copy(update={"number": number, "documents": filed_documents})
     case.registered = registration_to_integration_event(registration)
     account = await accounts.get_or_open_account(work, secret, command.applicant.number, case.person)
-    if not account.official_roles:  # a clerk must not rename an official who is also an applicant
-        account.set_name(draft.applicant.name, command.applicant.language)
+    office = None if signed else get_counter_office(case)
+    await _name_applicant_account(work, account, command, office)
     account.record_filed_application(case.application)
     if package_aggregate:
         package_aggregate.assign_to_application(case.application, number)
@@ -85,13 +89,26 @@ async def complete_registration(
     work.loaded_subjects[case.subject] = case
     if command.representative and registration.representative:
         await link_representative_account(
-            work, secret, case.application, command.representative, registration.representative
+            work, secret, case.application, command.representative, registration.representative, office
         )
-    for aggregate in (account, package_aggregate, Application(case.application, registration, command.consent, signed)):
+    await save_account(work, account)
+    for aggregate in (package_aggregate, Application(case.application, registration, command.consent, signed)):
         work.save_aggregate(aggregate)
     if command.payment:
         publish_payment_details(work, case, command.payment, registration.happened_at)
     return case.subject
+
+
+async def _name_applicant_account(
+    work: UnitOfWork, account: Account, command: RegisterApplication, office: str | None
+) -> None:
+    """Take the applicant's name into the account. `office` is the counter's, or None if the holder filed online."""
+    name, language, scope = command.applicant.name, command.applicant.language, account.counter_scope
+    if office or scope:
+        office = office or next(iter(scope.offices if scope else ()), None)
+        await take_name_from_application(work, account, name, language, office)
+    elif not account.official_roles:
+        account.set_name(Personal(person=account.account, text=name), language)
 
 
 def _replace_form_with_rendered_pdf(

@@ -7,6 +7,8 @@ from datetime import date
 from uuid import UUID
 
 from services.intake.account import accounts
+from services.intake.account.counter import take_name_from_application
+from services.intake.account.notices import save_account
 from services.intake.application import submission
 from services.intake.application.commands import RepresentativeInput, SetApplicantRepresentative
 from services.intake.application.domain import Application
@@ -19,7 +21,6 @@ from services.intake.application.refusals import (
 )
 from services.intake.application.registration import StoredRepresentative
 from shared.case.representation import get_representative
-from shared.contracts.personal import Personal
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
@@ -58,7 +59,7 @@ async def set_representative(
         filed, submission.build_filed_documents(command.documents, stored_scans, case.edition), work.now
     )
     if representative and filed:
-        await link_representative_account(work, secret, case.application, representative, filed)
+        await link_representative_account(work, secret, case.application, representative, filed, provider)
     return save_application(work, application)
 
 
@@ -88,16 +89,20 @@ async def resolve_representative_account(
 
 
 async def link_representative_account(
-    work: UnitOfWork, secret: bytes, application: UUID, representative: RepresentativeInput, filed: StoredRepresentative
+    work: UnitOfWork,
+    secret: bytes,
+    application: UUID,
+    representative: RepresentativeInput,
+    filed: StoredRepresentative,
+    office: str | None,
 ) -> None:
     """Open an account for the applicant's representative and link the account to the application.
 
     Do nothing if the power of attorney has no end date. Such a representative can act only at the counter and needs no
-    account.
+    account. `office` is the counter's office, or None if the applicant named the representative online.
     """
     if representative.until:
         account = await accounts.get_or_open_account(work, secret, representative.number, filed.account)
-        if not account.official_roles:
-            account.set_name(Personal(person=account.account, text=representative.name), account.language)
+        await take_name_from_application(work, account, representative.name, account.language, office)
         account.record_representative_role(application)
-        work.save_aggregate(account)
+        await save_account(work, account)

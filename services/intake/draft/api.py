@@ -50,7 +50,7 @@ async def list_my_drafts(
     return [
         build_draft_summary(current_draft, language)
         for current_draft in await handlers.list_own_drafts(
-            await get_service_node(request).begin_unit_of_work(), caller.account
+            await get_service_node(request).begin_unit_of_work(), caller
         )
     ]
 
@@ -60,7 +60,7 @@ async def get_draft(
     request: Request, draft: UUID, caller: ApplicantCaller, language: RequestLanguage
 ) -> DraftApplicationResponse:
     work = await get_service_node(request).begin_unit_of_work()
-    current_draft = await handlers.load_own_draft(work, caller.account, draft)
+    current_draft = await handlers.load_visible_draft(work, caller, draft)
     scans = await documents.find_stored_documents(
         work.store.pool, caller.account, [*current_draft.content.documents.values()]
     )
@@ -126,8 +126,8 @@ async def upload_draft_scan(
     responses=describe_file_response(*documents.MEDIA_TYPE_BY_MAGIC_BYTES.values()),
 )
 async def download_scan(request: Request, draft: UUID, digest: str, caller: ApplicantCaller) -> Response:
-    current_draft = await handlers.load_own_draft(
-        await get_service_node(request).begin_unit_of_work(), caller.account, draft
+    current_draft = await handlers.load_visible_draft(
+        await get_service_node(request).begin_unit_of_work(), caller, draft
     )
     if digest not in current_draft.content.documents.values():
         raise NotFound
@@ -137,7 +137,7 @@ async def download_scan(request: Request, draft: UUID, digest: str, caller: Appl
 @router.get("/{draft}/paper", name="paper", summary="Preview the application form to be signed", **PDF_ROUTE_OPTIONS)
 async def download_draft_application(request: Request, draft: UUID, caller: ApplicantCaller) -> Response:
     work = await get_service_node(request).begin_unit_of_work()
-    current_draft = await handlers.load_own_draft(work, caller.account, draft)
+    current_draft = await handlers.load_visible_draft(work, caller, draft)
     return await serve_pdf(
         request,
         await filing.preview_application_form(

@@ -95,9 +95,10 @@ def _build_representative_command(draft: LoadedDraftApplication) -> CandidateCom
 def _build_applicant_details_command(draft: LoadedDraftApplication, language: Language) -> CandidateCommand:
     edition, entered = draft.edition, draft.content.applicant
     account = draft.account
+    email = account.get_visible_email(account.counter_scope)
     defaults = {
         "name": account.name and account.name.text,
-        "email": account.email and account.email.text,
+        "email": email and email.text,
         "language": language,
     }
     field_schemas = get_request_body_schema(api.set_draft_applicant_details)["properties"]

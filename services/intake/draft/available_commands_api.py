@@ -7,7 +7,7 @@ from fastapi import APIRouter, Request
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.draft.api import ApplicantCaller
 from services.intake.draft.available_commands import list_available_commands
-from services.intake.draft.handlers import load_own_draft
+from services.intake.draft.handlers import load_visible_draft
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_execution import get_service_node
@@ -21,7 +21,7 @@ async def list_draft_commands(
     request: Request, draft: UUID, caller: ApplicantCaller, language: RequestLanguage
 ) -> list[AvailableCommandResponse]:
     work = await get_service_node(request).begin_unit_of_work()
-    current_draft = await load_own_draft(work, caller.account, draft)
+    current_draft = await load_visible_draft(work, caller, draft)
     return await filter_available_commands(
         request, list_available_commands(current_draft, language), zone=current_draft.edition.provider_calendar.zone
     )

@@ -17,7 +17,13 @@ from services.intake.application.domain import Application, SignedApplication
 from services.intake.application.registering import complete_registration, prepare_registration
 from services.intake.draft.commands import SignAndSubmitApplication
 from services.intake.draft.content import PendingSubmission
-from services.intake.draft.handlers import LoadedDraftApplication, load_editable_draft, load_own_draft, save_draft
+from services.intake.draft.handlers import (
+    LoadedDraftApplication,
+    load_editable_draft,
+    load_own_draft,
+    load_visible_draft,
+    save_draft,
+)
 from services.intake.draft.scan_cleanup import delete_orphaned_scans
 from shared.contracts.canonical import canonical
 from shared.documents.codes import derive_document_lookup_code
@@ -72,7 +78,7 @@ async def store_pending_submission(
     `at` is stored as the time of submission. Do nothing if the draft was already submitted. Raise
     DraftChangedOnAnotherDevice if the draft changed after the client read it.
     """
-    if (await load_own_draft(work, acting.account, draft)).content.handed_in:
+    if (await load_visible_draft(work, acting.caller, draft)).content.handed_in:
         return str(draft)
     current_draft = await load_editable_draft(work, acting, draft, expected_digest=command.digest)
     case, _ = await prepare_registration(work, press.pen.secret, current_draft.to_registration_command(at), None, draft)

@@ -7,6 +7,7 @@ from uuid import UUID
 from services.intake.account import accounts, draft_store
 from services.intake.account.domain import Account
 from services.intake.application import counter, household, payment, submission
+from services.intake.account.handlers import require_current_password
 from services.intake.application.commands import RegisterApplication
 from services.intake.application.project import check_form_answers
 from services.intake.application.refusals import ApplicantNotEligible, SubmissionChannelNotAllowed
@@ -23,6 +24,7 @@ from services.intake.draft.commands import (
 from services.intake.draft.content import DraftContent
 from services.intake.draft.refusals import DraftAlreadySubmitted, DraftChangedOnAnotherDevice
 from services.intake.edition.editions import load_edition_in_force, load_regulation_editions, select_current_edition
+from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store import documents
 from shared.procedure.act import RegulationEdition
@@ -67,11 +69,35 @@ async def start_draft(work: UnitOfWork, acting: ActorContext, command: StartDraf
     procedure = (await load_edition_in_force(work.store, command.procedure, work.now)).edition.procedure
     if submission.PORTAL_CHANNEL not in procedure.channels:
         raise SubmissionChannelNotAllowed(channel=submission.PORTAL_CHANNEL, offered=procedure.channels)
-    await work.load_person_keys([account.account])
+    pool, scope = work.store.pool, acting.caller.counter_scope
+    require_current_password(account, scope)
+    for stored in await _list_visible_drafts(work, acting.caller):
+        if stored.procedure == command.procedure:
+            return str(stored.id)
     empty = DraftContent().model_dump_json().encode()
     return str(
-        await draft_store.get_or_create_draft(work.store.pool, work.key_ring, account.account, command.procedure, empty)
+        await draft_store.get_or_create_draft(pool, work.key_ring, account.account, command.procedure, empty, scope)
     )
+
+
+def _is_draft_visible(draft: UUID, caller: Caller) -> bool:
+    """No office reads a draft, so a password from a counter opens only the drafts that were started with it."""
+    return caller.counter_scope is None or caller.counter_scope.covers_application(draft, offices=())
+
+
+async def _list_visible_drafts(work: UnitOfWork, caller: Caller) -> list[draft_store.StoredDraft]:
+    await work.load_person_keys([caller.account])
+    drafts = await draft_store.list_account_drafts(work.store.pool, work.key_ring, caller.account)
+    return [draft for draft in drafts if _is_draft_visible(draft.id, caller)]
+
+
+async def load_visible_draft(work: UnitOfWork, caller: Caller, draft: UUID) -> LoadedDraftApplication:
+    """Load one of the caller's drafts. Raise NotFound if there is none or the caller's login does not open it."""
+    if not _is_draft_visible(draft, caller):
+        raise NotFound
+    loaded = await load_own_draft(work, caller.account, draft)
+    require_current_password(loaded.account, caller.counter_scope)
+    return loaded
 
 
 async def load_own_draft(work: UnitOfWork, account: UUID, draft: UUID) -> LoadedDraftApplication:
@@ -87,13 +113,11 @@ async def load_own_draft(work: UnitOfWork, account: UUID, draft: UUID) -> Loaded
     return await _build_draft(work, owner, stored, stored.content)
 
 
-async def list_own_drafts(work: UnitOfWork, account: UUID) -> list[LoadedDraftApplication]:
-    """Return the account's drafts, most recently changed first."""
-    await work.load_person_keys([account])
-    stored_drafts = await draft_store.list_account_drafts(work.store.pool, work.key_ring, account)
+async def list_own_drafts(work: UnitOfWork, caller: Caller) -> list[LoadedDraftApplication]:
+    """Return the drafts that the caller's login opens, most recently changed first."""
     return [
-        await _build_draft(work, await accounts.load_account_by_id(work, account), k, k.content)
-        for k in stored_drafts
+        await _build_draft(work, await accounts.load_account_by_id(work, caller.account), k, k.content)
+        for k in await _list_visible_drafts(work, caller)
         if k.content
     ]
 
@@ -183,7 +207,7 @@ async def load_editable_draft(
     Raise DraftChangedOnAnotherDevice if `expected_digest` differs from the digest of the section `part`, or of the
     whole draft if no section is named.
     """
-    current = await load_own_draft(work, acting.account, draft)
+    current = await load_visible_draft(work, acting.caller, draft)
     if current.content.handed_in:
         raise DraftAlreadySubmitted
     if expected_digest and expected_digest != current.content.compute_content_digest(part):

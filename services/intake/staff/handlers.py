@@ -5,6 +5,7 @@ from uuid import UUID
 from services.intake.account import accounts
 from services.intake.account.grants import require_no_self_grant, validate_role_grant_scope
 from services.intake.account.handlers import issue_password_code_for_account, publish_name_of_official
+from services.intake.account.notices import save_account
 from services.intake.staff.commands import Call, ReplaceAccountRoles
 from services.intake.staff.refusals import CannotRevokeOwnOperatorRole
 from shared.contracts.personal import Personal
@@ -34,7 +35,7 @@ async def replace_roles(work: UnitOfWork, acting: ActorContext, account: UUID, c
         if grant not in command.grants:
             aggregate.revoke_role(grant)
     await publish_name_of_official(work, aggregate)
-    work.save_aggregate(aggregate)
+    await save_account(work, aggregate)
     return str(account)
 
 
@@ -43,10 +44,10 @@ async def rename_account(work: UnitOfWork, _: ActorContext, account: UUID, comma
     aggregate = await accounts.load_account_by_id(work, account)
     aggregate.set_name(Personal(person=account, text=command.name), aggregate.language)
     await publish_name_of_official(work, aggregate)
-    work.save_aggregate(aggregate)
+    await save_account(work, aggregate)
     return str(account)
 
 
 async def issue_password_code(work: UnitOfWork, _: ActorContext, account: UUID) -> str:
     """Issue a one-time password code and return the id from which it is derived."""
-    return issue_password_code_for_account(work, await accounts.load_account_by_id(work, account))
+    return await issue_password_code_for_account(work, await accounts.load_account_by_id(work, account))

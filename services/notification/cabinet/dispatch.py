@@ -14,7 +14,7 @@ from services.notification.cabinet import projections
 from services.notification.cabinet.mailbox import WebSocketOutgoingQueue
 from services.notification.cabinet.projections import ApplicationStateRow
 from shared.calendar.clock import Clock
-from shared.identity.counter_scope import CounterScope
+from shared.contracts.counter_scope import CounterScope
 from shared.kernel.store.event_store import START_POSITION, EventStore, EventStorePosition
 from shared.kernel.subscriptions.notify import wait_for_wakeup
 from shared.kernel.subscriptions.subscription import TRANSIENT_ERRORS

@@ -17,7 +17,7 @@ from shared.case.assignment import get_responsible_executor
 from shared.case.loading import load_regulation_editions
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.case.representation import get_power_of_attorney_end, get_representative
-from shared.identity.counter_scope import CounterScope
+from shared.contracts.counter_scope import CounterScope
 from shared.identity.tokens import Caller
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore, EventStorePosition

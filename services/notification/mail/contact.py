@@ -1,12 +1,12 @@
-"""Finds a person's e-mail address and language. The most recently given values apply."""
+"""Finds a person's e-mail address and language. What the person entered applies before what a clerk typed."""
 
 from datetime import datetime
 from typing import NamedTuple, cast
 from uuid import UUID
 
-from pydantic_core import from_json
-
 from shared.case.case import Case
+from shared.case.contacts import list_contacts_in_force
+from shared.case.representation import is_case_in_scope
 from shared.contracts.intake import ContactGiven, RegistrationCorrected
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
@@ -19,26 +19,29 @@ class EmailContact(NamedTuple):
     language: Language
 
 
-async def load_account_contact(work: UnitOfWork, account: UUID, *, by_holder: bool = False) -> ContactGiven | None:
-    """Return the newest contact details of an account.
+async def load_account_contact(work: UnitOfWork, account: UUID) -> ContactGiven | None:
+    """Return an account's newest contact details, except those that were entered with a password from a counter."""
+    contacts = list_contacts_in_force(work, await work.load_events(str(account)))
+    return next((contact for contact, _ in reversed(contacts) if contact.counter_scope is None), None)
 
-    With `by_holder`, ignore details that someone else entered, such as an operator entering an official's work address.
-    """
-    rows = [row for row in await work.load_events(str(account)) if row.type == ContactGiven.name()]
-    if by_holder:
-        rows = [row for row in rows if from_json(row.meta).get("account") == str(account)]
-    return work.parse_event(ContactGiven, max(rows, key=lambda row: row.version)) if rows else None
+
+async def _load_own_contact(work: UnitOfWork, case: Case) -> ContactGiven | None:
+    """Return the newest contact details that the applicant entered in a login that opens this case."""
+    contacts = list_contacts_in_force(work, await work.load_events(str(case.person)))
+    own = (contact for contact, by_holder in reversed(contacts) if by_holder)
+    return next((contact for contact in own if is_case_in_scope(case, contact.counter_scope)), None)
 
 
 async def load_applicant_contact(
     work: UnitOfWork, case: Case, corrections_cutoff: datetime | None = None
 ) -> EmailContact:
-    """Return the applicant's newest contact details: from the application, a correction, or their own account.
+    """Return the applicant's contact details: from their own account, or else from the application as corrected.
 
+    The account's address gives way only to a newer one that the applicant entered in an online application.
     Corrections that a clerk made after `corrections_cutoff` are ignored.
     """
     registered = case.registered
-    from_account = await load_account_contact(work, registered.applicant.account, by_holder=True)
+    from_account = await _load_own_contact(work, case)
     applicant, since = registered.applicant, registered.happened_at
     email, language = (applicant.email.text, since), (applicant.language, since)
     for event in sorted(case.events.values(), key=lambda f: f.version):
@@ -49,8 +52,9 @@ async def load_applicant_contact(
                 email = now.text, at
             case RegistrationCorrected(field="applicant.language", now=now, happened_at=at):
                 language = cast("Language", now.text or applicant.language), at
-    if from_account and from_account.happened_at > email[1]:
-        email = from_account.email.text, from_account.happened_at
+    if from_account:
+        is_application_newer = registered.channel == "portal" and since >= from_account.happened_at
+        email = (applicant.email if is_application_newer else from_account.email).text, since
     if from_account and from_account.happened_at > language[1]:
         language = from_account.language, from_account.happened_at
     return EmailContact(email[0], language[0])

@@ -29,7 +29,8 @@ class EmailDelivery(Aggregate):
 
     - the application, for a message to an applicant;
     - the sitting, for a letter to a commission member;
-    - the official's account, for a summary of new tasks.
+    - the official's account, for a summary of new tasks;
+    - the e-mail itself, for a notice about an account. Its outcome is not published.
     """
 
     class Attempted(Aggregate.Created):

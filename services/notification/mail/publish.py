@@ -21,6 +21,8 @@ def map_delivery_to_integration_events(
     event: DomainEvent, delivery: EmailDelivery, work: UnitOfWork
 ) -> Iterable[tuple[str, PublicFact]]:
     """Map a delivered or abandoned e-mail to the integration event for its recipient: applicant, member or official."""
+    if delivery.subject == delivery.message:
+        return
     fields: dict[str, Any] = {"happened_at": work.now, "attempts": delivery.attempts}
     delivered: type[PublicFact] = NoticeDelivered
     not_delivered: type[PublicFact] = NoticeNotDelivered

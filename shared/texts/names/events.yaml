@@ -15,6 +15,7 @@ WithdrawalRequested: {kk: Өтінімді кері қайтару сұралд�
 RepresentativeNamed: {kk: Өкіл ауыстырылды, ru: Изменён представитель, en: The representative was changed}
 PasswordCodeGiven: {kk: Кабинетке код берілді, ru: Выдан код для кабинета, en: A code for the cabinet was given}
 ContactGiven: {kk: Хаттар мекенжайы көрсетілді, ru: Указан адрес для писем, en: An e-mail address was given}
+AccountChanged: {kk: Кабинет иесіне өзгеріс туралы хабарланды, ru: Владельцу кабинета сообщено об изменении, en: The holder was told of a change to the account}
 OfficialNamed: {kk: Лауазымды адамның аты жазылды, ru: Записано имя должностного лица, en: An official's name was recorded}
 ApplicantErased: {kk: Адамның деректері жойылды, ru: Данные человека стёрты, en: The person's data were erased}
 ExpertsNamed: {kk: Сарапшылар тағайындалды, ru: Назначены эксперты, en: The experts were assigned}

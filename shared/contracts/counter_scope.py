@@ -8,19 +8,17 @@ import hashlib
 from collections.abc import Iterable
 from uuid import UUID, uuid4
 
-from pydantic import BaseModel, ConfigDict
+from shared.contracts.common import Contract
 
 RANDOM_ID_PREFIX_BYTES = 10
 
 
-class CounterScope(BaseModel):
+class CounterScope(Contract):
     """What a password from a counter opens.
 
     - `offices`: the providers and other offices whose clerks have identified the holder.
     - `key`: identifies the password. It stays the same when the holder changes the password or an office is added.
     """
-
-    model_config = ConfigDict(frozen=True, extra="ignore")
 
     offices: tuple[str, ...]
     key: UUID

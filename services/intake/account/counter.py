@@ -1,0 +1,185 @@
+"""What a counter clerk may change in an account.
+
+One account serves all providers, but a clerk speaks for one office. So a clerk alone changes only an account that is
+used at that office and nowhere else. For any other account the clerk makes a request, which a second official confirms.
+"""
+
+from uuid import UUID, uuid4
+
+from services.intake.account import accounts
+from services.intake.account.commands import DecideCounterRequest, IssuePasswordCodeAtCounter
+from services.intake.account.domain import PASSWORD_CODE_LIFETIME, Account, CounterRequest, IdentifiedBy
+from services.intake.account.notices import save_account
+from services.intake.account.refusals import IdentityNotCheckedByClerk, UnknownAccount
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
+from shared.case.representation import get_representative, get_representative_name, iter_reading_offices
+from shared.contracts.intake import PasswordCodeGiven
+from shared.contracts.personal import Personal
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller, CallerLacksRoleInGovernmentOffice
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
+from shared.web.commands import ActorContext
+
+CONFIRMING_ROLES = (Role.HEAD, Role.CHANCELLERY)
+"""The roles of the officials who confirm or decline a clerk's request."""
+ACCOUNTS_WITH_REQUESTS_SQL = """select distinct stream from events
+  where type = 'account.counter-asked' and data::jsonb ->> 'office' = any($1::text[])
+    and (data::jsonb ->> 'until')::timestamptz >= $2"""
+
+
+def get_counter_office(case: Case) -> str:
+    """Return the office at whose counter the application was registered."""
+    return case.registered.received_by or case.registered.provider
+
+
+async def is_in_use_elsewhere(work: UnitOfWork, account: Account, office: str) -> bool:
+    """Return whether the account matters beyond this office.
+
+    It does if the holder is an official, was identified by anybody but this office's counters, or has a case that the
+    office cannot read.
+    """
+    if account.official_roles or (account.is_in_use and account.identified_by is not IdentifiedBy.COUNTER):
+        return True
+    await work.prefetch_events(map(str, account.related_application_ids))
+    cases = [await load_case(work, application) for application in account.related_application_ids]
+    vouching_offices = set(account.counter_scope.offices if account.counter_scope else ())
+    return bool(vouching_offices - {office, *map(get_counter_office, cases)}) or any(
+        office not in iter_reading_offices(case) for case in cases
+    )
+
+
+async def take_name_from_application(
+    work: UnitOfWork, account: Account, name: str, language: Language, office: str | None
+) -> None:
+    """Give the account the name that an application states, unless it has a name and is in use elsewhere.
+
+    `office` is the office that vouches for the name, if any. The application keeps its own spelling in either case.
+    """
+    if account.name is not None:
+        is_unchanged = (account.name.text, account.language) == (name, language)
+        if is_unchanged or office is None or await is_in_use_elsewhere(work, account, office):
+            return
+    account.set_name(Personal(person=account.account, text=name), language)
+
+
+async def correct_name_at_counter(work: UnitOfWork, acting: ActorContext, case: Case, name: str) -> None:
+    """Carry a corrected name over to the applicant's account, or request that if the account is in use elsewhere.
+
+    An official's name is changed only by the operator.
+    """
+    account, office = await accounts.load_account_by_id(work, case.person), case.registered.provider
+    if account.official_roles or (account.name and account.name.text == name):
+        return
+    new_name = Personal(person=account.account, text=name)
+    if await is_in_use_elsewhere(work, account, office):
+        account.make_counter_request(_build_request(work, acting, case)._replace(name=new_name))
+    else:
+        account.set_name(new_name, account.language)
+    await save_account(work, account)
+
+
+async def issue_password_code_at_counter(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: IssuePasswordCodeAtCounter
+) -> str:
+    """Issue a one-time code with which the applicant or their representative sets a password.
+
+    The code is printed on the application's receipt. If it would replace the way into an account that is in use
+    elsewhere, it sets a password only after a second official has confirmed it.
+
+    Raise IdentityNotCheckedByClerk or ClerkCannotIssueCodeToOfficial. Raise UnknownAccount if the code is for a
+    representative and the case has no representative with an account.
+    """
+    case = await load_case(work, application)
+    applicant, provider = case.registered.applicant.account, case.registered.provider
+    acting.caller.require_service_provider_role(Role.CHANCELLERY, provider=provider)
+    acting.set_actor_role(work, Role.CHANCELLERY, provider=provider, on_behalf=applicant)
+    if not command.identity_seen:
+        raise IdentityNotCheckedByClerk
+    representative = get_representative(case) if command.representative else None
+    if command.representative and not (representative and representative.until and representative.account):
+        raise UnknownAccount
+    account = await accounts.load_account_by_id(
+        work, representative.account if representative and representative.account else applicant
+    )
+    request = _build_request(work, acting, case)
+    if account.is_in_use and await is_in_use_elsewhere(work, account, provider):
+        account.make_counter_request(request)
+        await save_account(work, account)
+    else:
+        account.issue_password_code(request.id, request.until, application, offices=(provider,))
+        await save_account(work, account)
+        await _publish_code_given(work, case, acting.account, account)
+    return case.subject
+
+
+async def confirm_request(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: DecideCounterRequest
+) -> str:
+    """Carry out a clerk's request. Raise CounterRequestNotOpen or SecondOfficialMustConfirm."""
+    case, account = await _load_case_and_account(work, acting, application, command)
+    request = account.confirm_counter_request(command.request, application, acting.account, work.now)
+    await save_account(work, account)
+    if request.name is None:
+        await _publish_code_given(work, case, request.clerk, account)
+    return case.subject
+
+
+async def decline_request(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: DecideCounterRequest
+) -> str:
+    """Close a clerk's request without changing the account. Raise CounterRequestNotOpen."""
+    case, account = await _load_case_and_account(work, acting, application, command)
+    account.decline_counter_request(command.request, application, work.now)
+    await save_account(work, account)
+    return case.subject
+
+
+async def list_open_requests(work: UnitOfWork, caller: Caller) -> list[tuple[Account, CounterRequest]]:
+    """Return the open requests of the providers at which the caller may confirm requests, oldest first."""
+    offices = [grant.provider for grant in caller.grants if grant.role in CONFIRMING_ROLES and grant.provider]
+    rows = await work.store.pool.fetch(ACCOUNTS_WITH_REQUESTS_SQL, offices, work.now) if offices else []
+    await work.prefetch_events((), [row["stream"] for row in rows])
+    holders = [await work.load_aggregate(Account, row["stream"]) for row in rows]
+    found = [(a, request) for a in holders for request in a.list_open_requests(work.now) if request.office in offices]
+    return sorted(found, key=lambda pair: pair[1].until)
+
+
+def _build_request(work: UnitOfWork, acting: ActorContext, case: Case) -> CounterRequest:
+    until = work.now + PASSWORD_CODE_LIFETIME
+    return CounterRequest(uuid4(), case.application, case.registered.provider, acting.account, until)
+
+
+async def _load_case_and_account(
+    work: UnitOfWork, acting: ActorContext, application: UUID, command: DecideCounterRequest
+) -> tuple[Case, Account]:
+    case = await load_case(work, application)
+    provider, representative = case.registered.provider, get_representative(case)
+    if not any(acting.caller.has_role(role, provider=provider) for role in CONFIRMING_ROLES):
+        raise CallerLacksRoleInGovernmentOffice(role=Role.HEAD)
+    acting.set_actor_role(work, *CONFIRMING_ROLES, provider=provider)
+    holder = await accounts.load_account_by_id(work, case.person)
+    if command.request not in holder.counter_requests and representative and representative.account:
+        holder = await accounts.load_account_by_id(work, representative.account)
+    return case, holder
+
+
+async def _publish_code_given(work: UnitOfWork, case: Case, clerk: UUID, account: Account) -> None:
+    """Tell the applicant, in the case, which clerk issued a code and who received it."""
+    names = await accounts.find_account_holder_name(work, clerk), get_holder_name_in_case(case, account)
+    clerk_name, holder_name = (Personal(person=case.person, text=name or UNKNOWN_NAME_PLACEHOLDER) for name in names)
+    event = PasswordCodeGiven(happened_at=work.now, clerk=clerk_name, holder=holder_name)
+    work.record_integration_event(case.subject, event)
+
+
+def get_holder_name_in_case(case: Case, account: Account) -> str | None:
+    """Return the name of the applicant or representative as this case states it.
+
+    The account's own name may come from another provider, so a counter does not see it.
+    """
+    representative = get_representative(case)
+    if representative and representative.account == account.account:
+        return get_representative_name(case, representative)
+    return case.corrected_fields.get("applicant.name", case.registered.applicant.name.text)

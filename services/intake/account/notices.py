@@ -1,0 +1,88 @@
+"""Tell an account's holder about each code and each change of password, name or address.
+
+The notices are derived from the account's domain events when it is saved. Each is published as `AccountChanged`, with
+the e-mail addresses that were known before the change, so whoever changes an address cannot divert the warning.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from services.intake.account import accounts
+from services.intake.account.domain import Account, IdentifiedBy
+from shared.case.contacts import list_contacts_in_force
+from shared.case.loading import load_case
+from shared.contracts.counter_scope import CounterScope
+from shared.contracts.intake import AccountChanged, AccountChangeKind
+from shared.contracts.personal import Personal
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+
+MAX_LISTED_NOTICES = 50
+
+
+async def save_account(work: UnitOfWork, account: Account, office: str | None = None) -> None:
+    """Save the account and publish a notice of each change that its holder must know about.
+
+    `office` is the office that is responsible for the changes. The default is the actor's.
+    """
+    if kinds := list(_iter_change_kinds(account)):
+        addresses = await _find_known_addresses(work, account, await work.load_events(str(account.account)))
+        actor = None if work.actor.account == account.account else work.actor.account
+        official = await accounts.find_account_holder_name(work, actor)
+        for kind in kinds:
+            notice = AccountChanged(
+                happened_at=work.now,
+                change=kind,
+                official=Personal(person=account.account, text=official) if official else None,
+                office=office or (work.actor.provider if actor else None),
+                password=account.counter_scope.key if account.counter_scope else None,
+                emails=tuple(Personal(person=account.account, text=address) for address in addresses),
+                language=account.language,
+            )
+            work.record_integration_event(str(account.account), notice)
+    work.save_aggregate(account)
+
+
+async def list_notices(work: UnitOfWork, account: str, scope: CounterScope | None) -> list[AccountChanged]:
+    """Return the account's latest notices, newest first.
+
+    A password from a counter shows only the notices of its own offices and of its own lifetime.
+    """
+    rows = [row for row in await work.load_events(account) if row.type == AccountChanged.name()]
+    notices = (work.parse_event(AccountChanged, row) for row in sorted(rows, key=lambda row: -row.version))
+    visible = [n for n in notices if scope is None or n.password == scope.key or n.office in scope.offices]
+    return visible[:MAX_LISTED_NOTICES]
+
+
+def _iter_change_kinds(account: Account) -> Iterator[AccountChangeKind]:
+    for event in account.pending_events:
+        match event:
+            case Account.PasswordCodeIssued():
+                yield "code-issued"
+            case Account.CounterRequestMade(name=name):
+                yield "name-requested" if name else "code-requested"
+            case Account.PasswordSet(identified_by=identified_by):
+                yield "counter-password-set" if identified_by is IdentifiedBy.COUNTER else "password-set"
+            case Account.CounterPasswordVoided():
+                yield "password-voided"
+            case Account.OfficesAddedToPassword():
+                yield "office-added"
+            case Account.AccountHolderNameSet(name=name) if account.former_name not in (None, name):
+                yield "name-changed"
+            case Account.ContactDetailsSet(email=email) if account.former_email != email:
+                yield "address-changed"
+
+
+async def _find_known_addresses(work: UnitOfWork, account: Account, rows: Sequence[EventRow]) -> list[str]:
+    """Return the addresses at which the holder could be reached before the pending changes.
+
+    These are the account's newest address and the newest one that the holder gave after a full login. Without the
+    latter, the addresses in all of the holder's applications count too, because any one of them may be a clerk's.
+    """
+    contacts = list_contacts_in_force(work, rows)
+    own = [contact for contact, by_holder in contacts if by_holder and contact.counter_scope is None]
+    addresses = [contact.email.text for contact in (*own[-1:], *(contact for contact, _ in contacts[-1:]))]
+    new = {event.application for event in account.pending_events if isinstance(event, Account.ApplicationFiled)}
+    for application in () if own else [a for a in account.applications if a not in new]:
+        case = await load_case(work, application)
+        addresses += [case.registered.applicant.email.text, case.corrected_fields.get("applicant.email")]
+    return list(dict.fromkeys(filter(None, addresses)))

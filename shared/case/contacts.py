@@ -1,0 +1,34 @@
+"""Reads the e-mail addresses that were given for an account."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from pydantic_core import from_json
+
+from shared.contracts.intake import AccountChanged, ContactGiven
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+
+
+class AccountContact(NamedTuple):
+    """Contact details of an account. `by_holder` is false if somebody else, such as the operator, entered them."""
+
+    contact: ContactGiven
+    by_holder: bool
+
+
+def list_contacts_in_force(work: UnitOfWork, rows: Iterable[EventRow]) -> list[AccountContact]:
+    """Return the contact details among an account's events, oldest first.
+
+    Details that were entered with a password from a counter are left out once that password has been voided, because
+    the clerk may have entered them.
+    """
+    contacts: list[AccountContact] = []
+    for row in sorted(rows, key=lambda row: row.version):
+        if row.type == ContactGiven.name():
+            contact = work.parse_event(ContactGiven, row)
+            by_holder = contact.counter_scope is not None or from_json(row.meta).get("account") == row.subject
+            contacts.append(AccountContact(contact, by_holder))
+        elif row.type == AccountChanged.name() and work.parse_event(AccountChanged, row).change == "password-voided":
+            contacts = [entry for entry in contacts if entry.contact.counter_scope is None]
+    return contacts
