@@ -37,9 +37,16 @@ async def _render_account(
     """Render the account page. `form` holds rejected input, to fill the form in again."""
     me = await visit.api.get(MY_ACCOUNT_PATH)
     sessions = await visit.api.get(f"{INTAKE_API_PATH}/sessions")
+    security = await visit.api.get(f"{MY_ACCOUNT_PATH}/security")
     details = visit.describe_error(problem) if problem else None
     return visit.render_page(
-        "account.html", problem.status if problem else 200, me=me, sessions=sessions, problem=details, given=form or {}
+        "account.html",
+        problem.status if problem else 200,
+        me=me,
+        sessions=sessions,
+        security=security,
+        problem=details,
+        given=form or {},
     )
 
 

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Iterable
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from starlette.responses import Response
@@ -20,6 +20,8 @@ from services.portal.operator.system import system_status_page
 from services.portal.visit import PortalRequestContext
 
 ROWS_PER_PAGE = 30
+WARNING_PERIOD = timedelta(days=14)
+MAX_WARNINGS = 3
 NO_DEADLINE_SORT_KEY = "9999-01-01T00:00:00Z"
 TASK_URGENCY_BY_QUEUE_TAB = {"all": "", "overdue": "late", "today": "soon", "colleagues": None}
 """The tabs of the work queue, each with the urgency of the tasks that it shows."""
@@ -37,14 +39,31 @@ async def home_page(visit: PortalRequestContext) -> Response:
         return await START_PAGES[visit.start_page](visit)
     if visit.has_work_queue:
         return await _render_work_queue(visit)
-    applications, received, drafts = await asyncio.gather(
+    applications, received, drafts, security = await asyncio.gather(
         _fetch_own_applications(visit),
         visit.api.get("/api/cabinet/v1/received"),
         visit.api.get(f"{INTAKE_API_PATH}/drafts"),
+        visit.api.get(f"{INTAKE_API_PATH}/accounts/me/security"),
     )
     return visit.render_page(
-        "mine.html", received=received, drafts=drafts, rows=applications["items"], next=applications["next"]
+        "mine.html",
+        received=received,
+        drafts=drafts,
+        rows=applications["items"],
+        next=applications["next"],
+        limited_to=security["limited_to"],
+        warnings=_select_warnings(visit, security["notices"]),
     )
+
+
+def _select_warnings(visit: PortalRequestContext, notices: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the recent notices about the account that the holder may not expect: an official's acts and a voiding."""
+    return [
+        notice
+        for notice in notices
+        if (notice["official"] or notice["change"] == "password-voided")
+        and (visit.api.now is None or visit.api.now - datetime.fromisoformat(notice["at"]) < WARNING_PERIOD)
+    ][:MAX_WARNINGS]
 
 
 async def _render_work_queue(visit: PortalRequestContext) -> Response:
@@ -76,9 +95,16 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         next=queue["next"],
         sittings=coming,
         payers=payers or [],
+        counter_requests=counter_requests,
         switched_off=switched_off,
         applications=applications["items"],
     )
+
+
+async def _fetch_counter_requests(visit: PortalRequestContext) -> Any:
+    """Fetch colleagues' requests to change an account, which heads and clerks confirm."""
+    can_confirm = "head" in visit.roles or "chancellery" in visit.roles
+    return await visit.api.get(f"{INTAKE_API_PATH}/counter-requests") if can_confirm else []
 
 
 async def _fetch_own_applications(visit: PortalRequestContext) -> dict[str, Any]:

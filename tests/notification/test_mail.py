@@ -166,13 +166,13 @@ class TestApplicantEmail:
         await run_mail_round(harness, smtp)
         assert "office@example.kz" not in {mail["To"] for mail in smtp.accepted}
 
-    async def test_later_correction_at_the_counter_overrides_the_account_address(
+    async def test_later_correction_at_the_counter_does_not_override_the_account_address(
         self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer
     ) -> None:
         await give_contact(story, "new@example.kz", "en", hour=4)
         await story.correct_registration("applicant.email", "newer@example.kz")
         await run_mail_round(harness, smtp)
-        assert {(mail["To"], mail["Content-Language"]) for mail in smtp.accepted} == {("newer@example.kz", "en")}
+        assert {(mail["To"], mail["Content-Language"]) for mail in smtp.accepted} == {("new@example.kz", "en")}
 
     async def test_rejected_sender_is_retried_despite_a_permanent_code(
         self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer

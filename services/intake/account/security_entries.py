@@ -1,4 +1,4 @@
-"""Record changes of an account's roles, passwords and codes in the security log.
+"""Record changes of an account's roles, passwords, codes, name and address in the security log.
 
 The entries are derived from the domain events as they are saved, so no handler can forget one.
 """
@@ -25,5 +25,18 @@ def record_account_security_entry(event: DomainEvent, account: Account, work: Un
                 provider=work.actor.provider,
                 application=application,
             )
+        case Account.CounterPasswordVoided():
+            work.record_security_entry(SecurityEntryKind.PASSWORD_VOIDED, subject=account.account)
+        case Account.OfficesAddedToPassword(offices=offices):
+            work.record_security_entry(
+                SecurityEntryKind.PASSWORD_EXTENDED, subject=account.account, provider=offices[0]
+            )
+        case Account.CounterRequestMade(application=application, office=office, name=name):
+            kind = SecurityEntryKind.NAME_REQUESTED if name else SecurityEntryKind.CODE_REQUESTED
+            work.record_security_entry(kind, subject=account.account, provider=office, application=application)
+        case Account.AccountHolderNameSet(name=name) if account.former_name not in (None, name):
+            work.record_security_entry(SecurityEntryKind.NAME_CHANGED, subject=account.account)
+        case Account.ContactDetailsSet(email=email) if account.former_email != email:
+            work.record_security_entry(SecurityEntryKind.ADDRESS_CHANGED, subject=account.account)
         case Account.AccountHolderDataErased():
             work.record_security_entry(SecurityEntryKind.ACCOUNT_ERASED, subject=account.account)

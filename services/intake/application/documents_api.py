@@ -105,7 +105,9 @@ async def download_receipt(request: Request, application: UUID, caller: CallerAl
     """
     case = await load_case_with_access_check(request, application, caller)
     document = await _load_receipt(
-        request, case, await find_one_time_code_for_receipt(request, case) if is_counter_clerk(caller, case) else None
+        request,
+        case,
+        await find_one_time_code_for_receipt(request, case, caller) if is_counter_clerk(caller, case) else None,
     )
     return await issue_and_serve_pdf(request, document, build_document_location("receipt", application))
 

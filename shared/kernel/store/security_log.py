@@ -46,9 +46,14 @@ class SecurityEntryKind(StrEnum):
     ROLE_REVOKED = "role-revoked"
     SEAT_GRANTED = "seat-granted"
     SEAT_REVOKED = "seat-revoked"
+    CODE_REQUESTED = "code-requested"
     CODE_ISSUED = "code-issued"
     PASSWORD_SET = "password-set"  # noqa: S105 - not a password
     PASSWORD_VOIDED = "password-voided"  # noqa: S105 - not a password
+    PASSWORD_EXTENDED = "password-extended"  # noqa: S105 - not a password
+    NAME_REQUESTED = "name-requested"
+    NAME_CHANGED = "name-changed"
+    ADDRESS_CHANGED = "address-changed"
     SECOND_FACTOR_SET = "second-factor-set"
     SECOND_FACTOR_REMOVED = "second-factor-removed"
     POLICY_ON = "policy-on"

@@ -13,9 +13,14 @@ role-granted: {kk: Рөл берілді, ru: Выдана роль, en: Role gr
 role-revoked: {kk: Рөл қайтарып алынды, ru: Отозвана роль, en: Role revoked}
 seat-granted: {kk: Құрамға енгізілді, ru: Включение в состав, en: Seat granted}
 seat-revoked: {kk: Құрамнан шығарылды, ru: Исключение из состава, en: Seat removed}
+code-requested: {kk: Кодты растау сұралды, ru: Запрошено подтверждение кода, en: Confirmation of a code requested}
 code-issued: {kk: Бір реттік код берілді, ru: Выдан одноразовый код, en: One-time code issued}
 password-set: {kk: Құпиясөз орнатылды, ru: Установлен пароль, en: Password set}
 password-voided: {kk: Құпиясөздің күші жойылды, ru: Пароль аннулирован, en: Password voided}
+password-extended: {kk: Құпиясөзге мекеме қосылды, ru: К паролю добавлено учреждение, en: Office added to a password}
+name-requested: {kk: Аты-жөнді өзгерту сұралды, ru: Запрошена смена имени, en: Change of name requested}
+name-changed: {kk: Аты-жөн өзгертілді, ru: Изменено имя, en: Name changed}
+address-changed: {kk: Пошта мекенжайы өзгертілді, ru: Изменён адрес почты, en: E-mail address changed}
 second-factor-set: {kk: Екінші фактор қосылды, ru: Подключён второй фактор, en: Second factor set up}
 second-factor-removed: {kk: Екінші фактор өшірілді, ru: Отключён второй фактор, en: Second factor removed}
 policy-on: {kk: Саясат қосылды, ru: Политика включена, en: Policy switched on}

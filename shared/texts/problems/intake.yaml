@@ -96,9 +96,9 @@ account-erased:
 already-claimed:
   title: {kk: Жеке кабинет ашылып қойған, ru: Личный кабинет уже открыт, en: The personal cabinet is open already}
   fix:
-    kk: Құпиясөзіңізбен кіріңіз; ұмытсаңыз, кеңседен код сұраңыз.
-    ru: Войдите со своим паролем; если он забыт, попросите код в канцелярии.
-    en: Log in with your password; if you have forgotten it, ask for a code at the counter.
+    kk: Құпиясөзіңізбен кіріңіз. Осы өтінім кабинетте көрінбесе, кодты қазіргі құпиясөзіңізбен бірге енгізіңіз. Құпиясөзді білмесеңіз, кеңседен код сұраңыз.
+    ru: Войдите со своим паролем. Если этой заявки нет в кабинете, введите код вместе с нынешним паролем. Если пароля вы не знаете, попросите код в канцелярии.
+    en: Log in with your password. If this application is missing from the cabinet, enter the code together with your current password. If you don't know the password, ask for a code at the counter.
 cases-open:
   title: {kk: Бұл адамның аяқталмаған істері бар, ru: У этого лица есть незавершённые дела, en: This person has cases that haven't ended}
   detail: {kk: "Өтінімдер: {numbers}.", ru: "Заявки: {numbers}.", en: "Applications: {numbers}."}
