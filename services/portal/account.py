@@ -5,7 +5,7 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
 from services.portal.visit import PortalRequestContext
 
 MY_ACCOUNT_PATH = f"{INTAKE_API_PATH}/accounts/me"
@@ -37,7 +37,7 @@ async def _render_account(
     """Render the account page. `form` holds rejected input, to fill the form in again."""
     me = await visit.api.get(MY_ACCOUNT_PATH)
     sessions = await visit.api.get(f"{INTAKE_API_PATH}/sessions")
-    security = await visit.api.get(f"{MY_ACCOUNT_PATH}/security")
+    security = await fetch_account_security(visit)
     details = visit.describe_error(problem) if problem else None
     return visit.render_page(
         "account.html",
@@ -48,6 +48,12 @@ async def _render_account(
         problem=details,
         given=form or {},
     )
+
+
+async def fetch_account_security(visit: PortalRequestContext) -> dict[str, Any]:
+    """Fetch the limits of the user's login and the notices about the account."""
+    security = await none_if_forbidden_or_not_found(visit.api.get(f"{MY_ACCOUNT_PATH}/security"))
+    return security or {"limited_to": None, "notices": []}
 
 
 async def _change_contact_details(visit: PortalRequestContext, form: FormValues) -> None:

@@ -7,6 +7,7 @@ from typing import Any
 
 from starlette.responses import Response
 
+from services.portal.account import fetch_account_security
 from services.portal.api_client import INTAKE_API_PATH, none_if_forbidden_or_not_found
 from services.portal.catalogue import catalogue_page
 from services.portal.codes import is_new_installation
@@ -43,7 +44,7 @@ async def home_page(visit: PortalRequestContext) -> Response:
         _fetch_own_applications(visit),
         visit.api.get("/api/cabinet/v1/received"),
         visit.api.get(f"{INTAKE_API_PATH}/drafts"),
-        visit.api.get(f"{INTAKE_API_PATH}/accounts/me/security"),
+        fetch_account_security(visit),
     )
     return visit.render_page(
         "mine.html",
@@ -62,7 +63,7 @@ def _select_warnings(visit: PortalRequestContext, notices: list[dict[str, Any]])
         notice
         for notice in notices
         if (notice["official"] or notice["change"] == "password-voided")
-        and (visit.api.now is None or visit.api.now - datetime.fromisoformat(notice["at"]) < WARNING_PERIOD)
+        and (visit.api.now is None or datetime.fromisoformat(visit.api.now) - datetime.fromisoformat(notice["at"]) < WARNING_PERIOD)
     ][:MAX_WARNINGS]
 
 
@@ -70,7 +71,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
     query = visit.request.query_params
     part, cursor = query.get("part", ""), query.get("from")
     part = part if part in TASK_URGENCY_BY_QUEUE_TAB else "all"
-    queue, waiting, sittings, payers, applications, switched_off = await asyncio.gather(
+    queue, waiting, sittings, payers, applications, counter_requests, switched_off = await asyncio.gather(
         none_if_forbidden_or_not_found(
             visit.api.get("/api/notification/v1/work", part=part, cursor=cursor, limit=ROWS_PER_PAGE)
         ),
@@ -79,6 +80,7 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
         none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/sittings")),
         none_if_forbidden_or_not_found(visit.api.get(PAYMENTS_PATH)),
         _fetch_own_applications(visit),
+        _fetch_counter_requests(visit),
         fetch_recently_switched_off_policies(visit),
     )
     queue = queue or {"items": [], "next": None, "counts": dict.fromkeys(TASK_URGENCY_BY_QUEUE_TAB, 0)}
@@ -103,8 +105,9 @@ async def _render_work_queue(visit: PortalRequestContext) -> Response:
 
 async def _fetch_counter_requests(visit: PortalRequestContext) -> Any:
     """Fetch colleagues' requests to change an account, which heads and clerks confirm."""
-    can_confirm = "head" in visit.roles or "chancellery" in visit.roles
-    return await visit.api.get(f"{INTAKE_API_PATH}/counter-requests") if can_confirm else []
+    if "head" not in visit.roles and "chancellery" not in visit.roles:
+        return None
+    return await none_if_forbidden_or_not_found(visit.api.get(f"{INTAKE_API_PATH}/counter-requests"))
 
 
 async def _fetch_own_applications(visit: PortalRequestContext) -> dict[str, Any]:

@@ -54,6 +54,7 @@ async def list_notices(work: UnitOfWork, account: str, scope: CounterScope | Non
 
 
 def _iter_change_kinds(account: Account) -> Iterator[AccountChangeKind]:
+    is_new = any(isinstance(event, Account.AccountOpened) for event in account.pending_events)
     for event in account.pending_events:
         match event:
             case Account.PasswordCodeIssued():
@@ -68,7 +69,7 @@ def _iter_change_kinds(account: Account) -> Iterator[AccountChangeKind]:
                 yield "office-added"
             case Account.AccountHolderNameSet(name=name) if account.former_name not in (None, name):
                 yield "name-changed"
-            case Account.ContactDetailsSet(email=email) if account.former_email != email:
+            case Account.ContactDetailsSet(email=email) if account.former_email != email and not is_new:
                 yield "address-changed"
 
 

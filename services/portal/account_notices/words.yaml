@@ -24,5 +24,5 @@ code-unconfirmed:
   ru: Этим кабинетом пользуются и в других местах. С нынешним паролем код можно ввести сразу. Выбрать новый пароль можно только после того, как код подтвердит руководитель или другой сотрудник канцелярии.
   en: This account is in use elsewhere too. The code works at once together with the current password. A new password can be chosen only after the head or another clerk has confirmed the code.
 counter-requests: {kk: "Растауыңызды күтіп тұр", ru: "Ждут вашего подтверждения", en: "Waiting for your confirmation"}
-counter-request-password: {kk: "Кабинет кодын растау", ru: "Подтвердить код для кабинета", en: "Confirm the code for the cabinet"}
-counter-request-name: {kk: "Кабинеттегі жаңа аты-жөнді растау", ru: "Подтвердить новое имя в кабинете", en: "Confirm the account's new name"}
+confirm-code: {kk: "Кабинет кодын растау", ru: "Подтвердить код для кабинета", en: "Confirm the code for the cabinet"}
+confirm-account-name: {kk: "Кабинеттегі жаңа аты-жөнді растау", ru: "Подтвердить новое имя в кабинете", en: "Confirm the account's new name"}
