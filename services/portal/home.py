@@ -59,11 +59,15 @@ async def home_page(visit: PortalRequestContext) -> Response:
 
 def _select_warnings(visit: PortalRequestContext, notices: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Return the recent notices about the account that the holder may not expect: an official's acts and a voiding."""
+    since = datetime.fromisoformat(visit.api.now) - WARNING_PERIOD if visit.api.now else None
     return [
         notice
         for notice in notices
         if (notice["official"] or notice["change"] == "password-voided")
-        and (visit.api.now is None or datetime.fromisoformat(visit.api.now) - datetime.fromisoformat(notice["at"]) < WARNING_PERIOD)
+        and (
+            visit.api.now is None
+            or datetime.fromisoformat(visit.api.now) - datetime.fromisoformat(notice["at"]) < WARNING_PERIOD
+        )
     ][:MAX_WARNINGS]
 
 

@@ -153,7 +153,11 @@ class TestPublishingOfficialNames:
             await counter.node.store.read_stream(f"intake:{account}"),
             await counter.node.vault.load_keys([UUID(account)]),
         )
-        return [OfficialNamed.model_validate_json(row.data, context=keys).called.text for row in rows]
+        return [
+            OfficialNamed.model_validate_json(row.data, context=keys).called.text
+            for row in rows
+            if row.type == OfficialNamed.name()
+        ]
 
     async def open_named_account(self, counter: IntakeClient, name: str, *grants: dict[str, str]) -> str:
         body = {"number": IIN, "name": name, "grants": grants}

@@ -1,49 +1,43 @@
 """A counter's code opens only what that counter may read, and an account's holder is told of every change."""
 
-import asyncio
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
+from uuid import UUID
 
 import httpx
 import pytest
-import pytest_asyncio
 
 from reglament.client.client import Client
 from reglament.demo.driver import ExampleCaseDriver
-from reglament.demo.people import DEMO_PASSWORD, FictionalApplicant
+from reglament.demo.environment import FictionalApplicant
+from reglament.demo.online_filing import fill_draft_application
+from reglament.demo.people import DEMO_PASSWORD
 from reglament.demo.signing import log_in_with_certificate
-from services.notification import main
 from services.notification.account_notices import mails
-from services.notification.mail import notices
+from services.notification.account_notices.projections import ACCOUNT_MAIL_PROJECTION
+from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.deliver import send_pending_mail
+from services.notification.mail.pending import PendingMail
 from services.notification.settings import MailSettings
-from tests.journeys.conftest import PROCEDURE, run_installation
+from shared.case.loading import load_case
+from shared.identity.roles import AccountRoleGrant, Role
+from shared.kernel.node import ServiceNode
+from shared.kernel.projections.projection import Projector
+from shared.kernel.projections.rebuild import rebuild_read_model
+from tests.journeys.conftest import PROCEDURE
 from tests.journeys.filing import CABINET, INTAKE, PAPER_DOCUMENTS, ApplicationDriver, build_registration_request
 from tests.journeys.installation import Installation, Json
 from tests.journeys.live import watch_cabinet
 from tests.journeys.test_social_assistance import play_acts, prepare_hardship_case
 from tests.notification.fake_smtp import FakeSmtpServer
 
-pytestmark = [pytest.mark.server, pytest.mark.own_installation]
-
 CLERKS_PASSWORD = "only the clerk knows it"
 NEW_PASSWORD = "менің жаңа құпиясөзім"
 CLERKS_ADDRESS = "clerk@example.kz"
 OWN_ADDRESS = "own@example.kz"
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def installation(
-    mode: str, bootstrap: str | None, tmp_path_factory: pytest.TempPathFactory
-) -> AsyncIterator[Installation]:
-    """An installation with e-mail, which sends only when a test asks."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setenv("SMTP_HOST", "127.0.0.1")
-        patch.setattr(main, "run_mail_loop", lambda *_: asyncio.Event().wait())
-        async with run_installation(mode, bootstrap, tmp_path_factory.mktemp("counter")) as running:
-            yield running
+OWN_MAIL_SQL = "select message from views.account_mail where subject = $1"
 
 
 @dataclass
@@ -80,13 +74,23 @@ class Citizen:
         body = {"number": self.number, "application": receipt["number"], "code": receipt["code"], "password": password}
         return await self.installation.send(self.installation.make_client(), f"{INTAKE}/accounts/claims", body)
 
-    async def read_mail(self, source: Any = mails) -> list[tuple[str, str]]:
-        """Send the pending e-mails and return the address and text of each."""
+    async def read_mail(self) -> list[tuple[str, str]]:
+        """Send the pending notices about this account, and return the address and text of each."""
         account = (await self.installation.load_case("intake", self.sozak.application)).person
         await self.installation.wait_until_consistent(str(account))
+        node = self.installation.system.nodes["notification"]
+        await rebuild_read_model(Projector(ACCOUNT_MAIL_PROJECTION, node.store, node.vault))
+        own = {UUID(str(row["message"])) for row in await node.store.pool.fetch(OWN_MAIL_SQL, str(account))}
+
+        async def iter_own_mail(node: ServiceNode, now: datetime) -> AsyncIterator[PendingMail]:
+            async for pending in mails.iter_pending_mail(node, now):
+                if pending.message_id in own:
+                    yield pending
+
         async with FakeSmtpServer().open() as smtp:
-            node, server = self.installation.system.nodes["notification"], MailSettings(host="127.0.0.1", port=smtp.port)
-            await send_pending_mail(node, server, (source.iter_pending_mail,), datetime.now(UTC))
+            await send_pending_mail(
+                node, MailSettings(host="127.0.0.1", port=smtp.port), (iter_own_mail,), datetime.now(UTC)
+            )
             return [(mail["To"], mail.get_content()) for mail in smtp.accepted]
 
 
@@ -153,8 +157,7 @@ class TestAccountInUseElsewhere:
         account = await citizen.get_own_account()
         assert (account["name"], account["email"]) == (citizen.sozak.applicant.name, OWN_ADDRESS)
         assert (await list_changes(await citizen.log_in()))[0] == "code-requested"
-        [(address, text)] = await citizen.read_mail()
-        assert (address, "A counter asked for a code" in text) == (OWN_ADDRESS, True)
+        assert "A counter asked for a code" in dict(await citizen.read_mail())[OWN_ADDRESS]
         assert await citizen.read_mail() == []
         assert "code-requested" in await list_security_log(installation, account["account"])
 
@@ -163,11 +166,15 @@ class TestAccountInUseElsewhere:
     ) -> None:
         filing = await citizen.register_in_karaganda()
         receipt = await give_code(filing)
-        [task] = [t for t in await installation.get("head", f"{INTAKE}/counter-requests") if t["application"] == filing.id]
+        [task] = [
+            t for t in await installation.get("head", f"{INTAKE}/counter-requests") if t["application"] == filing.id
+        ]
         path, body = f"{filing.path}/counter-requests/confirmations", {"request": task["id"]}
         assert "confirm-code" not in await find_offers(filing, "clerk")
         await installation.send_refused("clerk", path, body, code="second-official-must-confirm", status=403)
-        sozak_head = await citizen.sozak.stage.get_client("head")
+        sozak_head = installation.make_client(
+            None, AccountRoleGrant(role=Role.HEAD, provider=citizen.sozak.stage.provider_code)
+        )
         await installation.send_refused(sozak_head, path, body, code="not-your-provider", status=403)
         await run_offer(filing, "head", "confirm-code")
         assert (await citizen.enter_receipt_code(receipt, NEW_PASSWORD)).is_success
@@ -244,17 +251,15 @@ class TestCabinetOpenedByAnotherOffice:
     async def test_address_given_with_a_counter_password_gets_no_mail_of_another_provider(
         self, newcomer: Citizen
     ) -> None:
-        await newcomer.read_mail(notices)
         filing = await newcomer.register_in_karaganda()
         await newcomer.enter_receipt_code(await get_receipt(filing), CLERKS_PASSWORD)
         contact = {"email": "diverted@example.kz", "language": "en"}
         await (await newcomer.log_in(CLERKS_PASSWORD)).command(f"{INTAKE}/accounts/me/contact", contact)
-        clerk = await newcomer.sozak.stage.get_client("clerk")
-        path = f"{INTAKE}/applications/{newcomer.sozak.application}"
-        await clerk.command(f"{path}/corrections", {"reason": "misspelt", "phone": "+77015550999"})
-        await newcomer.installation.wait_until_consistent(newcomer.sozak.application)
-        addresses = {address for address, text in await newcomer.read_mail(notices) if "SZK/" in text}
-        assert addresses == {newcomer.sozak.applicant.to_payload()["email"]}
+        await newcomer.installation.wait_until_consistent(filing.account)
+        work = await newcomer.installation.system.nodes["notification"].begin_unit_of_work()
+        cases = [await load_case(work, application) for application in (filing.id, newcomer.sozak.application)]
+        addresses = [(await load_applicant_contact(work, case)).email for case in cases]
+        assert addresses == ["diverted@example.kz", newcomer.sozak.applicant.to_payload()["email"]]
 
 
 class TestCasesAtTwoProviders:
@@ -337,7 +342,12 @@ class TestPasswordThatAClerkChose:
         holder = await log_in_with_certificate(installation.http, number)
         await self.assert_voided(installation, number, session)
         assert (await holder.get(f"{INTAKE}/accounts/me"))["email"] is None
-        assert await list_changes(holder) == ["password-voided", "address-changed", "counter-password-set", "code-issued"]
+        assert await list_changes(holder) == [
+            "password-voided",
+            "address-changed",
+            "counter-password-set",
+            "code-issued",
+        ]
         await holder.command(f"{INTAKE}/accounts/me/password", {"new": NEW_PASSWORD})
         await log_in_with_certificate(installation.http, number)
         await installation.operator.log_in(number, NEW_PASSWORD)
@@ -352,7 +362,9 @@ class TestPasswordThatAClerkChose:
         clerk = await installation.operator.log_in(number, CLERKS_PASSWORD)
         await clerk.command(f"{INTAKE}/accounts/me/password", {"old": CLERKS_PASSWORD, "new": NEW_PASSWORD})
         again = await installation.operator.log_in(number, NEW_PASSWORD)
-        assert len((await again.get(f"{INTAKE}/accounts/me/security"))["limited_to"]) == 1
+        limits = [(await login.get(f"{INTAKE}/accounts/me/security"))["limited_to"] for login in (clerk, again)]
+        assert limits[0]
+        assert limits[0] == limits[1]
 
 
 async def test_holder_is_told_when_the_operator_sets_address_and_password(

@@ -217,3 +217,15 @@ async def test_audit_search_forms_use_post():
     api, _ = stub_api()
     text = (await portal_browser(api, session=fake_token(role="auditor")).get("/audit")).text
     assert text.count("<form") == text.count('method="post"') == 3  # an application, a person, to log out
+
+
+async def test_people_page_lists_a_person_with_roles_with_and_without_a_place():
+    roles = [
+        {"role": "head", "role_name": "руководитель", "place": "Созак"},
+        {"role": "operator", "role_name": "оператор", "place": None},
+        {"role": "auditor", "role_name": "аудитор", "place": None},
+    ]
+    people = {"items": [{"account": ACCOUNT, "name": "Ерлан", "offices": roles, "has_password": True}], "next": None}
+    api, _ = stub_api(accounts=people, posts=[], commands=[])
+    response = await portal_browser(api, session=fake_token(role="operator")).get("/people")
+    assert "Оператор, аудитор; Руководитель (Созак)" in " ".join(response.text.split()).replace(" ;", ";")

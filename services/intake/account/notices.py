@@ -76,12 +76,13 @@ def _iter_change_kinds(account: Account) -> Iterator[AccountChangeKind]:
 async def _find_known_addresses(work: UnitOfWork, account: Account, rows: Sequence[EventRow]) -> list[str]:
     """Return the addresses at which the holder could be reached before the pending changes.
 
-    These are the account's newest address and the newest one that the holder gave after a full login. Without the
-    latter, the addresses in all of the holder's applications count too, because any one of them may be a clerk's.
+    These are the account's newest address, the newest that the holder gave, and the newest that the holder gave after a
+    full login. Without the last, the addresses in all the applications count too, because any one may be a clerk's.
     """
     contacts = list_contacts_in_force(work, rows)
-    own = [contact for contact, by_holder in contacts if by_holder and contact.counter_scope is None]
-    addresses = [contact.email.text for contact in (*own[-1:], *(contact for contact, _ in contacts[-1:]))]
+    by_holder = [entry for entry in contacts if entry.by_holder]
+    own = [entry for entry in by_holder if entry.contact.counter_scope is None]
+    addresses = [entry.contact.email.text for entry in (*own[-1:], *by_holder[-1:], *contacts[-1:])]
     new = {event.application for event in account.pending_events if isinstance(event, Account.ApplicationFiled)}
     for application in () if own else [a for a in account.applications if a not in new]:
         case = await load_case(work, application)
