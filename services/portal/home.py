@@ -64,10 +64,7 @@ def _select_warnings(visit: PortalRequestContext, notices: list[dict[str, Any]])
         notice
         for notice in notices
         if (notice["official"] or notice["change"] == "password-voided")
-        and (
-            visit.api.now is None
-            or datetime.fromisoformat(visit.api.now) - datetime.fromisoformat(notice["at"]) < WARNING_PERIOD
-        )
+        and (since is None or datetime.fromisoformat(notice["at"]) > since)
     ][:MAX_WARNINGS]
 
 

@@ -8,7 +8,7 @@ data is erased and they apply again, they get a new person id.
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from eventsourcing.domain import event
 
@@ -193,6 +193,7 @@ class Account(Aggregate):
         self.represented_applications: tuple[UUID, ...] = ()
         self.list_part_by_application: dict[UUID, int] = {}
         self.credential: UUID | None = None
+        self.passwordless_credential = account
         self.identified_by: IdentifiedBy | None = None
         self.counter_scope: CounterScope | None = None
         self.used_receipts: tuple[UUID, ...] = ()
@@ -484,6 +485,7 @@ class Account(Aggregate):
 
     @event(CounterPasswordVoided)
     def _apply_counter_password_voided(self) -> None:
+        self.passwordless_credential = uuid5(self.passwordless_credential, "voided")  # no earlier session comes back
         self.credential = self.identified_by = self.counter_scope = None
         self.email, self.email_scope = self.unlimited_email, None
 

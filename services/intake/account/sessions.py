@@ -187,6 +187,6 @@ def _active_session_params(account: Account) -> tuple[UUID, UUID | None, timedel
 def _get_current_credential_id(account: Account) -> UUID | None:
     """Return the credential id to which the account's sessions are bound, or None if the account is erased.
 
-    This is the id of the password hash. If the holder logs in by certificate and has no password, it is the account id.
+    This is the id of the password hash. Without a password, it is an id that changes whenever a password is voided.
     """
-    return None if account.erased else account.credential or account.account
+    return None if account.erased else account.credential or account.passwordless_credential
