@@ -81,6 +81,8 @@ intake:
   POST /accounts/claims: public
   POST /accounts/passwords: public
   GET /accounts/me: logged-in
+  GET /accounts/me/security: logged-in
+  GET /counter-requests: clerk* head*
   POST /accounts/me/contact: logged-in
   POST /accounts/me/password: logged-in
   POST /accounts/first-codes: clerk*
@@ -165,6 +167,8 @@ intake:
   POST /applications/{application}/withdrawal: applicant clerk clerk@settlement
   POST /applications/{application}/corrections: clerk clerk@settlement
   POST /applications/{application}/password-code: clerk clerk@settlement
+  POST /applications/{application}/counter-requests/confirmations: clerk head
+  POST /applications/{application}/counter-requests/refusals: clerk head
   POST /applications/{application}/representative: clerk clerk@settlement
 
   GET /applications/{application}/people: applicant officials auditor

@@ -6,8 +6,8 @@ from uuid import UUID
 
 from services.intake.account import accounts, draft_store
 from services.intake.account.domain import Account
-from services.intake.application import counter, household, payment, submission
 from services.intake.account.handlers import require_current_password
+from services.intake.application import counter, household, payment, submission
 from services.intake.application.commands import RegisterApplication
 from services.intake.application.project import check_form_answers
 from services.intake.application.refusals import ApplicantNotEligible, SubmissionChannelNotAllowed
