@@ -53,7 +53,7 @@ async def _render_account(
 async def fetch_account_security(visit: PortalRequestContext) -> dict[str, Any]:
     """Fetch the limits of the user's login and the notices about the account."""
     security = await none_if_forbidden_or_not_found(visit.api.get(f"{MY_ACCOUNT_PATH}/security"))
-    return security or {"limited_to": None, "notices": []}
+    return security or {"limited_to": None, "by_certificate": False, "notices": []}
 
 
 async def _change_contact_details(visit: PortalRequestContext, form: FormValues) -> None:

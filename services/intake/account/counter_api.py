@@ -1,21 +1,20 @@
 """REST routes for clerks' requests to change an account, and for the notices that an account's holder gets."""
 
 from collections.abc import Iterator
-from typing import Annotated, Literal
+from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Depends, Request
-from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller
-from services.intake.account import accounts, counter, notices
+from services.intake.account import accounts, counter, notices, sessions
 from services.intake.account.commands import DecideCounterRequest
 from services.intake.account.domain import Account, CounterRequest
-from services.intake.staff.posts import build_provider_and_office_titles
+from services.intake.account.schemas import AccountNoticeListItem, AccountSecurityResponse, CounterRequestListItem
 from shared.case.case import Case
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
-from shared.contracts.intake import AccountChangeKind
+from shared.case.providers import build_provider_and_office_titles
 from shared.identity.tokens import Caller
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.texts import get_display_name_for_code
@@ -31,36 +30,6 @@ ConfirmingCommandRequest = Annotated[CommandRequest, command_request_for_roles(*
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
 
 
-class CounterRequestListItem(BaseModel):
-    """A colleague's request to change an account that is in use elsewhere. It waits for the caller's decision."""
-
-    id: UUID
-    change: Literal["password", "name"]
-    application: UUID
-    number: str = Field(description="The application's number", examples=["KRG/2019/000001"])
-    clerk: str | None = Field(description="The name of the clerk who asked")
-    until: AwareDatetime = Field(description="When the request lapses")
-
-
-class AccountNoticeListItem(BaseModel):
-    """A code that was issued for the caller's account, or a change of its password, name or address."""
-
-    change: AccountChangeKind
-    text: str
-    at: AwareDatetime
-    official: str | None = Field(description="The name of the official who did it, if an official did")
-    office: str | None = Field(description="The title of the office that is responsible, if any")
-
-
-class AccountSecurityResponse(BaseModel):
-    """What the caller's login opens, and what has happened to the account."""
-
-    limited_to: list[str] | None = Field(
-        description="If the password came from a counter: the titles of the offices whose cases it opens"
-    )
-    notices: list[AccountNoticeListItem] = Field(description="Newest first")
-
-
 @router.get("/accounts/me/security", summary="Get the limits of the caller's login and the notices about the account")
 async def get_my_account_security(
     request: Request, caller: AnyCaller, language: RequestLanguage
@@ -73,6 +42,7 @@ async def get_my_account_security(
 
     return AccountSecurityResponse(
         limited_to=None if scope is None else [get_office_title(office) for office in scope.offices],
+        by_certificate=await sessions.is_opened_by_certificate(work.store.pool, caller.session),
         notices=[
             AccountNoticeListItem(
                 change=notice.change,

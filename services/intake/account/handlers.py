@@ -181,19 +181,24 @@ async def create_first_operator(
 async def change_password(work: UnitOfWork, acting: ActorContext, command: ChangePassword) -> str:
     """Change the caller's password and end all their other sessions. Raise OldPasswordWrong or LoginSessionNoLongerValid.
 
-    An applicant who logged in by certificate may set a first password this way, for example to log in on a phone. An
-    official needs a code from the operator for the first password.
+    A user who logged in by certificate needs no old password. A password from a counter keeps its limits.
     """
-    aggregate = await accounts.load_account_by_id(work, acting.account)
+    aggregate, pool, session = (
+        await accounts.load_account_by_id(work, acting.account),
+        work.store.pool,
+        acting.caller.session,
+    )
     require_current_password(aggregate, acting.caller.counter_scope)
-    if (aggregate.credential or aggregate.official_roles) and not await is_password_correct(
-        work, aggregate, command.old
-    ):
+    has_only_certificate = aggregate.credential is None and not aggregate.official_roles
+    if has_only_certificate or await sessions.is_opened_by_certificate(pool, session):
+        if session not in await sessions.fetch_active_session_ids(pool, aggregate):  # a token can outlive its session
+            raise LoginSessionNoLongerValid
+        identified_by: IdentifiedBy | None = IdentifiedBy.CERTIFICATE
+    elif await is_password_correct(work, aggregate, command.old):
+        identified_by = aggregate.identified_by
+    else:
         raise OldPasswordWrong
-    if not aggregate.credential:  # the session is the only proof of identity, and a token can outlive its session
-        await sessions.fetch_account_id(work.store.pool, acting.caller.session)
     reject_guessable_password(command.new, "/new")
-    identified_by = aggregate.identified_by if aggregate.credential else IdentifiedBy.CERTIFICATE
     await store_password(work, aggregate, command.new, identified_by, aggregate.counter_scope, "/new")
     await sessions.keep_session_after_password_change(
         work.store.pool, aggregate.account, acting.caller.session, aggregate.credential

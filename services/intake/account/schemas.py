@@ -1,12 +1,14 @@
 """Response schemas for accounts and sessions."""
 
 from collections.abc import Iterable
+from typing import Literal
 from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.account.domain import Account
 from shared.contracts.counter_scope import CounterScope
+from shared.contracts.intake import AccountChangeKind
 from shared.contracts.schema_names import published_as
 from shared.identity.roles import AccountRoleGrant
 from shared.texts.languages import Language
@@ -97,6 +99,37 @@ class AccountSelectOption(BaseModel):
 
     const: str = Field(description="The account", examples=["0f8fad5b-d9cb-469f-a165-70867728950e"])
     title: str = Field(examples=["Ерлан Сағатов"])
+
+
+class CounterRequestListItem(BaseModel):
+    """A colleague's request to change an account that is in use elsewhere. It waits for the caller's decision."""
+
+    id: UUID
+    change: Literal["password", "name"]
+    application: UUID
+    number: str = Field(description="The application's number", examples=["KRG/2019/000001"])
+    clerk: str | None = Field(description="The name of the clerk who asked")
+    until: AwareDatetime = Field(description="When the request lapses")
+
+
+class AccountNoticeListItem(BaseModel):
+    """A code that was issued for the caller's account, or a change of its password, name or address."""
+
+    change: AccountChangeKind
+    text: str
+    at: AwareDatetime
+    official: str | None = Field(description="The name of the official who did it, if an official did")
+    office: str | None = Field(description="The title of the office that is responsible, if any")
+
+
+class AccountSecurityResponse(BaseModel):
+    """What the caller's login opens, and what has happened to the account."""
+
+    limited_to: list[str] | None = Field(
+        description="If the password came from a counter: the titles of the offices whose cases it opens"
+    )
+    by_certificate: bool = Field(description="The caller logged in by certificate, so a new password needs no old one")
+    notices: list[AccountNoticeListItem] = Field(description="Newest first")
 
 
 def build_account_response(

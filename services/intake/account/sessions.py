@@ -97,6 +97,10 @@ async def is_opened_by_password_alone(pool: DbPool, session: UUID) -> bool:
     return bool(await pool.fetchval(SELECT_SESSION_WAY_SQL, session) == LoginWay.PASSWORD)
 
 
+async def is_opened_by_certificate(pool: DbPool, session: UUID | None) -> bool:
+    return bool(await pool.fetchval(SELECT_SESSION_WAY_SQL, session) == LoginWay.CERTIFICATE)
+
+
 async def renew_session(pool: DbPool, account: Account, session: UUID, renewal_count: int) -> None:
     """Record that a login session's refresh token was used, by advancing the session's renewal count.
 
