@@ -42,7 +42,7 @@ async def get_my_account_security(
 
     return AccountSecurityResponse(
         limited_to=None if scope is None else [get_office_title(office) for office in scope.offices],
-        by_certificate=await sessions.is_opened_by_certificate(work.store.pool, caller.session),
+        by_certificate=await sessions.can_skip_old_password(work.store.pool, caller.session),
         notices=[
             AccountNoticeListItem(
                 change=notice.change,

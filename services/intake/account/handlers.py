@@ -181,7 +181,8 @@ async def create_first_operator(
 async def change_password(work: UnitOfWork, acting: ActorContext, command: ChangePassword) -> str:
     """Change the caller's password and end all their other sessions. Raise OldPasswordWrong or LoginSessionNoLongerValid.
 
-    A user who logged in by certificate needs no old password. A password from a counter keeps its limits.
+    An applicant who logged in by certificate may set a first password this way. An official needs a code from the operator
+    for the first password. A recent login by certificate stands in for the old password. A counter's password keeps its limits.
     """
     aggregate, pool, session = (
         await accounts.load_account_by_id(work, acting.account),
@@ -190,7 +191,7 @@ async def change_password(work: UnitOfWork, acting: ActorContext, command: Chang
     )
     require_current_password(aggregate, acting.caller.counter_scope)
     has_only_certificate = aggregate.credential is None and not aggregate.official_roles
-    if has_only_certificate or await sessions.is_opened_by_certificate(pool, session):
+    if has_only_certificate or (aggregate.credential and await sessions.can_skip_old_password(pool, session)):
         if session not in await sessions.fetch_active_session_ids(pool, aggregate):  # a token can outlive its session
             raise LoginSessionNoLongerValid
         identified_by: IdentifiedBy | None = IdentifiedBy.CERTIFICATE

@@ -128,7 +128,7 @@ class AccountSecurityResponse(BaseModel):
     limited_to: list[str] | None = Field(
         description="If the password came from a counter: the titles of the offices whose cases it opens"
     )
-    by_certificate: bool = Field(description="The caller logged in by certificate, so a new password needs no old one")
+    by_certificate: bool = Field(description="This login by certificate may choose a password without the old one")
     notices: list[AccountNoticeListItem] = Field(description="Newest first")
 
 

@@ -29,6 +29,8 @@ from shared.texts.languages import Language
 APPLICANT_SESSION_TIMEOUTS = timedelta(days=30), timedelta(days=7)
 OFFICIAL_SESSION_TIMEOUTS = timedelta(hours=12), timedelta(hours=12)
 """The maximum lifetime and the maximum idle time of an official's login session."""
+FRESH_LOGIN_PERIOD = timedelta(minutes=15)
+"""How long after a login by certificate the user can replace a password without knowing it."""
 MAX_SESSIONS_PER_ACCOUNT = 50
 """The most login sessions that one account can have. One more login ends the least recently used session."""
 
@@ -39,6 +41,9 @@ DELETE_EXCESS_SESSIONS_SQL = (
 INSERT_SESSION_SQL = """insert into sessions(id, account, credentials, device, browser, way)
   values(gen_random_uuid(), $1, array[$2::uuid], $3, $4, $5) returning id"""
 SELECT_SESSION_WAY_SQL = "select way from sessions where id = $1"
+SELECT_WAY_OF_FRESH_SESSION_SQL = (
+    f"{SELECT_SESSION_WAY_SQL} and cardinality(credentials) = 1 and since > now() - $2::interval"
+)
 SELECT_SESSION_ACCOUNT_SQL = "select account from sessions where id = $1"
 SESSION_IS_ACTIVE_SQL = (
     "account = $1 and $2 = any(credentials) and since > now() - $3::interval and used > now() - $4::interval"
@@ -97,8 +102,14 @@ async def is_opened_by_password_alone(pool: DbPool, session: UUID) -> bool:
     return bool(await pool.fetchval(SELECT_SESSION_WAY_SQL, session) == LoginWay.PASSWORD)
 
 
-async def is_opened_by_certificate(pool: DbPool, session: UUID | None) -> bool:
-    return bool(await pool.fetchval(SELECT_SESSION_WAY_SQL, session) == LoginWay.CERTIFICATE)
+async def can_skip_old_password(pool: DbPool, session: UUID | None) -> bool:
+    """Return whether the session was opened by certificate just now, and has not chosen a password since.
+
+    An older session is not enough, because somebody else may have found it open.
+    """
+    return bool(
+        await pool.fetchval(SELECT_WAY_OF_FRESH_SESSION_SQL, session, FRESH_LOGIN_PERIOD) == LoginWay.CERTIFICATE
+    )
 
 
 async def renew_session(pool: DbPool, account: Account, session: UUID, renewal_count: int) -> None:
