@@ -13,7 +13,6 @@ from services.commission.payment.entitlement_available_commands import offer_ent
 from services.commission.people.available_commands import offer_recipient_list_commands
 from services.commission.projections import get_scheduled_sitting, query_commission_case_entries
 from services.commission.result.available_commands import offer_result_document_commands
-from services.commission.result.domain import ResultDocuments, result_stream_id
 from services.commission.sitting.agenda_available_commands import offer_agenda_commands, offer_convene_command
 from services.commission.sitting.available_commands import (
     offer_agenda_item_corrections,
@@ -39,9 +38,7 @@ async def offer_application_commands(
         offers += await offer_sitting_commands(work, sitting, caller, language, sitting.items[case.application])
     if contract := await work.find_aggregate(GrantContract, contract_stream_id(case.application)):
         offers += offer_contract_commands(contract, caller)
-    offers += offer_result_document_commands(
-        case, await work.find_aggregate(ResultDocuments, result_stream_id(case.application))
-    )
+    offers += [offer async for offer in offer_result_document_commands(work, case, language)]
     offers += await offer_recipient_list_commands(work, case)
     offers += await _offer_decision_and_benefit_commands(work, case, language)
     offers += list_time_limit_commands(case, language)

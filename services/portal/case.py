@@ -13,11 +13,12 @@ from services.portal.visit import PortalRequestContext
 async def case_page(visit: PortalRequestContext) -> Response:
     """Show an application with its current step, the user's available commands and all steps of the procedure."""
     application, after = visit.request.path_params["application"], visit.request.query_params.get("after")
-    state, commands, opinions, papers = await asyncio.gather(
+    state, commands, opinions, papers, channels = await asyncio.gather(
         fetch_case_state(visit, application, after),
         fetch_case_commands(visit, application, after),
         fetch_expert_opinions(visit, application),
         fetch_case_documents(visit, application),
+        _fetch_notice_channels(visit, application),
     )
     barred = [c for c in commands if c["blocked"] and c["blocked"].get("barred")]
     commands = [c for c in commands if c not in barred]
@@ -32,7 +33,14 @@ async def case_page(visit: PortalRequestContext) -> Response:
         opinions=opinions,
         contract=contract,
         papers=papers,
+        channels=channels,
     )
+
+
+async def _fetch_notice_channels(visit: PortalRequestContext, application: str) -> Any:
+    """Return the channels through which messages reach the applicant, or None if the user may not know them."""
+    api = "notification" if visit.handles_cases else "cabinet"
+    return await _none_if_unavailable(visit.api.get(f"/api/{api}/v1/applications/{application}/channels"))
 
 
 async def _fetch_signed_contract(visit: PortalRequestContext, state: dict[str, Any]) -> Any:

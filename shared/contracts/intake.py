@@ -162,12 +162,14 @@ class PolicySet(PublicFact):
     """The operator switched a policy on or off for a service provider.
 
     The event's `subject` is `policies`. `policy` is a name such as `four-eyes`; later releases may add others. A policy
-    that was never set is off.
+    that was never set is off. `notify` holds the accounts of the provider's heads and of the auditors if the policy
+    went off.
     """
 
     provider: str
     policy: str
     on: bool
+    notify: tuple[UUID, ...] = ()
 
 
 class CalendarPublished(PublicFact):
@@ -395,6 +397,16 @@ class AccountChanged(PublicFact):
     password: UUID | None = None
     emails: tuple[Personal, ...] = ()
     language: Language
+
+
+class CabinetAccessChanged(PublicFact):
+    """An account's holder can now log in to the cabinet, or can now read other cases there than before.
+
+    The event's `subject` is the account's id. `counter_scope` is set if the holder has only a password from a counter,
+    which opens the cases of some offices.
+    """
+
+    counter_scope: CounterScope | None = None
 
 
 class Office(Contract):

@@ -43,6 +43,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         intake.PasswordCodeGiven,
         intake.ContactGiven,
         intake.AccountChanged,
+        intake.CabinetAccessChanged,
         intake.OfficialNamed,
         intake.ApplicantErased,
         intake.ActPapersPublished,

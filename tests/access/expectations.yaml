@@ -302,6 +302,7 @@ commission:
 notification:
   GET /applications/{application}: summary-readers operator
   GET /applications/{application}/papers: summary-readers
+  GET /applications/{application}/channels: summary-readers
   GET /applications/{application}/notices/{notice}/paper: summary-readers
   POST /applications/{application}/notices: officials
   GET /letters: body*
@@ -314,6 +315,7 @@ cabinet:
   GET /applications: applicant*
   GET /applications/{application}: applicant
   GET /applications/{application}/papers: applicant
+  GET /applications/{application}/channels: applicant
   GET /applications/{application}/notices/{notice}/paper: applicant
   GET /received: applicant*
   WEBSOCKET /live: applicant summary-readers operator

@@ -8,10 +8,12 @@ from uuid import UUID, uuid4
 import pytest
 from httpx import Response
 
+from reglament.demo.people import make_valid_iin_or_bin
 from services.intake.policy import queries
+from shared.contracts.intake import PolicySet
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.intake.archives import copy_act, zip_act
-from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, PREFIX, PROVIDER, IntakeClient
+from tests.intake.intake_client import IDEAS_PROCEDURE, IIN, OTHER_IIN, PREFIX, PROVIDER, IntakeClient
 from tests.intake.test_regional_copy import REGION_DETAILS
 
 ALL_POLICIES = ["four-eyes", "separate-duties", "strong-login"]
@@ -71,6 +73,18 @@ async def test_head_learns_who_switched_a_policy_off_even_if_it_is_on_again(
 
     monkeypatch.setattr(queries, "SWITCH_OFF_WARNING_PERIOD", timedelta())
     assert not (await counter.get("/policies", Role.HEAD)).json()[0]["switched_off"]["is_recent"]
+
+
+async def test_switching_off_names_the_providers_head_and_the_auditors(counter: IntakeClient) -> None:
+    head = await counter.create_official(IIN, AccountRoleGrant(role=Role.HEAD, provider=PROVIDER))
+    auditor = await counter.create_official(OTHER_IIN, AccountRoleGrant(role=Role.AUDITOR))
+    await counter.create_official(
+        make_valid_iin_or_bin("70010130099"), AccountRoleGrant(role=Role.HEAD, provider="sozak-social")
+    )
+    for on in (True, False):
+        await switch(counter, on)
+    rows = await counter.node.store.read_stream("intake:policies")
+    assert [set(PolicySet.model_validate_json(row.data).notify) for row in rows] == [set(), {head, auditor}]
 
 
 class TestIntroducingAnAct:

@@ -1,16 +1,22 @@
 """The commands that are available on an application's result documents."""
 
-from collections.abc import Iterator
+from collections.abc import AsyncIterator
 
 from services.commission.access import COMMISSION_API_PREFIX
 from services.commission.result import api
-from services.commission.result.domain import ResultDocuments
+from services.commission.result.domain import ResultDocuments, result_stream_id
 from shared.case.case import Case
+from shared.case.notice_channels import build_notice_channel_choices
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.languages import Language
 from shared.web.available_commands.offer import CandidateCommand
 
 
-def offer_result_document_commands(case: Case, result: ResultDocuments | None) -> Iterator[CandidateCommand]:
+async def offer_result_document_commands(
+    work: UnitOfWork, case: Case, language: Language
+) -> AsyncIterator[CandidateCommand]:
     """Yield a command for each open step on the application's result documents: prepare, sign, register or issue."""
+    result = await work.find_aggregate(ResultDocuments, result_stream_id(case.application))
     path_params, open_kinds = {"application": case.application}, {o.step.kind for o in case.progress.open_steps}
     if "prepare-result" in open_kinds:
         signed_later = {"signature": None} if case.get_steps_of_kind("sign-result") else {}
@@ -34,4 +40,7 @@ def offer_result_document_commands(case: Case, result: ResultDocuments | None) -
             "register-result", api.register_result_documents, path_params, step_kind="register-result"
         )
     if "issue" in open_kinds:
-        yield CandidateCommand("issue-result", api.issue_result_documents, path_params, step_kind="issue")
+        choices = {"channel": await build_notice_channel_choices(work, case, language)}
+        yield CandidateCommand(
+            "issue-result", api.issue_result_documents, path_params, choices=choices, step_kind="issue"
+        )

@@ -22,7 +22,7 @@ EVENT_STREAM_BY_ACCOUNT_ID_SQL = (
 )
 ROLE_HOLDERS_SQL = (
     "select distinct stream from unnest($1::text[], $2::text[]) asked(role, provider) join events on type = 'account.granted'"
-    " and data::jsonb #>> '{grant,role}' = asked.role and data::jsonb #>> '{grant,provider}' = asked.provider"
+    " and data::jsonb #>> '{grant,role}' = asked.role and data::jsonb #>> '{grant,provider}' is not distinct from asked.provider"
 )
 STAFFING_STATUS_SQL = (
     "select count(*) filter (where data::jsonb #>> '{grant,role}' = 'operator') > 0 as operator, count(*) > 0 as officials"

@@ -7,6 +7,7 @@ the e-mail addresses that were known before the change, so whoever changes an ad
 from collections.abc import Iterator, Sequence
 
 from services.intake.account import accounts
+from services.intake.account.cabinet_access import EVENTS_THAT_CHANGE_ACCESS, publish_cabinet_access
 from services.intake.account.domain import Account, IdentifiedBy
 from shared.case.contacts import list_contacts_in_force
 from shared.case.loading import load_case
@@ -39,6 +40,8 @@ async def save_account(work: UnitOfWork, account: Account, office: str | None = 
                 language=account.language,
             )
             work.record_integration_event(str(account.account), notice)
+    if any(isinstance(event, EVENTS_THAT_CHANGE_ACCESS) for event in account.pending_events):
+        await publish_cabinet_access(work, account)
     work.save_aggregate(account)
 
 

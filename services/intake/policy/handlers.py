@@ -1,12 +1,15 @@
 """Command handlers that switch a service provider's policies on or off."""
 
 from collections.abc import Iterable
+from uuid import UUID
 
+from services.intake.account.accounts import list_role_holders
 from services.intake.policy.commands import SwitchPolicy
 from shared.case.loading import load_regulation_edition_contents
 from shared.case.policies import POLICIES_SUBJECT, Policy, load_policies
 from shared.case.providers import UnknownServiceProvider
 from shared.contracts.intake import PolicySet
+from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.security_log import SecurityEntryKind
 from shared.web.commands import ActorContext
@@ -29,7 +32,18 @@ async def record_policy_changes(
     for provider in sorted(set(providers)):
         for policy in sorted(set(policies)):
             if current.is_on(policy, provider) != on:
-                event = PolicySet(happened_at=work.now, provider=provider, policy=policy, on=on)
+                notify = () if on else await _list_accounts_to_warn(work, provider)
+                event = PolicySet(happened_at=work.now, provider=provider, policy=policy, on=on, notify=notify)
                 work.record_integration_event(POLICIES_SUBJECT, event)
                 kind = SecurityEntryKind.POLICY_ON if on else SecurityEntryKind.POLICY_OFF
                 work.record_security_entry(kind, provider=provider, policy=policy)
+
+
+async def _list_accounts_to_warn(work: UnitOfWork, provider: str) -> tuple[UUID, ...]:
+    """Return the provider's heads and the auditors, who must learn that a policy was switched off."""
+    roles = (
+        AccountRoleGrant(role=Role.HEAD, provider=provider),
+        AccountRoleGrant(role=Role.AUDITOR, provider=provider),
+        AccountRoleGrant(role=Role.AUDITOR),
+    )
+    return tuple(sorted(holder.account for holder in await list_role_holders(work, *roles)))

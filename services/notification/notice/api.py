@@ -8,6 +8,7 @@ from fastapi import APIRouter, Depends, Request
 from services.notification.notice import handlers
 from services.notification.notice.commands import RecordApplicantNotification
 from shared.case.loading import load_case
+from shared.case.notice_channels import build_notice_channel_choices
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.web.access import allow_roles
@@ -16,6 +17,7 @@ from shared.web.available_commands.offer import CandidateCommand
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import CommandRequest, command_request_for_roles
+from shared.web.language import RequestLanguage
 from shared.web.read_your_writes import ReadYourWrites
 
 APPLICATION_URL_PREFIX = "/api/notification/v1/applications/{application}"
@@ -42,10 +44,13 @@ async def send_notice_to_applicant(
 
 @available_commands_router.get("/commands", name="of_application", summary="The notice commands available to me now")
 async def list_application_commands(
-    request: Request, application: UUID, _: Annotated[Caller, Depends(allow_roles(*Role))]
+    request: Request, application: UUID, _: Annotated[Caller, Depends(allow_roles(*Role))], language: RequestLanguage
 ) -> list[AvailableCommandResponse]:
-    case = await load_case(await get_service_node(request).begin_unit_of_work(), application)
+    work = await get_service_node(request).begin_unit_of_work()
+    case = await load_case(work, application)
+    is_open = any(opened.step.kind == handlers.NOTIFY_STEP_KIND for opened in case.progress.open_steps)
+    choices = {"channel": await build_notice_channel_choices(work, case, language)} if is_open else {}
     command_offer = CandidateCommand(
-        "notify", send_notice_to_applicant, {"application": application}, step_kind="notify"
+        "notify", send_notice_to_applicant, {"application": application}, choices=choices, step_kind="notify"
     )
     return await filter_available_commands(request, [command_offer], case)

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
 from uuid import UUID
 
-from services.notification.cabinet.documents import build_notice_document, list_notice_ids
+from services.notification.cabinet.documents import build_notice_document
 from services.notification.notice.commands import RecordApplicantNotification
 from services.notification.notice.domain import ApplicantNotice, NoticeChannel, derive_notice_id
 from shared.case import refusals
@@ -43,7 +43,7 @@ async def notify_applicant(
     opened = case.require_open_step(step.code, caller, at, work.now)
     await acting.set_event_actor_for_procedure_step(work, case, step, at)
     new_id = await record_notice_to_applicant(work, case, opened, command.channel, at)
-    document_id = new_id if press.pen.requires_certificate_signature(command.signature) else list_notice_ids(case)[-1]
+    document_id = new_id if press.pen.requires_certificate_signature(command.signature) else _get_event_id(case, new_id)
     document = build_notice_document(case, document_id, press.specimens)
     await press.store_and_sign_document(
         work, case, document, build_document_location("notice", application, document_id), command.signature
@@ -114,6 +114,12 @@ def list_sent_notice_ids(case: Case) -> set[UUID]:
     The ids are derived from the case's events, because each notice is committed together with its event.
     """
     return set(_derive_notice_ids_from_events(case.events.values()))
+
+
+def _get_event_id(case: Case, notice: str) -> str:
+    """Return the id of the event that recorded this notice."""
+    events = case.events.values()
+    return next(str(e.id) for e in events if isinstance(e.body, ApplicantNotified) and str(e.body.notice) == notice)
 
 
 def _derive_notice_ids_from_events(events: Iterable[CaseEvent]) -> Iterator[UUID]:

@@ -75,6 +75,7 @@ PersonStruck: {kk: Адам тізімнен шығарылды, ru: Челов�
 PeopleGranted: {kk: Тізімдегі адамдарға көмек тағайындалды, ru: Людям из списка назначена помощь, en: The people on the list were granted the benefit}
 ListPaid: {kk: Тізім төлеуге берілді, ru: Список передан к выплате, en: The list was sent for payment}
 FigureSet: {kk: Есептік көрсеткіш енгізілді, ru: Внесён расчётный показатель, en: A figure was entered}
+CabinetAccessChanged: {kk: Кабинетке қолжетімділік өзгерді, ru: Изменился доступ к кабинету, en: Access to the cabinet changed}
 PolicySet: {kk: Бақылау ережесі қосылды немесе өшірілді, ru: Правило контроля включено или выключено, en: A policy was switched on or off}
 ActPapersPublished: {kk: Актінің өз құжат үлгілері жарияланды, ru: Опубликованы собственные бланки акта, en: An act's own document templates were published}
 NewWorkDelivered: {kk: Лауазымды тұлғаға жаңа жұмыс туралы хат жіберілді, ru: Должностному лицу отправлено письмо о новых делах, en: An official was e-mailed about new work}

@@ -1,0 +1,45 @@
+"""Publishes whether an account's holder can use the cabinet, so that no notice is sent to a cabinet that nobody reads."""
+
+from services.intake.account.domain import APPLICANT_ROLE_GRANT, Account
+from shared.case.notice_channels import load_cabinet_access
+from shared.contracts.intake import CabinetAccessChanged
+from shared.kernel.commands.unit_of_work import UnitOfWork
+
+EVENTS_THAT_CHANGE_ACCESS = (
+    Account.AccountActivatedByHolder,
+    Account.PasswordSet,
+    Account.OfficesAddedToPassword,
+    Account.CounterPasswordVoided,
+)
+UNPUBLISHED_CABINETS_SQL = """
+select activated.stream from events activated
+  join events opened on opened.stream = activated.stream and opened.type in ('account.opened', 'account.opened-anew')
+  where activated.type = 'account.claimed' and activated.stream > $1 and not exists(
+    select from events told where told.subject = opened.data::jsonb ->> 'account'
+      and told.type in ('CabinetAccessChanged', 'ApplicantErased')
+  ) order by activated.stream limit 200"""
+
+
+async def publish_cabinet_access(work: UnitOfWork, account: Account) -> None:
+    """Publish `CabinetAccessChanged` if the cabinet is open, unless the latest such event is still right."""
+    if not (account.is_in_use and APPLICANT_ROLE_GRANT in account.access_token_grants):
+        return
+    known = await load_cabinet_access(work, account.account)
+    if known is None or known.counter_scope != account.counter_scope:
+        event = CabinetAccessChanged(happened_at=work.now, counter_scope=account.counter_scope)
+        work.record_integration_event(str(account.account), event)
+
+
+async def publish_earlier_cabinets(work: UnitOfWork, after_stream: str) -> str:
+    """Publish the event for one batch of cabinets that were opened before the event was introduced.
+
+    Return the last account stream of the batch, or an empty string if there was nothing left.
+    """
+    rows = await work.store.pool.fetch(UNPUBLISHED_CABINETS_SQL, after_stream)
+    streams: list[str] = list(dict.fromkeys(row["stream"] for row in rows))
+    await work.prefetch_events((), streams)
+    holders = [await work.load_aggregate(Account, stream) for stream in streams]
+    await work.prefetch_events(str(holder.account) for holder in holders)
+    for holder in holders:
+        await publish_cabinet_access(work, holder)
+    return streams[-1] if streams else ""

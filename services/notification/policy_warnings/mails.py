@@ -1,0 +1,55 @@
+"""E-mails that tell a provider's head and the auditors that a policy was switched off.
+
+They need no read model, because an installation has only a few `PolicySet` events.
+"""
+
+from collections.abc import AsyncIterator
+from datetime import datetime
+from email.message import EmailMessage
+from functools import partial
+from uuid import UUID, uuid5
+
+from services.notification.mail.contact import load_account_contact
+from services.notification.mail.pending import PendingMail
+from services.notification.mail.rules import load_mail_retry_settings
+from services.notification.mail.smtp import compose_email
+from services.notification.settings import MailSettings
+from shared.address import get_public_base_url
+from shared.case.loading import load_regulation_edition_contents
+from shared.case.policies import POLICIES_SUBJECT
+from shared.contracts.intake import PolicySet
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.node import ServiceNode
+from shared.procedure.display_names import get_display_names
+from shared.texts.texts import get_display_name_for_code, load_display_names
+
+
+async def iter_pending_mail(node: ServiceNode, now: datetime) -> AsyncIterator[PendingMail]:
+    """Yield one e-mail for each recent switch-off and each account that it names. The sender skips delivered ones."""
+    oldest = now - load_mail_retry_settings().max_message_age
+    for row in await node.store.read_integration_events_for_subjects({POLICIES_SUBJECT}):
+        event = PolicySet.model_validate_json(row.data)
+        for account in event.notify if row.at > oldest else ():
+            message = uuid5(row.id, str(account))
+            compose = partial(compose_policy_warning, event=event, account=account, message=message)
+            yield PendingMail(message, str(message), compose)
+
+
+async def compose_policy_warning(
+    work: UnitOfWork, settings: MailSettings, event: PolicySet, account: UUID, message: UUID
+) -> EmailMessage | None:
+    """Compose the warning in the recipient's language. Return None if the account has no address."""
+    contact = await load_account_contact(work, account)
+    if contact is None or not contact.email.text:
+        return None
+    language, texts, base_url = contact.language, load_display_names("policy-mail"), get_public_base_url()
+    editions = await load_regulation_edition_contents(work.store)
+    providers = {edition.procedure.provider.code: get_display_names(edition).provider for edition in editions}
+    values = {
+        "policy": get_display_name_for_code("policies", event.policy, language),
+        "effect": get_display_name_for_code("policy-effects", event.policy, language),
+        "provider": getattr(providers[event.provider], language) if event.provider in providers else event.provider,
+    }
+    paragraphs = [texts["text"].render(language, values), *([f"{base_url}/policies"] if base_url else [])]
+    title = texts["title"].render(language, values)
+    return compose_email(settings, message, contact.email.text, title, "\n\n".join(paragraphs) + "\n", language)

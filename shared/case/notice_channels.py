@@ -1,0 +1,39 @@
+"""Finds the channels through which a notice or a document can reach the applicant of a case."""
+
+from uuid import UUID
+
+from shared.case.case import Case
+from shared.case.representation import get_power_of_attorney_end, get_representative, is_case_in_scope
+from shared.contracts.intake import CabinetAccessChanged
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.commands import get_choice_titles
+from shared.texts.languages import Language
+
+
+async def can_reach_through_cabinet(work: UnitOfWork, case: Case) -> bool:
+    """Return whether the applicant, or a representative whose power is valid, can log in and read this case."""
+    if case.registered.channel == "portal":
+        return True
+    readers = [case.registered.applicant.account]
+    representative = get_representative(case)
+    if representative and representative.account:
+        end = get_power_of_attorney_end(case, representative)
+        readers += [representative.account] if end and work.now < end else []
+    for account in readers:
+        access = await load_cabinet_access(work, account)
+        if access and is_case_in_scope(case, access.counter_scope):
+            return True
+    return False
+
+
+async def load_cabinet_access(work: UnitOfWork, account: UUID) -> CabinetAccessChanged | None:
+    """Return the latest event that says what the account's cabinet shows, or None if it was never opened."""
+    rows = [row for row in await work.load_events(str(account)) if row.type == CabinetAccessChanged.name()]
+    return work.parse_event(CabinetAccessChanged, max(rows, key=lambda row: row.version)) if rows else None
+
+
+async def build_notice_channel_choices(work: UnitOfWork, case: Case, language: Language) -> dict[str, str]:
+    """Return the options of a form's `channel` field. Paper is always possible."""
+    return get_choice_titles(
+        ["cabinet", "paper"] if await can_reach_through_cabinet(work, case) else ["paper"], language
+    )
