@@ -90,3 +90,7 @@ A code from the procedure that says what was done and when, or names a document 
   ResultIssued.codes StepDone.action StepDone.outcome StepDone.paragraph StepDone.step
   StoredApplicationRegistration.moments StoredApplicationRegistration.procedure StoredFiledDocument.code
   StoredRepresentative.power_of_attorney
+
+The code of an office that has identified an account's holder: >
+  Account.CounterRequestMade.office Account.OfficesAddedToPassword.offices Account.PasswordCodeIssued.offices
+  AccountChanged.office CounterScope.offices
