@@ -10,9 +10,12 @@ import pytest
 from fastapi.routing import iter_route_contexts
 
 from reglament.client.client import Client
+from shared.identity.roles import Role
+from shared.web.access import RoleGuard
 from shared.web.available_commands.example import build_example_from_schema, encode_request_body
 from shared.web.available_commands.form import get_request_body_media_type, get_request_body_schema
 from shared.web.available_commands.offer import CandidateCommand
+from shared.web.route_inspection import iter_dependencies
 from tests.architecture.test_services import APPS
 from tests.journeys.conftest import EMBEDDED_ONLY
 from tests.journeys.filing import (
@@ -37,6 +40,7 @@ from tests.journeys.officials import (
     HARDSHIP,
     MEMORIAL_DAYS,
     Person,
+    apply_policy,
     hire_for_case,
     hire_official,
     play_between,
@@ -53,7 +57,7 @@ NOT_ADDRESSED_TO_A_CASE = {
     r"intake/v1/(drafts.*|documents|applications/searches)": "no case exists yet, or nothing changes",
     r"intake/v1/applications": "TestAtTheCounter",
     r"commission/v1/sittings.*": "TestAtASitting",
-    r"commission/v1/payments/.*": "the pay list and the registry are tested with the household and the list",
+    r"commission/v1/(payments|confirmations)/.*": "they are sent one by one, by a relative and by a listed person",
 }
 """The commands that the enumeration below does not send, each with the reason or the test that covers it."""
 COMMANDS_THAT_STEP_ASIDE = {"/api/expertise/v1/expertises/{application}/conflicts"}
@@ -73,13 +77,19 @@ VALID_FIELDS = {
 """Values for the required fields that have a pattern, which a generated example does not match."""
 
 
+def is_for_case_officials(route: Any) -> bool:
+    """Return whether the route admits a role that works on cases. A public route does not act in any role."""
+    guards = [call for call in iter_dependencies(route.dependant) if isinstance(call, RoleGuard)]
+    return any(role not in (Role.OPERATOR, Role.AUDITOR) for guard in guards for role in guard.roles)
+
+
 def iter_case_commands() -> Iterator[Any]:
     """Yield the route of every command that is not excused above. A new command is therefore included by default."""
     for _, app in APPS:
         for route in iter_route_contexts(app.routes):
             path = str(route.path).removeprefix("/api/")
             is_excused = any(re.fullmatch(pattern, path) for pattern in NOT_ADDRESSED_TO_A_CASE)
-            if set(route.methods or ()) - {"GET", "HEAD"} and not is_excused:
+            if set(route.methods or ()) - {"GET", "HEAD"} and not is_excused and is_for_case_officials(route):
                 yield route
 
 
@@ -138,9 +148,17 @@ async def test_household_member_is_refused_every_command_and_colleagues_pay(inst
         for route in iter_case_commands()
         if route.path not in COMMANDS_THAT_STEP_ASIDE
     }
-    assert set(codes.values()) == {"own-case"}, [item for item in codes.items() if item[1] != "own-case"]
+    assert set(codes.values()) == {"own-case"}, ", ".join(p for p, code in codes.items() if code != "own-case")
     death = {"number": case.applicant.number, "ground": "death", "since": "2015-12-05"}
     await installation.send_refused(relative.client, f"{PAYMENTS}/circumstances", death, code="own-benefit", status=422)
+    async with apply_policy(installation, "sozak-social", "four-eyes"):
+        path = f"{COMMISSION}/entitlements/{case.application}/account"
+        await installation.send_ok("executor", path, {"iban": "KZ86125KZT5004100100"}, method="PUT")
+        waiting = (await installation.get("head", f"{PAYMENTS}/confirmations"))["waiting"]
+        [path] = [f"{COMMISSION}/confirmations/{w['id']}" for w in waiting if w["application"] == case.application]
+        await installation.send_refused(relative.client, f"{path}/approval", {}, **OWN_CASE)
+        await installation.send_refused(relative.client, f"{path}/rejection", {"reason": "-"}, **OWN_CASE)
+        await installation.send_ok("head", f"{path}/rejection", {"reason": "-"})
 
     other = await prepare_example_case(installation, HARDSHIP)
     await play_between(other, "register")
