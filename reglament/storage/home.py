@@ -8,17 +8,15 @@ from datetime import timedelta
 from functools import cached_property
 from pathlib import Path
 from time import time
-from uuid import UUID
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 
 from reglament.storage.home_folder import InstallationHomeUnusable, find_data_folder, write_owner_only_file
 from shared.identity.digests import derive_portal_key
 from shared.identity.roles import AccountRoleGrant, Role
+from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.identity.tokens import create_key_pair, issue_token, load_private_key
 
-CLI_OPERATOR_ACCOUNT = UUID(int=1)
-"""The account that the local command line acts as. It has no password."""
 SAMPLE_CASE_PLAYED_MARKER_FILE = "shown"
 OPERATOR_TOKEN_LIFETIME = timedelta(days=30)
 
@@ -102,7 +100,7 @@ class InstallationHome:
         """Issue an operator and auditor token for the local command line."""
         grants = (AccountRoleGrant(role=Role.OPERATOR), AccountRoleGrant(role=Role.AUDITOR))
         return issue_token(
-            self.private_key, account=CLI_OPERATOR_ACCOUNT, grants=grants, language="en", lifetime=lifetime
+            self.private_key, account=SERVER_TOKEN_ACCOUNT, grants=grants, language="en", lifetime=lifetime
         )
 
     def save_running_server_info(self, url: str) -> None:

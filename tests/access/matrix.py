@@ -1,6 +1,6 @@
 """Lists the API's operations from its OpenAPI documents, and reads who may call each from `expectations.yaml`."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -49,13 +49,13 @@ class Expectation:
         return not self.callers.isdisjoint({caller, *caller.split("+")})
 
 
-def iter_operations(documents: Mapping[str, Json]) -> Iterator[Operation]:
+def iter_operations(documents: Iterable[Json]) -> Iterator[Operation]:
     """Yield the operations of these OpenAPI documents. A GET that switches protocols is a WebSocket."""
-    for api, document in documents.items():
+    for document in documents:
         for path, methods in document["paths"].items():
             for method, description in methods.items():
                 verb = "WEBSOCKET" if "101" in description["responses"] else method.upper()
-                short_path = path.removeprefix(f"/api/{api}/v1")
+                api, _, short_path = path.removeprefix("/api/").partition("/v1")
                 yield Operation(api, verb, short_path, description, document["components"]["schemas"])
 
 
@@ -78,6 +78,7 @@ def get_expectation(operation: Operation) -> Expectation:
     return Expectation(frozenset(callers), has_example=NO_EXAMPLE not in words)
 
 
+@cache
 def expand_callers(word: str) -> set[str]:
     """Return the callers that one word of a line stands for."""
     groups = load_expectations()["groups"]

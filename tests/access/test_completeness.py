@@ -1,16 +1,10 @@
 """Every operation states who may call it. `tests/journeys/test_access_matrix.py` checks that the statement is true."""
 
-from typing import Any
-
 import pytest
 from fastapi.routing import APIWebSocketRoute, iter_route_contexts
 
-from reglament.service_apps import NODE_BUILDER_BY_SERVICE, build_service_apps
-from reglament.storage.home import InstallationHome
-from shared.calendar.clock import SystemClock
-from shared.kernel.store.event_store import EventStore
-from shared.kernel.store.vault import DisabledKeyVault
 from tests.access.matrix import Operation, find_section, get_expectation, iter_operations, load_expectations
+from tests.architecture.test_services import APPS
 
 SECRET_PARAMETER_WORDS = {
     "iin",
@@ -28,19 +22,8 @@ SECRET_PARAMETER_WORDS = {
 
 
 @pytest.fixture(scope="module")
-def apis(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Any]:
-    """The APIs by the name in their path. Building them needs no database."""
-    home = InstallationHome.open(tmp_path_factory.mktemp("home"))
-    nodes = [
-        build(EventStore(name, ""), DisabledKeyVault(), SystemClock())
-        for name, build in NODE_BUILDER_BY_SERVICE.items()
-    ]
-    return {prefix.split("/")[2]: api for node in nodes for prefix, api in build_service_apps(node, home).items()}
-
-
-@pytest.fixture(scope="module")
-def operations(apis: dict[str, Any]) -> list[Operation]:
-    return list(iter_operations({name: api.openapi() for name, api in apis.items()}))
+def operations() -> list[Operation]:
+    return list(iter_operations(app.openapi() for _, app in APPS))
 
 
 def test_every_operation_states_who_may_call_it(operations: list[Operation]) -> None:
@@ -57,9 +40,9 @@ def test_every_line_belongs_to_an_operation(operations: list[Operation]) -> None
     assert lines - {(find_section(operation), operation.key) for operation in operations} == set()
 
 
-def test_every_websocket_is_in_an_openapi_document(apis: dict[str, Any], operations: list[Operation]) -> None:
+def test_every_websocket_is_in_an_openapi_document(operations: list[Operation]) -> None:
     """A WebSocket route gets there through a GET route with `describe_websocket_for_openapi`."""
-    routes = (route for api in apis.values() for route in iter_route_contexts(api.routes))
+    routes = (route for _, api in APPS for route in iter_route_contexts(api.routes))
     sockets = {route.path for route in routes if isinstance(route.original_route, APIWebSocketRoute)}
     assert sockets == {f"/api/{o.api}/v1{o.path}" for o in operations if o.method == "WEBSOCKET"}
 

@@ -25,6 +25,7 @@ citizen-account: {kk: "Азаматтың есептік жазбасы", ru: "�
 citizen-withheld: {kk: "Операторға азаматтың аты-жөні, мекенжайы және өтінімдері көрсетілмейді. Жеке басын куәліктегі ЖСН бойынша тексеріңіз.", ru: "Оператору не показываются имя, адрес и заявки гражданина. Проверяйте личность по ИИН в удостоверении.", en: "An operator is not shown a citizen's name, address or applications. Check who they are by the IIN on their identity card."}
 address-withheld: {kk: "Мекенжай көрсетілмейді", ru: "Адрес не показывается", en: "The address is not shown"}
 case-withheld: {kk: "Оператор істің нөмірін, күйін және мерзімдерін көреді. Адамдар туралы мәліметтер, сомалар мен құжаттар көрсетілмейді.", ru: "Оператор видит номер, состояние и сроки дела. Сведения о людях, суммы и документы не показываются.", en: "An operator sees a case's number, state and deadlines. People, sums and documents are not shown."}
+server-token: {kk: "Сервер токені (пәрмен жолы)", ru: "Токен сервера (командная строка)", en: "The server's token (command line)"}
 nameless: {kk: "Аты жоқ", ru: "Без имени", en: "No name"}
 no-roles: {kk: "Рөлі жоқ", ru: "Ролей нет", en: "No roles"}
 nobody-found: {kk: "Мұндай адам табылмады. Өтініш берушіні толық ЖСН бойынша іздеңіз.", ru: "Никто не найден. Заявителя ищите по полному ИИН.", en: "Nobody was found. To find an applicant, enter the full IIN."}

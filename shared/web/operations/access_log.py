@@ -4,10 +4,11 @@ from typing import Annotated
 from uuid import UUID
 
 from fastapi import APIRouter, Query, Request
-from pydantic import Field
+from pydantic import Field, computed_field
 
 from shared.case.officials import load_officials
 from shared.contracts.schema_names import published_as
+from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 from shared.kernel.store import access_log
 from shared.pagination import Cursor, Page, PageSize
 from shared.texts.languages import Language
@@ -25,6 +26,11 @@ class PersonalDataAccessResponse(access_log.PersonalDataAccessEntry):
 
     name: str | None = Field(description="The reader's name, if they are an official", examples=["Ерлан Сағатов"])
     what: str = Field(description="What was read, in the caller's language", examples=["өтінім"])
+
+    @computed_field(description="The reader used the token in the server's home folder, and not a login")  # type: ignore[prop-decorator]
+    @property
+    def server_token(self) -> bool:
+        return self.account == SERVER_TOKEN_ACCOUNT
 
 
 def add_access_log_routes(router: APIRouter) -> None:

@@ -1,0 +1,187 @@
+"""The real objects on which the access matrix runs: cases, a draft and an evaluation, with planted personal data."""
+
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass, field, replace
+from uuid import uuid4
+
+import httpx
+
+from reglament.client.client import Client
+from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case_loading import load_example_case
+from reglament.demo.online_filing import fill_draft_application
+from shared.identity.roles import AccountRoleGrant, Role
+from tests.access.callers import (
+    ANONYMOUS,
+    OFFICE_ROLES,
+    OPERATOR_AND_CLERK,
+    SETTLEMENT_ROLES,
+    STRANGER,
+    UNRELATED_ROLES,
+)
+from tests.journeys.installation import Installation
+from tests.journeys.test_evaluation import open_evaluation
+
+INTAKE, COMMISSION, NOTIFICATION = (f"/api/{name}/v1" for name in ("intake", "commission", "notification"))
+HARDSHIP, LIST = "sozak-2015/hardship", "sozak-2015/memorial-days"
+CASE_EXAMPLES = {
+    HARDSHIP: "granted",
+    LIST: "granted",
+    "shymkent-2019/innovation-projects": "portal-granted",
+    "karaganda-2019/infrastructure": "granted",
+}
+"""Together these cases have a household, a list, an examination, a contract, an extract and payments."""
+OTHER_PROVIDER = "atyrau-entrepreneurship"
+DEMO_HANDLES = {"member": "member-1", "expert": "expert-1"}
+IBAN = "KZ08601A871003914627"
+
+
+@dataclass
+class Scene:
+    """One set of related objects.
+
+    - `parameters`: the values of path and query parameters, by name.
+    - `clients`: a client for each caller who exists in this scene.
+    - `markers`: texts that occur only in this scene's personal data.
+    """
+
+    name: str
+    parameters: dict[str, str]
+    clients: dict[str, Client]
+    markers: list[str] = field(default_factory=list)
+
+
+RequestObserver = Callable[[Scene, httpx.Request], Awaitable[None]]
+
+
+def make_client(installation: Installation, role: Role, *offices: str, account: str | None = None) -> Client:
+    grants = [AccountRoleGrant(role=role, provider=office) for office in offices or (None,)]
+    return installation.make_client(account, *grants, lifetime_seconds=3600)
+
+
+def make_outsiders(installation: Installation) -> dict[str, Client]:
+    """Return the callers who have no relation to any scene."""
+    clerk_elsewhere = AccountRoleGrant(role=Role.CHANCELLERY, provider=OTHER_PROVIDER)
+    other_body = uuid4()
+    return {
+        ANONYMOUS: Client(installation.http),
+        STRANGER: installation.make_client(),
+        "applicant@other": make_client(installation, Role.APPLICANT),
+        **{role.value: make_client(installation, role) for role in (Role.OPERATOR, Role.AUDITOR, Role.EVALUATOR)},
+        OPERATOR_AND_CLERK: installation.make_client(None, AccountRoleGrant(role=Role.OPERATOR), clerk_elsewhere),
+        **{f"{name}@other-provider": make_client(installation, r, OTHER_PROVIDER) for name, r in OFFICE_ROLES.items()},
+        **{
+            f"{role}@other": installation.make_client(None, AccountRoleGrant(role=role, body=other_body))
+            for role in (Role.EVALUATED_BODY, Role.REPORTER)
+        },
+    }
+
+
+def _make_officials(installation: Installation, driver: ExampleCaseDriver) -> dict[str, Client]:
+    """Return the officials of the case's provider, and those of the applicant's and of another settlement."""
+    stage, clients = driver.stage, dict[str, Client]()
+    for name, role in OFFICE_ROLES.items():
+        account = stage.accounts[DEMO_HANDLES.get(name, name)]
+        clients[name] = make_client(installation, role, stage.provider_code, account=account)
+    for name in UNRELATED_ROLES:
+        clients[f"{name}@unrelated"] = make_client(installation, OFFICE_ROLES[name], stage.provider_code)
+    act = stage.published.edition.act
+    for place, unit in zip(("settlement", "other-settlement"), act.units, strict=False):
+        offices = {act.get_office_role_scope(office, unit) for office in act.offices}
+        local_offices = [office for office in offices if unit in office]
+        for name in SETTLEMENT_ROLES:
+            clients[f"{name}@{place}"] = make_client(installation, OFFICE_ROLES[name], *local_offices)
+    return clients
+
+
+async def _prepare_driver(installation: Installation, procedure: str) -> tuple[ExampleCaseDriver, list[str]]:
+    """Return a driver whose applicant has a name and a title that occur nowhere else, and those markers."""
+    published, example = load_example_case(procedure, CASE_EXAMPLES[procedure])
+    day = parse_local_time(example.acts[0].receipt or example.acts[0].at, published.edition.act.zone)
+    driver = ExampleCaseDriver(await installation.get_stage(procedure, day), example)
+    name, title, listed = (
+        "M" + uuid4().hex[:12].translate(str.maketrans("0123456789", "ghijklmnop")) for _ in range(3)
+    )
+    applicant = driver.applicant
+    people = tuple((number, f"{listed} {person}") for number, person in applicant.people)
+    project = {**applicant.project, "title": title}
+    driver.applicant = replace(applicant, name=f"Алия {name}", project=project, people=people)
+    return driver, [name, title, listed, applicant.number, applicant.relative, *(number for number, _ in people)]
+
+
+async def play_case(installation: Installation, procedure: str, observe: RequestObserver | None = None) -> Scene:
+    """Play an example case to its end. `observe` sees each request of the case just before it is sent."""
+    driver, markers = await _prepare_driver(installation, procedure)
+    clients = make_outsiders(installation) | _make_officials(installation, driver)
+    scene = Scene(procedure, {}, clients, markers)
+    hooks = {"request": [lambda request: observe(scene, request)] if observe else []}
+    async with httpx.AsyncClient(base_url=installation.url, timeout=60, event_hooks=hooks) as http:
+        operator = Client(http, installation.operator.token)
+        driver.stage = replace(driver.stage, http=http, operator=operator, _clients={})
+        for act in driver.example_case.acts:
+            await driver.perform_action(act)
+            clients["applicant"] = Client(installation.http, (await driver.get_applicant_client()).token)
+    await installation.wait_until_consistent(driver.application)
+    scene.parameters = await _collect_parameters(driver, clients["auditor"])
+    if procedure == HARDSHIP:
+        scene.parameters |= await _pay_by_pay_list(installation, scene)
+    return scene
+
+
+async def _collect_parameters(driver: ExampleCaseDriver, auditor: Client) -> dict[str, str]:
+    stage, application = driver.stage, driver.application
+    state = await auditor.get(f"{NOTIFICATION}/applications/{application}")
+    notices = await auditor.get(f"{NOTIFICATION}/applications/{application}/papers")
+    details = await auditor.get(f"{INTAKE}/applications/{application}")
+    act, _, procedure = stage.published.edition.code.partition("/")
+    parameters = {
+        **{"application": application, "subject": application, "provider": stage.provider_code},
+        **{"act": act, "procedure": procedure, "body": stage.body, "sitting": driver.sitting},
+        **{"executor": stage.accounts["executor"], "member": stage.accounts["member-1"]},
+        "account": details["applicant"]["account"],
+        "digest": next((document["digest"] for document in state["documents"]), None),
+        "step": next((report["step"] for report in state["reports"]), None),
+        "notice": next((notice["href"].split("/")[-2] for notice in notices), None),
+        "paper": next(iter(state["result"]["papers"]), None),
+    }
+    return {name: value for name, value in parameters.items() if value}
+
+
+async def _pay_by_pay_list(installation: Installation, scene: Scene) -> dict[str, str]:
+    """Pay the granted benefit into `IBAN`, and return the parameters of the entitlement and the pay list."""
+    executor, application = scene.clients["executor"], scene.parameters["application"]
+    payments = f"{COMMISSION}/payments/{scene.parameters['provider']}"
+    done = await executor.command(f"{COMMISSION}/entitlements/{application}/account", {"iban": IBAN}, method="PUT")
+    await executor.get(payments, after=done["after"])
+    done = await executor.command(f"{payments}/pay-lists", {})
+    pay_lists = (await executor.get(payments, after=done["after"]))["pay_lists"]
+    await installation.wait_until_consistent(application)
+    return {"entitlement": application, "number": str(pay_lists[0]["number"]), "year": "2015"}
+
+
+async def fill_draft(installation: Installation, case: Scene) -> Scene:
+    """Return a scene with a draft of the applicant of this case, who must have logged in by certificate."""
+    driver, markers = await _prepare_driver(installation, case.name)
+    applicant = case.clients["applicant"]
+    draft = await fill_draft_application(applicant, driver.applicant, driver.stage.published.edition)
+    documents = (await applicant.get(f"{INTAKE}/drafts/{draft}"))["documents"]
+    digest = next(document["digest"] for document in documents if document.get("digest"))
+    return Scene("draft", {"draft": draft, "digest": digest}, case.clients, markers)
+
+
+async def approve_evaluation(installation: Installation) -> Scene:
+    driver = await open_evaluation(installation)
+    approved = await driver.run_to_approval()
+    organisation = (await driver.authority.get(driver.path("organisations"), after=approved["after"]))["items"][0][
+        "bin"
+    ]
+    reporter = AccountRoleGrant.model_validate({"role": Role.REPORTER, "provider": organisation, "body": driver.body})
+    insiders = {"evaluated-body": driver.body_client, "reporter": installation.make_client(None, reporter)}
+    parameters = {
+        "evaluation": driver.evaluation,
+        "bin": organisation,
+        "body": driver.body,
+        "part": "state-enterprises",
+    }
+    return Scene("evaluation", parameters, make_outsiders(installation) | insiders)
