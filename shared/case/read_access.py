@@ -47,6 +47,8 @@ class CasePart(Enum):
     """Budgets, entitlements and what was paid, without bank accounts."""
     BANK_ACCOUNTS = auto()
     """The recipients' account numbers, and the pay lists that hold them."""
+    PAYMENT_REVIEW = auto()
+    """Changed and shared accounts and repeated payments. It checks those who pay, so they do not read it."""
     EVENTS = auto()
     """The stored events with all their fields."""
 
@@ -109,6 +111,7 @@ READERS: Mapping[CasePart, Mapping[Role, Relation]] = {
         Role.CHANCELLERY: Relation.PAYING_OFFICE,
         **_AUDITOR,
     },
+    CasePart.PAYMENT_REVIEW: {Role.HEAD: Relation.PROVIDER, **_AUDITOR},
     CasePart.EVENTS: {Role.HEAD: Relation.PROVIDER, **_AUDITOR},
 }
 _RELATIONS_REFUSED_OPENLY = (Relation.PROVIDER, Relation.INVOLVED_OFFICE, Relation.CONTRACT_PARTY)

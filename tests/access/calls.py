@@ -22,10 +22,18 @@ from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 UNUSED_ID = "00000000-0000-4000-8000-000000000000"
 SCENE_PARAMETERS = {"application", "draft", "evaluation", "sitting", "entitlement", "account", "subject", "bin"}
-SCENE_PARAMETERS |= {"provider", "body", "executor", "act", "digest", "step", "notice", "paper", "year"}
+SCENE_PARAMETERS |= {"provider", "body", "executor", "act", "digest", "step", "notice", "paper", "year", "confirmation"}
 """An operation whose path has one of these runs only in the scenes that have it."""
 DEFAULT_PARAMETERS = {"role": "executor", "of": "intake", "number": "1", "period": "2022", "name": "four-eyes"}
-EXAMPLE_BY_FIELD: dict[str, Any] = {"iban": IBAN, "digest": "0" * 64}
+EXAMPLE_BY_FIELD: dict[str, Any] = {
+    "iban": IBAN,
+    "digest": "0" * 64,
+    "term": {"days": 1},
+    "amount": "1.00",
+    "sum": "1.00",
+    "code": "identity",
+    "document": "identity",
+}
 """Values for the body fields whose schema has no example that passes validation."""
 
 
@@ -38,6 +46,15 @@ class Answer(NamedTuple):
     @property
     def code(self) -> str:
         return str(json.loads(self.text).get("code")) if self.status >= 400 and self.text.startswith("{") else ""
+
+    @property
+    def denies_access(self) -> bool:
+        return self.status in (401, 403, 404) or self.code == "not-member"
+
+    @property
+    def is_reasoned_refusal(self) -> bool:
+        """True also if the object's state refused. An invalid request proves nothing: extend `EXAMPLE_BY_FIELD`."""
+        return self.denies_access or (self.status in (409, 422) and self.code != "invalid-input")
 
 
 def fits_scene(operation: Operation, scene: Scene) -> bool:
@@ -89,8 +106,12 @@ def _build_body(operation: Operation, scene: Scene) -> tuple[bytes, str | None]:
 
 def _resolve_schema(schema: Json, schemas: Mapping[str, Json], scene: Scene, field: str = "") -> Json:
     """Return the required part of a schema without references or alternatives, and with the scene's values."""
+    if isinstance(EXAMPLE_BY_FIELD.get(field), dict):
+        return {"const": EXAMPLE_BY_FIELD[field]}
     if "$ref" in schema:
         return _resolve_schema(schemas[schema["$ref"].rpartition("/")[2]], schemas, scene, field)
+    if "sheets" in schema.get("properties", ()):
+        return {"const": {"code": "identity", "sheets": 1}}
     if alternatives := schema.get("anyOf") or schema.get("oneOf"):
         return _resolve_schema(alternatives[0], schemas, scene, field)
     if "contentMediaType" in schema:

@@ -65,7 +65,7 @@ intake:
   POST /sessions/challenges: public
   POST /sessions/renewals: public
   GET /sessions: logged-in
-  POST /sessions/current/end: logged-in
+  POST /sessions/current/end: logged-in stranger
   POST /sessions/others/end: logged-in
   POST /sessions/{session}/end: logged-in
 
@@ -105,7 +105,7 @@ intake:
   POST /accounts/{account}/revocations: operator
   POST /persons/{account}/erasure: operator
   GET /posts: overseers
-  GET /people: officials institute-head operator
+  GET /people: officials* institute-head* operator
 
   GET /executors/{executor}/absences: head
   POST /executors/{executor}/absences: head
@@ -212,7 +212,7 @@ commission:
 
   GET /convocations: body*
   GET /convocations/{sitting}: member chair
-  GET /sittings: sitting-readers
+  GET /sittings: sitting-readers*
   POST /sittings: provider-officials secretary
   GET /sittings/{sitting}: sitting-readers
   GET /sittings/{sitting}/calendar: sitting-readers

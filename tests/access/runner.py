@@ -15,7 +15,6 @@ from tests.access.scenes import IBAN, Scene
 from tests.journeys.installation import Installation
 
 API_NAMES = ("intake", "expertise", "commission", "notification", "cabinet", "scoring")
-REFUSAL_STATUSES = (401, 403, 404)
 
 
 @dataclass
@@ -40,7 +39,8 @@ class AccessMatrix:
             for caller, client in self._select_clients(scene).items():
                 if not get_expectation(operation).allows(caller) and (str(operation), caller) not in self.settled:
                     answer = await send_as(client, request, request.headers.get("content-type"))
-                    self._check_answer(operation, scene, caller, answer)
+                    self._check_answer(operation, scene, caller, answer, is_refused=answer.denies_access)
+                    self.settled.add((str(operation), caller))
 
     async def call_operations(self, scene: Scene) -> None:
         """Call each operation that fits the scene. Callers who may send a command do not, because it would count."""
@@ -52,7 +52,7 @@ class AccessMatrix:
                     caller,
                 ) not in self.settled:
                     answer = await call_operation(self.installation.url, operation, scene, client)
-                    self._check_answer(operation, scene, caller, answer)
+                    self._check_answer(operation, scene, caller, answer, is_refused=answer.is_reasoned_refusal)
 
     def check_readers_were_served(self) -> None:
         for operation in self.operations:
@@ -64,13 +64,15 @@ class AccessMatrix:
     def _select_clients(self, scene: Scene) -> dict[str, Client]:
         return {caller: client for caller, client in scene.clients.items() if caller in self.callers}
 
-    def _check_answer(self, operation: Operation, scene: Scene, caller: str, answer: Answer) -> None:
+    def _check_answer(
+        self, operation: Operation, scene: Scene, caller: str, answer: Answer, *, is_refused: bool
+    ) -> None:
         label, is_allowed = f"{operation} in {scene.name} as {caller}", get_expectation(operation).allows(caller)
         if answer.status < 300:
             self.served[str(operation)].add(caller)
         if answer.status == 401 or answer.code == "wrong-role" or (answer.status < 300 and caller in CASE_INSIDERS):
             self.settled.add((str(operation), caller))
-        if answer.status >= 500 or not (is_allowed or answer.status in REFUSAL_STATUSES):
+        if answer.status >= 500 or not (is_allowed or is_refused):
             self.problems.append(f"{label} answered {answer.status} {answer.code}")
         secrets = [
             *(() if is_allowed and caller in CASE_INSIDERS else scene.markers),

@@ -11,6 +11,7 @@ from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.example_case import parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.online_filing import fill_draft_application
+from shared.case.policies import POLICIES_SUBJECT
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.access.callers import (
     ANONYMOUS,
@@ -152,12 +153,30 @@ async def _pay_by_pay_list(installation: Installation, scene: Scene) -> dict[str
     """Pay the granted benefit into `IBAN`, and return the parameters of the entitlement and the pay list."""
     executor, application = scene.clients["executor"], scene.parameters["application"]
     payments = f"{COMMISSION}/payments/{scene.parameters['provider']}"
-    done = await executor.command(f"{COMMISSION}/entitlements/{application}/account", {"iban": IBAN}, method="PUT")
-    await executor.get(payments, after=done["after"])
+    confirmation = await _confirm_bank_account(installation, scene)
     done = await executor.command(f"{payments}/pay-lists", {})
     pay_lists = (await executor.get(payments, after=done["after"]))["pay_lists"]
     await installation.wait_until_consistent(application)
-    return {"entitlement": application, "number": str(pay_lists[0]["number"]), "year": "2015"}
+    number = str(pay_lists[0]["number"])
+    return {"entitlement": application, "confirmation": confirmation, "number": number, "year": "2015"}
+
+
+async def _confirm_bank_account(installation: Installation, scene: Scene) -> str:
+    """Enter `IBAN` under the policy `four-eyes`, and return the id of the request that the head confirmed."""
+    executor, provider = scene.clients["executor"], scene.parameters["provider"]
+    policy, payments = f"{INTAKE}/providers/{provider}/policies/four-eyes", f"{COMMISSION}/payments/{provider}"
+    account = f"{COMMISSION}/entitlements/{scene.parameters['application']}/account"
+    await installation.operator.command(policy, {"on": True}, method="PUT")
+    try:
+        await installation.wait_until_consistent(POLICIES_SUBJECT)
+        await executor.command(account, {"iban": IBAN}, method="PUT")
+        confirmation = (await executor.get(f"{payments}/confirmations"))["waiting"][-1]["id"]
+        approved = await scene.clients["head"].command(f"{COMMISSION}/confirmations/{confirmation}/approval", {})
+    finally:
+        await installation.operator.command(policy, {"on": False}, method="PUT")
+        await installation.wait_until_consistent(POLICIES_SUBJECT)
+    await executor.get(payments, after=approved["after"])
+    return str(confirmation)
 
 
 async def fill_draft(installation: Installation, case: Scene) -> Scene:

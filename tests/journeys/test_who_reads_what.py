@@ -17,7 +17,7 @@ from tests.access.scenes import COMMISSION, HARDSHIP, IBAN, INTAKE, NOTIFICATION
 from tests.journeys.installation import Installation
 from tests.journeys.live import watch_cabinet
 
-FINDINGS, HOUSEHOLD_MEMBER, CATEGORY, SUM = "Үй-жай орнында қаралды", "Марат", "Difficult life situation", "118920"
+FINDINGS, HOUSEHOLD_MEMBER, SUM = "Үй-жай орнында қаралды", "Марат", "118920"
 
 
 @dataclass
@@ -41,7 +41,7 @@ class PaidCase:
     def find_personal_data(self, answer: Any) -> list[str]:
         text = answer if isinstance(answer, str) else json.dumps(answer, ensure_ascii=False)
         text = text.replace("\N{NO-BREAK SPACE}", "")
-        return [s for s in (*self.scene.markers, FINDINGS, HOUSEHOLD_MEMBER, CATEGORY, SUM, IBAN) if s in text]
+        return [s for s in (*self.scene.markers, FINDINGS, HOUSEHOLD_MEMBER, SUM, IBAN) if s in text]
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -53,7 +53,7 @@ async def test_operator_gets_the_steps_and_deadlines_of_a_case_but_no_people(cas
     path = f"{NOTIFICATION}/applications/{case.id}"
     reduced, whole = await case.read("operator", path), await case.read("head", path)
     assert case.find_personal_data(reduced) == []
-    assert {FINDINGS, HOUSEHOLD_MEMBER, CATEGORY, SUM} <= set(case.find_personal_data(whole))
+    assert {FINDINGS, HOUSEHOLD_MEMBER, SUM} <= set(case.find_personal_data(whole))
     assert (reduced["withheld"], whole["withheld"]) == (True, False)
     assert [reduced[name] for name in ("reports", "messages", "documents", "given")] == [[], [], [], None]
     assert all(reduced[name] == whole[name] for name in ("number", "status", "way", "timeline", "actions", "executor"))

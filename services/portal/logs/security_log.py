@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import Iterable, Mapping
 from datetime import UTC, date, datetime, time, timedelta
 from typing import Any
-from uuid import UUID
 
 from starlette.responses import Response
 
@@ -12,6 +11,7 @@ from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, ApiError
 from services.portal.formatting import DEFAULT_TIME_ZONE
 from services.portal.logs.merged_pages import merge_newest_first
 from services.portal.visit import PortalRequestContext
+from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 
 ENTRIES_PER_PAGE = 50
 NAMES_PER_REQUEST = 200
@@ -26,7 +26,7 @@ ENTRY_KINDS_BY_CHOICE = {
     "erasures": ("account-erased",),
 }
 """The choices of the page's filter, each with the kinds of entries that it shows."""
-COMMAND_LINE_ACCOUNT = str(UUID(int=1))
+COMMAND_LINE_ACCOUNT = str(SERVER_TOKEN_ACCOUNT)
 
 
 async def security_log_page(visit: PortalRequestContext) -> Response:
