@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from copy import deepcopy
 from typing import Annotated, Any, Protocol
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from pydantic import (
     BaseModel,
@@ -28,6 +28,16 @@ ENCRYPTED_VALUE_SCHEMA: JsonSchemaValue = {
     },
     "required": ["person", "sealed"],
 }
+PROVIDER_KEY_UUID_NAMESPACE = UUID("0d7f3c55-6f0e-4c1b-8d0c-5f6a0c1f4e2b")
+
+
+def derive_provider_encryption_key_id(provider: str) -> UUID:
+    """Return the id of the encryption key of a service provider (government office).
+
+    The key encrypts the documents and sums that belong to no single applicant. It is never deleted, because the record of
+    officials' work must remain.
+    """
+    return uuid5(PROVIDER_KEY_UUID_NAMESPACE, provider)
 
 
 class Keys(Protocol):

@@ -12,10 +12,9 @@ from uuid import UUID
 from eventsourcing.domain import event
 from pydantic import ConfigDict
 
-from shared.contracts.personal import Personal
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.contracts.sensitive import DataOwner, SensitiveModel, SensitiveText
 from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
-from shared.kernel.store.vault import derive_provider_encryption_key_id
 
 
 class PayListLine(SensitiveModel):

@@ -33,17 +33,10 @@ def offer_entitlement_commands(
             "record-sent-back", api.record_payment_returned_by_bank, path_params, choices=month_choices
         )
     example = {"since": min(entitlement.gives.first, today).isoformat()}
-    if grounds and entitlement.months:
+    if grounds:
+        name = "stop-payments" if entitlement.months else "stop-right"
         yield CandidateCommand(
-            "stop-payments",
-            circumstances.stop_benefit_payments,
-            path_params,
-            choices={"ground": grounds},
-            example=example,
-        )
-    elif grounds:
-        yield CandidateCommand(
-            "stop-right", circumstances.stop_benefit_payments, path_params, choices={"ground": grounds}, example=example
+            name, circumstances.stop_benefit_payments, path_params, choices={"ground": grounds}, example=example
         )
     if entitlement.stops:
         stop_choices = {"ground": {stop.ground: grounds[stop.ground] for stop in entitlement.stops}}

@@ -8,7 +8,7 @@ import base64
 import os
 import re
 from collections.abc import Iterable, Sequence, Set
-from uuid import UUID, uuid5
+from uuid import UUID
 
 import asyncpg
 from asyncpg.pgproto import pgproto
@@ -16,6 +16,7 @@ from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from shared.contracts.personal import NoKeys
+from shared.contracts.personal import derive_provider_encryption_key_id as derive_provider_encryption_key_id
 from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.store.read_batching import ReadBatcher
 from shared.kernel.store.revocations import RevocationList
@@ -46,16 +47,6 @@ OLDER_TRANSACTIONS_POLL_SECONDS = 0.02
 NONCE_BYTES = 12
 PADDING_BYTE = b"\xff"
 """UTF-8 never contains this byte, so padding cannot be mistaken for text."""
-PROVIDER_KEY_UUID_NAMESPACE = UUID("0d7f3c55-6f0e-4c1b-8d0c-5f6a0c1f4e2b")
-
-
-def derive_provider_encryption_key_id(provider: str) -> UUID:
-    """Return the id of the encryption key of a service provider (government office).
-
-    The key encrypts the office's documents that are not about any applicant. It is never deleted, because the record of
-    officials' work must remain.
-    """
-    return uuid5(PROVIDER_KEY_UUID_NAMESPACE, provider)
 
 
 def extract_person_ids(texts: Iterable[str]) -> set[UUID]:
