@@ -220,7 +220,7 @@ def _build_success_message(visit: PortalRequestContext, offer: Mapping[str, Any]
 
     For an uploaded table, it says how many organisations were imported.
     """
-    if any(line["format"] == "pending" for line in offer["says"]):
+    if any(line["format"] == "pending" for line in offer.get("says", ())):
         return visit.translate("passed-for-confirmation")
     if "organisations" not in result:
         return str(offer["title"])
