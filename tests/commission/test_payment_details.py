@@ -1,10 +1,11 @@
 """People who cannot be paid stay due, and the head sees accounts that several recipients share."""
 
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
 
 from reglament.demo.environment import make_fictional_iban
+from shared.identity.roles import AccountRoleGrant, Role
 from tests.commission.district import IINS, District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
 from tests.support.waiting import eventually
@@ -84,3 +85,11 @@ async def test_head_sees_an_account_that_an_applicant_shares_with_a_listed_perso
     [shared] = (await office.get_json(HEAD, review))["shared_accounts"]
     assert (shared["account"], {r["application"] for r in shared["recipients"]}) == (account, {str(grant), str(listed)})
     assert await office.get_refused(EXECUTOR, review) == "wrong-role"
+
+
+async def test_auditor_finds_the_paying_providers_and_reviews_them(district: District) -> None:
+    auditor = uuid4()
+    district.office.grants[auditor] = (AccountRoleGrant(role=Role.AUDITOR),)
+    payers = await district.office.get_json(auditor, "/payments?readable=true")
+    assert district.code in [payer["provider"] for payer in payers]
+    assert (await district.office.get_json(auditor, f"{district.payments_path}/review"))["changed_accounts"] == []

@@ -154,7 +154,7 @@ async def test_every_document_of_an_ended_case_can_be_rendered(
     stage = await installation.get_stage(code, parse_local_time(first.receipt or first.at, published.edition.act.zone))
     application = (await ExampleCaseDriver(stage, example_case).play_all_actions())["id"]
     documents = dict[str, bytes]()
-    for handle in ("clerk", "secretary"):
+    for handle in ("clerk", "secretary", "executor"):
         client = await stage.get_client(handle)
         for service in SERVICES:
             for paper in await client.get(f"/api/{service}/v1/applications/{application}/papers"):

@@ -23,7 +23,7 @@ from services.commission.payment.schemas import (
     build_payments_response,
 )
 from services.commission.people.pay_list import get_cash_label, render_pay_list
-from shared.case.read_access import READERS, CasePart, CaseScope, require_reader
+from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
 from shared.pagination import Page, decode_cursor, encode_cursor
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
 from shared.web.command_execution import CommandAcceptedResponse
@@ -39,11 +39,18 @@ CursorOffset = Annotated[int, Field(ge=0, lt=2**31)]
 
 @router.get("/payments", name="mine", summary="My providers that pay benefits, with the amounts due")
 async def list_my_paying_providers(
-    request: Request, caller: OfficialOrAuditorCaller, language: RequestLanguage
+    request: Request,
+    caller: OfficialOrAuditorCaller,
+    language: RequestLanguage,
+    readable: Annotated[bool, Query(description="List every provider that I may read, as an auditor needs")] = False,
 ) -> list[PayerTotalsResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     my_offices = {grant.provider for grant in caller.grants if grant.role in READERS[CasePart.PAYMENTS]}
-    my_payers = [payer for payer in (await load_payers(work)).values() if payer.code in my_offices]
+    my_payers = [
+        payer
+        for payer in (await load_payers(work)).values()
+        if payer.code in my_offices or (readable and can_read(caller, CasePart.PAYMENTS, CaseScope(payer.code)))
+    ]
     return [await build_payer_response(work, payer, language) for payer in my_payers]
 
 

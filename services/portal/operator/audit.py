@@ -17,8 +17,12 @@ ACCESS_LOG_BATCH_SIZE = 100
 
 
 async def audit_page(visit: PortalRequestContext) -> Response:
-    """Show the auditor's start page, with a search for a case or a person."""
-    return visit.render_page("operator/audit.html", switched_off=await fetch_recently_switched_off_policies(visit))
+    """Show the auditor's start page, with a search for a case or a person, and the reviews of payments."""
+    switched_off, payers = await asyncio.gather(
+        fetch_recently_switched_off_policies(visit),
+        none_if_forbidden_or_not_found(visit.api.get("/api/commission/v1/payments", readable="true")),
+    )
+    return visit.render_page("operator/audit.html", switched_off=switched_off, payers=payers)
 
 
 async def case_history_page(visit: PortalRequestContext) -> Response:
