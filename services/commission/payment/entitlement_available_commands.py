@@ -33,10 +33,14 @@ def offer_entitlement_commands(
             "record-sent-back", api.record_payment_returned_by_bank, path_params, choices=month_choices
         )
     example = {"since": min(entitlement.gives.first, today).isoformat()}
-    if grounds:
-        name = "stop-payments" if entitlement.months else "stop-right"
+    choices = {"ground": grounds}
+    if grounds and entitlement.months:
         yield CandidateCommand(
-            name, circumstances.stop_benefit_payments, path_params, choices={"ground": grounds}, example=example
+            "stop-payments", circumstances.stop_benefit_payments, path_params, choices=choices, example=example
+        )
+    elif grounds:
+        yield CandidateCommand(
+            "stop-right", circumstances.stop_benefit_payments, path_params, choices=choices, example=example
         )
     if entitlement.stops:
         stop_choices = {"ground": {stop.ground: grounds[stop.ground] for stop in entitlement.stops}}
