@@ -609,7 +609,7 @@ class TestApprovedEvaluation:
             ("sheet.xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", b"PK"),
             ("sheet.pdf", "application/pdf", b"%PDF-"),
             ("sheet.html", "text/html; charset=utf-8", b"<!doctype html>"),
-            ("sheet/points.svg", "image/svg+xml", b"<svg"),
+            ("sheet/points.svg", "image/svg+xml; charset=utf-8", b"<svg"),
         ],
     )
     async def test_approved_sheet_is_available_in_every_document_format(

@@ -45,6 +45,7 @@ from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
 
 SVG_MEDIA_TYPE = "image/svg+xml"
+SVG_CONTENT_TYPE = f"{SVG_MEDIA_TYPE}; charset=utf-8"
 EVALUATION_SHEET_URL_PATH = "/evaluations/{evaluation}/sheet"
 ALL_SHEET_PARTS_URL_PATH = "/evaluations/{evaluation}/whole-sheet"
 
@@ -183,7 +184,7 @@ async def get_points_chart(
     lang: LanguageQuery = None,
 ) -> Response:
     form = await _load_printable_sheet(request, caller, evaluation, number, lang)
-    return Response(await asyncio.to_thread(render_points_chart, form), media_type=SVG_MEDIA_TYPE)
+    return Response(await asyncio.to_thread(render_points_chart, form), media_type=SVG_CONTENT_TYPE)
 
 
 @router.get(
@@ -221,7 +222,8 @@ async def get_score_comparison_chart(
     if not results:
         raise NotFound
     return Response(
-        await asyncio.to_thread(render_yearly_scores_chart, results, lang or caller.language), media_type=SVG_MEDIA_TYPE
+        await asyncio.to_thread(render_yearly_scores_chart, results, lang or caller.language),
+        media_type=SVG_CONTENT_TYPE,
     )
 
 
