@@ -5,7 +5,7 @@ from typing import Any
 
 from starlette.responses import Response
 
-from services.portal.api_client import INTAKE_API_PATH, ApiError, none_if_forbidden_or_not_found
+from services.portal.api_client import INTAKE_API_PATH, ApiError, encode_path_segment, none_if_forbidden_or_not_found
 from services.portal.visit import PortalRequestContext
 
 MY_ACCOUNT_PATH = f"{INTAKE_API_PATH}/accounts/me"
@@ -67,7 +67,8 @@ async def _change_password(visit: PortalRequestContext, form: FormValues) -> Non
 
 
 async def _end_session(visit: PortalRequestContext, form: FormValues) -> None:
-    await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/{form.get('session', 'others')}/end")
+    session = encode_path_segment(form.get("session", "others"))
+    await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/{session}/end")
 
 
 ACCOUNT_FORM_HANDLERS: dict[str, tuple[Callable[[PortalRequestContext, FormValues], Awaitable[None]], str]] = {

@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass
 from typing import Any, TypeVar
+from urllib.parse import quote
 
 import httpx
 
@@ -60,6 +61,11 @@ class ApiError(Exception):
         """Return this API error with the name of a form group put in front of the path of each invalid field."""
         errors = [{**e, "pointer": f"{group}{e['pointer']}"} for e in self.details["errors"]]
         return ApiError(self.status, {**self.details, "errors": errors})
+
+
+def encode_path_segment(text: str | None) -> str:
+    """Percent-encode a form's value, so that it stays one segment of an API path."""
+    return quote(text or "", safe="")
 
 
 def read_token_claims(token: str | None) -> dict[str, Any]:

@@ -10,7 +10,7 @@ from typing import Any
 from starlette.responses import Response
 
 from services.portal import session
-from services.portal.api_client import ApiError
+from services.portal.api_client import ApiError, encode_path_segment
 from services.portal.visit import PortalRequestContext
 
 DEMONSTRATION_API = "/api/demonstration/v1"
@@ -38,7 +38,8 @@ async def demonstration_page(visit: PortalRequestContext) -> Response:
     form = await visit.read_form()
     try:
         if "person" in form:
-            response = await visit.api.send_request("POST", f"{DEMONSTRATION_API}/people/{form['person']}/sessions")
+            person = encode_path_segment(form["person"])
+            response = await visit.api.send_request("POST", f"{DEMONSTRATION_API}/people/{person}/sessions")
             await session.start_session(visit, response.json())
             return visit.redirect("/")
         return visit.redirect(f"/demonstration#{await _run_demo_page_action(visit, form)}")
@@ -55,7 +56,8 @@ async def _run_demo_page_action(visit: PortalRequestContext, form: Mapping[str, 
         await visit.api.send_request("POST", f"{DEMONSTRATION_API}/clock/moves", json={"by": form["by"]})
         return "clock"
     if form.get("do") in CASE_PLAYBACK_CONTROLS:
-        await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays/{form.get('play')}/{form['do']}")
+        play = encode_path_segment(form.get("play"))
+        await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays/{play}/{form['do']}")
     else:
         procedure, _, case = form.get("case", "").rpartition(":")
         body = {"procedure": procedure, "case": case, "by_itself": True}

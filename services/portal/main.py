@@ -1,5 +1,6 @@
 """The portal: server-rendered pages on top of the public API. It stores no data and contains no business rules."""
 
+import re
 from collections.abc import Awaitable, Callable
 
 import httpx
@@ -37,7 +38,7 @@ from services.portal.operator import pages as operator
 from services.portal.papers import document_by_verification_code_page, verify_document_page
 from services.portal.search import application_list_page
 from services.portal.second_factor import pages as second_factor
-from services.portal.session import renew_session, serve_page_with_current_token
+from services.portal.session import clear_session, renew_session, serve_page_with_current_token
 from services.portal.sitting import commission_sitting_page, download_commission_sitting_minutes
 from services.portal.visit import GET_AND_POST, PageHandler, PageRoute, PortalRequestContext
 from shared.identity.source_address import SourceAddressMiddleware
@@ -97,6 +98,8 @@ ROUTES: tuple[PageRoute, ...] = (
     ),
 )
 """All routes of the portal. The first one that matches a request handles it."""
+URL_SYNTAX_PATTERN = re.compile(r"[?#%]|^\.\.?$")
+"""Matches a path parameter that would change the meaning of the API's URL into which a page puts it."""
 KEEPALIVE_SECONDS = 3.0
 """How long the portal keeps an idle connection to the API open.
 
@@ -140,10 +143,14 @@ def _wrap_page_handler_as_endpoint(page: PageHandler, limit: FormLimit) -> Calla
         try:
             if request.method == "POST" and _is_cross_site(request):
                 raise ForgedForm
+            if any(URL_SYNTAX_PATTERN.search(str(value)) for value in request.path_params.values()):
+                raise ApiError(404, {})
             await renew_session(visit)
             await detect_demo_installation(visit)
             response = await refuse_oversized_form(visit, limit) or await serve_page_with_current_token(visit, page)
         except ApiError as problem:
+            if page is log_out:  # The API is down, but the next user of this browser must not inherit the session.
+                clear_session(visit)
             query = request.url.query
             if problem.status == 401 and request.method != "POST":
                 response = visit.redirect("/login", to=request.url.path + (query and f"?{query}"))

@@ -429,6 +429,30 @@ async def test_logout_clears_the_search_cookie():
     assert 'sought=""' in str((await visitor.post("/logout")).headers.get_list("set-cookie"))
 
 
+@pytest.mark.parametrize("seconds", [900, 30], ids=["valid token", "expiring token"])
+async def test_logout_clears_the_cookies_even_if_the_api_is_down(seconds):
+    visitor = portal_browser(stub_api(end=503, renewals=503)[0], session=fake_token(seconds=seconds), renewal="r")
+    response = await visitor.post("/logout")
+    assert response.status_code == 503
+    assert {'session=""', 'renewal=""'} <= {c.partition(";")[0] for c in response.headers.get_list("set-cookie")}
+
+
+@pytest.mark.parametrize("digest", ["a%3Fb=c", "a%23b", "a%252Fb", "%2E%2E"])
+async def test_url_syntax_in_a_path_parameter_does_not_reach_the_api(digest):
+    api, requests = stub_api()
+    response = await portal_browser(api, session=fake_token()).get(f"/cases/{CASE_ID}/documents/{digest}")
+    assert response.status_code == 404
+    assert not [path for _, path, _ in requests if CASE_ID in path]
+
+
+async def test_form_value_cannot_cut_off_the_api_path():
+    sent = []
+    transport = httpx.MockTransport(lambda request: sent.append(request.url.raw_path) or httpx.Response(200, json={}))
+    visitor = portal_browser(httpx.AsyncClient(transport=transport, base_url="http://interface"), session=fake_token())
+    await visitor.post("/account", data={"change": "end", "session": "a?b"})
+    assert sent[-1] == b"/api/intake/v1/sessions/a%3Fb/end"
+
+
 async def test_register_keeps_the_filters_from_its_url():
     listed = {"items": [REGISTER_ROW], "next": "abc"}
     procedures = [{"code": "act/one", "provider": "krg", "short": {"ru": "Грант"}}]

@@ -9,7 +9,7 @@ from typing import Any
 import httpx
 from starlette.responses import Response
 
-from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH
+from services.portal.api_client import ALL_SERVICES, INTAKE_API_PATH, encode_path_segment
 from services.portal.formatting import PageFormatter
 from services.portal.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH, find_understaffed_commissions
 from services.portal.operator.outages import none_if_service_down
@@ -54,11 +54,11 @@ async def _retry_dead_letter(visit: PortalRequestContext, form: Mapping[str, str
     """Retry the dead-lettered events of one subject (such as an application), or a Kafka record that could not be
     stored.
     """
-    api = f"/api/{form.get('service')}/v1"
-    if "record" in form:
-        path = f"{api}/records/parked/{form['record']}/retry"
-    else:
-        path = f"{api}/parked/{form.get('reader')}/{form.get('subject')}/retry"
+    service, record, reader, subject = (
+        encode_path_segment(form.get(name)) for name in ("service", "record", "reader", "subject")
+    )
+    dead_letter = f"records/parked/{record}" if "record" in form else f"parked/{reader}/{subject}"
+    path = f"/api/{service}/v1/{dead_letter}/retry"
     await visit.api.send_command("POST", path, form.get("key", ""))
 
 
