@@ -18,7 +18,16 @@ NAMES_PER_REQUEST = 200
 FILTER_NAMES = ("person", "kind", "since", "until")
 ENTRY_KINDS_BY_CHOICE = {
     "roles": ("role-granted", "role-revoked", "seat-granted", "seat-revoked"),
-    "credentials": ("code-issued", "password-set", "password-voided", "second-factor-set", "second-factor-removed"),
+    "credentials": (
+        "code-issued",
+        "password-set",
+        "password-voided",
+        "second-factor-set",
+        "second-factor-removed",
+        "code-requested",
+        "password-extended",
+    ),
+    "details": ("name-requested", "name-changed", "address-changed"),
     "policies": ("policy-on", "policy-off"),
     "logins": ("login", "logout", "session-ended"),
     "failures": ("login-failed", "locked-out"),
