@@ -379,6 +379,9 @@ AccountChangeKind = Literal[
     "office-added",
     "name-changed",
     "address-changed",
+    "second-factor-set",
+    "second-factor-removed",
+    "recovery-codes-replaced",
 ]
 
 

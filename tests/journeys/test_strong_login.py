@@ -197,7 +197,8 @@ class TestSecondFactor:
         assert ("second-factor-removed", None) in await head.list_security_entries()
         assert get_outcome(await head.post("/sessions/renewals", renewal=session["renewal"])) == "session-over"
         assert get_outcome(await head.log_in(code=head.recovery_codes[0])) == "second-factor-not-set-up"
-        await head.enrol()
+        notices = (await head.make_client(await head.enrol()).get(f"{INTAKE}/accounts/me/security"))["notices"]
+        assert [notice["change"] for notice in notices[:2]] == ["second-factor-set", "second-factor-removed"]
 
     async def test_secret_is_stored_encrypted_and_is_gone_after_an_erasure(
         self, installation: Installation, head: Official

@@ -26,23 +26,30 @@ async def save_account(work: UnitOfWork, account: Account, office: str | None = 
     `office` is the office that is responsible for the changes. The default is the actor's.
     """
     if kinds := list(_iter_change_kinds(account)):
-        addresses = await _find_known_addresses(work, account, await work.load_events(str(account.account)))
-        actor = None if work.actor.account == account.account else work.actor.account
-        official = await accounts.find_account_holder_name(work, actor)
-        for kind in kinds:
-            notice = AccountChanged(
-                happened_at=work.now,
-                change=kind,
-                official=Personal(person=account.account, text=official) if official else None,
-                office=office or (work.actor.provider if actor else None),
-                password=account.counter_scope.key if account.counter_scope else None,
-                emails=tuple(Personal(person=account.account, text=address) for address in addresses),
-                language=account.language,
-            )
-            work.record_integration_event(str(account.account), notice)
+        await publish_notices(work, account, kinds, office)
     if any(isinstance(event, EVENTS_THAT_CHANGE_ACCESS) for event in account.pending_events):
         await publish_cabinet_access(work, account)
     work.save_aggregate(account)
+
+
+async def publish_notices(
+    work: UnitOfWork, account: Account, kinds: Sequence[AccountChangeKind], office: str | None = None
+) -> None:
+    """Tell the account's holder about these changes."""
+    addresses = await _find_known_addresses(work, account, await work.load_events(str(account.account)))
+    actor = None if work.actor.account == account.account else work.actor.account
+    official = await accounts.find_account_holder_name(work, actor)
+    for kind in kinds:
+        notice = AccountChanged(
+            happened_at=work.now,
+            change=kind,
+            official=Personal(person=account.account, text=official) if official else None,
+            office=office or (work.actor.provider if actor else None),
+            password=account.counter_scope.key if account.counter_scope else None,
+            emails=tuple(Personal(person=account.account, text=address) for address in addresses),
+            language=account.language,
+        )
+        work.record_integration_event(str(account.account), notice)
 
 
 async def list_notices(work: UnitOfWork, account: str, scope: CounterScope | None) -> list[AccountChanged]:

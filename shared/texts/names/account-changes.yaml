@@ -35,3 +35,15 @@ address-changed:
   kk: Кабинетіңізде жаңа пошта мекенжайы көрсетілді.
   ru: В вашем кабинете указан новый адрес почты.
   en: A new e-mail address was entered in your account.
+second-factor-set:
+  kk: Кабинетіңізге кіру үшін аутентификатор қолданбасы қосылды.
+  ru: Для входа в ваш кабинет подключено приложение-аутентификатор.
+  en: An authenticator app was set up for logging in to your account.
+second-factor-removed:
+  kk: Кабинетіңіздің екінші факторы өшірілді. Қолданбадағы кодтар мен резервтік кодтар енді жарамсыз.
+  ru: Второй фактор вашего кабинета отключён. Коды из приложения и резервные коды больше не действуют.
+  en: Your account's second factor was removed. The app's codes and the recovery codes no longer work.
+recovery-codes-replaced:
+  kk: Кабинетіңізге жаңа резервтік кодтар берілді. Бұрынғылары енді жарамсыз.
+  ru: Для вашего кабинета выданы новые резервные коды. Прежние больше не действуют.
+  en: New recovery codes were issued for your account. The earlier ones no longer work.

@@ -6,6 +6,7 @@ from uuid import UUID
 
 from services.intake.account import accounts
 from services.intake.account.domain import Account
+from services.intake.account.notices import publish_notices
 from services.intake.account.refusals import UnknownAccount
 from services.intake.account.strong_login import codes, tickets
 from services.intake.account.strong_login.commands import ConfirmEnrolment
@@ -43,12 +44,12 @@ async def confirm_enrolment(
     """Enrol the secret that belongs to the ticket. Raise LoginTicketNoLongerValid or SecondFactorWrong."""
     account, factor = await load_ticket_holder(work, secret, TicketPurpose.ENROL, command.ticket)
     totp_secret = tickets.derive_totp_secret(secret, command.ticket)
-    await work.prepare_to_record_events(str(account.account))
     factor.enrol(
         Personal(person=account.account, text=totp_secret),
         codes.find_totp_step(totp_secret, command.code),
         tuple(map(codes.compute_recovery_code_digest, recovery_codes)),
     )
+    await publish_notices(work, account, ["second-factor-set"])
     work.save_aggregate(factor)
     return str(account.account)
 
@@ -68,15 +69,16 @@ async def use_code(work: UnitOfWork, account: UUID, code: str) -> str:
 async def replace_recovery_codes(work: UnitOfWork, account: UUID, recovery_codes: Sequence[str]) -> str:
     factor = await load_second_factor(work, account)
     factor.replace_recovery_codes(tuple(map(codes.compute_recovery_code_digest, recovery_codes)))
+    await publish_notices(work, await accounts.load_account_by_id(work, account), ["recovery-codes-replaced"])
     work.save_aggregate(factor)
     return str(account)
 
 
 async def remove_second_factor(work: UnitOfWork, account: UUID) -> str:
-    """Remove the account's second factor, or raise NoSecondFactor."""
-    factor = await load_second_factor(work, account)
-    await work.prepare_to_record_events(str(account))
+    """Remove the account's second factor and tell the holder. Raise UnknownAccount or NoSecondFactor."""
+    holder, factor = await accounts.load_account_by_id(work, account), await load_second_factor(work, account)
     factor.remove()
+    await publish_notices(work, holder, ["second-factor-removed"])
     work.save_aggregate(factor)
     return str(account)
 
@@ -86,7 +88,6 @@ async def reset_second_factor(work: UnitOfWork, acting: ActorContext, account: U
 
     Raise UnknownAccount, CannotResetOwnSecondFactor or NoSecondFactor.
     """
-    await accounts.load_account_by_id(work, account)
     if account == acting.account:
         raise CannotResetOwnSecondFactor
     return await remove_second_factor(work, account)
