@@ -1,6 +1,7 @@
 """The user's API session. Its tokens are kept in HttpOnly cookies and refreshed before they expire."""
 
 import time
+from contextlib import suppress
 from typing import Any
 
 from starlette.responses import Response
@@ -22,7 +23,10 @@ async def render_login(visit: PortalRequestContext, status: int = 200, **values:
 
 
 async def start_session(visit: PortalRequestContext, session: dict[str, Any]) -> None:
-    """Log the user in with this API session, and store their name in a cookie."""
+    """Log the user in with this API session, and store their name in a cookie. End the session that it replaces."""
+    if visit.api.token:
+        with suppress(ApiError):
+            await visit.api.send_request("POST", f"{INTAKE_API_PATH}/sessions/current/end")
     _store_tokens(visit, session)
     name = (await visit.api.get(f"{INTAKE_API_PATH}/accounts/me"))["name"]
     visit.set_encrypted_cookie("name", name or "", _cookie_max_age(visit))

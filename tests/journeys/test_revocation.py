@@ -10,7 +10,14 @@ from reglament.client.client import Client
 from reglament.demo.people import DEMO_PASSWORD
 from shared.contracts.services import SERVICES
 from tests.journeys.conftest import EMBEDDED_ONLY
-from tests.journeys.filing import INTAKE, create_registered_application
+from tests.journeys.filing import (
+    COMMISSION,
+    HELD_AT,
+    INTAKE,
+    create_convened_sitting,
+    create_registered_application,
+    form_separate_body,
+)
 from tests.journeys.installation import Installation
 from tests.journeys.live import watch_cabinet
 from tests.support.waiting import eventually
@@ -103,3 +110,24 @@ async def test_pages_go_on_with_the_remaining_role_and_ask_for_a_login_after_a_n
     assert not other_browser.cookies.get("session")
     await browser.aclose()
     await other_browser.aclose()
+
+
+@EMBEDDED_ONLY
+async def test_new_login_on_the_pages_ends_the_session_that_it_replaces(installation: Installation) -> None:
+    official = await Official.create(installation, AUDITOR)
+    browser = await official.open_browser()
+    await browser.post("/login", data={"number": official.number, "password": DEMO_PASSWORD})
+    [session] = await Client(installation.http, browser.cookies["session"]).get(f"{INTAKE}/sessions")
+    assert session["current"]
+    await browser.aclose()
+
+
+@EMBEDDED_ONLY
+async def test_member_removed_after_the_roll_call_cannot_vote(installation: Installation) -> None:
+    body = await form_separate_body(installation, ["chair", "member-1", "member-2"])
+    sitting = await (await (await create_convened_sitting(installation, body=body)).call_roll()).discuss()
+    removal = {"account": installation.get_account_id("member-1"), "seat": "member", "until": HELD_AT[:10]}
+    await installation.operator.command(f"{COMMISSION}/bodies/{body}/reliefs", removal)
+    votes = f"{sitting.applications[0].item_path}/votes"
+    await installation.send_refused("member-1", votes, {"choice": "for"}, code="not-your-body", status=403)
+    await sitting.vote({"member-2": "for"})

@@ -12,7 +12,9 @@ from typing import Any
 import httpx
 import pytest
 
+from reglament.demo.people import DEMO_PASSWORD, DEMO_USERS
 from reglament.stack.control import SUPERVISOR_STATE_FILE, ProcessStatus
+from reglament.storage.home import InstallationHome
 from shared.contracts.topics import SERVICES
 from tests.faults.process import REGLAMENT_EXECUTABLE
 from tests.faults.process import find_process_tree as family_of
@@ -99,6 +101,22 @@ class TestRunningStack:
         assert (
             httpx.get(f"{stack.url}/api/intake/v1/accounts/me", headers=auth_headers).json()["name"] == "Асель Төлеген"
         )
+
+    def test_logout_on_the_pages_is_logged_with_its_source_and_reaches_every_service(self, stack: StackProcess) -> None:
+        httpx.post(f"{stack.url}/api/demonstration/v1/people/clerk/sessions", timeout=60)
+        with httpx.Client(base_url=stack.url, headers={"X-Forwarded-For": "203.0.113.7"}, timeout=30) as browser:
+            browser.post("/login", data={"number": DEMO_USERS["clerk"].number, "password": DEMO_PASSWORD})
+            bearer = {"Authorization": f"Bearer {browser.cookies['session']}"}
+
+            def get_statuses() -> set[int]:
+                return {browser.get(f"/api/{service}/v1/openings", headers=bearer).status_code for service in SERVICES}
+
+            assert get_statuses() == {403}
+            browser.post("/logout")
+            wait_until(lambda: get_statuses() == {401})
+            auditor = {"Authorization": f"Bearer {InstallationHome.open(stack.home).issue_operator_token()}"}
+            [logout] = browser.get("/api/intake/v1/security-log?kind=logout", headers=auditor).json()["items"]
+        assert logout["source"] == "203.0.113.7"
 
     def test_the_embedded_installations_case_is_there(self, stack: StackProcess) -> None:
         wait_until(lambda: run_cli(stack, "watch", "KRG/2019/000001", "--json")["result"]["outcome"] == "refused")
