@@ -61,6 +61,7 @@ def test_frontend_imports_only_text_date_and_digest_helpers_from_shared(frontend
         "shared.texts",
         "shared.calendar.reason",
         "shared.identity.digests",
+        "shared.identity.server_token",
         "shared.identity.source_address",
     )
     violations = {

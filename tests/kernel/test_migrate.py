@@ -17,8 +17,8 @@ KERNEL_MIGRATIONS = [
     "kernel/0003_held_by_what_it_awaits.sql",
     "kernel/0004_openings_by_subject.sql",
     "kernel/0005_security_log.sql",
-    "kernel/0006_roles_in_openings.sql",
     "kernel/0006_listed_people.sql",
+    "kernel/0007_roles_in_openings.sql",
 ]
 
 
