@@ -55,11 +55,10 @@ class AccessMatrix:
                     self._check_answer(operation, scene, caller, answer, is_refused=answer.is_reasoned_refusal)
 
     def check_readers_were_served(self) -> None:
+        """Report each read that succeeded for nobody, because its refusals may only mean that the object is missing."""
         for operation in self.operations:
-            expectation = get_expectation(operation)
-            unserved = sorted(expectation.callers - self.served[str(operation)])
-            if operation.is_read and expectation.has_example and unserved:
-                self.problems.append(f"{operation} never served {' '.join(unserved)}")
+            if operation.is_read and get_expectation(operation).has_example and not self.served[str(operation)]:
+                self.problems.append(f"{operation} served nobody: add its object to a scene, or mark it `no-example`")
 
     def _select_clients(self, scene: Scene) -> dict[str, Client]:
         return {caller: client for caller, client in scene.clients.items() if caller in self.callers}

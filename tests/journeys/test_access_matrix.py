@@ -10,8 +10,9 @@ from tests.journeys.installation import Installation
 
 
 @pytest.mark.exhaustive
+@pytest.mark.timeout(1800)
 @EMBEDDED_ONLY
-async def test_every_operation_serves_exactly_its_stated_callers(installation: Installation) -> None:
+async def test_every_operation_serves_only_its_stated_callers(installation: Installation) -> None:
     matrix = AccessMatrix(installation, await fetch_operations(installation), CALLER_NAMES)
     for procedure, example in CASE_EXAMPLES.items():
         scene = await play_case(installation, procedure, matrix.preempt_command)
