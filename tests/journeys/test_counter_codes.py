@@ -30,6 +30,7 @@ from tests.journeys.conftest import PROCEDURE
 from tests.journeys.filing import CABINET, INTAKE, PAPER_DOCUMENTS, ApplicationDriver, build_registration_request
 from tests.journeys.installation import Installation, Json
 from tests.journeys.live import watch_cabinet
+from tests.journeys.login_attempts import new_address, post_from
 from tests.journeys.test_social_assistance import play_acts, prepare_hardship_case
 from tests.notification.fake_smtp import FakeSmtpServer
 
@@ -183,6 +184,20 @@ class TestAccountInUseElsewhere:
         assert (await cabinet.get(f"{INTAKE}/accounts/me"))["email"] is None
         assert OWN_ADDRESS in {address for address, _ in await citizen.read_mail()}
         await installation.send_refused("head", path, body, code="counter-request-not-open", status=409)
+
+    @pytest.mark.parametrize("is_original_code", [True, False])
+    async def test_clerk_cannot_use_a_code_to_guess_the_password(
+        self, installation: Installation, citizen: Citizen, is_original_code: bool
+    ) -> None:
+        filing, address = await citizen.register_in_karaganda(), new_address()
+        receipt = await (get_receipt if is_original_code else give_code)(filing)
+        claim = {"number": citizen.number, "application": receipt["number"], "code": receipt["code"]}
+        answers = [
+            await post_from(installation, address, "/accounts/claims", **claim, password=password)
+            for password in (*[CLERKS_PASSWORD] * 10, DEMO_PASSWORD)
+        ]
+        assert [answer.status_code for answer in answers] == [409] * 10 + [429]
+        assert "locked-out" in await list_security_log(installation, filing.account)
 
     @pytest.mark.exhaustive
     async def test_declined_code_is_useless(self, citizen: Citizen) -> None:

@@ -122,7 +122,10 @@ async def limit_failed_attempts(pool: DbPool, secret: bytes, attempt: Attempt) -
     failure_id, reached_scope = await _count_attempt(pool, keys, limits)
     try:
         yield
-    except WRONG_SECRET_REFUSALS:
+    except Refused as refusal:
+        if not _reveals_wrong_secret(refusal):
+            await pool.execute(DELETE_FAILURE_SQL, failure_id)
+            raise
         await write_security_entry(pool, SecurityEntryKind.LOGIN_FAILED, subject=attempt.account, way=attempt.way)
         if reached_scope:
             await write_security_entry(
@@ -130,10 +133,15 @@ async def limit_failed_attempts(pool: DbPool, secret: bytes, attempt: Attempt) -
             )
         await pool.execute(DELETE_OLD_FAILURES_SQL, failure_id - MAX_STORED_FAILURES)
         raise
-    except Refused:
-        await pool.execute(DELETE_FAILURE_SQL, failure_id)
-        raise
     await pool.execute(DELETE_CLIENT_FAILURES_SQL, keys.client)
+
+
+def _reveals_wrong_secret(refusal: Refused) -> bool:
+    """Return whether the refusal, or its cause, is a wrong secret.
+
+    A counter's right code with a wrong password gets another refusal, but still answers a guess at the password.
+    """
+    return any(isinstance(error, WRONG_SECRET_REFUSALS) for error in (refusal, refusal.__cause__))
 
 
 async def record_failed_certificate_login(pool: DbPool, secret: bytes, account: UUID | None, refusal: Refused) -> None:

@@ -17,6 +17,7 @@ from services.intake.account.refusals import (
     AccountAlreadyActivated,
     CodeNotConfirmed,
     InvalidAccountActivationCode,
+    LoginFailed,
     PasswordCodeNotAccepted,
 )
 from services.intake.numbers import find_application_by_number
@@ -94,8 +95,10 @@ async def _redeem_original_code(work: UnitOfWork, account: Account, case: Case, 
         raise InvalidAccountActivationCode
     office = get_counter_office(case)
     if account.claimed:
-        if not (is_original_code_usable(account, case) and await is_password_correct(work, account, password)):
+        if not is_original_code_usable(account, case):
             raise AccountAlreadyActivated
+        if not await is_password_correct(work, account, password):
+            raise AccountAlreadyActivated from LoginFailed()  # the cause makes it count as a wrong guess
         account.add_offices_to_password((office,), case.application)
     else:
         account.activate_applicant_account(case.application)
@@ -120,7 +123,7 @@ async def _redeem_issued_code(work: UnitOfWork, account: Account, code: OneTimeP
         if account.counter_scope and not set(offices) <= set(account.counter_scope.offices):
             account.add_offices_to_password(offices, code.application)
     elif code.id in account.counter_requests:
-        raise CodeNotConfirmed
+        raise CodeNotConfirmed from LoginFailed()  # the cause makes it count as a wrong guess
     else:
         reject_guessable_password(password)
         if code.is_from_counter:
