@@ -109,6 +109,7 @@ async def test_operator_gives_roles_and_seats_only_to_others(installation: Insta
     async with separate_duties(installation, KARAGANDA):
         await installation.send_refused(operator.client, grants, head, **SELF_GRANT)
         await installation.send_refused(operator.client, grants, {"role": "auditor"}, **SELF_GRANT)
+        await installation.send_refused(operator.client, grants, {"role": "auditor", "provider": SOZAK}, **SELF_GRANT)
         roles = {"grants": [{"role": "operator"}, head]}
         await installation.send_refused(operator.client, grants, roles, method="PUT", **SELF_GRANT)
         account = {"number": operator.number, "name": "Самат Оспанов", "grants": [head]}

@@ -40,6 +40,14 @@ EVALUATED_STATE_BODY_ROLES = {Role.EVALUATED_BODY, Role.REPORTER}
 A user with the reporter role represents one organisation within the state body, not the whole body.
 """
 
+INSTALLATION_WIDE_ROLES = {Role.OPERATOR, Role.AUDITOR}
+"""Roles that reach every provider, even if their grant names one."""
+
+
+def get_grant_scope(grant: AccountRoleGrant) -> str | None:
+    """Return the provider or office to which a grant is limited, or None if it is limited to none."""
+    return None if grant.role in INSTALLATION_WIDE_ROLES else grant.provider
+
 
 async def validate_role_grant_scope(store: EventStore, grant: AccountRoleGrant, pointer: str = "") -> None:
     """Check that a role grant names the service provider or evaluated state body that the role needs.
@@ -79,9 +87,10 @@ async def require_no_self_grant(
     policies = await load_policies(work)
     providers = {edition.procedure.provider.code for edition in await load_regulation_edition_contents(work.store)}
     for grant in set(grants).difference(account.grants):
+        scope = get_grant_scope(grant)
         if (
-            policies.is_on(Policy.SEPARATE_DUTIES, grant.provider)
-            if grant.provider and grant.provider in providers
+            policies.is_on(Policy.SEPARATE_DUTIES, scope)
+            if scope and scope in providers
             else policies.is_on_anywhere(Policy.SEPARATE_DUTIES)
         ):
             raise SelfGrantForbidden

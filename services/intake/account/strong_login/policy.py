@@ -1,6 +1,7 @@
 """Decide to which accounts the `strong-login` policy applies."""
 
 from services.intake.account.domain import Account
+from services.intake.account.grants import get_grant_scope
 from shared.case.loading import load_case, load_regulation_edition_contents
 from shared.case.policies import Policy, load_policies
 from shared.identity.roles import Role
@@ -28,7 +29,7 @@ async def load_covered_scopes(work: UnitOfWork) -> RoleScopes:
 
 
 def get_role_scopes(account: Account) -> RoleScopes:
-    return {grant.provider for grant in account.grants if grant.role not in ROLES_OUTSIDE_PROVIDERS}
+    return {get_grant_scope(grant) for grant in account.grants if grant.role not in ROLES_OUTSIDE_PROVIDERS}
 
 
 async def is_strong_login_required(work: UnitOfWork, account: Account) -> bool:
