@@ -5,6 +5,7 @@ from uuid import UUID
 import asyncpg
 import pytest
 
+from services.intake.account import sessions
 from services.intake.account.revocations import relay_pending_revocations
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller, TokenRevoked
@@ -12,7 +13,7 @@ from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.store.revocations import RevocationList
 from shared.refusal import DatabaseUnavailable
 from tests.intake.intake_client import IntakeClient
-from tests.intake.test_sessions import EXECUTOR_GRANT, HEAD_GRANT, NEW_PASSWORD, create_official, log_in_new_device
+from tests.intake.test_sessions import EXECUTOR_GRANT, HEAD_GRANT, IIN, NEW_PASSWORD, create_official, log_in_new_device
 
 
 @pytest.fixture
@@ -66,6 +67,26 @@ async def test_reused_refresh_token_revokes_the_access_token(counter: IntakeClie
     await device.renew()
     assert await get_roles(counter, device.caller) == [Role.EXECUTOR]
     await device.renew(stolen)
+    assert await get_roles(counter, device.caller) is None
+
+
+@pytest.mark.usefixtures("account")
+async def test_session_over_the_limit_keeps_its_access_token_until_the_holder_ends_it(
+    counter: IntakeClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sessions, "MAX_SESSIONS_PER_ACCOUNT", 1)
+    first, second = await log_in_new_device(counter), await log_in_new_device(counter)
+    assert await get_roles(counter, first.caller) == [Role.EXECUTOR]
+    await second.end("others")
+    assert await get_roles(counter, first.caller) is None
+
+
+@pytest.mark.usefixtures("account")
+async def test_opening_the_account_again_revokes_tokens_only_for_another_password(counter: IntakeClient) -> None:
+    device = await log_in_new_device(counter)
+    await create_official(counter)
+    assert await get_roles(counter, device.caller) == [Role.EXECUTOR]
+    await counter.post("/accounts", {"number": IIN, "name": "Ерлан Сағатов", "password": NEW_PASSWORD}, Role.OPERATOR)
     assert await get_roles(counter, device.caller) is None
 
 

@@ -284,7 +284,8 @@ async def change_my_password(
 async def open_account(
     request: Request, by: OperatorCommandRequest, command: commands.OpenAccount
 ) -> CommandAcceptedResponse:
-    return await by.execute(handlers.open_account, get_installation_secret(request), command)
+    secret = get_installation_secret(request)
+    return await by.execute(handlers.open_account, secret, command, is_dry_run=by.optional_key is None)
 
 
 @router.post(

@@ -37,8 +37,13 @@ from shared.texts.languages import Language
 from shared.web.commands import ActorContext
 
 
-async def open_account(work: UnitOfWork, acting: ActorContext, secret: bytes, command: OpenAccount) -> str:
+async def open_account(
+    work: UnitOfWork, acting: ActorContext, secret: bytes, command: OpenAccount, *, is_dry_run: bool
+) -> str:
     """Open or update an account.
+
+    Repeating the current password changes nothing, so a setup script can run again without ending sessions. A dry run
+    does not compare passwords, because it would let the operator test guesses unnoticed.
 
     Raise RoleRequiresServiceProvider, UnknownServiceProvider or RoleRequiresStateBody for an invalid role grant. Raise
     AccountAlreadyExists if a new account was requested but one exists.
@@ -57,8 +62,12 @@ async def open_account(work: UnitOfWork, acting: ActorContext, secret: bytes, co
         account.grant_role(grant)
     if command.email:
         await _set_contact_details(work, account, SetContactDetails(email=command.email, language=language))
-    if command.password:
-        await store_password(work, account, command.password, IdentifiedBy.OPERATOR)
+    if password := command.password:
+        can_keep_password = account.credential and account.identified_by is not IdentifiedBy.COUNTER and not is_dry_run
+        if can_keep_password and await is_password_correct(work, account, password):
+            await reject_weak_password(work, account, password, "/password")
+        else:
+            await store_password(work, account, password, IdentifiedBy.OPERATOR)
     await publish_name_of_official(work, account)
     await save_account(work, account)
     return str(account.account)

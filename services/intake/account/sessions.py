@@ -32,12 +32,19 @@ OFFICIAL_SESSION_TIMEOUTS = timedelta(hours=12), timedelta(hours=12)
 FRESH_LOGIN_PERIOD = timedelta(minutes=15)
 """How long after a login by certificate the user can replace a password without knowing it."""
 MAX_SESSIONS_PER_ACCOUNT = 50
-"""The most login sessions that one account can have. One more login ends the least recently used session."""
+"""The most login sessions that one account can have.
+
+After one more login, the least recently used session can no longer be renewed. Its access token is not revoked, so a
+script that logs in often does not stop another that uses the same account.
+"""
 
 DELETE_IDLE_SESSIONS_SQL = "delete from sessions where used < now() - $1::interval"
-DELETE_EXCESS_SESSIONS_SQL = (
-    "delete from sessions where id in (select id from sessions where account = $1 order by used desc offset $2)"
-)
+# A session without credentials cannot be renewed. Its row stays until its last access token has expired.
+CLOSE_EXCESS_SESSIONS_SQL = """with expired as (
+    delete from sessions where account = $1 and credentials = '{}' and used < now() - interval '1 hour'
+  )
+  update sessions set credentials = '{}' where id in (
+    select id from sessions where account = $1 and credentials <> '{}' order by used desc offset $2)"""
 INSERT_SESSION_SQL = """insert into sessions(id, account, credentials, device, browser, way)
   values(gen_random_uuid(), $1, array[$2::uuid], $3, $4, $5) returning id"""
 SELECT_SESSION_WAY_SQL = "select way from sessions where id = $1"
@@ -68,7 +75,7 @@ async def create_session(pool: DbPool, account: Account, device: LoginDevice, wa
     session_id: UUID = await pool.fetchval(
         INSERT_SESSION_SQL, account.account, _get_current_credential_id(account), *device, way
     )
-    await pool.execute(DELETE_EXCESS_SESSIONS_SQL, account.account, MAX_SESSIONS_PER_ACCOUNT)
+    await pool.execute(CLOSE_EXCESS_SESSIONS_SQL, account.account, MAX_SESSIONS_PER_ACCOUNT)
     return session_id
 
 
