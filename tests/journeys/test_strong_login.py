@@ -58,6 +58,7 @@ class TestWhoIsCovered:
             ("chancellery", "akim/taukent"): "second-factor-not-set-up",
             ("member", None): "second-factor-not-set-up",
             ("auditor", None): "second-factor-not-set-up",
+            ("operator", PROVIDER): "second-factor-not-set-up",
             ("executor", PROVIDER): "ok",
         }
         officials = {grant: await Official.create(installation, *grant) for grant in expected}

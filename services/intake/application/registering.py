@@ -104,9 +104,10 @@ async def _name_applicant_account(
 ) -> None:
     """Take the applicant's name into the account. `office` is the counter's, or None if the holder filed online."""
     name, language, scope = command.applicant.name, command.applicant.language, account.counter_scope
-    if office or scope:
-        office = office or next(iter(scope.offices if scope else ()), None)
+    if office:
         await take_name_from_application(work, account, name, language, office)
+    elif scope:  # a clerk may have chosen this password, so the name is only that office's word
+        await take_name_from_application(work, account, name, language, next(iter(scope.offices), None))
     elif not account.official_roles:
         account.set_name(Personal(person=account.account, text=name), language)
 
@@ -140,9 +141,9 @@ async def prepare_registration(
     procedure = published.edition.procedure
     step = next(step for _, step in procedure.steps.values() if step.kind == "register")
     provider, channel = procedure.provider.code, submission.PAPER_CHANNEL if caller else submission.PORTAL_CHANNEL
-    counter_scope = find_clerk_registering_office(caller, published.edition, step.role, command) if caller else provider
+    office = find_clerk_registering_office(caller, published.edition, step.role, command) if caller else provider
     system_actor = replace(SYSTEM_ACTOR, provider=provider)
-    work.actor = build_event_actor(caller, step.role, provider=counter_scope) if caller else system_actor
+    work.actor = build_event_actor(caller, step.role, provider=office) if caller else system_actor
     submission.validate_submission(command, published.edition, channel)
     number = command.applicant.number
     package_stream = DocumentPackage.create_id(_compute_document_package_key(secret, command))
@@ -154,7 +155,7 @@ async def prepare_registration(
         await resolve_representative_account(work, secret, command.representative) if command.representative else None
     )
     draft = submission.build_registration(command, published, person, at, stored_scans, represented_by, channel)
-    draft = draft.model_copy(update={"received_by": None if counter_scope == provider else counter_scope})
+    draft = draft.model_copy(update={"received_by": None if office == provider else office})
     draft = add_household_to_registration(draft, secret, command, procedure)
     case = _build_provisional_case(work, application or uuid4(), registration_to_integration_event(draft), published)
     _validate_receipt_time(case, command.receipt, work.now)

@@ -6,10 +6,11 @@ from uuid import UUID
 from fastapi import APIRouter, Depends, Request
 
 from services.intake.access import INTAKE_API_PREFIX, AnyCaller, OperatorCommandRequest
-from services.intake.account import accounts, credentials, sessions
+from services.intake.account import accounts, sessions
 from services.intake.account.api import LOGIN_CONCURRENCY_LIMIT
 from services.intake.account.attempt_limiter import build_caller_attempt, limit_failed_attempts
 from services.intake.account.domain import Account
+from services.intake.account.handlers import is_password_correct
 from services.intake.account.known_devices import find_device_entry
 from services.intake.account.login import (
     build_holder_actor,
@@ -23,7 +24,6 @@ from services.intake.account.strong_login import codes, commands, handlers, sche
 from services.intake.account.strong_login.policy import is_strong_login_required
 from services.intake.account.strong_login.refusals import SecondFactorOnlyForOfficials, SecondFactorRequiredByPolicy
 from services.intake.account.strong_login.tickets import TicketPurpose
-from shared.identity.passwords import verify_password
 from shared.identity.tokens import Caller
 from shared.kernel.store.security_log import LoginWay
 from shared.web.access import allow_anyone
@@ -149,8 +149,7 @@ async def _reauthenticate(request: Request, caller: Caller, command: commands.Re
     if not account.official_roles:
         raise SecondFactorOnlyForOfficials
     async with limit_failed_attempts(work.store.pool, authenticator.secret, attempt):
-        password_hash = await credentials.fetch_password_hash(work.store.pool, account.credential)
-        if not await verify_password(password_hash, command.password):
+        if not await is_password_correct(work, account, command.password):
             raise OldPasswordWrong().attach_to_field("/password")
     if (await handlers.load_second_factor(work, caller.account)).is_enrolled:
         await authenticator.verify_second_factor(node, account, command.code, attempt.known_device)
