@@ -150,7 +150,7 @@ class Entitlement(Aggregate):
     class PaymentReturnedByBank(Aggregate.Event):
         """The bank sent a payment back, so that month is due again.
 
-        `details_changed` is true if the payment details were set anew after that payment, so they remain usable.
+        `details_changed` is true if other payment details were set after that payment, so they remain usable.
         """
 
         month: date
@@ -352,7 +352,9 @@ class Entitlement(Aggregate):
             raise NoPaymentMadeForMonth
         if self._is_benefit_stopped_in_month(month) and self.calculate_sum_for_months([month]) > self.overpaid_amount:
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
-        self._record_payment_returned_by_bank(month, reason, by, at, month in self.months_paid_before_change)
+        sent_to = next(sent.to for sent in reversed(self.sent_payments) if sent.month == month)
+        details_changed = month in self.months_paid_before_change and sent_to != self.payment_details
+        self._record_payment_returned_by_bank(month, reason, by, at, details_changed)
 
     def stop_benefit(self, ground: str, since: date, by: UUID, at: datetime, zone: tzinfo) -> None:
         """Stop the benefit for a legal reason, such as death.
