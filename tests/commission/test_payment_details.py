@@ -5,6 +5,7 @@ from uuid import UUID, uuid4
 import pytest
 
 from reglament.demo.environment import make_fictional_iban
+from services.commission.entitlement.domain import Entitlement
 from shared.identity.roles import AccountRoleGrant, Role
 from tests.commission.district import IINS, District
 from tests.commission.office import EXECUTOR, HEAD, CommissionDriver
@@ -67,6 +68,29 @@ async def test_returned_payment_waits_until_the_same_account_is_entered_again(di
     assert ([line["value"] for line in draw["says"]], bool(draw["blocked"])) == (["0", "0", "1", "0.00"], True)
     await office.put(EXECUTOR, f"/entitlements/{grant}/account", iban=make_fictional_iban(IINS[0]))
     assert await district.issue_pay_list() == [(0, "5000.00")]
+
+
+@pytest.mark.parametrize(("later_accounts", "held"), [([1], None), ([1, 0], "returned")])
+async def test_returned_payment_is_held_unless_another_account_was_entered_since(
+    district: District, later_accounts: list[int], held: str | None
+) -> None:
+    office, path = district.office, f"/entitlements/{await district.create_grant(0)}"
+    await district.issue_pay_list()
+    for index in later_accounts:
+        await office.put(EXECUTOR, f"{path}/account", iban=make_fictional_iban(IINS[index]))
+    await office.post_ok(EXECUTOR, f"{path}/sent-back", month="2016-04-01", reason="Счёт закрыт")
+    assert (await office.get_json(EXECUTOR, path))["held"] == held
+
+
+async def test_recipient_of_an_earlier_release_is_told_once_even_if_nobody_can_be_paid(district: District) -> None:
+    district.unbanked, office = {0}, district.office
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Entitlement, "tell_recipient_of_hold", lambda *_: None)
+        grant = await district.create_grant(0)
+    await office.wait_until_processed()
+    for _ in range(2):
+        assert await office.post_refused(EXECUTOR, f"{district.payments_path}/pay-lists") == "nobody-can-be-paid"
+    assert [row.type for row in await office.store.read_stream(f"commission:{grant}")].count("PaymentHeld") == 1
 
 
 async def test_death_can_be_lifted_only_as_a_mistake(district: District) -> None:

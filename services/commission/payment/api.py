@@ -1,6 +1,7 @@
 """HTTP routes for a service provider's benefit payments: due and stopped benefits, and lists of payees for the bank."""
 
 import asyncio
+from functools import partial
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
@@ -11,6 +12,7 @@ from services.commission.entitlement.api import EntitlementId, ExecutorCommandRe
 from services.commission.entitlement.payee import get_personal_text_or_empty
 from services.commission.entitlement.payer import load_payer, load_payers
 from services.commission.entitlement.payment_handlers import load_entitlement_with_case
+from services.commission.entitlement.refusals import NobodyCanBePaid
 from services.commission.payment import handlers, projections
 from services.commission.payment.commands import CreateBankPayList
 from services.commission.payment.domain import IssuedPayList
@@ -24,9 +26,10 @@ from services.commission.payment.schemas import (
 )
 from services.commission.people.pay_list import get_cash_label, render_pay_list
 from shared.case.read_access import READERS, CasePart, CaseScope, can_read, require_reader
+from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR
 from shared.pagination import Page, decode_cursor, encode_cursor
 from shared.tables.xlsx import XLSX_MEDIA_TYPE
-from shared.web.command_execution import CommandAcceptedResponse
+from shared.web.command_execution import CommandAcceptedResponse, get_service_node
 from shared.web.command_request import begin_unit_of_work_for_reading, log_data_access
 from shared.web.language import RequestLanguage
 from shared.web.openapi import describe_file_response
@@ -115,7 +118,13 @@ async def get_entitlement(
 async def create_pay_list(
     provider: str, by: ExecutorCommandRequest, command: CreateBankPayList
 ) -> CommandAcceptedResponse:
-    return await by.execute(handlers.issue_pay_list, provider, command)
+    try:
+        return await by.execute(handlers.issue_pay_list, provider, command)
+    except NobodyCanBePaid:
+        if by.optional_key:  # not a dry run; the refused command itself writes nothing
+            tell = partial(handlers.tell_people_left_off, acting=by.actor_context, provider=provider)
+            await get_service_node(by.request).execute_command(tell, SYSTEM_ACTOR)
+        raise
 
 
 @router.get(

@@ -102,7 +102,7 @@ async def send_payments(work: UnitOfWork, acting: ActorContext, provider: str, p
         }
         total = f"{entitlement.calculate_sum_for_months(months):.2f}"
         lines.append(PayListLine(application=case.application, sum=total, cash=payee.cash, **payee_fields))
-    await _tell_people_left_off(work, acting, provider)
+    await tell_people_left_off(work, acting, provider)
     register.add_pay_list_to_register(
         len(lines), f"{sum(Decimal(line.sum) for line in lines):.2f}", acting.account, work.now
     )
@@ -138,7 +138,7 @@ async def _load_entitlements_to_pay(
     return payable
 
 
-async def _tell_people_left_off(work: UnitOfWork, acting: ActorContext, provider: str) -> None:
+async def tell_people_left_off(work: UnitOfWork, acting: ActorContext, provider: str) -> str:
     """Tell the people who cannot be paid and do not know it yet, such as those granted by an earlier release."""
     today = (await load_payer(work, provider)).today
     keys = await projections.query_untold_held_keys(work.store, provider, today, MAX_PAY_LIST_LINES)
@@ -146,6 +146,7 @@ async def _tell_people_left_off(work: UnitOfWork, acting: ActorContext, provider
         is_erased = get_payee(case, entitlement).is_personal_data_erased
         if not (is_erased or await is_caller_party(work, acting.identity, case)):
             await tell_recipient_if_payment_is_held(work, case, entitlement)
+    return provider
 
 
 async def load_pay_list_register(work: UnitOfWork, provider: str) -> PayListRegister:
