@@ -15,6 +15,7 @@ from shared.case.refusals import CheckerMayNotDecide, DeciderMayNotPay
 from shared.contracts.commission import ApplicationDecided
 from shared.contracts.expertise import ExpertiseCorrected, ReportCorrected
 from shared.contracts.intake import CorrectionsAsked, RegistrationCorrected
+from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.contracts.people import PeopleProposed, PersonStruck
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
@@ -22,6 +23,7 @@ CHECKING_STEP_KINDS = ("register", "check", "inquire", "report", "compute-income
 """Assigning a case or passing its documents on is not checking it, so the head who does that may still decide."""
 CHECKING_EVENT_TYPES = (
     RegistrationCorrected,
+    ApplicantDetailsGiven,
     CorrectionsAsked,
     PeopleProposed,
     PersonStruck,
@@ -56,8 +58,12 @@ async def require_may_decide(work: UnitOfWork, case: Case, account: UUID) -> Non
 
 async def require_may_pay(work: UnitOfWork, case: Case, account: UUID) -> None:
     """Raise DeciderMayNotPay if the policy forbids this account to pay the case or to say where its money goes."""
-    if await _has_decided(work, case, account) and await are_duties_separated(work, case.registered.provider):
+    if await is_barred_decider(work, case, account):
         raise DeciderMayNotPay
+
+
+async def is_barred_decider(work: UnitOfWork, case: Case, account: UUID) -> bool:
+    return await _has_decided(work, case, account) and await are_duties_separated(work, case.registered.provider)
 
 
 async def are_duties_separated(work: UnitOfWork, provider: str) -> bool:

@@ -8,6 +8,8 @@ import pytest
 from reglament.demo.environment import make_fictional_iban
 from shared.case.policies import POLICIES_SUBJECT
 from shared.contracts.intake import PolicySet
+from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
+from shared.contracts.personal import Personal
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.kernel.store.vault import derive_provider_encryption_key_id
 from tests.commission.district import IINS, District
@@ -22,9 +24,13 @@ async def district(shared_office: CommissionDriver) -> District:
     shared_office.grants.clear()
     district = await District(shared_office).set_up()
     await shared_office.vault.create_key(derive_provider_encryption_key_id(district.code))
-    policy = PolicySet(happened_at=RECEIVED_AT, provider=district.code, policy="four-eyes", on=True)
-    await shared_office.deliver_event("intake", POLICIES_SUBJECT, policy)
+    await set_policy(district, "four-eyes", on=True)
     return district
+
+
+async def set_policy(district: District, name: str, *, on: bool) -> None:
+    policy = PolicySet(happened_at=RECEIVED_AT, provider=district.code, policy=name, on=on)
+    await district.office.deliver_event("intake", POLICIES_SUBJECT, policy)
 
 
 async def get_waiting_paths(district: District) -> list[str]:
@@ -142,3 +148,31 @@ async def test_list_of_people_is_paid_and_returned_only_with_confirmation(distri
     assert (await office.get_json(EXECUTOR, f"/entitlements/{share}"))["due"] == "0.00"
     await confirm_only_request(district, reference="17")
     assert (await office.get_json(EXECUTOR, f"/entitlements/{share}"))["held"] == "returned"
+
+
+async def test_only_a_repeated_repayment_replaces_a_waiting_one_even_once_the_policy_is_off(district: District) -> None:
+    office, path = district.office, f"/entitlements/{await district.create_grant(0)}"
+    await draw_pay_list(district)
+    await confirm_only_request(district)
+    await office.post_ok(EXECUTOR, f"{path}/stop", ground="moved-away", since="2016-04-12")
+    for amount in ("400", "300", "400"):
+        await office.post_ok(EXECUTOR, f"{path}/returns", sum=amount)
+    assert len(await get_waiting_paths(district)) == 2
+    await set_policy(district, "four-eyes", on=False)
+    await office.post_ok(EXECUTOR, f"{path}/returns", sum="400")
+    await confirm_only_request(district)
+    assert (await office.get_json(EXECUTOR, path))["owed"] == "300.00"
+
+
+async def test_deciders_correction_of_the_account_waits_under_separate_duties(district: District) -> None:
+    await set_policy(district, "four-eyes", on=False)
+    await set_policy(district, "separate-duties", on=True)
+    office, grant = district.office, await district.create_grant(0)
+    payment = PaymentDetails(iban=Personal(person=grant, text=IBAN))
+    corrected = ApplicantDetailsGiven(happened_at=RECEIVED_AT, payment=payment, corrected_by=HEAD)
+    await office.deliver_event("intake", str(grant), corrected, grant)
+    await office.wait_until_processed()
+    assert (await office.get_json(EXECUTOR, f"/entitlements/{grant}"))["account"] == make_fictional_iban(IINS[0])
+    [path] = await get_waiting_paths(district)
+    await office.post_ok(EXECUTOR, f"{path}/approval")
+    assert (await office.get_json(EXECUTOR, f"/entitlements/{grant}"))["account"] == IBAN

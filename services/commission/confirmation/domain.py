@@ -27,13 +27,15 @@ ConfirmationKind = Literal[
     "list-payment",
 ]
 ConfirmationState = Literal["waiting", "confirmed", "rejected", "replaced"]
+KINDS_IDENTIFIED_BY_COMMAND = ("repayment", "lifting")
+"""One recipient may have several such requests. Their targets are equal, because a sum or a ground must stay secret."""
 REMEMBERED_REJECTION_COUNT = 10
 
 
 class Proposal(BaseModel):
     """What an official asked for. It holds no personal data.
 
-    - `target`: what the command changes. A newer request with the same target replaces this one.
+    - `target`: what the command changes. A newer command that repeats this one has the same target.
     - `pinned_versions`: the versions of the entitlements that the official saw, if the command's effect depends on them.
     - `is_correction`: the account comes from a correction of the registration, so no entitlement may exist yet.
     """
@@ -96,6 +98,10 @@ class ConfirmationRequest(Aggregate):
         """Return the person whom the command concerns. It is then padded, so that its length tells no ground or sum."""
         return DataOwner(self.command.person) if self.command else None
 
+    def repeats(self, older: "ConfirmationRequest") -> bool:
+        """Return whether this command takes the place of an older one with the same target."""
+        return self.proposal.kind not in KINDS_IDENTIFIED_BY_COMMAND or self.command == older.command
+
     def require_waiting(self) -> None:
         if self.state != "waiting":
             raise ConfirmationAlreadyClosed
@@ -126,7 +132,7 @@ class QueuedRequest(BaseModel):
 class ConfirmationQueue(Aggregate):
     """A provider's waiting requests, oldest first, and its latest rejected ones.
 
-    Every request passes through this one stream, so two requests for the same target never wait together.
+    Every request passes through this one stream, so a request never waits beside one that it repeats.
     """
 
     is_cached = True

@@ -61,18 +61,24 @@ async def load_confirmation_request(work: UnitOfWork, request: UUID) -> Confirma
 
 
 async def queue_request(work: UnitOfWork, request: ConfirmationRequest) -> None:
-    """Save a new request. It replaces a waiting one with the same target, which can then no longer be confirmed."""
-    proposal = request.proposal
-    queue = await load_confirmation_queue(work, proposal.provider)
-    for older in [entry for entry in queue.waiting.values() if entry.target == proposal.target]:
-        replaced = await load_confirmation_request(work, older.request)
-        replaced.close("replaced", None, request.requested_by, work.now)
-        queue.remove_request(older.request, "replaced")
-        work.save_aggregate(replaced)
-    keys = proposal.model_dump(include=set(QueuedRequest.model_fields))
+    """Save a new request in place of the waiting ones that it repeats."""
+    await close_repeated_requests(work, request)
+    queue = await load_confirmation_queue(work, request.proposal.provider)
+    keys = request.proposal.model_dump(include=set(QueuedRequest.model_fields))
     queue.add_request(QueuedRequest(request=request.request, **keys))
     work.save_aggregate(queue)
     work.save_aggregate(request)
+
+
+async def close_repeated_requests(work: UnitOfWork, newer: ConfirmationRequest) -> None:
+    """Close the waiting requests that a newer command repeats, so that they can no longer be confirmed.
+
+    A command that takes effect at once needs this too, because requests still wait after the policy is switched off.
+    """
+    queue = await load_confirmation_queue(work, newer.proposal.provider)
+    for entry in [entry for entry in queue.waiting.values() if entry.target == newer.proposal.target]:
+        if newer.repeats(older := await load_confirmation_request(work, entry.request)):
+            await close_request(work, older, "replaced", None, newer.requested_by)
 
 
 async def close_request(

@@ -3,7 +3,8 @@
 from uuid import UUID
 
 from services.commission.confirmation.domain import ConfirmationRequest, Proposal
-from services.commission.confirmation.handlers import is_confirmation_required, queue_request
+from services.commission.confirmation.handlers import close_repeated_requests, is_confirmation_required, queue_request
+from services.commission.duties import is_barred_decider
 from services.commission.entitlement.commands import ChooseCashPayment, SetBankAccount
 from services.commission.entitlement.domain import Entitlement, PaymentDetailsChange
 from services.commission.entitlement.four_eyes import KIND_BY_COMMAND_TYPE, make_target
@@ -18,7 +19,11 @@ from shared.kernel.store.event_store import EventRow
 
 
 async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, row: EventRow) -> None:
-    """Apply a correction, or queue it for a second official. The request gets the id of the correction's event."""
+    """Apply a correction, or queue it for a second official. The request gets the id of the correction's event.
+
+    Under `separate-duties`, a clerk who also decided the case may not say where its money goes. Intake has already
+    accepted the correction, so it is queued even without the policy `four-eyes`.
+    """
     if (clerk := ApplicantDetailsGiven.model_validate_json(row.data).corrected_by) is None:
         return
     case = await load_case(work, row.subject or "")
@@ -26,11 +31,13 @@ async def when_payment_details_are_corrected_then_change_them(work: UnitOfWork, 
     is_relevant = pays_money_to_applicant(case.procedure) and work.key_ring.has_key(case.person)
     if payment is None or not is_relevant or await _is_correction_handled(work, case, row.id):
         return
-    if await is_confirmation_required(work, case.registered.provider):
-        await _queue_correction(work, case, payment, row.id, clerk)
+    request = _build_correction_request(work, case, payment, row.id, clerk)
+    if await is_confirmation_required(work, case.registered.provider) or await is_barred_decider(work, case, clerk):
+        await queue_request(work, request)
     else:
         change = PaymentDetailsChange(payment=payment, by=clerk, happened_at=work.now, correction=row.id)
         await apply_corrected_payment_details(work, case, change)
+        await close_repeated_requests(work, request)
 
 
 async def _is_correction_handled(work: UnitOfWork, case: Case, correction: UUID) -> bool:
@@ -40,7 +47,9 @@ async def _is_correction_handled(work: UnitOfWork, case: Case, correction: UUID)
     return await work.find_aggregate(ConfirmationRequest, ConfirmationRequest.create_id(correction)) is not None
 
 
-async def _queue_correction(work: UnitOfWork, case: Case, payment: PaymentDetails, request: UUID, clerk: UUID) -> None:
+def _build_correction_request(
+    work: UnitOfWork, case: Case, payment: PaymentDetails, request: UUID, clerk: UUID
+) -> ConfirmationRequest:
     command = ChooseCashPayment() if payment.cash else SetBankAccount(iban=get_personal_text_or_empty(payment.iban))
     proposal = Proposal(
         provider=case.registered.provider,
@@ -51,7 +60,7 @@ async def _queue_correction(work: UnitOfWork, case: Case, payment: PaymentDetail
         is_correction=True,
     )
     body, name = (Personal(person=case.person, text=t) for t in (command.model_dump_json(), get_applicant_name(case)))
-    await queue_request(work, ConfirmationRequest(request, proposal, body, name, clerk, work.now))
+    return ConfirmationRequest(request, proposal, body, name, clerk, work.now)
 
 
 async def apply_corrected_payment_details(work: UnitOfWork, case: Case, change: PaymentDetailsChange) -> None:

@@ -8,7 +8,12 @@ from typing import Any, TypeVar
 from uuid import UUID, uuid4
 
 from services.commission.confirmation.domain import ConfirmationKind, ConfirmationRequest, Proposal
-from services.commission.confirmation.handlers import is_confirmation_required, queue_request, rehearse_command
+from services.commission.confirmation.handlers import (
+    close_repeated_requests,
+    is_confirmation_required,
+    queue_request,
+    rehearse_command,
+)
 from services.commission.entitlement import commands
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
@@ -36,17 +41,20 @@ async def run_or_queue(
     work: UnitOfWork, acting: ActorContext, handler: EntitlementHandler[CommandT], key: UUID, command: CommandT
 ) -> str:
     case, entitlement = await load_entitlement_with_case(work, key)
+    request = build_entitlement_request(work, acting, case, entitlement, command)
     if not await is_confirmation_required(work, case.registered.provider):
-        return await handler(work, acting, key, command)
+        result = await handler(work, acting, key, command)
+        await close_repeated_requests(work, request)
+        return result
     result, has_effect = await rehearse_command(work, lambda rehearsal: handler(rehearsal, acting, key, command))
     if has_effect:
-        await queue_entitlement_command(work, acting, case, entitlement, command)
+        await queue_request(work, request)
     return result
 
 
-async def queue_entitlement_command(
+def build_entitlement_request(
     work: UnitOfWork, acting: ActorContext, case: Case, entitlement: Entitlement, command: Command
-) -> None:
+) -> ConfirmationRequest:
     kind, payee = KIND_BY_COMMAND_TYPE[type(command)], get_payee(case, entitlement)
     proposal = Proposal(
         provider=case.registered.provider,
@@ -57,7 +65,7 @@ async def queue_entitlement_command(
         pinned_versions={entitlement.key: entitlement.version} if kind in STATE_DEPENDENT_KINDS else {},
     )
     body, name = payee.as_personal_data(command.model_dump_json()), payee.as_personal_data(payee.name)
-    await queue_request(work, ConfirmationRequest(uuid4(), proposal, body, name, acting.account, work.now))
+    return ConfirmationRequest(uuid4(), proposal, body, name, acting.account, work.now)
 
 
 def make_target(key: UUID, command: Command) -> str:

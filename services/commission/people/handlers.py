@@ -9,6 +9,7 @@ from uuid import UUID, uuid4
 
 from services.commission.confirmation.domain import ConfirmationRequest, Proposal
 from services.commission.confirmation.handlers import (
+    close_repeated_requests,
     get_confirming_official,
     is_confirmation_required,
     queue_request,
@@ -16,7 +17,7 @@ from services.commission.confirmation.handlers import (
 )
 from services.commission.duties import require_may_pay
 from services.commission.entitlement.commands import RecordPaymentReturnedByBank
-from services.commission.entitlement.four_eyes import queue_entitlement_command
+from services.commission.entitlement.four_eyes import build_entitlement_request
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.payment_handlers import (
     authorize_caller_as_executor,
@@ -142,7 +143,10 @@ async def record_list_payment_returned_by_bank(
         raise PersonNotPaidThroughRecipientList
     work.save_aggregate(share)
     returned = RecordPaymentReturnedByBank(month=share.paid_months[0], reason=command.reason)
-    if not await is_confirmation_required(work, provider):
-        return await record_payment_returned_by_bank(work, acting, share.key, returned)
-    await queue_entitlement_command(work, acting, case, share, returned)
+    request = build_entitlement_request(work, acting, case, share, returned)
+    if await is_confirmation_required(work, provider):
+        await queue_request(work, request)
+    else:
+        await record_payment_returned_by_bank(work, acting, share.key, returned)
+        await close_repeated_requests(work, request)
     return str(share.key)
