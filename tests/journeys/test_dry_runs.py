@@ -93,7 +93,9 @@ class TestDryRun:
             ).json()
             for method, path in list_command_routes()
         }
-        assert await hash_all_tables(installation) == before
+        after = await hash_all_tables(installation)
+        changed = {table.partition(".")[2] for table in before if after[table] != before[table]}
+        assert changed <= {"security_log"}  # A refusal of access is recorded, also in a dry run.
         refused = {path for path, problem in responses.items() if problem["code"] == "not-to-be-tried"}
         assert {f"/api/intake/v1/{path}" for path in ("sessions", "persons/*/erasure", "documents")} <= refused
         assert "/api/notification/v1/parked/*/*/*" in refused
