@@ -11,7 +11,7 @@ from uuid import UUID
 from shared.case.case import Case
 from shared.contracts.canonical import canonical
 from shared.contracts.canonical import digest_of as digest_of_text
-from shared.contracts.personal import Personal
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
 from shared.documents.pdf_merge import append_pdf_pages
 from shared.documents.published import load_document_settings
@@ -21,7 +21,6 @@ from shared.documents.values import add_certificates_to_signature_lines
 from shared.eds.command_signer import CommandSignatureRecorder
 from shared.eds.proofs import load_signature_proofs
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.vault import derive_provider_encryption_key_id
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.refusal import DatabaseUnavailable, Refused
 from shared.texts.texts import get_display_name_for_code

@@ -18,12 +18,12 @@ from shared.case.loading import build_case, load_regulation_editions_for_events
 from shared.contracts import intake
 from shared.contracts.common import CaseFact, PublicFact, StepDone
 from shared.contracts.notification import ApplicantNotified
-from shared.contracts.personal import Personal
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.identity.roles import AccountRoleGrant, Role
 from shared.identity.tokens import issue_token
 from shared.kernel.node import ServiceNode
 from shared.kernel.store.event_store import EventStore, NewEventRow
-from shared.kernel.store.vault import KeyVault, derive_provider_encryption_key_id
+from shared.kernel.store.vault import KeyVault
 from shared.kernel.subscriptions.subscription import get_or_create_checkpoint
 from shared.procedure.editions import PublishedEdition, load_all_editions, parse_edition
 from shared.transport.inbox_insert import insert_event_copies

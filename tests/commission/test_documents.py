@@ -3,10 +3,9 @@
 import httpx
 
 from shared.contracts.intake import ActPapersPublished, OfficialNamed
-from shared.contracts.personal import Personal
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.codes import derive_document_lookup_code
 from shared.documents.published import build_legal_act_event_key
-from shared.kernel.store.vault import derive_provider_encryption_key_id
 from tests.commission.office import (
     AGENCY,
     ASEL,

@@ -9,9 +9,8 @@ from reglament.demo.environment import make_fictional_iban
 from shared.case.policies import POLICIES_SUBJECT
 from shared.contracts.intake import PolicySet
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails
-from shared.contracts.personal import Personal
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.identity.roles import AccountRoleGrant, Role
-from shared.kernel.store.vault import derive_provider_encryption_key_id
 from tests.commission.district import IINS, District
 from tests.commission.lists import RECEIVED_AT
 from tests.commission.office import CLERK, EXECUTOR, HEAD, CommissionDriver

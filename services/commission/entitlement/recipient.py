@@ -11,9 +11,9 @@ from uuid import UUID
 from eventsourcing.domain import event
 
 from services.commission.entitlement.refusals import BenefitStopReasonNotRecorded
+from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.contracts.sensitive import DataOwner, Sensitive, SensitiveModel
 from shared.kernel.commands.aggregate import Aggregate, ApplicantLookup, DomainEvent
-from shared.kernel.store.vault import derive_provider_encryption_key_id
 
 
 class ReasonToStopBenefits(NamedTuple):

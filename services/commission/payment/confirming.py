@@ -23,10 +23,9 @@ from services.commission.people.handlers import pay_approved_recipient_list
 from shared.case.loading import load_case
 from shared.case.parties import require_caller_not_party
 from shared.contracts.payment_details import PaymentDetails
-from shared.contracts.personal import Personal
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.vault import derive_provider_encryption_key_id
 from shared.web.command_execution import build_event_actor
 from shared.web.commands import ActorContext
 

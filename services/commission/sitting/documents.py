@@ -12,6 +12,7 @@ from services.commission.sitting.state import AgendaItem, ProtocolSignatureOrRef
 from shared.case.benefit_texts import describe_benefit_proposal, get_benefit_definition, get_benefit_unit
 from shared.case.case import Case
 from shared.contracts.commission import Proposed
+from shared.contracts.personal import derive_provider_encryption_key_id
 from shared.documents.issuing import DocumentIssuer, build_document_location
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
@@ -23,7 +24,6 @@ from shared.documents.values import (
     to_bilingual_text,
 )
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.vault import derive_provider_encryption_key_id
 
 
 async def store_protocol_documents(

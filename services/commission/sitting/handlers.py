@@ -41,11 +41,10 @@ from services.commission.sitting.protocol_text import build_protocol_text
 from shared.case.loading import load_case
 from shared.case.parties import require_caller_not_party
 from shared.case.refusals import NoSuchStep
-from shared.contracts.personal import Personal
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.issuing import DocumentIssuer
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.vault import derive_provider_encryption_key_id
 from shared.web.commands import ActorContext
 
 

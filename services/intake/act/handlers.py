@@ -44,7 +44,7 @@ from shared.case.figures import make_reference_amounts_event_subject
 from shared.case.loading import load_regulation_edition_contents
 from shared.case.policies import Policy
 from shared.contracts.intake import ActPapersPublished, FigureSet
-from shared.contracts.personal import Personal
+from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.published import (
     LegalActDocumentSettings,
     build_legal_act_event_key,
@@ -53,7 +53,6 @@ from shared.documents.published import (
 )
 from shared.documents.templates import find_legal_act_folder
 from shared.kernel.commands.unit_of_work import UnitOfWork
-from shared.kernel.store.vault import derive_provider_encryption_key_id
 from shared.procedure.act import RegulationEdition
 from shared.procedure.calls import Call
 from shared.procedure.editions import (

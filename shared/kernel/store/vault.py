@@ -16,7 +16,6 @@ from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from shared.contracts.personal import NoKeys
-from shared.contracts.personal import derive_provider_encryption_key_id as derive_provider_encryption_key_id
 from shared.kernel.postgres.pool import DatabaseConnectionPool
 from shared.kernel.store.read_batching import ReadBatcher
 from shared.kernel.store.revocations import RevocationList
