@@ -1,5 +1,6 @@
 """Request bodies of the account commands, and field types that other commands share."""
 
+import unicodedata
 from typing import Annotated
 from uuid import UUID
 
@@ -61,8 +62,16 @@ Email = Annotated[
 """A single email address. The pattern excludes characters that could add a second recipient."""
 
 
+def _clean_pasted_code(code: str) -> str:
+    """Remove spaces and invisible marks of every kind, and write the digits of any script as Latin ones."""
+    visible = (character for character in code if unicodedata.category(character) not in ("Zs", "Cf"))
+    return "".join(str(unicodedata.decimal(character, character)) for character in visible)
+
+
 SecondFactorCode = Annotated[
-    str, Field(max_length=64, description="A TOTP code or a recovery code", examples=["492039"])
+    str,
+    Field(max_length=64, description="A TOTP code or a recovery code", examples=["492039"]),
+    AfterValidator(_clean_pasted_code),
 ]
 DeviceToken = Annotated[
     str | None, Field(max_length=300, description="The `device` of the last login on this device, if there was one")
