@@ -1,7 +1,6 @@
 """The portal's client for the public API. It makes every request on behalf of the logged-in user."""
 
 import base64
-import json
 from collections.abc import Awaitable, Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass
@@ -9,6 +8,7 @@ from typing import Any, TypeVar
 from urllib.parse import quote
 
 import httpx
+from pydantic import BaseModel
 
 from shared.identity.source_address import OPTIONAL_READ_HEADER, build_source_address_headers, get_signed_source_address
 
@@ -68,14 +68,22 @@ def encode_path_segment(text: str | None) -> str:
     return quote(text or "", safe="")
 
 
+class _TokenClaims(BaseModel):
+    """The claims that the portal reads. A cookie can hold anything, so their types are checked."""
+
+    sub: str | None = None
+    exp: float = 0
+    grants: list[dict[str, str]] = []
+
+
 def read_token_claims(token: str | None) -> dict[str, Any]:
     """Decode a token's claims without verifying them. That is enough to build the menu; the API verifies the token."""
     try:
         part = (token or "").split(".")[1]
-        claims = json.loads(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
+        claims = _TokenClaims.model_validate_json(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
     except (IndexError, ValueError):
         return {}
-    return claims if isinstance(claims, dict) else {}
+    return dict(claims) if all("role" in grant for grant in claims.grants) else {}
 
 
 async def none_if_forbidden_or_not_found(api_call: Awaitable[ResultT]) -> ResultT | None:

@@ -46,7 +46,7 @@ async def renew_session(visit: PortalRequestContext) -> None:
             "POST", f"{INTAKE_API_PATH}/sessions/renewals", json={"renewal": renewal}
         )
     except ApiError as problem:
-        if problem.status != 401:
+        if problem.status not in (401, 413, 422):  # The last two mean that the cookie holds no refresh token at all.
             raise
         clear_session(visit)
     else:

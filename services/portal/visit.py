@@ -38,6 +38,8 @@ CASE_HANDLER_ROLES = ("chancellery", "executor", "head", "secretary")
 cases.
 """
 SECONDS_PER_YEAR = 365 * 86_400
+ACCESS_TOKEN_PATTERN = re.compile(r"[!-~]+")
+"""Matches what fits into an Authorization header. Another site on this host may use the session cookie's name."""
 FIELD_LABEL_KEYS = {
     **{name: name for name in ("number", "password", "email")},
     "application": "application-number",
@@ -107,8 +109,8 @@ class PortalRequestContext:
         )
         state, browser = request.app.state, request.headers.get("user-agent", "").encode("ascii", "ignore").decode()
         cookie = request.cookies.get("session", "")
-        token = cookie if cookie.isascii() else None  # Another site on this host may use the same cookie name.
-        api = ApiClient(state.http, _api_base_url(request), token or None, language, browser)
+        token = cookie if ACCESS_TOKEN_PATTERN.fullmatch(cookie) else None
+        api = ApiClient(state.http, _api_base_url(request), token, language, browser)
         visit = cls(request, api, state.seal, language)
         if "lang" in request.query_params:
             visit.cookies["lang"] = language, SECONDS_PER_YEAR

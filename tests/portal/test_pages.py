@@ -207,6 +207,35 @@ async def test_non_ascii_user_agent_is_accepted():
     assert response.status_code == 200
 
 
+@pytest.mark.parametrize("claims", [{"grants": 1}, {"grants": [{}]}, {"sub": "\ud800"}, {"exp": "soon"}], ids=ascii)
+async def test_token_with_claims_of_another_site_leaves_the_login_page_usable(claims):
+    token = f"x.{base64.urlsafe_b64encode(json.dumps(claims).encode()).decode().rstrip('=')}.x"
+    browser = portal_browser(stub_api(renewals=401)[0], session=token, **({"renewal": "r"} if "exp" in claims else {}))
+    assert (await browser.get("/login")).status_code == 200
+
+
+async def test_cookies_that_are_no_tokens_leave_the_login_page_usable():
+    api, requests = stub_api(renewals=422)
+    browser = portal_browser(api)
+    assert (await browser.get("/login", headers={"Cookie": 'session="a b "'})).status_code == 200
+    assert not [headers for _, _, headers in requests if "authorization" in headers]
+    response = await browser.get("/login", headers={"Cookie": f"renewal={'x' * 300}"})
+    assert (response.status_code, 'renewal=""' in response.headers["set-cookie"]) == (200, True)
+
+
+@pytest.mark.parametrize(("state", "sent"), [("on", True), ("off", False), ("", None), ("ON", None)])
+async def test_only_an_explicit_state_switches_a_policy(state, sent):
+    bodies = []
+
+    def record_body(request):
+        bodies.extend([json.loads(request.content)] if request.method == "PUT" else [])
+        return httpx.Response(422 if bodies else 404)
+
+    api = httpx.AsyncClient(transport=httpx.MockTransport(record_body), base_url="http://interface")
+    await portal_browser(api, session=fake_token()).post("/policies/sozak-social/four-eyes", data={"state": state})
+    assert bodies == [{"on": sent}]
+
+
 @pytest.mark.parametrize("cookie", ["a.WzFd.c", "қазақ", "x"])
 async def test_invalid_session_cookie_redirects_to_login(cookie):
     response = await portal_browser(stub_api(me=401)[0]).get(

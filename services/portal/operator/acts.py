@@ -24,7 +24,7 @@ async def legal_acts_page(visit: PortalRequestContext) -> Response:
         return await _render_legal_acts_page(visit)
     async with visit.request.form() as form:
         upload, key, only_check = form.get("file"), str(form.get("key", "")), "check" in form
-        policies = {"policies": form.getlist("policies")}
+        policies = {"policies": [str(name) for name in form.getlist("policies")]}
         file = {"file": (upload.filename, await upload.read())} if isinstance(upload, UploadFile) else None
     try:
         if only_check:

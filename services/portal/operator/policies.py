@@ -20,7 +20,7 @@ async def policies_page(visit: PortalRequestContext) -> Response:
 
 async def switch_policy(visit: PortalRequestContext) -> Response:
     form, params = await visit.read_form(), visit.request.path_params
-    is_on = form.get("state") == "on"
+    is_on = {"on": True, "off": False}.get(form.get("state", ""))  # The API refuses a form that says neither.
     path = f"{INTAKE_API_PATH}/providers/{quote(params['provider'])}/policies/{quote(params['name'])}"
     await visit.api.send_command("PUT", path, form.get("key", ""), json={"on": is_on})
     return visit.redirect_with_message(
