@@ -17,6 +17,7 @@ from rich.console import Console
 from rich.table import Table
 
 from deploy.child import ServerStartFailed
+from deploy.kafka.agencies import load_agencies
 from deploy.kafka.jars import KafkaUnavailable
 from deploy.postgres.embedded import PostgresAlreadyRunning
 from reglament.client.client import Answered
@@ -74,6 +75,7 @@ def run_embedded_installation(demonstration: bool, mode: str) -> int:
         await asyncio.Event().wait()
 
     try:
+        load_agencies()  # A wrong file must stop the start before anything is created or migrated.
         chosen, is_new = _parse_run_mode(mode), not os.access(find_data_folder() / "installation.json", os.F_OK)
         home = InstallationHome.open(None, demonstration)
         with _startup_spinner(console) as started:

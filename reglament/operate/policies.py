@@ -1,7 +1,7 @@
 """`reglament policy`: list the policies of service providers, and switch them on or off."""
 
+import re
 from typing import Annotated, Any, Literal
-from urllib.parse import quote
 
 import typer
 
@@ -11,9 +11,17 @@ from reglament.output import JsonOutputOption, print_result
 app = typer.Typer(no_args_is_help=True, help="Switch a provider's stricter rules of work on or off.")
 
 
+def _require_provider_code(code: str) -> str:
+    if not re.fullmatch(r"[\w-]+", code):
+        raise typer.BadParameter(f"{code!r} is not a provider's code; `reglament policy list` shows the codes")
+    return code
+
+
 @app.command("set")
 def switch_policy(
-    provider: Annotated[str, typer.Argument(help="Provider code, as shown by `policy list`.")],
+    provider: Annotated[
+        str, typer.Argument(callback=_require_provider_code, help="Provider code, as shown by `policy list`.")
+    ],
     name: Annotated[Literal["four-eyes", "separate-duties", "strong-login"], typer.Argument(help="The policy.")],
     state: Annotated[Literal["on", "off"], typer.Argument(help="The new state.")],
     as_json: JsonOutputOption = False,
@@ -22,7 +30,7 @@ def switch_policy(
 
     The provider's head and the auditors are told when a policy is switched off.
     """
-    path = f"/api/intake/v1/providers/{quote(provider, safe='')}/policies/{name}"
+    path = f"/api/intake/v1/providers/{provider}/policies/{name}"
     result = call_api(lambda client: client.command(path, {"on": state == "on"}, method="PUT"))
     print_result(result, as_json, lambda _: f"{name} is {state} for {provider}.")
 

@@ -4,6 +4,7 @@ A backup is encrypted with public keys, so the server that makes it never holds 
 streamed, and their content is never written to disk unencrypted.
 """
 
+import codecs
 import os
 from collections.abc import Sequence
 from pathlib import Path
@@ -13,6 +14,7 @@ import pyrage
 from pyrage.x25519 import Identity, Recipient
 
 ENCRYPTED_SUFFIX = ".age"
+SECRET_KEY_PREFIX = "AGE-SECRET-KEY-1"  # noqa: S105 - the same in every key
 MAX_KEY_FILE_BYTES = 100_000
 
 
@@ -39,16 +41,21 @@ def parse_public_keys(texts: Sequence[str]) -> list[Recipient]:
     """Parse public keys. The error does not repeat the text, because it may be a secret key given by mistake."""
     try:
         return [Recipient.from_str(text.strip()) for text in texts]
-    except pyrage.RecipientError:
+    except (pyrage.RecipientError, UnicodeError):
         raise BackupOrRestoreError(
-            "--encrypt-to needs a public key, which starts with age1; `reglament backup-key` prints one"
+            "--encrypt-to needs a public key, which starts with age1, whole and without typing errors;"
+            " `reglament backup-key` prints one"
         ) from None
 
 
 def read_secret_keys(path: Path) -> list[Identity]:
     """Return the secret keys in a key file. Raises BackupOrRestoreError if it has none, or OSError."""
+    if str(path).upper().startswith(SECRET_KEY_PREFIX) and not path.exists():
+        raise BackupOrRestoreError("--key needs the name of the file that holds the secret key, not the key itself")
     with path.open("rb") as file:
-        lines = [line.strip() for line in file.read(MAX_KEY_FILE_BYTES).decode("utf-8-sig", "replace").splitlines()]
+        content = file.read(MAX_KEY_FILE_BYTES)
+    is_utf_16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))  # Windows PowerShell writes it.
+    lines = [line.strip() for line in content.decode("utf-16" if is_utf_16 else "utf-8-sig", "replace").splitlines()]
     try:
         keys = [Identity.from_str(line) for line in lines if line and not line.startswith("#")]
     except pyrage.IdentityError:

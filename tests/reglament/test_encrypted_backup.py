@@ -14,7 +14,7 @@ from deploy.postgres.session import open_session
 from reglament.cli import app
 from reglament.storage import stores
 from reglament.storage.backup import SECRET_FILES, create_backup
-from reglament.storage.backup_encryption import BackupOrRestoreError, create_key_file
+from reglament.storage.backup_encryption import BackupOrRestoreError, create_key_file, read_secret_keys
 from reglament.storage.home import InstallationHome
 from reglament.storage.restore import restore_full_backup, restore_service
 
@@ -143,6 +143,19 @@ def test_damaged_file_of_an_unencrypted_backup_is_named(kept: Path, tmp_path: Pa
 def test_missing_backup_folder_is_named(tmp_path: Path) -> None:
     result = run_reglament(tmp_path / "new", "restore", tmp_path / "nowhere")
     assert (result.exit_code, f"there is no folder {tmp_path / 'nowhere'}" in result.stderr) == (2, True)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_key_file_saved_on_windows_is_read(tmp_path: Path, encoding: str) -> None:
+    public_key = create_key_file(tmp_path / "key")
+    (tmp_path / "copy").write_text((tmp_path / "key").read_text(), encoding, newline="\r\n")
+    assert [str(key.to_public()) for key in read_secret_keys(tmp_path / "copy")] == [public_key]
+
+
+def test_secret_key_given_instead_of_its_file_is_not_shown(tmp_path: Path) -> None:
+    create_key_file(tmp_path / "key")
+    with pytest.raises(BackupOrRestoreError, match=r"^--key needs the name of the file [a-z ,]+$"):
+        read_secret_keys(Path((tmp_path / "key").read_text().split()[-1]))
 
 
 def test_backup_key_is_private_and_never_overwritten(tmp_path: Path) -> None:
