@@ -119,7 +119,7 @@ class TestCorrectingDataEntryErrors:
         account = (await counter.get_application(application))["applicant"]["account"]
         body = {"reason": "misheard", "name": "Асқар Бейсенбаев"}
         await counter.post(f"/applications/{application}/corrections", body)
-        data = await counter.get(f"/accounts/{account}", Role.OPERATOR, provider=None)
+        data = await counter.get(f"/accounts/{account}", Role.AUDITOR, provider=None)
         assert (data.json()["name"], data.json()["language"]) == ("Асқар Бейсенбаев", "kk")
 
     async def test_after_the_hand_over_the_amount_stays_but_a_name_can_be_corrected(

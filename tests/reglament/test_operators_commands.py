@@ -127,9 +127,9 @@ class TestDiagnosticCommands:
     async def test_verify_finds_no_differences_in_a_healthy_installation(self, demo: RunningDemo) -> None:
         report = demo.run_json("verify")
         assert (report["clean"], report["differences"]) == (True, [])
-        # Intake: the calendar, ten editions, thirteen officials' names, the registration and the refusal. Notification:
-        # the notice.
-        assert (report["facts"]["intake"], report["facts"]["notification"]) == (26, 1)
+        # Intake: the calendar, ten editions, the registration and the refusal; a name and a notice of the new password
+        # for each of thirteen officials; the applicant's password and opened cabinet. Notification: the notice.
+        assert (report["facts"]["intake"], report["facts"]["notification"]) == (41, 1)
 
     async def test_verify_prints_a_difference_and_exits_with_1(self, demo: RunningDemo) -> None:
         store = EmbeddedPostgres(demo.system.home).build_database_dsn(get_database_name("notification"))

@@ -18,6 +18,7 @@ from reglament.client.verify import Verification
 from reglament.demo import signing
 from reglament.storage.home import InstallationHome
 from reglament.storage.restore import restore_full_backup
+from tests.access.scenes import IBAN
 from tests.faults.process import SystemProcess
 from tests.released.answers import UNCOMPARED_MEDIA_TYPES, find_differences, unexplained_differences
 from tests.released.releases import RELEASES, optional_list
@@ -121,6 +122,8 @@ async def test_unfinished_case_from_the_backup_can_continue(restored: RestoredIn
         if "at" in step:
             await restored.people["operator"].put("/api/demonstration/v1/clock", {"now": step["at"]})
         caller, body = await restored.client_for(step["who"]), step["said"]
+        if step["path"].endswith("/pay-lists"):  # A returned payment waits until the account is entered again.
+            await caller.command(f"{step['then'][1]}/account", {"iban": IBAN}, method="PUT")
         if step.get("signed"):
             body = await signing.add_signature(caller, restored.numbers[step["who"]], step["path"], body)
         assert await caller.command(step["path"], body), step["path"]

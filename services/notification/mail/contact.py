@@ -27,7 +27,7 @@ async def load_account_contact(work: UnitOfWork, account: UUID) -> ContactGiven 
 
 async def _load_own_contact(work: UnitOfWork, case: Case) -> ContactGiven | None:
     """Return the newest contact details that the applicant entered in a login that opens this case."""
-    contacts = list_contacts_in_force(work, await work.load_events(str(case.person)))
+    contacts = list_contacts_in_force(work, await work.load_events(str(case.registered.applicant.account)))
     own = (contact for contact, by_holder in reversed(contacts) if by_holder)
     return next((contact for contact in own if is_case_in_scope(case, contact.counter_scope)), None)
 
