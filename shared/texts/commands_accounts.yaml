@@ -7,7 +7,7 @@ commands:
       ru: Этим кабинетом пользуются и в других местах. Подтверждайте, только если сами убедились в личности человека. Код из расписки позволит заменить нынешний пароль; владельцу кабинета сообщат.
       en: This account is in use elsewhere too. Confirm only if you have checked the person's identity yourself. The code on the receipt can then replace the current password. The holder is told.
     fields:
-      holder: &holder {title: {kk: "Кабинет иесі", ru: "Владелец кабинета", en: "Account holder"}}
+      holder: &holder {title: {kk: "Өтінімдегі аты-жөні", ru: "Имя в заявке", en: "Name in the application"}}
       clerk: &clerk {title: {kk: "Кім сұрады", ru: "Кто запросил", en: "Requested by"}}
   confirm-account-name:
     title: {kk: "Кабинеттегі жаңа аты-жөнді растау", ru: "Подтвердить новое имя в кабинете", en: "Confirm the account's new name"}

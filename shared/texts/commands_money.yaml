@@ -1,6 +1,6 @@
 commands:
   confirm-request:
-    title: {kk: "Екінші қызметкер ретінде растау", ru: "Подтвердить вторым лицом", en: "Confirm as the second official"}
+    title: {kk: "Екінші қызметкер ретінде растау", ru: "Подтвердить как второй сотрудник", en: "Confirm as the second official"}
     effect:
       kk: Төмендегіні құжаттармен салыстырыңыз. Растағаннан кейін ол күшіне енеді, ал сіздің растағаныңыз жазылады.
       ru: Сверьте указанное ниже с документами. После подтверждения это вступит в силу; будет записано, что подтвердили вы.
@@ -129,7 +129,7 @@ fields:
   recorded: {title: {kk: "Өтініш беруші туралы тоқтату негізі жазылған", ru: "О заявителе записано основание прекращения", en: "A ground for stopping payments is recorded for the applicant"}}
   budget_year: {title: {kk: "Қай жылға", ru: "На какой год", en: "For the year"}}
 values:
-  once-confirmed: {kk: "Екінші қызметкер растағаннан кейін ғана", ru: "Только после подтверждения вторым лицом", en: "Only when a second official confirms it"}
+  once-confirmed: {kk: "Екінші қызметкер растағаннан кейін ғана", ru: "Только после подтверждения вторым сотрудником", en: "Only when a second official confirms it"}
   cash: {kk: "Қолма-қол ақшамен", ru: "Наличными", en: "In cash"}
   stay-due: {kk: "Шоты көрсетілгенше күтеді", ru: "Ждут, пока не укажут счёт", en: "They stay due until an account is entered"}
   mistaken: {kk: "Қате жазылған: тоқтатылғаны қайта төленеді", ru: "Записано по ошибке: прекращённое выплатят", en: "It was a mistake: the stopped payments are made"}

@@ -44,3 +44,12 @@ async def test_start_page_warns_that_a_policy_was_switched_off(role, is_warned):
 async def test_page_for_publishing_an_act_preselects_the_policies():
     operator, _ = operator_browser(acts=[], policies=[POLICY])
     assert 'name="policies" value="four-eyes" checked' in (await operator.get("/acts")).text
+
+
+@pytest.mark.parametrize("unconfirmed", [0, 2])
+async def test_start_page_says_that_nothing_waits_only_without_unconfirmed_payments(unconfirmed):
+    payer = {"provider": "abai", "title": "Abai", "due": "0.00", "counts": {"due": 0}, "unconfirmed": unconfirmed}
+    api, _ = stub_api(payments=[payer])
+    page = (await portal_browser(api, session=fake_token(role="head")).get("/", headers=ENGLISH)).text
+    assert ("Nothing is waiting for you now" in page) == (not unconfirmed)
+    assert ("Waiting for confirmation: 2" in page) == bool(unconfirmed)

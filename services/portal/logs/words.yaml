@@ -11,7 +11,7 @@ log-until: {kk: "Соңғы күн", ru: "Последний день", en: "Las
 log-roles: {kk: "Рөлдер мен комиссия құрамы", ru: "Роли и состав комиссий", en: "Roles and seats"}
 log-credentials: {kk: "Құпиясөздер мен кодтар", ru: "Пароли и коды", en: "Passwords and codes"}
 log-details: {kk: "Аты-жөні мен мекенжайының өзгеруі", ru: "Изменения имени и адреса", en: "Changes of name and address"}
-log-policies: {kk: "Саясаттар", ru: "Политики", en: "Policies"}
+log-policies: {kk: "Бақылау ережелері", ru: "Правила контроля", en: "Policies"}
 log-logins: {kk: "Кіру және шығу", ru: "Входы и выходы", en: "Logins and logouts"}
 log-failures: {kk: "Сәтсіз кірулер", ru: "Неудачные входы", en: "Failed logins"}
 log-refusals: {kk: "Рұқсат берілмеген әрекеттер", ru: "Отказы в доступе", en: "Refusals of access"}

@@ -61,7 +61,7 @@ can-be-given: {kk: "Не берілуі мүмкін", ru: "Что можно п
 unconfirmed-count: {kk: "Растауды күтіп тұр: {0}", ru: "Ждут подтверждения: {0}", en: "Waiting for confirmation: {0}"}
 passed-for-confirmation: {kk: "растауға жіберілді, әзірге күшіне енген жоқ", ru: "передано на подтверждение, пока не действует", en: "passed on for confirmation; it does not count yet"}
 recently-rejected: {kk: "Жақында расталмағандар", ru: "Недавно отклонено", en: "Recently rejected"}
-request-waiting: {kk: "Екінші қызметкердің растауын күтіп тұр", ru: "Ждёт подтверждения вторым лицом", en: "Waiting for a second official"}
+request-waiting: {kk: "Екінші қызметкердің растауын күтіп тұр", ru: "Ждёт подтверждения вторым сотрудником", en: "Waiting for a second official"}
 request-confirmed: {kk: "Расталды", ru: "Подтверждено", en: "Confirmed"}
 request-rejected: {kk: "Расталмады", ru: "Отклонено", en: "Rejected"}
 request-replaced: {kk: "Жаңа жазбамен ауыстырылды", ru: "Заменено новой записью", en: "Replaced by a newer entry"}
@@ -75,11 +75,11 @@ payment-review: {kk: "Төлемдерді бақылау", ru: "Контрол�
 payment-review-how: {kk: "Өзгертілген және ортақ шоттар, қайталанған төлемдер.", ru: "Изменённые и общие счета, повторные выплаты.", en: "Changed and shared accounts, and repeated payments."}
 payment-review-lead:
   kk: "Бұлардың әрқайсысының заңды себебі болуы мүмкін, бірақ ақша осылай бөтен қолға да кетеді. Банк құжаттарымен және алушының өзімен тексеріңіз."
-  ru: "У каждого такого случая может быть законная причина, но так же уводят и деньги. Сверьте с документами банка и спросите самого получателя."
+  ru: "У каждого такого случая может быть законная причина, но так бывает и при хищении денег. Сверьте с документами банка и спросите самого получателя."
   en: "Each of these can have an honest reason, but this is also how money is diverted. Check the bank's papers, and ask the recipient."
 review-repeated-payments: {kk: "Бір ай үшін бірнеше рет жіберілген", ru: "Отправлено несколько раз за один месяц", en: "Sent more than once for one month"}
 review-shared-accounts: {kk: "Бірнеше алушыға ортақ шоттар", ru: "Один счёт у нескольких получателей", en: "Accounts shared by several recipients"}
 review-changed-accounts: {kk: "Өзгертілген шоттар", ru: "Изменённые счета", en: "Changed accounts"}
 confirmed-by: {kk: "растаған: {0}", ru: "подтверждение: {0}", en: "confirmed by {0}"}
-not-confirmed: {kk: "екінші қызметкерсіз", ru: "без второго лица", en: "without a second official"}
+not-confirmed: {kk: "екінші қызметкерсіз", ru: "без второго сотрудника", en: "without a second official"}
 nothing-found-here: {kk: "Ондай жағдай жоқ.", ru: "Таких случаев нет.", en: "There are none."}

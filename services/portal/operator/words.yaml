@@ -4,6 +4,11 @@ policies-how:
   kk: Ереже бірден, соның ішінде жүріп жатқан істерге де қолданылады. Ереже өшірілсе, бұл туралы басшы мен аудиторға хабарланады.
   ru: Правило действует сразу, в том числе в уже начатых делах. Если правило выключить, об этом узнают руководитель и аудитор.
   en: A policy applies at once, also to cases in progress. If you switch one off, the provider's head and the auditor are told.
+policies-about:
+  kk: Әр қызмет берушіде қай қатаң ережелер қосылған.
+  ru: Какие строгие правила включены у каждого услугодателя.
+  en: Which stricter rules are on at each service provider.
+policies-off-here: {kk: "Өшірулі: {0}", ru: "Выключено: {0}", en: "Off: {0}"}
 policies-read-only: {kk: "Ережелерді оператор қосады және өшіреді.", ru: "Правила включает и выключает оператор.", en: "The operator switches policies on and off."}
 policies-of-ended-acts: {kk: "Актілерінің күші жойылған қызмет берушілер", ru: "Услугодатели, чьи акты утратили силу", en: "Providers whose acts have expired"}
 policies-for-new-act: {kk: "Акт жаңа болса, мына бақылау ережелерін қосу", ru: "Если акт новый, включить правила контроля", en: "If the act is new, switch on these policies"}

@@ -23,16 +23,16 @@ name-changed: {kk: Аты-жөн өзгертілді, ru: Изменено им
 address-changed: {kk: Пошта мекенжайы өзгертілді, ru: Изменён адрес почты, en: E-mail address changed}
 second-factor-set: {kk: Екінші фактор қосылды, ru: Подключён второй фактор, en: Second factor set up}
 second-factor-removed: {kk: Екінші фактор өшірілді, ru: Отключён второй фактор, en: Second factor removed}
-policy-on: {kk: Саясат қосылды, ru: Политика включена, en: Policy switched on}
-policy-off: {kk: Саясат өшірілді, ru: Политика выключена, en: Policy switched off}
+policy-on: {kk: Бақылау ережесі қосылды, ru: Правило контроля включено, en: Policy switched on}
+policy-off: {kk: Бақылау ережесі өшірілді, ru: Правило контроля выключено, en: Policy switched off}
 account-erased: {kk: Дербес деректер жойылды, ru: Персональные данные удалены, en: Personal data erased}
 
 # The ways of login.
 password: {kk: құпиясөзбен, ru: по паролю, en: by password}
 certificate: {kk: ЭЦҚ арқылы, ru: по ЭЦП, en: by certificate}
 code: {kk: бір реттік кодпен, ru: по одноразовому коду, en: by one-time code}
-totp: {kk: қосымшадағы кодпен, ru: по коду из приложения, en: by authenticator code}
-recovery-code: {kk: қалпына келтіру кодымен, ru: по коду восстановления, en: by recovery code}
+totp: {kk: қолданбадағы кодпен, ru: по коду из приложения, en: by authenticator code}
+recovery-code: {kk: резервтік кодпен, ru: по резервному коду, en: by recovery code}
 refresh-token: {kk: сеансты ұзарту кезінде, ru: при продлении сеанса, en: on renewal of the session}
 
 from-day: {kk: "{day} бастап", ru: "с {day}", en: "from {day}"}

@@ -8,8 +8,8 @@ second-factor-needed:
 second-factor-not-set-up:
   title: {kk: Құпиясөздің өзі жеткіліксіз, ru: Одного пароля недостаточно, en: A password alone is not enough}
   detail:
-    kk: Сіздің рөліңізге strong-login саясаты қолданылады, ал екінші фактор әлі қосылмаған.
-    ru: К вашей роли применяется политика strong-login, а второй фактор ещё не подключён.
+    kk: Сіздің рөліңізге «Күшейтілген кіру» ережесі қолданылады, ал екінші фактор әлі қосылмаған.
+    ru: К вашей роли применяется правило «Усиленный вход», а второй фактор ещё не подключён.
     en: The strong-login policy applies to your role, and you have no second factor yet.
   fix:
     kk: Порталға құпиясөзбен кіріп, аутентификатор қолданбасын қосыңыз немесе ЭЦҚ арқылы кіріңіз.
@@ -37,8 +37,8 @@ no-second-factor:
 second-factor-required-by-policy:
   title: {kk: Екінші факторды өшіруге болмайды, ru: Второй фактор нельзя отключить, en: The second factor cannot be removed}
   detail:
-    kk: Сіздің рөліңізге strong-login саясаты қолданылады.
-    ru: К вашей роли применяется политика strong-login.
+    kk: Сіздің рөліңізге «Күшейтілген кіру» ережесі қолданылады.
+    ru: К вашей роли применяется правило «Усиленный вход».
     en: The strong-login policy applies to your role.
   fix:
     kk: Телефоныңызды ауыстырсаңыз, екінші факторды жаңа телефонға көшіріңіз.
