@@ -46,10 +46,12 @@ async def test_page_for_publishing_an_act_preselects_the_policies():
     assert 'name="policies" value="four-eyes" checked' in (await operator.get("/acts")).text
 
 
-@pytest.mark.parametrize("unconfirmed", [0, 2])
-async def test_start_page_says_that_nothing_waits_only_without_unconfirmed_payments(unconfirmed):
+@pytest.mark.parametrize(
+    ("role", "unconfirmed", "has_work"), [("head", 2, True), ("head", 0, False), ("chancellery", 2, False)]
+)
+async def test_start_page_lists_unconfirmed_payments_for_those_who_confirm(role, unconfirmed, has_work):
     payer = {"provider": "abai", "title": "Abai", "due": "0.00", "counts": {"due": 0}, "unconfirmed": unconfirmed}
     api, _ = stub_api(payments=[payer])
-    page = (await portal_browser(api, session=fake_token(role="head")).get("/", headers=ENGLISH)).text
-    assert ("Nothing is waiting for you now" in page) == (not unconfirmed)
-    assert ("Waiting for confirmation: 2" in page) == bool(unconfirmed)
+    page = (await portal_browser(api, session=fake_token(role=role)).get("/", headers=ENGLISH)).text
+    assert ("Nothing is waiting for you now" in page) != has_work
+    assert ("Waiting for confirmation" in page) == has_work
