@@ -52,7 +52,10 @@ def load_agencies(path: Path | None = None) -> dict[str, tuple[str, ...]]:
     """
     path = path or Path(os.environ.get("REGLAMENT_AGENCIES") or KAFKA_DEPLOY_DIR / "agencies.yaml")
     try:
-        entries = _AGENCIES_ADAPTER.validate_python(strict_yaml.load_yaml_with_unique_keys(path.read_text()))
+        content = strict_yaml.load_yaml_with_unique_keys(path.read_text(encoding="utf-8-sig"))
+        if content is None:  # A file that was emptied by accident must not revoke every agency's access.
+            raise ValueError("the file is empty; write [] if no agency has access")
+        entries = _AGENCIES_ADAPTER.validate_python(content)
     except OSError as error:
         raise InvalidAgenciesFile(f"{path}: {error.strerror}; check REGLAMENT_AGENCIES") from None
     except yaml.YAMLError as error:

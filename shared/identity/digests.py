@@ -69,4 +69,4 @@ def is_same_one_time_code(typed: str, expected: str) -> bool:
 
 def normalize_one_time_code(code: str) -> str:
     """Normalise a typed code: use upper case, remove separators and replace look-alike characters."""
-    return code.strip().upper().translate(_LOOKALIKE_CHARACTER_MAP)
+    return "".join(code.split()).upper().translate(_LOOKALIKE_CHARACTER_MAP)

@@ -54,6 +54,7 @@ SAMPLE_PAGES = (
     SamplePage("entitlement", "executor", "/entitlements/{share}"),
     SamplePage("entitlement-account", "executor", "/entitlements/{share}/name-account"),
     SamplePage("confirmation", "head", "/confirmations/{confirmation}"),
+    SamplePage("confirmation-rejected", "head", "/confirmations/{confirmation}/reject-request"),
     SamplePage("payment-review", "head", "/payments/sozak-social/review"),
     SamplePage("sitting", "secretary", "/sittings/{sitting}"),
     SamplePage("sitting-vote", "member-1", "/sittings/{sitting}"),

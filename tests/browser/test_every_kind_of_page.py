@@ -29,7 +29,7 @@ FIND_OVERFLOW_JS = """() => {
 
 PAGES_SHOWING_INPUT = {"work", "case", "command", "sitting", "sitting-vote", "application"}
 NON_PAGE_ROUTE_SUFFIXES = (
-    *("/live", "/documents/{digest}", "/paper", "/papers/{paper:int}", "/file", "/password/code"),
+    *("/live", "/documents/{digest}", "/paper", "/papers/{paper:int}", "/file", "/password/code", "/login/resume"),
     *(".zip", ".xlsx", "/sheet.{kind}"),
 )
 

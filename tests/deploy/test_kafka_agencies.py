@@ -40,7 +40,7 @@ def test_each_agency_has_its_topics(path: Path) -> None:
         ("- {name: a, topics: [CaseClosed]}\n- {name: a, topics: [CaseClosed]}", "named twice: a"),
         ("- name: a\n  topics: [CaseClosed]\n  topics: [ContractSigned]", "line 3: topics appears twice; keep one"),
         ("taxes", "Input should be a valid list"),
-        ("", "Input should be a valid list"),
+        ("", "write [] if no agency has access"),
         ("- {name", "while parsing a flow mapping"),
     ],
 )

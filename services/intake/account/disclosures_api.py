@@ -1,32 +1,25 @@
 """The route by which a citizen sees which offices opened their data."""
 
 from fastapi import APIRouter, Request
-from pydantic import Field
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account import accounts
+from services.intake.account.schemas import DisclosuresPage
 from shared.case.loading import load_case
 from shared.case.representation import is_case_in_scope
 from shared.contracts.topics import READERS
-from shared.pagination import Cursor, Page, PageSize
+from shared.pagination import Cursor, PageSize
 from shared.web.command_execution import get_service_node
 from shared.web.disclosures import (
     DISCLOSURES_PATH,
     MAX_APPLICATIONS,
     ApplicantCaller,
-    DisclosureItem,
     build_disclosures_page,
     sign_application_ids,
 )
 from shared.web.language import RequestLanguage
 
 router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["accounts"])
-
-
-class DisclosuresPage(Page[DisclosureItem]):
-    """A page of the readings that intake recorded, with links to those of the other services."""
-
-    elsewhere: list[str] = Field(description="The same list in each other service that holds cases")
 
 
 @router.get(DISCLOSURES_PATH, summary="List which offices opened the caller's data, newest first")

@@ -11,7 +11,9 @@ from shared.contracts.counter_scope import CounterScope
 from shared.contracts.intake import AccountChangeKind
 from shared.contracts.schema_names import published_as
 from shared.identity.roles import AccountRoleGrant
+from shared.pagination import Page
 from shared.texts.languages import Language
+from shared.web.disclosures import DisclosureItem
 
 
 @published_as("AccountShown")
@@ -155,3 +157,9 @@ def build_account_select_options(accounts: Iterable[Account]) -> list[AccountSel
     return [
         AccountSelectOption(const=str(a.account), title=name) for name, a in sorted(named, key=lambda pair: pair[0])
     ]
+
+
+class DisclosuresPage(Page[DisclosureItem]):
+    """A page of the readings that intake recorded, with links to those of the other services."""
+
+    elsewhere: list[str] = Field(description="The same list in each other service that holds cases")

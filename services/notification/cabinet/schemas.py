@@ -424,13 +424,6 @@ class MyApplicationListItem(BaseModel):
     overdue: bool
 
 
-class NoticeChannelsResponse(BaseModel):
-    """The channels through which messages about an application reach its applicant. Paper is always possible."""
-
-    cabinet: bool = Field(description="The applicant or a representative can log in and read the application")
-    email: bool = Field(description="An address is known, and the installation has a mail server")
-
-
 def render_application_state(row: ApplicationStateRow, language: Language, now: datetime) -> str:
     """Return an application's state as JSON in this language.
 

@@ -1,0 +1,39 @@
+"""HTTP routes that say whether the cabinet and e-mail reach the applicant of a case."""
+
+from uuid import UUID
+
+from fastapi import APIRouter, Request
+
+from services.notification.cabinet.access import ApplicantCaller, SummaryReaderCaller
+from services.notification.cabinet.api import load_case_for_official, load_own_case
+from services.notification.mail.contact import load_applicant_contact
+from services.notification.mail.schemas import NoticeChannelsResponse
+from shared.case.case import Case
+from shared.case.notice_channels import can_reach_through_cabinet
+from shared.web.command_execution import get_service_node
+
+router = APIRouter(prefix="/api/cabinet/v1", tags=["cabinet"])
+officials_router = APIRouter(prefix="/api/notification/v1", tags=["applications"])
+
+
+@router.get("/applications/{application}/channels", summary="How messages about my application reach me")
+async def read_my_notice_channels(
+    request: Request, application: UUID, caller: ApplicantCaller
+) -> NoticeChannelsResponse:
+    return await _find_notice_channels(request, await load_own_case(request, application, caller))
+
+
+@officials_router.get("/applications/{application}/channels", summary="How messages reach an applicant of my provider")
+async def read_notice_channels(
+    request: Request, application: UUID, caller: SummaryReaderCaller
+) -> NoticeChannelsResponse:
+    return await _find_notice_channels(request, await load_case_for_official(request, application, caller))
+
+
+async def _find_notice_channels(request: Request, case: Case) -> NoticeChannelsResponse:
+    node = get_service_node(request)
+    work = await node.begin_unit_of_work()
+    return NoticeChannelsResponse(
+        cabinet=await can_reach_through_cabinet(work, case),
+        email="mail" in node.loops and bool((await load_applicant_contact(work, case)).email),
+    )

@@ -1,0 +1,10 @@
+"""The response body that says which channels reach an applicant."""
+
+from pydantic import BaseModel, Field
+
+
+class NoticeChannelsResponse(BaseModel):
+    """The channels through which messages about an application reach its applicant. Paper is always possible."""
+
+    cabinet: bool = Field(description="The applicant or a representative can log in and read the application")
+    email: bool = Field(description="An address is known, and the installation has a mail server")
