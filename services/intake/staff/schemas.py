@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from uuid import UUID
 
-from pydantic import BaseModel, Field
+from pydantic import AwareDatetime, BaseModel, Field
 
 from services.intake.account.domain import Account
 from services.intake.account.schemas import AccountResponse, build_account_response
@@ -97,3 +97,12 @@ def build_person_response(
         applications=[case for case in cases if case.id in account.applications],
         named_in=[case for case in cases if case.id not in account.applications],
     )
+
+
+class RolePeriodResponse(OfficialRoleResponse):
+    """A period in which an account held a role. Times are system time."""
+
+    since: AwareDatetime
+    granted_by: UUID | None = Field(description="None if the first operator took the role with the installation's code")
+    until: AwareDatetime | None = Field(description="None while the account still holds the role")
+    revoked_by: UUID | None

@@ -13,7 +13,7 @@ from services.portal.logs.merged_pages import merge_newest_first
 from services.portal.visit import PortalRequestContext
 from shared.identity.server_token import SERVER_TOKEN_ACCOUNT
 
-ENTRIES_PER_PAGE = 30
+ENTRIES_PER_PAGE = 20
 NAMES_PER_REQUEST = 200
 FILTER_NAMES = ("person", "kind", "since", "until")
 ENTRY_KINDS_BY_CHOICE = {
