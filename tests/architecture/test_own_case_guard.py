@@ -9,6 +9,7 @@ RUN_COMMANDS_WITHOUT_GUARD = {
     "shared.web.command_execution": "it is called by the modules listed here",
     "shared.web.documents": "the system records that a document was issued",
     "services.commission.circumstance.upload": "its handler checks every person itself",
+    "services.commission.payment.api": "the system tells the people who were left off a pay list",
     "services.commission.sitting.api": "it records that an invitation was shown",
     "services.intake.people.upload": "it applies the guard to each batch",
     "services.intake.draft.filing": "the applicant files",

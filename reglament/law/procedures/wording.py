@@ -150,7 +150,9 @@ DIFF_PHRASES_BY_MODEL_AND_FIELD: dict[type[BaseModel], dict[str, str]] = {
         "rules": "the rules",
         "signers": "the signers",
         "secretary_signs": "the secretary's signature",
+        "minimum_size": "the minimum size",
     },
+    body.MinimumBodySizeRule: {**DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS, "members": "in members is"},
     body.QuorumAndVotingRules: {
         **DIFF_PHRASES_FOR_LEGAL_SOURCE_FIELDS,
         "quorum": "the quorum",
