@@ -30,7 +30,7 @@ from tests.faults.process import REGLAMENT_EXECUTABLE, SystemProcess
 from tests.faults.story import RealTimeDriver, SharedStage
 from tests.support.waiting import eventually
 
-pytestmark = pytest.mark.server
+pytestmark = [pytest.mark.server, pytest.mark.exhaustive]
 
 ACTS_BEFORE_BACKUP = ("register", "check")
 ACTS_AFTER_BACKUP = ("convene", "sit", "decide")
@@ -189,7 +189,6 @@ class TestRestoreFromOldBackup:
             await eventually(has_expected_differences)
         assert differences == missing
 
-    @pytest.mark.exhaustive
     async def test_diverging_events_of_restored_service_are_dead_lettered_by_others(
         self, installation: Installation, tmp_path: Path
     ) -> None:
@@ -215,7 +214,6 @@ class TestRestoreFromOldBackup:
         assert ("notification", stream_version, "the copy differs from the original in commission") in report
 
 
-@pytest.mark.exhaustive
 class TestRestoreWithWriteAheadLog:
     async def test_case_ends_normally_after_restore_with_full_wal(
         self, installation: Installation, tmp_path: Path

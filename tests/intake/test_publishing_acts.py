@@ -61,6 +61,7 @@ class TestPublishingAnArchive:
         assert (again.status_code, again.json()["after"]) == (201, "")
         assert await count_published_events(counter) == before
 
+    @pytest.mark.exhaustive
     async def test_publishing_an_older_archive_restores_its_edition(self, counter: IntakeClient, act: Path) -> None:
         first = zip_act(act)
         await upload_act(counter, first)

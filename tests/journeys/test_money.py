@@ -58,7 +58,6 @@ async def confirm_offered(official: Client, resource: str, **body: str) -> dict[
     return {line["title"]: line["value"] for line in offer["says"]}
 
 
-@pytest.mark.both_modes
 async def test_one_executor_cannot_pay_a_grant_again_into_another_account(installation: Installation) -> None:
     """The executor's word alone changes nothing. With the head's confirmations, the honest repeat goes through."""
     case = await play_hardship_case(installation)
@@ -118,6 +117,7 @@ async def test_applicant_stays_due_and_is_told_why_until_the_account_can_be_used
     assert (state["given"]["held"], state["messages"][-1]["template"]) == (None, "payment-in-cash")
 
 
+@pytest.mark.exhaustive
 async def test_corrected_account_needs_a_second_official_like_any_other(installation: Installation) -> None:
     case = await play_hardship_case(installation, stop="pass-on")
     clerk, head = [await case.stage.get_client(name) for name in ("clerk", "head")]

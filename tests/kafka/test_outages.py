@@ -131,6 +131,7 @@ class TestWipedBroker:
             row.global_position for row in before
         ]
 
+    @pytest.mark.exhaustive
     async def test_running_relay_resends_events_lost_with_the_broker(
         self, intake: EventStore, commission: EventStore, own_link: KafkaLink, broker: LocalKafkaBroker
     ) -> None:

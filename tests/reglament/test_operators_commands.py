@@ -261,6 +261,7 @@ class TestBackupAndRestore:
         finally:
             again.system.kill()
 
+    @pytest.mark.exhaustive
     async def test_failed_backup_leaves_the_older_backup_intact(self, demo: RunningDemo, tmp_path: Path) -> None:
         files = [Path(file) for file in demo.run("backup", str(tmp_path)).stdout.splitlines()]
         older = [file.read_bytes() for file in files]

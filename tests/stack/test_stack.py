@@ -149,6 +149,7 @@ class TestRunningStack:
         assert "✓ Kafka, rights: every service has the rights that it needs" in completed.stdout
         assert "✗ Kafka" not in completed.stdout
 
+    @pytest.mark.exhaustive
     def test_another_start_on_the_same_home_is_refused(self, stack: StackProcess) -> None:
         code, stderr = start_second_stack(stack, PORT="0")
         assert (code, "already in use" in stderr) == (2, True)
@@ -225,6 +226,7 @@ class TestStoppingTheStack:
 
 
 class TestStoppingDuringStartup:
+    @pytest.mark.exhaustive
     async def test_down_stops_a_stack_that_is_still_starting(self, tmp_path: Path) -> None:
         with StackProcess(tmp_path / "home", replicas=1) as starting:
             wait_until((starting.home / SUPERVISOR_STATE_FILE).exists)
