@@ -18,6 +18,7 @@ from shared.web.available_commands.example import build_example_from_schema, enc
 from tests.access.matrix import Json, Operation
 from tests.access.scenes import IBAN, Scene
 from tests.documents.pdf_text import extract_pdf_text
+from tests.scoring.harness import audits_fact
 from tests.support.waiting import TEST_TIMEOUT_SECONDS
 
 UNUSED_ID = "00000000-0000-4000-8000-000000000000"
@@ -33,6 +34,8 @@ EXAMPLE_BY_FIELD: dict[str, Any] = {
     "sum": "1.00",
     "code": "identity",
     "document": "identity",
+    "bin": "100140000003",
+    "fact": audits_fact("areas", 3),
 }
 """Values for the body fields whose schema has no example that passes validation."""
 

@@ -114,7 +114,7 @@ intake:
   GET /acts: operator
   POST /acts: operator
   POST /acts/checks: operator
-  GET /acts/{act}/archive: operator
+  GET /acts/{act}/archive: operator no-example
   POST /acts/{act}/figures: operator
   GET /procedures: public
   GET /procedures/{act}/{procedure}: public
@@ -338,7 +338,8 @@ scoring:
   GET /evaluations/{evaluation}/commands: evaluation-readers
   GET /evaluations/{evaluation}/facts: evaluation-readers
   GET /evaluations/{evaluation}/imports: evaluation-readers
-  GET /evaluations/{evaluation}/imports/template.xlsx: evaluation-readers
+  GET /evaluations/{evaluation}/imports/template.xlsx: evaluation-readers evaluated-body* reporter*  # an empty table, the same for everybody
+  GET /facts/{subject}: overseers no-example
   GET /evaluations/{evaluation}/organisations: evaluation-readers
   GET /evaluations/{evaluation}/organisations/{bin}: evaluation-readers
   GET /evaluations/{evaluation}/organisations/{bin}/commands: evaluation-readers
