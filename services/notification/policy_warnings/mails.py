@@ -17,10 +17,10 @@ from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
 from shared.case.loading import load_regulation_edition_contents
 from shared.case.policies import POLICIES_SUBJECT
+from shared.case.providers import build_provider_and_office_titles
 from shared.contracts.intake import PolicySet
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
-from shared.procedure.display_names import get_display_names
 from shared.texts.texts import get_display_name_for_code, load_display_names
 
 
@@ -43,8 +43,7 @@ async def compose_policy_warning(
     if contact is None or not contact.email.text:
         return None
     language, texts, base_url = contact.language, load_display_names("policy-mail"), get_public_base_url()
-    editions = await load_regulation_edition_contents(work.store)
-    providers = {edition.procedure.provider.code: get_display_names(edition).provider for edition in editions}
+    providers = build_provider_and_office_titles(await load_regulation_edition_contents(work.store))
     values = {
         "policy": get_display_name_for_code("policies", event.policy, language),
         "effect": get_display_name_for_code("policy-effects", event.policy, language),
