@@ -58,7 +58,7 @@ class GostKey:
 
     @cached_property
     def public_key_info(self) -> keys.PublicKeyInfo:
-        x, y, _ = gost.multiply_and_add_curve_points(self._derive_secret_integer(), gost.CURVE_BASE_POINT).affine_point
+        x, y, _ = gost.multiply_base_point(self._derive_secret_integer())
         key = core.OctetString(b"".join(part.to_bytes(gost.CURVE_INTEGER_SIZE_BYTES, "little") for part in (x, y)))
         kind = encode_der(SEQUENCE_TAG, core.ObjectIdentifier(GOST_KEY_OID).dump())
         return keys.PublicKeyInfo.load(encode_der(SEQUENCE_TAG, kind, core.OctetBitString(key.dump()).dump()))
@@ -68,7 +68,7 @@ class GostKey:
 
     def sign(self, content: bytes) -> bytes:
         nonce = self._derive_secret_integer(hashlib.sha256(content).hexdigest())
-        r = gost.multiply_and_add_curve_points(nonce, gost.CURVE_BASE_POINT).affine_point.x % gost.CURVE_GROUP_ORDER
+        r = gost.multiply_base_point(nonce).x % gost.CURVE_GROUP_ORDER
         s = (r * self._derive_secret_integer() + nonce * gost.digest_to_curve_scalar(content)) % gost.CURVE_GROUP_ORDER
         return b"".join(part.to_bytes(gost.CURVE_INTEGER_SIZE_BYTES, "little") for part in (r, s))
 

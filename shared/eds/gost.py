@@ -4,6 +4,8 @@ The curve is id-tc26-gost-3410-12-512-paramSetA and the hash is Streebog. Number
 Points use Jacobian coordinates (x/z², y/z³), which avoids most divisions.
 """
 
+from functools import cache
+from itertools import accumulate
 from typing import NamedTuple
 
 from shared.eds.streebog import compute_streebog_hash
@@ -53,7 +55,7 @@ def verify_gost_signature(key: bytes, content: bytes, signature: bytes) -> bool:
     if not (on_curve and 0 < r < CURVE_GROUP_ORDER and 0 < s < CURVE_GROUP_ORDER):
         return False
     inverse = pow(digest_to_curve_scalar(content), -1, CURVE_GROUP_ORDER)
-    result = multiply_and_add_curve_points(
+    result = _multiply_and_add_curve_points(
         s * inverse % CURVE_GROUP_ORDER, CURVE_BASE_POINT, -r * inverse % CURVE_GROUP_ORDER, EllipticCurvePoint(x, y)
     )
     return result.z != 0 and result.affine_point.x % CURVE_GROUP_ORDER == r
@@ -70,8 +72,29 @@ def digest_to_curve_scalar(content: bytes) -> int:
     return int.from_bytes(compute_streebog_hash(content), "little") % CURVE_GROUP_ORDER or 1
 
 
-def multiply_and_add_curve_points(
-    scalar: int, point: EllipticCurvePoint, other_scalar: int = 0, other_point: EllipticCurvePoint = POINT_AT_INFINITY
+def multiply_base_point(scalar: int) -> EllipticCurvePoint:
+    """Return `scalar * CURVE_BASE_POINT` in affine coordinates, as the sum of one known multiple per hex digit.
+
+    Its time depends on the scalar, so it must not be used with a real secret key. Demonstrations sign with it.
+    """
+    result = POINT_AT_INFINITY
+    for position, multiples in enumerate(_list_base_point_multiples()):
+        result = _add_curve_points(result, multiples[scalar >> 4 * position & 15])
+    return result.affine_point
+
+
+@cache
+def _list_base_point_multiples() -> list[list[EllipticCurvePoint]]:
+    """Return a table that holds `digit * 16**position * CURVE_BASE_POINT` at `[position][digit]`."""
+    table, unit = [], CURVE_BASE_POINT
+    for _ in range(2 * CURVE_INTEGER_SIZE_BYTES):
+        *multiples, unit = accumulate([unit] * 16, _add_curve_points, initial=POINT_AT_INFINITY)
+        table.append(multiples)
+    return table
+
+
+def _multiply_and_add_curve_points(
+    scalar: int, point: EllipticCurvePoint, other_scalar: int, other_point: EllipticCurvePoint
 ) -> EllipticCurvePoint:
     """Return `scalar * point + other_scalar * other_point`, computed in one pass from the highest bit."""
     addends, result = (POINT_AT_INFINITY, point, other_point, _add_curve_points(point, other_point)), POINT_AT_INFINITY

@@ -137,8 +137,17 @@ def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
     ]
     if errors:
         raise InvalidRegulation(errors)
-    # `to_published_edition` validates each edition and caches the result, so it need not be validated here as well.
-    return [to_published_edition(RegulationEdition.model_construct(act=act, procedure=p)) for p in procedures]
+    act_text = read_operator_text(folder / "act.yaml")
+    return [_build_edition_from_texts(path, act_text, read_operator_text(path)) for path in paths]
+
+
+@lru_cache(maxsize=256)
+def _build_edition_from_texts(path: Path, act_text: str, procedure_text: str) -> PublishedEdition:
+    """Return the edition of a procedure file and its act. It is cached, because serialising an edition is slow."""
+    act = _parse_and_validate_yaml(path.parent / "act.yaml", act_text, LegalAct)
+    procedure = _parse_and_validate_yaml(path, procedure_text, Procedure)
+    # `to_published_edition` validates the edition, so it need not be validated here as well.
+    return to_published_edition(RegulationEdition.model_construct(act=act, procedure=procedure))
 
 
 def _check_procedure_files(
