@@ -6,7 +6,7 @@ PIP := $(BIN)/pip --disable-pip-version-check --quiet
 PYTEST_PARALLEL := $(BIN)/pytest -n 2 --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help install run demo stack quick test test-all prerequisites browser torture fuzz bench lint types lock audit clean
+.PHONY: help install run demo stack quick test parallel-tests test-all prerequisites browser torture fuzz bench lint types lock audit clean
 
 help: ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 15
@@ -42,14 +42,18 @@ types: $(VENV)/.installed-test ## check types with mypy in strict mode
 	@$(BIN)/mypy
 
 # The tests start hundreds of Python processes. Let them share compiled bytecode.
-quick test test-all torture: export PYTHONDONTWRITEBYTECODE :=
+quick test parallel-tests test-all torture: export PYTHONDONTWRITEBYTECODE :=
 
 quick: lint types ## run lint, types and the tests that need no server or browser
 	@$(PYTEST_PARALLEL) -q -m "not server"
 
-test: prerequisites lint types browser ## run lint, types and all tests except the exhaustive variations
-	@$(PYTEST_PARALLEL) $(EXHAUSTIVE) -m "not alone"
+# mypy runs beside the tests, which leave the processor idle while they wait for servers.
+test: prerequisites lint browser ## run lint, types and all tests except the exhaustive variations
+	@$(MAKE) --no-print-directory --jobs 2 types parallel-tests EXHAUSTIVE=$(EXHAUSTIVE)
 	@$(BIN)/pytest $(EXHAUSTIVE) -m alone tests/faults
+
+parallel-tests: $(VENV)/.installed-test
+	@$(PYTEST_PARALLEL) $(EXHAUSTIVE) -m "not alone"
 
 test-all: EXHAUSTIVE := --exhaustive
 test-all: test ## run `make test` including the exhaustive variations

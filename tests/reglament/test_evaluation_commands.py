@@ -60,6 +60,7 @@ async def evaluator_cli(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterat
         yield EvaluatorCli(folder, opened["id"])
 
 
+@pytest.mark.exhaustive
 class TestImport:
     async def test_import_accepts_a_valid_table_and_repeating_it_changes_nothing(
         self, evaluator_cli: EvaluatorCli

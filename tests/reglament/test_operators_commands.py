@@ -240,6 +240,7 @@ class TestOneTimeCode:
 
 
 class TestBackupAndRestore:
+    @pytest.mark.exhaustive
     async def test_restore_recreates_the_installation_in_a_new_home(self, demo: RunningDemo, tmp_path: Path) -> None:
         before = demo.run_json("explain", CASE_NUMBER)
         written = demo.run("backup", str(tmp_path / "kept")).stdout.splitlines()
