@@ -146,6 +146,8 @@ def _build_edition_from_texts(path: Path, act_text: str, procedure_text: str) ->
     """Return the edition of a procedure file and its act. It is cached, because serialising an edition is slow."""
     act = _parse_and_validate_yaml(path.parent / "act.yaml", act_text, LegalAct)
     procedure = _parse_and_validate_yaml(path, procedure_text, Procedure)
+    assert isinstance(act, LegalAct)
+    assert isinstance(procedure, Procedure)
     # `to_published_edition` validates the edition, so it need not be validated here as well.
     return to_published_edition(RegulationEdition.model_construct(act=act, procedure=procedure))
 
