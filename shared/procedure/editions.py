@@ -7,7 +7,7 @@ are only a source for importing editions. Cases run on the published JSON.
 import os
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from functools import lru_cache, partial
+from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import TypeVar
 
@@ -123,8 +123,12 @@ def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
     if misplaced := list(_find_misplaced_files(folder)):
         raise InvalidRegulation(misplaced)
     paths = list_procedure_files(folder)
-    loaders: list[Callable[[], LegalAct | Procedure]] = [partial(read_regulation_file, folder / "act.yaml", LegalAct)]
-    loaders += [partial(read_regulation_file, path, Procedure) for path in paths]
+    read_text = cache(read_operator_text)  # The editions are built from the same texts that were checked.
+
+    def parse_file(path: Path, model: type[RegulationModel]) -> RegulationModel:
+        return _parse_and_validate_yaml(path, read_text(path), model)
+
+    loaders = [partial(parse_file, folder / "act.yaml", LegalAct), *(partial(parse_file, p, Procedure) for p in paths)]
     models = run_loaders_and_collect_errors(loaders)
     (act,) = (model for model in models if isinstance(model, LegalAct))
     procedures = [model for model in models if isinstance(model, Procedure)]
@@ -137,8 +141,7 @@ def load_editions_from_act_folder(folder: Path) -> list[PublishedEdition]:
     ]
     if errors:
         raise InvalidRegulation(errors)
-    act_text = read_operator_text(folder / "act.yaml")
-    return [_build_edition_from_texts(path, act_text, read_operator_text(path)) for path in paths]
+    return [_build_edition_from_texts(path, read_text(folder / "act.yaml"), read_text(path)) for path in paths]
 
 
 @lru_cache(maxsize=256)
