@@ -47,7 +47,7 @@ quick test parallel-tests test-all torture: export PYTHONDONTWRITEBYTECODE :=
 quick: lint types ## run lint, types and the tests that need no server or browser
 	@$(PYTEST_PARALLEL) -q -m "not server"
 
-# mypy runs beside the tests, which leave the processor idle while they wait for servers.
+# mypy runs beside the tests, to use the processor while they wait for servers.
 test: prerequisites lint browser ## run lint, types and all tests except the exhaustive variations
 	@$(MAKE) --no-print-directory --jobs 2 types parallel-tests EXHAUSTIVE=$(EXHAUSTIVE)
 	@$(BIN)/pytest $(EXHAUSTIVE) -m alone tests/faults

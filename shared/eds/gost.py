@@ -73,13 +73,14 @@ def digest_to_curve_scalar(content: bytes) -> int:
 
 
 def multiply_base_point(scalar: int) -> EllipticCurvePoint:
-    """Return `scalar * CURVE_BASE_POINT` in affine coordinates, as the sum of one known multiple per hex digit.
+    """Return `scalar * CURVE_BASE_POINT` in affine coordinates, by adding one precomputed point per hex digit.
 
-    Its time depends on the scalar, so it must not be used with a real secret key. Demonstrations sign with it.
+    Only demonstrations may sign with it, because its running time reveals information about the scalar.
     """
     result = POINT_AT_INFINITY
-    for position, multiples in enumerate(_list_base_point_multiples()):
-        result = _add_curve_points(result, multiples[scalar >> 4 * position & 15])
+    for multiples in _list_base_point_multiples():
+        scalar, digit = divmod(scalar, 16)
+        result = _add_curve_points(result, multiples[digit])
     return result.affine_point
 
 

@@ -45,3 +45,8 @@ def test_altered_key_text_or_signature_is_invalid(key: bytes, text: bytes, signa
 def test_streebog_in_python_agrees_with_the_systems_library() -> None:
     contents = [bytes(range(size)) for size in (0, 1, 63, 64, 65, 200)] + [b"\xff" * 192]
     assert [*map(compute_streebog_hash_in_python, contents)] == [*map(compute_streebog_hash, contents)]
+
+
+def test_base_point_times_the_group_order_minus_one_is_its_negative() -> None:
+    x, y, _ = gost.CURVE_BASE_POINT
+    assert gost.multiply_base_point(gost.CURVE_GROUP_ORDER - 1) == (x, gost.CURVE_FIELD_PRIME - y, 1)
