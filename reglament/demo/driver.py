@@ -38,6 +38,7 @@ from reglament.demo.people import (
 from reglament.demo.policies import apply_policies
 from shared.documents.sample_scan import make_scan_pdf
 from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
+from shared.procedure.checklist import list_checklist_questions
 from shared.procedure.format import Procedure, ProcedureStep
 from shared.procedure.general_law import find_complaint_rule
 from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
@@ -337,9 +338,9 @@ class ExampleCaseDriver:
         """Record the result of the document check: admit the application, or refuse it for the reason in the script."""
         path = f"/api/intake/v1/applications/{self.application}"
         if act.outcome == "admitted":
-            return await self.send_command(
-                self.find_username_for_step_kind("check"), f"{path}/admission", self.build_backdated_time_field(act)
-            )
+            answers = {question.code: True for question in list_checklist_questions(self.stage.published.edition)}
+            body = {**({"checklist": answers} if answers else {}), **self.build_backdated_time_field(act)}
+            return await self.send_command(self.find_username_for_step_kind("check"), f"{path}/admission", body)
         reasons = "Топтамада бизнес-жоспардың сметасы жоқ."
         return await self.send_signed_command(
             self.find_username_for_step_kind("check"),

@@ -17,6 +17,7 @@ from shared.calendar.calendar import get_all_calendar_data_versions
 from shared.case.assignment import get_assigned_executor
 from shared.case.benefit_texts import describe_benefit_option, get_benefit_unit
 from shared.case.case import Case
+from shared.case.checklist import collect_checklist
 from shared.case.loading import build_case
 from shared.case.progress import OpenStep
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
@@ -124,6 +125,7 @@ def build_case_summary(case: Case) -> dict[str, Any]:
         "body": case.procedure.deciding_body.title.text_by_language,
         "act": case.edition.act.code,
         **build_hearing_facts(case),
+        **({"checklist": checklist} if (checklist := collect_checklist(case)) else {}),
     }
 
 

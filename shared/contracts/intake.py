@@ -327,6 +327,16 @@ class AbsencesRecorded(PublicFact):
     absences: tuple[Absence, ...]
 
 
+class ChecklistAnswered(CaseFact, SensitiveModel):
+    """The official who checked the application answered the procedure's questions. It completes no step.
+
+    `answers` holds yes or no by the question's code. The admission or refusal follows in the same commit.
+    """
+
+    answers: Annotated[dict[str, bool], Sensitive({})]
+    note: Personal | None = None
+
+
 class ApplicationAdmitted(CaseFact):
     """The application passed the initial check, and the case moves on to the next service.
 

@@ -52,6 +52,7 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         people.PersonStruck,
         intake.ExecutorAssigned,
         intake.AbsencesRecorded,
+        intake.ChecklistAnswered,
         intake.ApplicationAdmitted,
         intake.ApplicationRefused,
         intake.MaterialsSent,

@@ -100,7 +100,7 @@ def _get_required_decision_outcomes(procedure: Procedure, step: ProcedureStep) -
 
 
 def _check_unique_codes(procedure: Procedure) -> Iterator[RegulationFault]:
-    lists = ("documents", "refusal_grounds", "actions", "portal", "contradictions")
+    lists = ("documents", "refusal_grounds", "checklist", "actions", "portal", "contradictions")
     for name in lists:
         yield from find_duplicate_codes([entry.code for entry in getattr(procedure, name)], name)
 

@@ -17,6 +17,7 @@ from services.commission.sitting.tenge import convert_to_tenge, load_index_by_ac
 from services.commission.sitting.voting import MemberVoteChoice, VoteCountResult
 from shared.case.benefit_texts import describe_benefit_proposal, describe_proposed_sum
 from shared.case.case import Case
+from shared.case.checklist import ChecklistResponse, build_checklist_response
 from shared.contracts.canonical import digest_of
 from shared.contracts.expertise import ExpertiseCorrected
 from shared.contracts.personal import Personal
@@ -105,6 +106,7 @@ class AgendaItemResponse(BaseModel):
     applicant: PersonalText
     settlement: str | None
     findings: list[AgendaItemFinding]
+    checklist: ChecklistResponse | None = Field(None, description="Only if the check's questions were answered")
     conclusion: str | None = Field(description="The digest of the experts' conclusion that the members saw")
     recommended: bool | None = Field(description="Whether that conclusion recommends support")
     benefit: ProposedBenefitResponse | None
@@ -351,6 +353,7 @@ def _build_agenda_item_response(
         applicant=summary.get("applicant"),
         settlement=(summary.get("settlement") or {}).get(language),
         findings=[AgendaItemFinding(**{**f, "title": f["title"][language]}) for f in summary.get("findings", ())],
+        checklist=build_checklist_response(summary.get("checklist"), language),
         conclusion=item.conclusion,
         recommended=summary.get("recommended", {}).get(item.conclusion),
         benefit=_build_proposed_benefit_response(item, summary, index_by_act),

@@ -19,6 +19,7 @@ from services.intake.lint.notes import COPIED_LINE_YAML_COMMENT
 from shared.calendar.calendar import get_calendar
 from shared.documents.templates import LEGAL_ACT_TEMPLATES_DIR
 from shared.procedure import wording
+from shared.procedure.checklist import load_bundled_checklists
 from shared.procedure.editions import list_procedure_files, load_legal_act_display_names, read_regulation_file
 from shared.procedure.figures import load_reference_amounts
 from shared.procedure.format import Procedure
@@ -72,6 +73,8 @@ def write_regional_copy_of_act(source: Path, procedure: str, command: CopyLegalA
     )
     for code in codes:
         data = _replace_office_codes(offices, load_yaml_file(procedures_by_code[code][0]))
+        if checklist := load_bundled_checklists().get(f"{act['code']}/{code}"):
+            data.setdefault("checklist", checklist)  # the copy has another code, so it needs its own
         _write_yaml_with_review_marks(
             target / f"{code}.yaml",
             _adapt_procedure_for_region(data, act["calendar"], command),

@@ -7,6 +7,7 @@ from typing import Any
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.account.known_names import NAME_CONFIRMATION_FIELD_SCHEMA
 from services.intake.application import api
+from services.intake.application.checklist import ask_checklist
 from services.intake.application.consent import build_consent_schema
 from services.intake.application.counter import (
     has_settlement_offices,
@@ -53,12 +54,7 @@ def list_available_commands(
     path_params = {"application": case.application}
     package = corrections.get_current_application_documents(case)
     titles = {code: getattr(word.title, language) for code, word in get_display_names(case.edition).documents.items()}
-    grounds = get_refusal_ground_titles(case, language, now)
-    fee = describe_unconfirmed_fee(case, language)
-    yield CandidateCommand("admit", api.admit_application, path_params, step_kind="check", summary_values=fee)
-    yield CandidateCommand(
-        "refuse", api.refuse_application, path_params, choices={"ground": grounds}, step_kind="check"
-    )
+    yield from _iter_check_commands(case, language, now)
     if case.procedure.corrections:
         submitted = {d.code: titles[d.code] for d in package}
         yield CandidateCommand(
@@ -85,6 +81,16 @@ def list_available_commands(
     yield from _iter_registration_commands(case, language)
     yield from list_recipient_list_commands(case, language)
     yield from list_time_limit_commands(case, language)
+
+
+def _iter_check_commands(case: Case, language: Language, now: datetime) -> Iterator[CandidateCommand]:
+    """Yield the admission and the refusal. A refusal may leave questions open, because the check can stop early."""
+    path_params, fee = {"application": case.application}, describe_unconfirmed_fee(case, language)
+    choices = {"ground": get_refusal_ground_titles(case, language, now)}
+    admit = CandidateCommand("admit", api.admit_application, path_params, step_kind="check", summary_values=fee)
+    refuse = CandidateCommand("refuse", api.refuse_application, path_params, choices=choices, step_kind="check")
+    yield ask_checklist(admit, case, language, is_required=True)
+    yield ask_checklist(refuse, case, language, is_required=False)
 
 
 def _build_missing_scans_schema(case: Case, language: Language) -> dict[str, Any]:

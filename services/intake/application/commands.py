@@ -15,6 +15,7 @@ from shared.contracts.common import Digest
 from shared.contracts.schema_names import published_as
 from shared.identity.contact import has_valid_phone_length, normalize_phone, trim_invisible_characters_at_ends
 from shared.kernel.store.documents import MAX_FILES_PER_DOCUMENT, require_allowed_file_count
+from shared.procedure.format import MAX_CHECKLIST_QUESTIONS
 from shared.texts.languages import Language
 from shared.web.commands import (
     NORMALIZE_PASTED_TEXT,
@@ -276,15 +277,26 @@ class RecordMissedDocumentDeadline(Command):
     """Record that the applicant submitted no documents before the deadline."""
 
 
+class AnswersChecklist(Command):
+    """The base of the commands that end a check. Any of the procedure's questions may be left out."""
+
+    checklist: dict[ProcedureDefinedCode, bool] = Field(
+        default_factory=dict,
+        max_length=MAX_CHECKLIST_QUESTIONS,
+        description="Yes or no, by the code of a question in the procedure's checklist",
+    )
+    checklist_note: Annotated[NonEmptyInputText, Field(max_length=2000)] | None = None
+
+
 @published_as("Admit")
-class AdmitApplication(Command):
+class AdmitApplication(AnswersChecklist):
     """Request to admit an application for further processing after its documents were checked."""
 
     at: EffectiveTime = None
 
 
 @published_as("Refuse")
-class RefuseApplicationAtIntake(Command):
+class RefuseApplicationAtIntake(AnswersChecklist):
     """Refuse the application.
 
     `ground` is the code of one of the procedure's legal grounds for refusal. `reasons` is sent to the applicant.

@@ -236,3 +236,11 @@ class ScanRemoved(Refused):
     """An official removed this file from the case, because it was attached by mistake."""
 
     status = 410
+
+
+class UnknownChecklistQuestion(Refused):
+    """An answer belongs to no question of the procedure's checklist."""
+
+    status = 422
+    field = "/checklist"
+    param_names = ("known",)

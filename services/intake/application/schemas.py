@@ -22,6 +22,7 @@ from services.intake.application.findings import (
 from services.intake.application.registration import CorrectableRegistrationFields
 from shared.case.address import get_applicant_address
 from shared.case.case import Case, decode_deadline_reasons
+from shared.case.checklist import ChecklistResponse, build_checklist_response, collect_checklist
 from shared.case.limits import list_time_limits
 from shared.case.outcome_deadlines import StepOutcomeDeadline, build_outcome_deadlines
 from shared.case.progress import OpenStep
@@ -126,6 +127,7 @@ class ApplicationResponse(BaseModel):
     open: list[StepShown]
     corrections: list[RegistrationCorrectionResponse]
     reports: list[FiledReportResponse] = Field(default_factory=list)
+    checklist: ChecklistResponse | None = Field(None, description="Only if the check's questions were answered")
     remedies: RemediesResponse | None = Field(None, description="Only after a refusal")
     complaints: ComplaintsSummaryResponse | None = Field(None, description="Only if there is or can be a complaint")
     fee: CaseFeeResponse | None = Field(None, description="Only if the procedure has a fee")
@@ -191,6 +193,7 @@ def build_application_response(
         open=[_build_open_step_response(case, open_step, language) for open_step in progress.open_steps],
         corrections=[_build_correction_response(c) for c in list_registration_corrections(case)],
         reports=build_report_responses(case, language),
+        checklist=build_checklist_response(collect_checklist(case), language),
         remedies=remedies,
         complaints=build_complaints_summary(case),
         fee=build_fee_response(case),

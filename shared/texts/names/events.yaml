@@ -11,6 +11,7 @@ AbsencesRecorded: {kk: Орындаушының болмауы жазылды, r
 ApplicationAdmitted: {kk: Өтінім қарауға жіберілді, ru: Заявка допущена, en: The application was admitted}
 ApplicationRefused: {kk: Өтінім қабылданбады, ru: В приёме отказано, en: The application was refused}
 MaterialsSent: {kk: Материалдар сараптамаға жіберілді, ru: Материалы направлены на экспертизу, en: The materials were sent for expert review}
+ChecklistAnswered: {kk: Тексеру сұрақтарына жауап берілді, ru: Даны ответы на вопросы проверки, en: The questions of the check were answered}
 MessagePosted: {kk: Хабарлама жазылды, ru: Написано сообщение, en: A message was written}
 DocumentReplaced: {kk: Құжат ауыстырылды, ru: Документ заменён, en: A document was replaced}
 DocumentRemoved: {kk: Қате тіркелген файл алынып тасталды, ru: Убран ошибочно приложенный файл, en: A wrongly attached file was removed}

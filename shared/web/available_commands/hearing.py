@@ -76,7 +76,7 @@ async def _adapt_refusal(
         return [announcement if is_required else plain]
     answering = replace(
         refusal if hearing.objections else plain,
-        schema=build_answers_schema(case, hearing, language, is_required=is_required),
+        schema={**refusal.schema, **build_answers_schema(case, hearing, language, is_required=is_required)},
         present_values={"ground": hearing.intent.ground, "reasons": hearing.intent.reasons.text},
     )
     if not is_required:

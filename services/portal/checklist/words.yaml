@@ -1,0 +1,5 @@
+# The answers to the questions of the check.
+checklist-heading: {kk: "Тексеру нәтижесі", ru: "Что показала проверка", en: "What the check found"}
+checklist-yes: {kk: "Иә", ru: "Да", en: "Yes"}
+checklist-no: {kk: "Жоқ", ru: "Нет", en: "No"}
+checklist-open: {kk: "Жауап жоқ", ru: "Нет ответа", en: "Not answered"}

@@ -1,0 +1,24 @@
+"""The checklist: the yes-or-no questions that an official answers when checking an application."""
+
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from shared.procedure.act import RegulationEdition
+from shared.procedure.format import ChecklistQuestion
+from shared.texts.bundled_yaml import load_bundled_yaml
+
+BUNDLED_CHECKLISTS_FILE = Path(__file__).parents[1] / "regulations/checklists.yaml"
+
+
+def list_checklist_questions(edition: RegulationEdition) -> tuple[ChecklistQuestion, ...]:
+    """Return the procedure's own checklist, even an empty one, or else the one that is bundled for its code."""
+    if "checklist" in edition.procedure.model_fields_set:
+        return edition.procedure.checklist
+    return tuple(map(ChecklistQuestion.model_validate, load_bundled_checklists().get(edition.code, ())))
+
+
+@cache
+def load_bundled_checklists() -> dict[str, list[dict[str, Any]]]:
+    """Return the checklists that stand beside released editions, by `act/procedure`, as they are written in YAML."""
+    return dict(load_bundled_yaml(BUNDLED_CHECKLISTS_FILE))
