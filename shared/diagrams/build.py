@@ -1,0 +1,38 @@
+"""Builds a diagram from the edition that the services run, so that the picture cannot differ from the practice."""
+
+from shared.diagrams.contradictions import mark_contradictions
+from shared.diagrams.directory import DirectoryBuilder
+from shared.diagrams.interaction import build_interaction_graph
+from shared.diagrams.model import DIAGRAM_KINDS, Diagram, DiagramKind, translate
+from shared.diagrams.order import sort_for_reading
+from shared.procedure.act import RegulationEdition
+from shared.procedure.display_names import get_display_names
+from shared.texts.languages import Language
+
+
+def list_diagram_kinds(edition: RegulationEdition) -> tuple[DiagramKind, ...]:
+    """Return the diagrams that a procedure has. Without portal steps, it has no interaction diagram."""
+    return DIAGRAM_KINDS if edition.procedure.portal else ("directory",)
+
+
+def build_diagram(edition: RegulationEdition, kind: DiagramKind, language: Language) -> Diagram:
+    """Build one of the diagrams that `list_diagram_kinds` returns."""
+    procedure, act = edition.procedure, edition.act
+    if kind == "directory":
+        builder = DirectoryBuilder(edition, language)
+        (lanes, nodes, edges), total = builder.build_graph(), builder.describe_total()
+    else:
+        (lanes, nodes, edges), total = build_interaction_graph(procedure, language), ""
+    nodes, contradictions = mark_contradictions(procedure, kind, sort_for_reading(nodes, edges), language)
+    return Diagram(
+        kind=kind,
+        language=language,
+        title=translate(f"title-{kind}", language),
+        service=get_display_names(edition).short.text_by_language[language],
+        act=translate("act", language, title=act.title, number=act.number, day=act.adopted),
+        total=total,
+        lanes=tuple(lanes),
+        nodes=tuple(nodes),
+        edges=tuple(edges),
+        contradictions=tuple(contradictions),
+    )

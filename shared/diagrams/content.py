@@ -1,0 +1,83 @@
+"""The paragraphs of text that a node shows, and their wrapping into lines."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from shared.diagrams.marks import Mark
+from shared.diagrams.model import BOX_KINDS, Diagram, Node, translate
+from shared.diagrams.text import PLAIN, QUIET, STRONG, TITLE, TextStyle, measure_longest_word, measure_text, wrap_text
+
+ICON_INDENT_PX = 16
+PARAGRAPH_GAP_PX = 2
+
+
+@dataclass(frozen=True, slots=True)
+class Paragraph:
+    text: str
+    style: TextStyle
+    icon: str | None = None
+
+    @property
+    def indent(self) -> int:
+        return ICON_INDENT_PX if self.icon else 0
+
+
+@dataclass(frozen=True, slots=True)
+class TextLine:
+    """One line of text. `x` and `y` are its top left corner, and its icon stands to the left of that."""
+
+    text: str
+    style: TextStyle
+    x: float
+    y: float
+    width: float
+    icon: str | None = None
+
+    @property
+    def bottom(self) -> float:
+        return self.y + self.style.line_height
+
+
+def list_paragraphs(diagram: Diagram, node: Node, mark: Mark, *, names_lane: bool) -> Iterator[Paragraph]:
+    if names_lane and node.steps:
+        yield Paragraph(diagram.get_lane_title(node), replace(STRONG, is_quiet=True))
+    if node.number:
+        yield Paragraph(node.number, STRONG)
+    if node.title:
+        yield Paragraph(node.title, TITLE if node.kind in BOX_KINDS and node.steps else PLAIN)
+    yield from (Paragraph(detail, QUIET) for detail in node.details)
+    yield from (Paragraph(limit, PLAIN, "time-limit") for limit in node.time_limits)
+    if node.source:
+        yield Paragraph(node.source, QUIET)
+    if node.contradictions:
+        yield Paragraph(", ".join(map(str, node.contradictions)), STRONG, "contradiction")
+    if mark.state:
+        yield Paragraph(translate(f"state-{mark.state}", diagram.language), STRONG, mark.state)
+    yield from (Paragraph(note, PLAIN) for note in mark.notes)
+
+
+def measure_least_width(paragraphs: Sequence[Paragraph]) -> float:
+    """Return the width that the paragraphs need if no word is to be cut."""
+    return max((p.indent + measure_longest_word(p.text, p.style) for p in paragraphs), default=0)
+
+
+def set_paragraphs(paragraphs: Sequence[Paragraph], width: float, *, is_centred: bool = False) -> list[TextLine]:
+    """Wrap the paragraphs into a block of this width whose top left corner is the origin."""
+    lines: list[TextLine] = []
+    y = 0
+    for paragraph in paragraphs:
+        for number, text in enumerate(wrap_text(paragraph.text, paragraph.style, width - paragraph.indent)):
+            length = measure_text(text, paragraph.style)
+            x = (width + paragraph.indent - length) / 2 if is_centred else paragraph.indent
+            lines.append(TextLine(text, paragraph.style, x, y, length, None if number else paragraph.icon))
+            y += paragraph.style.line_height
+        y += PARAGRAPH_GAP_PX
+    return lines
+
+
+def measure_height(lines: Sequence[TextLine]) -> float:
+    return lines[-1].bottom - lines[0].y if lines else 0
+
+
+def move_lines(lines: Sequence[TextLine], x: float, y: float) -> tuple[TextLine, ...]:
+    return tuple(replace(line, x=line.x + x, y=line.y + y) for line in lines)

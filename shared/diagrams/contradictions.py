@@ -1,0 +1,66 @@
+"""Finds the boxes at which each contradiction of the legal text occurs."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from shared.diagrams.model import Contradiction, DiagramKind, Node, translate
+from shared.procedure.format import LegalTextContradiction, Procedure
+from shared.texts.languages import Language
+from shared.texts.paragraphs import format_paragraph_reference
+
+
+def mark_contradictions(
+    procedure: Procedure, kind: DiagramKind, nodes: Sequence[Node], language: Language
+) -> tuple[list[Node], list[Contradiction]]:
+    """Number the contradictions that concern this kind of diagram, and put the numbers on the nodes where they occur.
+
+    Those that occur at a node come first, in reading order. The others concern the procedure as a whole.
+    """
+    found = [
+        (_find_places(procedure, contradiction, nodes), contradiction)
+        for contradiction in procedure.contradictions
+        if _concerns_portal(procedure, contradiction) == (kind == "interaction")
+    ]
+    found.sort(key=lambda entry: min(entry[0], default=len(nodes)))
+    marked = [
+        replace(node, contradictions=tuple(n for n, (places, _) in enumerate(found, 1) if index in places))
+        for index, node in enumerate(nodes)
+    ]
+    return marked, [Contradiction(n, c.code, _describe(c, language)) for n, (_, c) in enumerate(found, 1)]
+
+
+def _concerns_portal(procedure: Procedure, contradiction: LegalTextContradiction) -> bool:
+    cited = {reading.paragraph for reading in contradiction.readings}
+    return any(cited & {step.paragraph, step.paragraph.partition(".")[0]} for step in procedure.portal) or any(
+        finding.startswith("portal-") for finding in contradiction.shows
+    )
+
+
+def _find_places(procedure: Procedure, contradiction: LegalTextContradiction, nodes: Sequence[Node]) -> set[int]:
+    """Return the first box for each subject of the contradiction's lint findings, or else for each cited paragraph."""
+    subjects = [finding.partition(":")[2].partition("=")[0] for finding in contradiction.shows]
+    paragraphs = [reading.paragraph for reading in contradiction.readings if reading.paragraph]
+    boxes = [(index, _list_names(procedure, node)) for index, node in enumerate(nodes) if node.steps]
+
+    def find_boxes(names: Sequence[str]) -> set[int]:
+        return {min(hits) for name in names if (hits := [index for index, known in boxes if name in known])}
+
+    return find_boxes(subjects) or find_boxes(paragraphs)
+
+
+def _list_names(procedure: Procedure, node: Node) -> set[str | None]:
+    """Return everything by which a contradiction can refer to this box: codes, actors and paragraphs."""
+    if node.action is None:
+        return {node.code, *(step.paragraph for step in procedure.portal if step.code == node.code)}
+    action = procedure.steps[node.code][0]
+    names: set[str | None] = {action.code, action.actor, *(place.paragraph for place in action.legal_descriptions)}
+    for step in (procedure.steps[code][1] for code in node.steps):
+        names |= {step.code, step.role, step.paragraph, *step.parts}
+    return names
+
+
+def _describe(contradiction: LegalTextContradiction, language: Language) -> str:
+    reading = next(r for r in contradiction.readings if r.value == contradiction.in_use)
+    source = format_paragraph_reference(reading.paragraph, language) if reading.paragraph else None
+    about, says = (name.text_by_language[language].rstrip(".") for name in (contradiction.about, reading.says))
+    return translate("contradiction", language, about=about, says=says, source=source or translate("assumed", language))

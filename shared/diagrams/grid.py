@@ -1,0 +1,68 @@
+"""Puts each node into a cell of a grid. The flow runs from top to bottom."""
+
+from dataclasses import dataclass
+
+from shared.diagrams.model import BOX_KINDS, END_KINDS, START_KINDS, Diagram, Node
+from shared.diagrams.order import find_main_line
+
+NARROW_TEXT_COLUMN = 2
+"""A narrow diagram has a column for the main line, one for side branches, and this one, which only gives text room."""
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """A node's place: a row, and the columns from `column` to `last_column`.
+
+    Edges can meet its top and bottom in the columns `ports`, its left, and its right if it has only one column.
+    """
+
+    row: int
+    column: int
+    last_column: int
+    ports: tuple[int, ...]
+
+
+def place_in_one_column(diagram: Diagram) -> dict[str, Cell]:
+    """Give each node a row of its own, and indent the side branches so that the main line passes them."""
+    main_line = find_main_line(diagram.nodes, diagram.edges)
+    cells = {}
+    for row, node in enumerate(diagram.nodes):
+        column, is_box = int(node.code not in main_line), node.kind in BOX_KINDS
+        ports = tuple(range(column, NARROW_TEXT_COLUMN)) if is_box else (column,)
+        cells[node.code] = Cell(row, column, NARROW_TEXT_COLUMN, ports)
+    return cells
+
+
+def place_in_lanes(diagram: Diagram) -> dict[str, Cell]:
+    """Put each node into its lane's column, as high as it can go: beside the node before it if the way is free."""
+    columns = {lane.code: column for column, lane in enumerate(diagram.lanes)}
+    free_rows = [0] * len(columns)
+    cells: dict[str, Cell] = {}
+    kinds = {node.code: node.kind for node in diagram.nodes}
+    for node in diagram.nodes:
+        sources = [edge.source for edge in diagram.edges if edge.target == node.code and edge.source in cells]
+        before = max((cells[code] for code in sources), key=lambda cell: cell.row, default=Cell(-1, 0, 0, ()))
+        column = columns[node.lane] if node.lane else _choose_end_column(diagram, node, before, free_rows)
+        way = range(before.column + 1, column + 1) if column > before.column else range(column, before.column)
+        is_level = bool(way) and all(free_rows[passed] <= before.row for passed in way)
+        if is_level and sources and kinds[sources[0]] not in START_KINDS:
+            row, taken = before.row, way
+        else:
+            row, taken = max(before.row + 1, free_rows[column]), range(column, column + 1)
+        for passed in taken:
+            free_rows[passed] = row + 1
+        cells[node.code] = Cell(row, column, column, (column,))
+    return cells
+
+
+def _choose_end_column(diagram: Diagram, end: Node, before: Cell, free_rows: list[int]) -> int:
+    """Put an end beside its question if another branch goes on, preferably on the side that this branch leaves free."""
+    source = next(edge.source for edge in diagram.edges if edge.target == end.code)
+    later = {node.code: node for node in diagram.nodes[diagram.nodes.index(end) + 1 :]}
+    others = [later[edge.target] for edge in diagram.edges if edge.source == source and edge.target in later]
+    if not others:
+        return before.column
+    lanes = [lane.code for lane in diagram.lanes]
+    goes_right = any(n.kind not in END_KINDS and n.lane in lanes[before.column + 1 :] for n in others)
+    sides = (before.column - 1, before.column + 1) if goes_right else (before.column + 1, before.column - 1)
+    return next((side for side in sides if 0 <= side < len(lanes) and free_rows[side] <= before.row), before.column)

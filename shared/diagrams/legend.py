@@ -1,0 +1,66 @@
+"""The legend of a diagram: only the symbols and marks that it uses."""
+
+from dataclasses import dataclass
+from typing import cast, get_args
+from xml.etree.ElementTree import Element
+
+from shared.diagrams import shapes
+from shared.diagrams.layout import SYMBOL_PX, Rectangle
+from shared.diagrams.marks import MARK_STATES, Marks, MarkState, select_mark
+from shared.diagrams.model import BOX_KINDS, Diagram, NodeKind, translate
+from shared.diagrams.svg import create_svg, serialise_svg
+
+SAMPLE_WIDTH_PX, SAMPLE_HEIGHT_PX = 44, 30
+LEGEND_STATES: tuple[MarkState, ...] = ("done", "current", "overdue", "not-taken", "bottleneck", "added", "changed")
+
+
+@dataclass(frozen=True, slots=True)
+class LegendEntry:
+    """A symbol or a state, what it means, and a small SVG picture of it that screen readers skip."""
+
+    code: str
+    title: str
+    svg: str
+
+
+def build_symbol_legend(diagram: Diagram) -> list[LegendEntry]:
+    kinds = {node.kind for node in diagram.nodes}
+    is_interaction = diagram.kind == "interaction"
+    is_used = {
+        "system": is_interaction,
+        **{kind: kind in kinds for kind in get_args(NodeKind)},
+        "control-flow" if is_interaction else "transition": True,
+        "message-flow": any(edge.is_message for edge in diagram.edges),
+        "time-limit": any(node.time_limits for node in diagram.nodes),
+        "contradiction": any(node.contradictions for node in diagram.nodes),
+    }
+    return [_build_entry(code, translate(f"legend-{code}", diagram.language)) for code in is_used if is_used[code]]
+
+
+def build_mark_legend(diagram: Diagram, marks: Marks) -> list[LegendEntry]:
+    states = {select_mark(node, marks).state for node in diagram.nodes}
+    return [_build_entry(s, translate(f"state-{s}", diagram.language)) for s in LEGEND_STATES if s in states]
+
+
+def _build_entry(code: str, title: str) -> LegendEntry:
+    svg = create_svg(SAMPLE_WIDTH_PX, SAMPLE_HEIGHT_PX)
+    svg.set("aria-hidden", "true")
+    draw_sample(svg, code)
+    return LegendEntry(code, title, serialise_svg(svg))
+
+
+def draw_sample(parent: Element, code: str) -> None:
+    box = Rectangle(2, 4, SAMPLE_WIDTH_PX - 4, SAMPLE_HEIGHT_PX - 8)
+    x, y = SAMPLE_WIDTH_PX / 2, SAMPLE_HEIGHT_PX / 2
+    if code in MARK_STATES:
+        shapes.draw_shape(parent, "action", box, code)
+    if code in shapes.ICONS:
+        shapes.draw_icon(parent, code, x - 6, y - 6)
+    elif code in get_args(NodeKind):
+        symbol = Rectangle(x - SYMBOL_PX / 2, y - SYMBOL_PX / 2, SYMBOL_PX, SYMBOL_PX)
+        shapes.draw_shape(parent, cast("NodeKind", code), box if code in BOX_KINDS else symbol)
+    elif code == "system":
+        for height, fill in ((SAMPLE_HEIGHT_PX - 2, shapes.PAPER), (9, shapes.LANE_HEADER)):
+            shapes.draw_rectangle(parent, Rectangle(8, 1, 28, height), fill=fill, stroke=shapes.LANE_BORDER)
+    else:
+        shapes.draw_arrow(parent, [(box.x, y), (box.right, y)], is_message=code == "message-flow")

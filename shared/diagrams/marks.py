@@ -1,0 +1,29 @@
+"""Marks that a page puts on a diagram, such as a case's progress or the queue at each action."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Literal, get_args
+
+from shared.diagrams.model import Node
+
+MarkState = Literal["not-taken", "done", "added", "changed", "current", "bottleneck", "overdue"]
+MARK_STATES: tuple[MarkState, ...] = get_args(MarkState)
+"""From the least to the most important."""
+
+
+@dataclass(frozen=True, slots=True)
+class Mark:
+    """A state, and one or two short lines of text in the diagram's language, such as a date."""
+
+    state: MarkState | None = None
+    notes: tuple[str, ...] = ()
+
+
+Marks = Mapping[str, Mark]
+"""Marks by the code of a step or of a node. The procedure's ends are the nodes `end_1`, `end_2` and so on."""
+
+
+def select_mark(node: Node, marks: Marks | None) -> Mark:
+    """Return the most important mark of the node's steps. Of equals, the last step's wins, as it finishes the box."""
+    found = [marks[code] for code in reversed(node.steps or (node.code,)) if code in marks] if marks else []
+    return max(found, key=lambda mark: MARK_STATES.index(mark.state) if mark.state else -1, default=Mark())

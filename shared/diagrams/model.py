@@ -1,0 +1,117 @@
+"""What a diagram says, in one language and without geometry: its lanes, nodes, edges and contradictions."""
+
+from dataclasses import dataclass
+from typing import Literal, get_args
+
+from shared.texts.languages import Language
+from shared.texts.texts import load_display_names
+
+DiagramKind = Literal["directory", "interaction"]
+DIAGRAM_KINDS: tuple[DiagramKind, ...] = get_args(DiagramKind)
+NodeKind = Literal[
+    "start",
+    "message-start",
+    "action",
+    "process",
+    "document",
+    "decision",
+    "condition",
+    "parallel",
+    "merge",
+    "end",
+    "message-end",
+    "refusal",
+    "error",
+]
+START_KINDS = ("start", "message-start")
+RESULT_KINDS = ("end", "message-end")
+END_KINDS = (*RESULT_KINDS, "refusal", "error")
+QUESTION_KINDS = ("decision", "condition")
+BOX_KINDS = ("action", "process", "document", *QUESTION_KINDS)
+"""The nodes that have their text inside. The others are small symbols, with their title as a caption."""
+Answer = Literal["yes", "no"]
+
+
+@dataclass(frozen=True, slots=True)
+class Lane:
+    """An actor of the procedure, or an information system."""
+
+    code: str
+    title: str
+
+
+@dataclass(frozen=True, slots=True)
+class Node:
+    """A box or a symbol.
+
+    - `code`: the code of its first step. A node without steps has a code with an underscore, such as `end_1`.
+    - `lane`: None for an end that belongs to no actor; the layout puts it where there is room.
+    - `steps`: the codes of the steps that it shows. Consecutive steps of one action share a box.
+    - `action`: the code of their action. An action that branches has several boxes.
+    - `number`: the text's own number of a portal step, such as "Process 3".
+    - `source`: the paragraph of the act.
+    - `contradictions`: the numbers of the contradictions that occur here.
+    """
+
+    code: str
+    kind: NodeKind
+    lane: str | None
+    title: str = ""
+    steps: tuple[str, ...] = ()
+    action: str | None = None
+    number: str = ""
+    details: tuple[str, ...] = ()
+    time_limits: tuple[str, ...] = ()
+    source: str = ""
+    contradictions: tuple[int, ...] = ()
+
+    @property
+    def full_title(self) -> str:
+        return f"{self.number}. {self.title}" if self.number else self.title
+
+
+@dataclass(frozen=True, slots=True)
+class Edge:
+    """A transition. `is_message` is set if it leads from one information system to another."""
+
+    source: str
+    target: str
+    answer: Answer | None = None
+    is_message: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Contradiction:
+    """A contradiction in the legal text, with the reading in use. `text` is the whole note, without its number."""
+
+    number: int
+    code: str
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class Diagram:
+    """One diagram of a procedure. `nodes` are in reading order, and `total` states the overall time limit, if any."""
+
+    kind: DiagramKind
+    language: Language
+    title: str
+    service: str
+    act: str
+    total: str
+    lanes: tuple[Lane, ...]
+    nodes: tuple[Node, ...]
+    edges: tuple[Edge, ...]
+    contradictions: tuple[Contradiction, ...]
+
+    def get_lane_title(self, node: Node) -> str:
+        return next((lane.title for lane in self.lanes if lane.code == node.lane), "")
+
+
+def translate(key: str, language: Language, **params: object) -> str:
+    """Return a text of `shared/texts/names/diagrams.yaml`."""
+    return load_display_names("diagrams")[key].render(language, params)
+
+
+def capitalise(text: str) -> str:
+    return text[:1].upper() + text[1:]

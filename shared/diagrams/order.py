@@ -1,0 +1,34 @@
+"""The main line of a flow chart, and the order in which its nodes are read."""
+
+from collections.abc import Sequence
+
+from shared.diagrams.model import RESULT_KINDS, Edge, Node
+
+
+def find_main_line(nodes: Sequence[Node], edges: Sequence[Edge]) -> set[str]:
+    """Return the nodes on the shortest way from the start to the farthest result. All others are on side branches."""
+    targets = {edge.target for edge in edges}
+    reached = [next((node.code for node in nodes if node.code not in targets), nodes[0].code)]
+    ways = {reached[0]: {reached[0]}}
+    for code in reached:
+        for edge in edges:
+            if edge.source == code and edge.target not in ways:
+                ways[edge.target] = ways[code] | {edge.target}
+                reached.append(edge.target)
+    results = [ways[node.code] for node in nodes if node.kind in RESULT_KINDS and node.code in ways]
+    return max(results or ways.values(), key=len)
+
+
+def sort_for_reading(nodes: Sequence[Node], edges: Sequence[Edge]) -> list[Node]:
+    """Put every node after those that lead to it, and finish each side branch before the main line goes on."""
+    main_line = find_main_line(nodes, edges)
+    sources = {node.code: {edge.source for edge in edges if edge.target == node.code} for node in nodes}
+    position: dict[str, int] = {}
+
+    def rank(node: Node) -> tuple[bool, int]:
+        return node.code in main_line, -max((position.get(code, -1) for code in sources[node.code]), default=-1)
+
+    while waiting := [node for node in nodes if node.code not in position]:
+        ready = [node for node in waiting if sources[node.code] <= position.keys()]
+        position[min(ready or waiting[:1], key=rank).code] = len(position)  # in a loop, no node is ready
+    return sorted(nodes, key=lambda node: position[node.code])

@@ -1,0 +1,56 @@
+"""The content of a diagram as a list, for screen readers."""
+
+from dataclasses import dataclass
+
+from shared.diagrams.marks import Marks, MarkState, select_mark
+from shared.diagrams.model import END_KINDS, START_KINDS, Diagram, Edge, Node, capitalise, translate
+
+
+@dataclass(frozen=True, slots=True)
+class OutlineItem:
+    """One node in words. `facts` are short sentences: who acts, the time limit, the mark, and what comes next."""
+
+    code: str
+    steps: tuple[str, ...]
+    title: str
+    state: MarkState | None
+    facts: tuple[str, ...]
+
+
+def build_outline(diagram: Diagram, marks: Marks | None = None) -> list[OutlineItem]:
+    """Return the nodes in reading order. The contradictions that they mention are in `diagram.contradictions`."""
+    items = []
+    for node in diagram.nodes:
+        mark = select_mark(node, marks)
+        state = [translate(f"state-{mark.state}", diagram.language)] if mark.state else []
+        ways = [_describe_edge(diagram, edge) for edge in diagram.edges if edge.source == node.code]
+        facts = (*state, *mark.notes, *list_facts(diagram, node), *ways)
+        items.append(OutlineItem(node.code, node.steps, name_node(diagram, node), mark.state, facts))
+    return items
+
+
+def name_node(diagram: Diagram, node: Node) -> str:
+    """Return the node's title. A symbol is named in words, and numbered if that name alone would be ambiguous."""
+    if node.title and node.kind in (*START_KINDS, *END_KINDS):
+        return translate("list-start" if node.kind in START_KINDS else "list-end", diagram.language, title=node.title)
+    if node.title:
+        return node.full_title
+    name = translate(f"legend-{node.kind}", diagram.language)
+    alike = [other for other in diagram.nodes if other.kind == node.kind]
+    return f"{name} ({alike.index(node) + 1})" if len(alike) > 1 else name
+
+
+def list_facts(diagram: Diagram, node: Node) -> list[str]:
+    values = [
+        ("list-lane", diagram.get_lane_title(node) if node.steps else ""),
+        *(("list-time-limit", limit) for limit in node.time_limits),
+        ("list-source", node.source),
+        ("list-contradictions", ", ".join(map(str, node.contradictions))),
+    ]
+    facts = [translate(key, diagram.language, value=value) for key, value in values if value]
+    return [*map(capitalise, node.details), *facts]
+
+
+def _describe_edge(diagram: Diagram, edge: Edge) -> str:
+    target = next(node for node in diagram.nodes if node.code == edge.target)
+    return translate(f"list-{edge.answer or 'next'}", diagram.language, title=name_node(diagram, target))

@@ -1,0 +1,128 @@
+"""Finds a right-angled way for each edge on the grid, around the nodes and off the other edges.
+
+Lines run through the middles of rows and columns, and along tracks in the gaps between them. With `tracks` tracks per
+gap, the middle of column `c` is grid line `c * (tracks + 1) + tracks`, and likewise for rows.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from heapq import heappop, heappush
+from itertools import pairwise
+
+from shared.diagrams.grid import Cell
+from shared.diagrams.model import Edge
+
+GridPoint = tuple[int, int]
+DOWN, RIGHT, LEFT, UP = DIRECTIONS = ((0, 1), (1, 0), (-1, 0), (0, -1))
+BEND_COST = 3.0
+CROSSING_COST = 6.0
+TRACK_COST = 0.4
+"""Added for each step along a gap, because a used track widens the gap."""
+CONFLICT_COST = 1000.0
+"""The cost of running along another edge, which happens only if there is no other way."""
+MAX_TRACKS = 5
+
+
+@dataclass
+class Router:
+    """Routes edges one after another. A route starts and ends at a grid point inside its nodes."""
+
+    cells: Mapping[str, Cell]
+    tracks: int
+    routes: dict[Edge, list[GridPoint]] = field(default_factory=dict)
+    has_conflict: bool = False
+    _edges_by_point: dict[GridPoint, list[Edge]] = field(default_factory=dict)
+    _edges_by_segment: dict[tuple[GridPoint, GridPoint], list[Edge]] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        self._blocked = {
+            (x, self.get_line(cell.row))
+            for cell in self.cells.values()
+            for x in range(self.get_line(cell.column), self.get_line(cell.last_column) + 1)
+        }
+        self._width = max(x for x, _ in self._blocked) + self.tracks + 1
+        self._height = max(y for _, y in self._blocked) + self.tracks + 1
+
+    def get_line(self, index: int) -> int:
+        return index * (self.tracks + 1) + self.tracks
+
+    def add_route(self, edge: Edge) -> None:
+        cost, route = self._search(edge)
+        self.has_conflict |= cost >= CONFLICT_COST
+        self.routes[edge] = route
+        for point in route[1:-1]:
+            self._edges_by_point.setdefault(point, []).append(edge)
+        for segment in pairwise(route):
+            self._edges_by_segment.setdefault(segment, []).append(edge)
+
+    def _list_ports(self, code: str, vertical: GridPoint) -> Iterator[tuple[GridPoint, GridPoint, float]]:
+        """Yield each place where an edge can meet the node, with its outward direction and its cost."""
+        cell = self.cells[code]
+        y = self.get_line(cell.row)
+        for number, column in enumerate(cell.ports):
+            yield (self.get_line(column), y), vertical, number * 0.1
+        yield (self.get_line(cell.column), y), LEFT, 0.5
+        if cell.column == cell.last_column:
+            yield (self.get_line(cell.last_column), y), RIGHT, 0.5
+
+    def _search(self, edge: Edge) -> tuple[float, list[GridPoint]]:
+        """Find the cheapest route with A*."""
+        goals = {(point, (-x, -y)): cost for point, (x, y), cost in self._list_ports(edge.target, UP)}
+        goal_y = self.get_line(self.cells[edge.target].row)
+        queue: list[tuple[float, float, list[GridPoint], GridPoint]] = []
+        seen: set[tuple[GridPoint, GridPoint]] = set()
+
+        def advance(cost: float, route: list[GridPoint], direction: GridPoint, is_bend: bool) -> None:
+            point = (route[-1][0] + direction[0], route[-1][1] + direction[1])
+            is_free = point not in self._blocked and 0 <= point[0] < self._width and 0 <= point[1] < self._height
+            if (point, direction) not in seen and (is_free or (point, direction) in goals):
+                cost += self._price_step(edge, route[-1], point, is_bend) + goals.get((point, direction), 0)
+                heappush(queue, (cost + abs(goal_y - point[1]) / (self.tracks + 1), cost, [*route, point], direction))
+
+        for point, direction, cost in self._list_ports(edge.source, DOWN):
+            advance(cost, [point], direction, False)
+        while True:
+            _, cost, route, direction = heappop(queue)
+            if (route[-1], direction) in goals:
+                return cost, route
+            if (route[-1], direction) not in seen:
+                seen.add((route[-1], direction))
+                for turn in DIRECTIONS:
+                    if turn != (-direction[0], -direction[1]):
+                        advance(cost, route, turn, turn != direction)
+
+    def _price_step(self, edge: Edge, start: GridPoint, end: GridPoint, is_bend: bool) -> float:
+        line = start[0] if start[0] == end[0] else start[1]
+        cost = (1 + TRACK_COST * (line % (self.tracks + 1) != self.tracks)) / (self.tracks + 1) + BEND_COST * is_bend
+        alongside = self._edges_by_segment.get((start, end), [])
+        is_first_step = start in self._blocked
+        if (end, start) in self._edges_by_segment or not _can_share_line(edge, alongside, is_first_step):
+            return cost + CONFLICT_COST
+        if not _can_share_line(edge, self._edges_by_point.get(start, []), False):
+            return cost + (CONFLICT_COST if is_bend else CROSSING_COST)
+        return cost
+
+
+def _can_share_line(edge: Edge, others: Sequence[Edge], is_first_step: bool) -> bool:
+    """Edges may run together if they all go to one node, or all fan out of one. An answer starts on a line of its own."""
+    if any(other.is_message != edge.is_message for other in others):
+        return False
+    if all(other.source == edge.source and other.answer == edge.answer for other in others):
+        return True
+    return not is_first_step and all(other.target == edge.target for other in others)
+
+
+def route_edges(cells: Mapping[str, Cell], edges: Sequence[Edge]) -> Router:
+    """Route the shortest edges first, with as few tracks per gap as keep all edges apart."""
+
+    def measure_distance(edge: Edge) -> tuple[int, int]:
+        source, target = cells[edge.source], cells[edge.target]
+        return abs(target.row - source.row), abs(target.column - source.column)
+
+    for tracks in range(1, MAX_TRACKS + 1):
+        router = Router(cells, tracks)
+        for edge in sorted(edges, key=measure_distance):
+            router.add_route(edge)
+        if not router.has_conflict:
+            break
+    return router

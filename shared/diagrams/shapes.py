@@ -1,0 +1,157 @@
+"""The SVG elements of each symbol. Every state has its own icon, word and border, so colour is never the only sign.
+
+Only presentation attributes are used, and no ids, so that a page with a strict content security policy can inline several
+diagrams.
+"""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+from xml.etree.ElementTree import Element, SubElement
+
+from shared.diagrams.content import ICON_INDENT_PX, TextLine
+from shared.diagrams.layout import QUESTION_TIP_PX, Point, Rectangle
+from shared.diagrams.marks import MarkState
+from shared.diagrams.model import QUESTION_KINDS, START_KINDS, NodeKind
+from shared.diagrams.text import BOLD_WEIGHT
+
+INK, QUIET_INK, PAPER = "#16252b", "#46575f", "#ffffff"
+BLUE, GREEN, RED, AMBER, VIOLET = "#0a5563", "#17693a", "#a12a13", "#714800", "#5b3a94"
+LANE_BORDER, LANE_HEADER, LANE_STRIPE = "#aab7ba", "#e4eeee", "#f7f9f8"
+ARROW_PX = 8
+
+
+class Look(NamedTuple):
+    stroke: str
+    fill: str
+    width: float = 1.2
+    dashes: str | None = None
+
+
+LOOK_BY_STATE: dict[MarkState, Look] = {
+    "done": Look(GREEN, "#e2f2e7"),
+    "current": Look(BLUE, "#dcecf7", 3),
+    "overdue": Look(RED, "#fbe9e4", 3),
+    "not-taken": Look("#75868d", "#f3f4f4", 1.2, "4 3"),
+    "added": Look(GREEN, "#e2f2e7", 3),
+    "changed": Look(VIOLET, "#efe9f8", 3, "8 3"),
+    "bottleneck": Look(AMBER, "#fdf0cd", 3),
+}
+CIRCLE_PATH = "M.5 6a5.5 5.5 0 1 0 11 0a5.5 5.5 0 1 0-11 0"
+ICONS: dict[str, tuple[str, str, str]] = {
+    "time-limit": (BLUE, "none", f"{CIRCLE_PATH}M6 2.8V6.3H8.8"),
+    "contradiction": (AMBER, "#fbd968", "M6 .3L12.2 11.5H-.2ZM6 4.2V7.6M6 9.5v.1"),
+    "done": (GREEN, "none", "M1 6.5L4.5 10L11 2"),
+    "current": (BLUE, BLUE, "M2.5 1.5L10.5 6L2.5 10.5Z"),
+    "overdue": (RED, "none", f"{CIRCLE_PATH}M6 3V6.6M6 8.8v.1"),
+    "not-taken": (QUIET_INK, "none", f"{CIRCLE_PATH}M2.2 9.8L9.8 2.2"),
+    "added": (GREEN, "none", "M6 1V11M1 6H11"),
+    "changed": (VIOLET, "none", "M1 11L1.8 7.8L8.6 1L11 3.4L4.2 10.2Z"),
+    "bottleneck": (AMBER, AMBER, "M2 1H10L2 11H10Z"),
+}
+"""The stroke, fill and path of each icon, in a square of 12 pixels."""
+ENVELOPE_PATH = "M-7-5H7V5H-7ZM-7-5L0 1L7-5"
+INNER_PATH_BY_KIND = {
+    "message-start": ENVELOPE_PATH,
+    "message-end": ENVELOPE_PATH,
+    "error": "M-6 6L-2.5-6L2 1L6-6L2.5 6L-2-1Z",
+    "refusal": "M-5-5L5 5M5-5L-5 5",
+    "parallel": "M0-7V7M-7 0H7",
+}
+
+
+def add_element(parent: Element, tag: str, **attributes: str | float | None) -> Element:
+    """Add a child. An underscore in an attribute's name becomes a hyphen, and None leaves the attribute out."""
+    values = {
+        name.replace("_", "-"): value if isinstance(value, str) else format_number(value)
+        for name, value in attributes.items()
+        if value is not None
+    }
+    return SubElement(parent, tag, values)
+
+
+def format_number(value: float) -> str:
+    return f"{value:.1f}".removesuffix(".0")
+
+
+def _format_points(points: Sequence[Point]) -> str:
+    return " ".join(f"{format_number(x)},{format_number(y)}" for x, y in points)
+
+
+def _format_translation(x: float, y: float) -> str:
+    return f"translate({format_number(x)} {format_number(y)})"
+
+
+def draw_rectangle(parent: Element, bounds: Rectangle, **attributes: str | float | None) -> None:
+    add_element(parent, "rect", x=bounds.x, y=bounds.y, width=bounds.width, height=bounds.height, **attributes)
+
+
+def draw_shape(parent: Element, kind: NodeKind, bounds: Rectangle, state: MarkState | None = None) -> None:
+    colour = RED if kind in ("refusal", "error") else BLUE
+    look = LOOK_BY_STATE[state] if state else Look(colour, "#fffaeb" if kind in QUESTION_KINDS else PAPER)
+    paint = {"fill": look.fill, "stroke": look.stroke, "stroke_width": look.width, "stroke_dasharray": look.dashes}
+    left, top, right, bottom = bounds.x, bounds.y, bounds.right, bounds.bottom
+    x, y, tip = (left + right) / 2, (top + bottom) / 2, QUESTION_TIP_PX
+    outline: list[Point] = []
+    if kind in ("action", "process"):
+        draw_rectangle(parent, bounds, rx=6, **paint)
+    elif kind == "document":
+        outline = [(left, top), (right - tip, top), (right, top + tip), (right, bottom), (left, bottom), (left, top)]
+        outline += [(right - tip, top), (right - tip, top + tip), (right, top + tip), (right - tip, top)]
+    elif kind in QUESTION_KINDS:
+        outline = [(left, y), (left + tip, top), (right - tip, top), (right, y), (right - tip, bottom)]
+        outline.append((left + tip, bottom))
+    elif kind in ("parallel", "merge"):
+        outline = [(left, y), (x, top), (right, y), (x, bottom)]
+    else:
+        width = 1.2 if kind in START_KINDS else 3
+        add_element(parent, "circle", cx=x, cy=y, r=(bounds.width - width) / 2, **paint | {"stroke_width": width})
+    if outline:
+        add_element(parent, "polygon", points=_format_points(outline), stroke_linejoin="round", **paint)
+    if path := INNER_PATH_BY_KIND.get(kind):
+        is_solid = kind in ("message-end", "error")
+        fill, stroke = (
+            (look.stroke, PAPER if kind == "message-end" else look.stroke) if is_solid else ("none", look.stroke)
+        )
+        width = 2.2 if kind in ("refusal", "parallel") else 1.1
+        add_element(
+            parent, "path", d=path, transform=_format_translation(x, y), fill=fill, stroke=stroke, stroke_width=width
+        )
+
+
+def draw_icon(parent: Element, name: str, x: float, y: float) -> None:
+    stroke, fill, path = ICONS[name]
+    pen = {
+        "stroke_width": 2 if name in ("done", "added") else 1.2,
+        "stroke_linecap": "round",
+        "stroke_linejoin": "round",
+    }
+    add_element(parent, "path", d=path, transform=_format_translation(x, y), fill=fill, stroke=stroke, **pen)
+
+
+def draw_arrow(parent: Element, points: Sequence[Point], *, is_message: bool) -> None:
+    """Draw a solid arrow, or for a message a dashed one with an open head."""
+    (from_x, from_y), (x, y) = points[-2:]
+    dx, dy = ARROW_PX * ((x > from_x) - (x < from_x)), ARROW_PX * ((y > from_y) - (y < from_y))
+    line = _format_points([*points[:-1], (x - dx, y - dy)])
+    dashes = "5 3" if is_message else None
+    add_element(parent, "polyline", points=line, fill="none", stroke=INK, stroke_width=1.2, stroke_dasharray=dashes)
+    head = [(x - dx / 8, y - dy / 8), (x - dx - dy * 0.4, y - dy - dx * 0.4), (x - dx + dy * 0.4, y - dy + dx * 0.4)]
+    add_element(parent, "polygon", points=_format_points(head), fill=PAPER if is_message else INK, stroke=INK)
+
+
+def draw_text(parent: Element, lines: Sequence[TextLine]) -> None:
+    """Draw lines of text. Each states its length, so that it still fits where a device substitutes another font."""
+    for line in lines:
+        if line.icon:
+            draw_icon(parent, line.icon, line.x - ICON_INDENT_PX, line.y + 2)
+        add_element(
+            parent,
+            "text",
+            x=line.x,
+            y=line.y + line.style.size + 0.4,
+            font_size=line.style.size,
+            font_weight=BOLD_WEIGHT if line.style.is_bold else None,
+            fill=QUIET_INK if line.style.is_quiet else INK,
+            textLength=line.width,
+            lengthAdjust="spacingAndGlyphs",
+        ).text = line.text

@@ -1,0 +1,73 @@
+"""Writes a diagram as SVG."""
+
+from xml.etree.ElementTree import Element, tostring
+
+from shared.diagrams import shapes
+from shared.diagrams.layout import Layout, Rectangle, lay_out_diagram
+from shared.diagrams.marks import Marks
+from shared.diagrams.model import Diagram, translate
+from shared.diagrams.shapes import add_element, format_number
+from shared.diagrams.text import FONT_FAMILY, clean_text
+
+FONT_FAMILIES = f"'{FONT_FAMILY}', 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif"
+
+
+def render_svg(diagram: Diagram, marks: Marks | None = None, *, narrow: bool = False) -> str:
+    """Return the picture alone, ready to be inlined in a page. The page adds the legend and the list."""
+    layout = lay_out_diagram(diagram, marks, narrow=narrow)
+    svg = create_titled_svg(diagram, layout.width, layout.height)
+    draw_layout(svg, layout)
+    return serialise_svg(svg)
+
+
+def create_svg(width: float, height: float) -> Element:
+    size = {"width": format_number(width), "height": format_number(height)}
+    view = {"viewBox": f"0 0 {size['width']} {size['height']}", "font-family": FONT_FAMILIES}
+    return Element("svg", {"xmlns": "http://www.w3.org/2000/svg", **size, **view})
+
+
+def create_titled_svg(diagram: Diagram, width: float, height: float) -> Element:
+    svg = create_svg(width, height)
+    svg.attrib |= {"role": "img", "lang": diagram.language}
+    add_element(svg, "title").text = clean_text(f"{diagram.title}: {diagram.service}")
+    add_element(svg, "desc").text = describe_diagram(diagram)
+    return svg
+
+
+def describe_diagram(diagram: Diagram) -> str:
+    """Return a short text alternative: the participants and the steps."""
+    lanes = "; ".join(lane.title for lane in diagram.lanes)
+    steps = "; ".join(node.full_title for node in diagram.nodes if node.steps)
+    return clean_text(translate("description", diagram.language, lanes=lanes, steps=steps))
+
+
+def serialise_svg(svg: Element) -> str:
+    return tostring(svg, encoding="unicode")
+
+
+def draw_layout(parent: Element, layout: Layout) -> None:
+    draw_lanes(parent, layout, layout.height)
+    draw_flow(parent, layout)
+
+
+def draw_lanes(parent: Element, layout: Layout, height: float) -> None:
+    for number, placed in enumerate(layout.lanes):
+        group = add_element(parent, "g", data_lane=placed.lane.code)
+        left, right = max(placed.bounds.x, 0.5), min(placed.bounds.right, layout.width - 0.5)
+        fill = shapes.LANE_STRIPE if number % 2 else shapes.PAPER
+        for bottom, colour in ((height - 0.5, fill), (layout.header_height, shapes.LANE_HEADER)):
+            bounds = Rectangle(left, 0.5, right - left, bottom - 0.5)
+            shapes.draw_rectangle(group, bounds, fill=colour, stroke=shapes.LANE_BORDER, stroke_width=0.8)
+        shapes.draw_text(group, placed.lines)
+
+
+def draw_flow(parent: Element, layout: Layout) -> None:
+    for edge in layout.edges:
+        group = add_element(parent, "g", data_from=edge.edge.source, data_to=edge.edge.target)
+        shapes.draw_arrow(group, edge.points, is_message=edge.edge.is_message)
+        shapes.draw_text(group, [edge.label] if edge.label else [])
+    for placed in layout.nodes:
+        node, state = placed.node, placed.mark.state
+        group = add_element(parent, "g", data_node=node.code, data_steps=" ".join(node.steps) or None, data_state=state)
+        shapes.draw_shape(group, node.kind, placed.bounds, state)
+        shapes.draw_text(group, placed.lines)

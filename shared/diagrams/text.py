@@ -1,0 +1,99 @@
+"""Measures and wraps text with the widths of the bundled Noto Sans."""
+
+import unicodedata
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cache, lru_cache
+from io import BytesIO
+from re import split
+
+import fontpkg
+from fontTools.ttLib import TTFont
+from fontTools.varLib.varStore import VarStoreInstancer
+
+FONT_FAMILY = "Noto Sans"
+BOLD_WEIGHT = 700
+HIDDEN_UNICODE_CATEGORIES = ("Cc", "Cf", "Cs", "Cn")
+"""Characters that have no glyph, some of which XML forbids."""
+
+
+@dataclass(frozen=True, slots=True)
+class TextStyle:
+    size: int
+    is_bold: bool = False
+    is_quiet: bool = False
+
+    @property
+    def line_height(self) -> int:
+        return self.size + 4
+
+
+TITLE = TextStyle(13)
+HEADING = TextStyle(13, is_bold=True)
+STRONG = TextStyle(12, is_bold=True)
+PLAIN = TextStyle(12)
+QUIET = TextStyle(12, is_quiet=True)
+
+
+def clean_text(text: str) -> str:
+    """Return the text on one line and without invisible characters."""
+    spaced = unicodedata.normalize("NFC", " ".join(text.split()))
+    return "".join(sign for sign in spaced if unicodedata.category(sign) not in HIDDEN_UNICODE_CATEGORIES)
+
+
+def measure_text(text: str, style: TextStyle) -> float:
+    """Return the width in pixels."""
+    return style.size * sum(_measure_character(sign, style.is_bold) for sign in text)
+
+
+def measure_longest_word(text: str, style: TextStyle) -> float:
+    return max(measure_text(word.rstrip(), style) for word in _split_words(text))
+
+
+def wrap_text(text: str, style: TextStyle, width: float) -> list[str]:
+    """Break the text into lines at spaces and hyphens. Only a word that is wider than a line is cut."""
+    lines = [""]
+    for word in _split_words(text):
+        for piece in _cut_word(word, style, width):
+            if lines[-1] and measure_text((lines[-1] + piece).rstrip(), style) > width:
+                lines.append("")
+            lines[-1] += piece
+    return [line.strip() for line in lines if line.strip()]
+
+
+def _split_words(text: str) -> list[str]:
+    """Split after each space, and after a hyphen between two words. A number stays with the word that follows it."""
+    return split(r"(?<= )(?<!\d )(?<!\d\. )|(?<=[^\W\d]{3}-)(?=\w{3})", clean_text(text))
+
+
+def _cut_word(word: str, style: TextStyle, width: float) -> Iterator[str]:
+    if measure_text(word.rstrip(), style) <= width:
+        yield word
+    elif " " in word.rstrip():
+        for part in split(r"(?<= )", word):
+            yield from _cut_word(part, style, width)
+    else:
+        yield from word
+
+
+@cache
+def _load_font() -> TTFont:
+    font = TTFont(BytesIO(fontpkg.path(FONT_FAMILY).read_bytes()))
+    for table in ("cmap", "hmtx", "HVAR", "fvar"):  # Load them now, because threads share the font.
+        font[table]
+    font.getBestCmap()
+    return font
+
+
+@lru_cache(maxsize=4096)
+def _measure_character(sign: str, is_bold: bool) -> float:
+    """Return the width in ems. A character that the font lacks gets a generous one."""
+    font = _load_font()
+    if (glyph := font.getBestCmap().get(ord(sign))) is None:
+        return 1.2
+    width: float = font["hmtx"][glyph][0]
+    if is_bold:
+        variations = font["HVAR"].table
+        bold = VarStoreInstancer(variations.VarStore, font["fvar"].axes, font.normalizeLocation({"wght": BOLD_WEIGHT}))
+        width += bold[variations.AdvWidthMap.mapping[glyph]]
+    return width / int(font["head"].unitsPerEm)
