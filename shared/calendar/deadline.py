@@ -7,6 +7,7 @@ from calendar import monthrange
 from collections.abc import Iterator, Sequence
 from datetime import UTC, date, datetime, time, timedelta
 from functools import lru_cache
+from itertools import takewhile
 from typing import NamedTuple, Self
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, model_validator
@@ -156,6 +157,14 @@ def compute_deadline_for_fixed_day(day: date, calendar: Calendar) -> CalculatedD
         *explain_time_limit_end(last, at, calendar, provisional),
     )
     return CalculatedDeadline(at=at, because=because, provisional=provisional)
+
+
+def measure_working_time(
+    start: datetime, end: datetime, calendar: Calendar, pauses: Sequence[TimeLimitPause] = ()
+) -> timedelta:
+    """Return the working time between two instants, without the pauses."""
+    spans = takewhile(lambda span: span.begin < end, _iter_unpaused_working_intervals(start, calendar, pauses))
+    return sum((min(span.end, end) - span.begin for span in spans), timedelta())
 
 
 def _find_next_working_instant(moment: datetime, calendar: Calendar) -> datetime:

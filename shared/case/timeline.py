@@ -86,7 +86,7 @@ def build_action_timeline(case: Case, resolve_name: DisplayNameResolver | None =
     Names are given in the three languages, unless `resolve_name` supplies other values. Actions that earlier outcomes
     have made unreachable are left out.
     """
-    action_states = ((action, _get_timeline_action_state(case, action)) for action in case.procedure.actions)
+    action_states = ((action, get_timeline_action_state(case, action)) for action in case.procedure.actions)
     return [
         _build_timeline_entry(case, action, state, resolve_name or _make_title_resolver(case))
         for action, state in action_states
@@ -159,7 +159,7 @@ def localize_names(entry: dict[str, Any], language: Language) -> dict[str, Any]:
     return {name: value[language] if isinstance(value, dict) else value for name, value in entry.items()}
 
 
-def _get_timeline_action_state(case: Case, action: PrescribedAction) -> TimelineActionState | None:
+def get_timeline_action_state(case: Case, action: PrescribedAction) -> TimelineActionState | None:
     """Return the action's state on the timeline, judged only by the steps that people do, not by automatic ones."""
     progress, steps = case.progress, [s for s in action.steps if not s.automatic]
     incomplete = [s for s in steps if not progress.get_step_completion(s.code)]

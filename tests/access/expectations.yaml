@@ -184,6 +184,7 @@ intake:
   GET /applications: officials* overseers
   GET /applications/counts: officials* overseers
   GET /register/report: officials* overseers
+  GET /register/report/actions/{act}/{procedure}: officials* overseers
   GET /register/report/export: officials* overseers
   GET /statistics: public
   POST /applications/searches: officials* auditor

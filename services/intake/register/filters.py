@@ -58,7 +58,9 @@ class PeriodAndServiceFilters(BaseModel):
 class RegisterFilters(PeriodAndServiceFilters):
     """Filters on the cases that the caller may see. An omitted or empty filter matches everything."""
 
-    step: FilterText | None = Field(None, description="The code of the most urgent open step, or `none`")
+    step: FilterText | None = Field(
+        None, description="The code of the most urgent open step, several such codes with commas between, or `none`"
+    )
     executor: UUID | Literal["none"] | None = Field(
         None, description="The account of the assigned executor, or else of the last one who acted; or `none`"
     )
@@ -147,7 +149,11 @@ def apply_filters(predicate: RegisterPredicate, filters: RegisterFilters, now: d
     """Add the filters' conditions to a predicate. `now` is the time on the clock used for legal deadlines."""
     conditions = predicate.conditions
     apply_period_and_service(predicate, filters)
-    _apply_equalities(predicate, filters, ("step", "executor", "outcome", "unanswered", "channel"))
+    if filters.step and "," in filters.step:
+        conditions.append(f"step = any({predicate.bind(filters.step.split(','))}::text[])")
+    else:
+        _apply_equalities(predicate, filters, ("step",))
+    _apply_equalities(predicate, filters, ("executor", "outcome", "unanswered", "channel"))
     if filters.late:
         conditions.append((format_overdue_sql if filters.late == "now" else format_late_sql)(predicate.bind(now)))
     if filters.hearing:

@@ -19,6 +19,7 @@ from services.intake.search.context import RegisterContext, load_register_contex
 from services.intake.search.projections import SearchCondition, list_open_steps_by_deadline
 from shared.calendar.calendar import Calendar, get_all_calendar_data_versions
 from shared.calendar.explanation import days_between
+from shared.case.action_times import list_action_times
 from shared.case.annulment import is_annulled
 from shared.case.assignment import get_involved_offices, get_responsible_executor
 from shared.case.benefit_calculation import calculate_benefit
@@ -64,7 +65,10 @@ CREATE_TABLE_SQL = f"""create table {{table}}(
   name_key text not null,
   earlier_cases text[], -- the cases of this application whose decisions were cancelled
   anew_of text, -- the number of the last of them
-  limits json -- the limits that were not kept or are still running, by deadline
+  limits json, -- the limits that were not kept or are still running, by deadline
+  done_actions text[], -- the completed actions; the next two arrays have the same order
+  done_on date[],
+  done_minutes int[] -- the working time that the case spent at the action
 );
 create index on {{table}}(provider, outcome, procedure, unit, executor, step, unanswered);
 create index on {{table}}(provider, received_at, subject);
@@ -116,6 +120,7 @@ def build_register_rows(subject: str, rows: list[EventRow], context: RegisterCon
             **_build_deadline_columns(chain),
             **_build_result_columns(chain),
             **_build_dispute_columns(chain),
+            **_build_action_time_columns(case),
         }
     ]
 
@@ -139,6 +144,15 @@ def _build_dispute_columns(chain: Sequence[Case]) -> dict[str, Any]:
         "has_open_complaint": any(complaint.is_open for complaint in list_complaints(case)),
         "earlier_cases": [cancelled.subject for cancelled in earlier] or None,
         "anew_of": earlier[-1].registered.number if earlier else None,
+    }
+
+
+def _build_action_time_columns(case: Case) -> dict[str, list[Any]]:
+    times = list_action_times(case)
+    return {
+        "done_actions": [time.action for time in times],
+        "done_on": [case.calendar.to_local_date(time.done_at) for time in times],
+        "done_minutes": [round(time.working_time.total_seconds() / 60) for time in times],
     }
 
 

@@ -8,9 +8,10 @@ from pydantic import BeforeValidator, Field
 
 from services.intake.access import INTAKE_API_PREFIX
 from services.intake.register.filters import RegisterFilters, RegisterReader
+from services.intake.report.actions import build_action_report
 from services.intake.report.lines import build_report
 from services.intake.report.projections import query_report_groups
-from services.intake.report.schemas import PublicStatisticsResponse, RegisterReportResponse
+from services.intake.report.schemas import ActionReportResponse, PublicStatisticsResponse, RegisterReportResponse
 from services.intake.report.statistics import STATISTICS_LIFETIME, build_statistics_response
 from services.intake.report.workbook import render_report_workbook
 from services.intake.search.commands import FilterText
@@ -38,6 +39,24 @@ async def get_register_report(
     """Takes the register's filters and selects the same cases. It names no applicant."""
     work = await begin_unit_of_work_for_reading(request, caller)
     return await build_report(work, await query_report_groups(work, caller, filters), language)
+
+
+@router.get(
+    "/register/report/actions/{act}/{procedure}",
+    summary="Count the cases that wait at each action of a service, with the action's median time",
+    dependencies=[Depends(ReadYourWrites("register"))],
+)
+async def get_action_report(
+    request: Request,
+    caller: RegisterReader,
+    language: RequestLanguage,
+    act: str,
+    procedure: str,
+    provider: Annotated[FilterText | None, Query(description="Only this provider's cases")] = None,
+) -> ActionReportResponse:
+    """Covers the cases that the register lists for the caller. The medians are those of the last 90 days."""
+    work = await begin_unit_of_work_for_reading(request, caller)
+    return await build_action_report(work, caller, f"{act}/{procedure}", provider, language)
 
 
 @router.get(

@@ -1,10 +1,12 @@
 """The queries that count and sum the register's rows. The report selects them with the register's own predicate."""
 
+from datetime import date
 from typing import NamedTuple
 
 from services.intake.complaint_register.projections import count_complaints
 from services.intake.register.filters import (
     RegisterFilters,
+    RegisterPredicate,
     build_register_predicate,
     format_late_sql,
     format_overdue_sql,
@@ -47,6 +49,17 @@ YEARLY_DECISIONS_SQL = f"""select extract(year from ended_on)::int as year, prov
   from views.register where outcome in ('granted', 'refused')
   group by year, provider, procedure having count(*) >= {MIN_PUBLISHED_DECISIONS} order by provider, decisions desc, procedure"""
 
+WAITING_CASES_SQL = """select edition, step, count(*) as waiting, count(*) filter (where {overdue}) as overdue
+from views.register where {predicate} and outcome = 'running' group by edition, step"""
+ACTION_MEDIANS_SQL = """select action, count(*) as completed, percentile_cont(0.5) within group (order by minutes) as minutes
+from (
+  select done_actions, done_on, done_minutes from views.register where {predicate} and outcome = 'running'
+  union all
+  select done_actions, done_on, done_minutes from views.register where {predicate} and ended_on >= {first_day}
+) recent, unnest(done_actions, done_on, done_minutes) done(action, day, minutes)
+where day between {first_day} and {last_day} group by action"""
+"""A case that ended before the period completed no action in it, so an index skips all older cases."""
+
 
 class ReportGroups(NamedTuple):
     """The matching cases, grouped in two ways. The second list lacks running cases if it goes by the date of the end.
@@ -87,3 +100,17 @@ async def query_yearly_decisions(store: EventStore) -> list[EventRow]:
         await connection.execute(ALLOW_SEQSCAN_SQL)
         rows: list[EventRow] = await connection.fetch(YEARLY_DECISIONS_SQL)
     return rows
+
+
+async def query_action_groups(
+    work: UnitOfWork, predicate: RegisterPredicate, first_day: date, last_day: date
+) -> tuple[list[EventRow], list[EventRow]]:
+    """Count the running cases by edition and step, and find the median time of the actions completed in a period."""
+    now, days = predicate.copy(), predicate.copy()
+    waiting_sql = WAITING_CASES_SQL.format(predicate=now.sql, overdue=format_overdue_sql(now.bind(work.now)))
+    medians_sql = ACTION_MEDIANS_SQL.format(
+        predicate=days.sql, first_day=days.bind(first_day), last_day=days.bind(last_day)
+    )
+    async with work.store.pool.acquire() as connection, connection.transaction():
+        await connection.execute(PLAN_FOR_EACH_PERIOD_SQL)
+        return await connection.fetch(waiting_sql, *now.params), await connection.fetch(medians_sql, *days.params)

@@ -1,5 +1,7 @@
 """Response schemas of the report and of the public statistics."""
 
+from datetime import date
+
 from pydantic import AwareDatetime, BaseModel, Field
 
 
@@ -69,6 +71,35 @@ class RegisterReportResponse(BaseModel):
     by_month: list[RegisterReportLine]
     complaints: ComplaintReport | None = Field(
         description="Null if a filter other than the period, `provider`, `procedure` or `unit` is set"
+    )
+
+
+class WaitingCasesLine(BaseModel):
+    """The running cases at one place in a procedure."""
+
+    title: str = Field(examples=["Checking the documents"])
+    step: str = Field(description="The value of the register's filter `step`", examples=["convene,sit,decide"])
+    waiting: int = Field(description="The register's `total` with this `step` and `outcome=running`")
+    overdue: int = Field(description="The register's `total` with this `step` and `late=now`")
+
+
+class ActionReportLine(WaitingCasesLine):
+    action: str = Field(examples=["check"])
+    completed: int = Field(description="The cases that completed the action in the period")
+    median_minutes: float | None = Field(description="Their median working time at the action; null without cases")
+
+
+class ActionReportResponse(BaseModel):
+    """Where one service's cases wait now, and how long each action took from `first_day` to `last_day`."""
+
+    procedure: str = Field(examples=["sozak-2015/hardship"])
+    edition: str = Field(description="The digest of today's edition, whose actions are listed")
+    first_day: date
+    last_day: date
+    working_day_minutes: int = Field(description="The length of the provider's working day", examples=[480])
+    actions: list[ActionReportLine] = Field(description="The actions at which a case can wait, in the act's order")
+    elsewhere: list[WaitingCasesLine] = Field(
+        description="Cases at a step that only an earlier edition has, and cases on which the system is working"
     )
 
 

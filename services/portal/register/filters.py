@@ -63,7 +63,8 @@ def describe_filters(
         if filters.get(name) == "none" and name in ("unit", "step", "executor"):
             applied.append(AppliedFilter(say.translate(f"register-no-{name}"), (name,)))
         elif name in filters:
-            applied.append(AppliedFilter(choices[name].get(filters[name], filters[name]), (name,)))
+            titles = (choices[name].get(code, code) for code in filters[name].split(","))
+            applied.append(AppliedFilter("; ".join(titles), (name,)))
     for tab, tab_filter in FILTER_BY_TAB.items():
         if with_tabs and tab_filter and tab_filter.items() <= filters.items():
             applied.append(AppliedFilter(say.translate(f"register-{tab}"), tuple(tab_filter)))

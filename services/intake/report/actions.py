@@ -1,0 +1,93 @@
+"""Builds the report on one service's actions: how many cases wait at each, and how long it has taken lately."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime, timedelta
+from typing import Any
+
+from services.intake.edition.editions import load_regulation_editions, select_current_edition
+from services.intake.register.filters import NO_VALUE, RegisterFilters, build_register_predicate
+from services.intake.report.projections import query_action_groups
+from services.intake.report.schemas import ActionReportLine, ActionReportResponse, WaitingCasesLine
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.procedure.act import RegulationEdition
+from shared.procedure.display_names import get_step_title
+from shared.procedure.format import Procedure
+from shared.refusal import NotFound
+from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
+
+MEDIAN_PERIOD_DAYS = 90
+"""A fixed period keeps the cost of the medians independent of the number of stored cases."""
+
+
+async def build_action_report(
+    work: UnitOfWork, caller: Caller, code: str, provider: str | None, language: Language
+) -> ActionReportResponse:
+    """Report on the procedure `act/procedure`. Raise NotFound if it is unknown."""
+    editions = await load_regulation_editions(work.store, code)
+    if not editions:
+        raise NotFound
+    current, today = select_current_edition(editions, work.now)
+    procedures = {published.digest: published.edition.procedure for published in editions}
+    predicate = await build_register_predicate(
+        work, caller, RegisterFilters.model_validate({"procedure": code, "provider": provider})
+    )
+    providers = sorted({procedure.provider.code for procedure in procedures.values()})
+    predicate.conditions.append(f"provider = any({predicate.bind(providers)}::text[])")  # The indexes begin with it.
+    first_day = today - timedelta(days=MEDIAN_PERIOD_DAYS - 1)
+    waiting, medians = await query_action_groups(work, predicate, first_day, today)
+    actions = _list_action_lines(current.edition.procedure, waiting, medians, language)
+    listed_steps = {step for line in actions for step in line.step.split(",")}
+    return ActionReportResponse(
+        procedure=current.edition.code,
+        edition=current.digest,
+        first_day=first_day,
+        last_day=today,
+        working_day_minutes=_count_working_day_minutes(current.edition),
+        actions=actions,
+        elsewhere=_list_other_lines([row for row in waiting if row["step"] not in listed_steps], procedures, language),
+    )
+
+
+def _list_action_lines(
+    procedure: Procedure, waiting: Sequence[EventRow], medians: Sequence[EventRow], language: Language
+) -> list[ActionReportLine]:
+    median_by_action, lines = {row["action"]: row for row in medians}, []
+    for action in procedure.actions:
+        if steps := [step.code for step in action.steps if step.after and not step.automatic]:
+            median = median_by_action.get(action.code)
+            line = ActionReportLine(
+                action=action.code,
+                title=getattr(action.title, language),
+                step=",".join(steps),
+                completed=median["completed"] if median else 0,
+                median_minutes=median["minutes"] if median else None,
+                **_add_up(waiting, steps),
+            )
+            lines.append(line)
+    return lines
+
+
+def _list_other_lines(
+    waiting: Sequence[EventRow], procedures: Mapping[str, Procedure], language: Language
+) -> list[WaitingCasesLine]:
+    titles = {
+        row["step"]: getattr(get_step_title(procedures[row["edition"]], row["step"]), language)
+        if row["step"]
+        else get_display_name_for_code("report", "no-step", language)
+        for row in waiting
+    }
+    lines = (WaitingCasesLine(title=t, step=step or NO_VALUE, **_add_up(waiting, [step])) for step, t in titles.items())
+    return sorted(lines, key=lambda line: (line.step == NO_VALUE, line.step))
+
+
+def _add_up(waiting: Sequence[EventRow], steps: Sequence[str | None]) -> dict[str, Any]:
+    return {name: sum(row[name] for row in waiting if row["step"] in steps) for name in ("waiting", "overdue")}
+
+
+def _count_working_day_minutes(edition: RegulationEdition) -> int:
+    spans = edition.provider_calendar.rules.working_time.working_intervals
+    lengths = (datetime.combine(date.min, end) - datetime.combine(date.min, begin) for begin, end in spans)
+    return sum(lengths, timedelta()) // timedelta(minutes=1)

@@ -1,0 +1,47 @@
+"""Measures how long a case stayed at each action that it has completed."""
+
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from typing import NamedTuple
+
+from shared.calendar.deadline import measure_working_time
+from shared.case.case import Case
+from shared.case.progress import StepCompletion
+from shared.case.timeline import get_timeline_action_state
+
+
+class ActionTime(NamedTuple):
+    """A completed action, and the provider's working time during which one of its steps was open."""
+
+    action: str
+    done_at: datetime
+    working_time: timedelta
+
+
+def list_action_times(case: Case) -> list[ActionTime]:
+    """Return the time at each completed action, in the order of the act.
+
+    Pauses of the time limits do not count. A step that was repeated counts until its last completion. The registration
+    is left out, because no case waits for it.
+    """
+    times = []
+    for action in case.procedure.actions:
+        done = [c for c in case.progress.done if c.action is action and not c.step.automatic]
+        periods = sorted((opened_at, c.at) for c in done if (opened_at := _find_opening_time(case, c)))
+        if periods and get_timeline_action_state(case, action) == "done":
+            spans = (measure_working_time(*p, case.calendar, case.progress.pauses) for p in _remove_overlaps(periods))
+            times.append(ActionTime(action.code, max(c.at for c in done), sum(spans, timedelta())))
+    return times
+
+
+def _find_opening_time(case: Case, done: StepCompletion) -> datetime | None:
+    earlier = (case.progress.get_step_completion_or_skip(after.step) for after in done.step.after)
+    return max((event.at for completion in earlier if completion for event in completion.events), default=None)
+
+
+def _remove_overlaps(periods: list[tuple[datetime, datetime]]) -> Iterator[tuple[datetime, datetime]]:
+    """Shorten sorted periods, so that the time in which two steps were open counts once."""
+    counted_until = periods[0][0]
+    for start, end in periods:
+        yield max(start, counted_until), end
+        counted_until = max(counted_until, end)
