@@ -13,7 +13,7 @@ from httpx import Response
 
 from reglament.demo.register import add_demo_register, when_question_is_asked_then_answer_as_demo_register
 from services.intake.feed.subscription import get_agency_feed
-from services.intake.register.projections import get_register_outcome
+from services.intake.register.rows import get_register_outcome
 from services.notification.cabinet.documents import describe_notice_remedies
 from services.notification.cabinet.messages import build_messages_with_trigger_events
 from services.portal.selection.actions import select_batch_commands

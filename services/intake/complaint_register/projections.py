@@ -46,7 +46,7 @@ CREATE_TABLE_SQL = """create table {table}(
   procedure text not null,
   edition text not null,
   unit text,
-  offices text[] not null
+  offices text[] not null -- the office that received the application, which also takes complaints about it
 );
 create index on {table}(subject);
 create index on {table}(provider, received_at, id)"""

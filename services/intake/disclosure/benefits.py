@@ -7,7 +7,7 @@ from services.intake.disclosure.grants import Grant, get_applicant_grant, load_l
 from services.intake.disclosure.people import CasePerson
 from services.intake.disclosure.refusals import ListStillBeingGranted
 from services.intake.disclosure.schemas import BenefitStopResponse, GivenBenefitResponse
-from services.intake.register.projections import get_granted_sum
+from services.intake.register.rows import get_granted_sum
 from shared.case.benefit_texts import get_benefit_definition
 from shared.case.case import Case
 from shared.case.payment_status import list_payment_months

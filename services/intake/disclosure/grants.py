@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from uuid import UUID
 
-from services.intake.register.projections import get_register_outcome
+from services.intake.register.rows import get_register_outcome
 from shared.calendar.deadline import add_months
 from shared.case.annulment import is_disowned
 from shared.case.case import Case

@@ -10,7 +10,7 @@ from uuid import UUID
 
 from services.intake.feed.disputes import describe_dispute_event
 from services.intake.feed.entries import FeedEntry, format_question_scope
-from services.intake.register.projections import get_granted_sum, get_register_outcome
+from services.intake.register.rows import get_granted_sum, get_register_outcome
 from shared.case.case import Case
 from shared.case.completed_steps import CompletedAction, list_completed_actions
 from shared.case.events import CaseEvent, get_event_time_sort_key

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from services.intake.account.accounts import load_account_by_current_or_former_id
 from services.intake.history.schemas import EarlierCaseResponse, PersonHistoryResponse
-from services.intake.register.projections import get_granted_sum, get_register_outcome
+from services.intake.register.rows import get_granted_sum, get_register_outcome
 from shared.case.annulment import is_disowned
 from shared.case.benefit_texts import get_benefit_definition
 from shared.case.case import Case

@@ -2,7 +2,8 @@
 
 from collections.abc import Sequence
 
-from services.intake.register.projections import build_name_key, list_executors
+from services.intake.register.projections import list_executors
+from services.intake.register.rows import build_name_key
 from services.intake.register.schemas import RegisterChoices
 from services.intake.search.projections import list_providers
 from shared.case.loading import load_regulation_edition_contents

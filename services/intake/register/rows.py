@@ -1,0 +1,181 @@
+"""Builds an application's row of the register from the events of its case.
+
+When a decision is cancelled, the successor's row takes the place of the earlier case's, with the first day of receipt.
+"""
+
+from collections.abc import Sequence
+from datetime import date, datetime
+from typing import Any
+
+from services.intake.register.filters import RegisterOutcome
+from services.intake.search.context import RegisterContext
+from services.intake.search.projections import list_open_steps_by_deadline
+from shared.calendar.calendar import Calendar
+from shared.calendar.explanation import days_between
+from shared.case.action_times import list_action_times
+from shared.case.annulment import is_annulled
+from shared.case.assignment import get_involved_offices, get_responsible_executor
+from shared.case.benefit_calculation import calculate_benefit
+from shared.case.case import Case
+from shared.case.complaints import list_complaints
+from shared.case.conversation import is_unanswered
+from shared.case.hearing import find_hearing
+from shared.case.limits import list_time_limits
+from shared.case.successors import calculate_added_sum, find_cancellation
+from shared.contracts.commission import ApplicationDecided, ApplicationDetermined
+from shared.kernel.projections.projection import ReadModelRows
+from shared.kernel.store.event_store import EventRow
+from shared.procedure.figures import ReferenceAmountNotSet
+
+KAZAKH_ALPHABET = "аәбвгғдеёжзийкқлмнңоөпрстуұүфхһцчшщъыіьэюя"
+NAME_KEY_LENGTH = 40
+ERASED_NAME_KEY = "\uffff"
+_ALPHABETICAL_CODE_POINTS = {ord(letter): 0x400 + place for place, letter in enumerate(KAZAKH_ALPHABET)}
+
+
+def build_register_rows(subject: str, rows: list[EventRow], context: RegisterContext) -> ReadModelRows:
+    case = context.get_case("intake", subject, rows)
+    if is_annulled(case) or find_cancellation(case):
+        return []
+    registered, steps, chain = (
+        case.registered,
+        list_open_steps_by_deadline(case),
+        [*context.list_predecessors(case), case],
+    )
+    return [
+        {
+            "subject": subject,
+            "person": case.person,
+            "provider": registered.provider,
+            "offices": sorted(get_involved_offices(case)),
+            "procedure": registered.procedure,
+            "edition": case.digest,
+            "unit": registered.unit,
+            "executor": get_responsible_executor(case, rows),
+            "channel": registered.channel,
+            "step": steps[0][1] if steps else None,
+            "proposed": None if case.progress.ended else _calculate_proposed_sum(case, context),
+            "unanswered": is_unanswered(case),
+            "name_key": build_name_key(case.corrected_fields.get("applicant.name", registered.applicant.name.text)),
+            **_build_date_columns(case),
+            **_build_deadline_columns(chain),
+            **_build_result_columns(chain),
+            **_build_dispute_columns(chain),
+            **_build_action_time_columns(case),
+        }
+    ]
+
+
+def _build_result_columns(chain: Sequence[Case]) -> dict[str, str | None]:
+    """Return the application's outcome and sum. A cancelled grant stands until a successor grants anew."""
+    outcome = get_register_outcome(chain[-1])
+    standing = next((case for case in reversed(chain) if get_register_outcome(case) == "granted"), None)
+    return {
+        "outcome": "granted" if standing and outcome != "running" else outcome,
+        "sum": get_granted_sum(standing) if standing and not standing.is_erased else None,
+    }
+
+
+def _build_dispute_columns(chain: Sequence[Case]) -> dict[str, Any]:
+    *earlier, case = chain
+    hearing = find_hearing(case)
+    return {
+        "refuse_from": hearing.heard_at if hearing and hearing.is_open else None,
+        "heard": hearing is not None or any(map(find_hearing, earlier)),
+        "has_open_complaint": any(complaint.is_open for complaint in list_complaints(case)),
+        "earlier_cases": [cancelled.subject for cancelled in earlier] or None,
+        "anew_of": earlier[-1].registered.number if earlier else None,
+    }
+
+
+def _build_action_time_columns(case: Case) -> dict[str, list[Any]]:
+    times = list_action_times(case)
+    return {
+        "done_actions": [time.action for time in times],
+        "done_on": [case.calendar.to_local_date(time.done_at) for time in times],
+        "done_minutes": [round(time.working_time.total_seconds() / 60) for time in times],
+    }
+
+
+def get_register_outcome(case: Case) -> RegisterOutcome:
+    """Return how the case ended. A contract that was declined or never signed counts as withdrawn."""
+    ended = case.progress.ended
+    if ended is None:
+        return "running"
+    if ended.outcome == "refused":
+        return "refused"
+    return "withdrawn" if ended.ending_event.body.ends else "granted"
+
+
+def build_name_key(name: str | None) -> str:
+    """Return a key that sorts names by the Kazakh alphabet, which includes the Russian one. Erased names come last.
+
+    The table sorts by code point, which would put Ә and Қ after Я.
+    """
+    if not name:
+        return ERASED_NAME_KEY
+    letters = "".join(sign for sign in name.casefold() if sign.isalnum() or sign == " ")
+    return letters.strip()[:NAME_KEY_LENGTH].translate(_ALPHABETICAL_CODE_POINTS)
+
+
+def _build_date_columns(case: Case) -> dict[str, datetime | date | int | None]:
+    received_at, ended = case.applied_at, case.progress.ended
+    received_on = case.calendar.to_local_date(received_at)
+    ended_on = case.calendar.to_local_date(ended.at) if ended else None
+    return {
+        "received_at": received_at,
+        "received_on": received_on,
+        "ended_at": ended.at if ended else None,
+        "ended_on": ended_on,
+        "working_days": _count_working_days(case.calendar, received_on, ended_on) if ended_on else None,
+    }
+
+
+def _count_working_days(calendar: Calendar, after: date, last: date) -> int:
+    return sum(day > after and calendar.is_working_day(day) for day in days_between(after, last))
+
+
+def _build_deadline_columns(chain: Sequence[Case]) -> dict[str, Any]:
+    """Return the deadlines of the application. One that an earlier case missed stays missed."""
+    unkept = (limit for case in chain for limit in list_time_limits(case) if not limit.is_kept)
+    limits = sorted(unkept, key=lambda limit: limit.due)
+    return {
+        "due": next((limit.due for limit in limits if limit.is_running), None),
+        "late_after": limits[0].due if limits else None,
+        "limits": [(limit.action, limit.due, limit.done_at) for limit in limits] or None,
+    }
+
+
+def get_granted_sum(case: Case) -> str | None:
+    """Return the tenge that were granted in all, or None if the case grants no money."""
+    if not case.procedure.gives:
+        return _get_business_grant(case)
+    determination = case.get_latest_event(ApplicationDetermined)
+    gives = determination.gives if determination else None
+    return gives.total if gives and not gives.last else None
+
+
+def _get_business_grant(case: Case) -> str | None:
+    return case.awarded or None if case.registered.project.amount else None
+
+
+def _calculate_proposed_sum(case: Case, context: RegisterContext) -> str | None:
+    """Return the tenge that a body has supported, until an official decides. The index is that of the vote's day."""
+    events = [event for done in case.progress.done for event in done.events]
+    vote = next((e for e in reversed(events) if isinstance(e.body, ApplicationDecided)), None)
+    if vote is None or vote.step is None or vote.step.outcome != "granted":
+        return None
+    if any(isinstance(event.body, ApplicationDetermined) for event in events):
+        return None
+    if not case.procedure.gives:
+        return (granted := _get_business_grant(case)) and calculate_added_sum(case, granted)
+    assert isinstance(vote.body, ApplicationDecided)
+    if vote.body.gives is None:
+        return None
+    received_on, voted_on = map(case.calendar.to_local_date, (case.applied_at, vote.at))
+    entered = context.reference_amounts_by_act.get(case.edition.act.code)
+    try:
+        benefit = calculate_benefit(case.procedure.gives, vote.body.gives, received_on, voted_on, entered=entered)
+    except ReferenceAmountNotSet:
+        return None
+    return calculate_added_sum(case, benefit.total)
