@@ -1,7 +1,7 @@
 """In-memory state of the demo API. It creates the demo data by calling the public REST API as the operator."""
 
 import asyncio
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Iterable
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from functools import cache
@@ -10,6 +10,7 @@ from ssl import SSLContext
 import httpx
 
 from reglament.client.client import Answered, Client
+from reglament.demo.filling.office import DemoOffice
 from reglament.demo.filling.runner import OfficeFiller
 from reglament.demo.filling.staff import create_office_accounts
 from reglament.demo.people import DEMO_USERS
@@ -48,7 +49,7 @@ class DemoSession:
     filler: OfficeFiller
     plays: ExampleCasePlaybackRegistry = field(default_factory=ExampleCasePlaybackRegistry)
     _is_seeded: bool = False
-    _has_office_accounts: bool = False
+    _offices_with_accounts: set[str] = field(default_factory=set)
     _seeding_task: asyncio.Task[None] | None = None
     _seeding_lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
@@ -80,13 +81,16 @@ class DemoSession:
             yield operator
 
     @asynccontextmanager
-    async def operator_client_with_office_accounts(self, address: str, language: Language) -> AsyncIterator[Client]:
-        """Yield the operator's client once the people of the filled office have their accounts too."""
+    async def operator_client_with_office_accounts(
+        self, address: str, language: Language, offices: Iterable[DemoOffice]
+    ) -> AsyncIterator[Client]:
+        """Yield the operator's client once the people of these filled offices have their accounts too."""
         async with self.operator_client_with_demo_data(address, language) as operator:
             async with self._seeding_lock:
-                if not self._has_office_accounts:
-                    await create_office_accounts(operator)
-                    self._has_office_accounts = True
+                for office in offices:
+                    if office.provider not in self._offices_with_accounts:
+                        await create_office_accounts(operator, office)
+                        self._offices_with_accounts.add(office.provider)
             yield operator
 
 

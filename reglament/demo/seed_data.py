@@ -2,7 +2,7 @@
 subsistence minimum.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -17,6 +17,7 @@ DEMO_BUDGET_TENGE = "50000000.00"
 DEMO_SUBSISTENCE_MINIMUM_TENGE = "40000.00"
 DEMO_REFERENCE_AMOUNT_SOURCE = "Demonstration"
 LEGAL_ACTS_API_PATH = "/api/intake/v1/acts"
+DEMO_NAME_BY_USERNAME = {person.handle: person.name for person in DEMO_OFFICIALS}
 COMMISSION_SEAT_BY_USERNAME = {"chair": "chair", "deputy": "deputy", "secretary": "secretary"}
 
 
@@ -119,6 +120,7 @@ async def ensure_commission_or_council_exists(
     procedure: Procedure,
     day: datetime,
     members: Sequence[str] = COMMISSION_MEMBER_USERNAMES,
+    names: Mapping[str, str] = DEMO_NAME_BY_USERNAME,
 ) -> str:
     """Return the id of a commission or council whose members on that day are exactly the demo users. Create it if
     needed.
@@ -136,10 +138,10 @@ async def ensure_commission_or_council_exists(
         return str(existing_id)
     created = await operator.command("/api/commission/v1/bodies", {"kind": kind, "provider": provider})
     since = (day - timedelta(days=365)).date().isoformat()
-    names = {accounts[person.handle]: person.name for person in DEMO_OFFICIALS}
+    handles = {account: handle for handle, account in accounts.items()}
     for account, seat in seats.items():
         path = f"/api/commission/v1/bodies/{created['id']}/appointments"
-        appointment = {"account": account, "seat": seat, "since": since, "name": names[account]}
+        appointment = {"account": account, "seat": seat, "since": since, "name": names[handles[account]]}
         await operator.command(path, appointment)
     return str(created["id"])
 

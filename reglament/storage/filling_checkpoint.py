@@ -17,20 +17,25 @@ CREATE_FILLING_TABLE_SQL = """
         abandoned int[] not null,
         office_time timestamptz,
         only_row boolean primary key default true check (only_row)
-    )"""
-SELECT_CHECKPOINT_SQL = "select cases, id, done_until, registered, abandoned, office_time from filling"
+    );
+    alter table filling add column if not exists example_office_time timestamptz"""
+SELECT_CHECKPOINT_SQL = (
+    "select cases, id, done_until, registered, abandoned, office_time, example_office_time from filling"
+)
 SAVE_CHECKPOINT_SQL = """
-    insert into filling values ($1, $2, $3, $4, $5, $6) on conflict (only_row)
-    do update set done_until = $3, registered = $4, abandoned = $5, office_time = $6"""
+    insert into filling (cases, id, done_until, registered, abandoned, office_time, example_office_time)
+    values ($1, $2, $3, $4, $5, $6, $7) on conflict (only_row)
+    do update set done_until = $3, registered = $4, abandoned = $5, office_time = $6, example_office_time = $7"""
 
 
 @dataclass
 class FillingCheckpoint:
     """How far the filling has come.
 
-    - `done_until`: the legal time up to which all planned actions were sent.
+    - `done_until`: the legal time of the last planned action that was sent, with all before it.
     - `abandoned`: the positions in the plan of the cases whose course a user has changed meanwhile.
     - `office_time`: the legal time at which visitors last left the filled office. It is None until the filling ends.
+    - `example_office_time`: the same for the example office. It is None until that office is filled, which happens first.
     """
 
     cases: int
@@ -39,6 +44,7 @@ class FillingCheckpoint:
     registered: int = 0
     abandoned: list[int] = field(default_factory=list)
     office_time: datetime | None = None
+    example_office_time: datetime | None = None
 
 
 async def load_filling_checkpoint(pool: DatabaseConnectionPool[asyncpg.Record]) -> FillingCheckpoint | None:

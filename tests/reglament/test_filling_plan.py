@@ -5,6 +5,7 @@ from collections import Counter
 import pytest
 
 from reglament.demo.filling.cases import plan_cases
+from reglament.demo.filling.example_office import load_example_office, plan_example_office
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import build_schedule
 from reglament.demo.filling.schemas import MAX_FILLING_CASES
@@ -42,3 +43,17 @@ def test_plan_fits_the_period_and_gives_everybody_a_valid_iin_of_their_own(count
     for case in cases:
         earlier = [other.need for other in cases[: case.index] if other.resident == case.resident]
         assert (case.need in earlier) == (case.course.earlier_help == "same")
+
+
+@pytest.mark.parametrize(("count", "applications"), [(12, 0), (99, 0), (100, 8), (300, 23), (1000, 23)])
+def test_example_office_gets_one_application_for_twelve_of_the_main_one(count: int, applications: int) -> None:
+    kinds = Counter(action.kind for day in plan_example_office(count).schedule for action in day)
+    assert kinds["register"] + kinds["enter"] == applications
+
+
+def test_example_office_sends_at_most_one_action_of_a_call_a_day() -> None:
+    """A call's actions have no cases, so nothing would keep two of one day in order."""
+    plan = plan_example_office(MAX_FILLING_CASES)
+    days = [(action.step, action.at.date()) for day in plan.schedule for action in day if action.step in plan.calls]
+    assert len(set(days)) == len(days) > 0
+    assert plan.schedule[-1][-1].at <= load_example_office().office.end_time

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from reglament.demo.people import make_valid_iin_or_bin
+from reglament.demo.people import DEMO_USERS, make_valid_iin_or_bin
 from shared.identity.roles import Role
 from shared.procedure.act import RegulationEdition
 from shared.procedure.editions import load_all_editions
@@ -109,6 +109,7 @@ class DemoOffice(OfficeData):
     details: dict[str, Any]
     people: dict[str, OfficePerson]
     main_roles: dict[str, str]
+    commission: dict[str, str]
     settlements: dict[str, Settlement]
     steps: dict[str, StepTiming]
     counter_hours: tuple[tuple[time, time], ...]
@@ -130,6 +131,14 @@ class DemoOffice(OfficeData):
     def provider(self) -> str:
         return self.edition.procedure.provider.code
 
+    @property
+    def member_handles(self) -> list[str]:
+        return [handle for seat, handle in self.commission.items() if seat != "secretary"]
+
+    @property
+    def secretary_handle(self) -> str:
+        return self.commission["secretary"]
+
     @cached_property
     def working_days(self) -> list[date]:
         days = (self.first_day + timedelta(days=n) for n in range((self.last_day - self.first_day).days + 1))
@@ -139,6 +148,13 @@ class DemoOffice(OfficeData):
     def end_time(self) -> datetime:
         """The legal time at which a filling leaves the clock."""
         return self.to_instant(len(self.working_days) - 1, self.ends_at)
+
+    def is_office_time(self, now: datetime) -> bool:
+        """Return whether this is after the end of the filling, while the office's act is still in force."""
+        return now >= self.end_time and not self.edition.act.has_expired(now)
+
+    def get_name(self, handle: str) -> str:
+        return (self.people.get(handle) or DEMO_USERS[handle]).name
 
     def to_instant(self, working_day: int, at: time) -> datetime:
         return datetime.combine(self.working_days[working_day], at, ZoneInfo(self.edition.act.zone))

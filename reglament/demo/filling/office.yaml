@@ -53,6 +53,8 @@ main_roles:
   clerk: office-clerk
   executor: office-executor
   applicant: office-applicant
+# Who has each seat in the commission, the chair first.
+commission: {chair: chair, deputy: deputy, member-1: member-1, member-2: member-2, member-3: member-3, secretary: secretary}
 
 settlements:
   sholakkorgan: {weight: 28, executor: office-executor, name: {kk: Шолаққорған ауылы, ru: с. Шолаккорган}}

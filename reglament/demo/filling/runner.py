@@ -8,6 +8,8 @@ from typing import Literal
 
 from reglament.client.client import Client
 from reglament.demo.filling.cases import plan_cases
+from reglament.demo.filling.dispute_sender import DisputeSender
+from reglament.demo.filling.example_office import choose_stories, load_example_office, plan_example_office
 from reglament.demo.filling.office import load_demo_office
 from reglament.demo.filling.schedule import Action, build_schedule
 from reglament.demo.filling.sender import ActionSender
@@ -43,6 +45,18 @@ class Filling:
     state: FillingState
     problem: str | None
 
+    @property
+    def has_example_office(self) -> bool:
+        """Whether the example office is filled or will be. A filling that an earlier release began has none."""
+        checkpoint = self.checkpoint
+        return bool(
+            checkpoint.example_office_time or (choose_stories(checkpoint.cases) and not _has_main_work(checkpoint))
+        )
+
+
+def _has_main_work(checkpoint: FillingCheckpoint) -> bool:
+    return checkpoint.done_until is not None and checkpoint.done_until <= load_demo_office().end_time
+
 
 @dataclass
 class OfficeFiller:
@@ -52,6 +66,7 @@ class OfficeFiller:
     _task: asyncio.Task[None] | None = None
     _problem: str | None = None
     _has_clock: bool = False
+    _wants_example_office: bool = False
     _clock_set_at: float = float("-inf")
     _lock: asyncio.Lock = field(default_factory=asyncio.Lock)
 
@@ -72,8 +87,10 @@ class OfficeFiller:
             return Filling(checkpoint, "filling", None)
         return Filling(checkpoint, "ended" if checkpoint.office_time else "failed", self._problem)
 
-    async def start_filling(self, cases: int, operator: OperatorClientContextManager) -> Filling:
-        """Start or continue the filling or, if it has ended, bring the clock back to the office's time.
+    async def start_filling(
+        self, cases: int, operator: OperatorClientContextManager, wants_example_office: bool = False
+    ) -> Filling:
+        """Start or continue the filling or, if it has ended, bring the clock back to the time of the wanted office.
 
         Raises OfficeAlreadyFilled.
         """
@@ -82,9 +99,10 @@ class OfficeFiller:
             checkpoint = filling.checkpoint if filling else FillingCheckpoint(cases)
             if checkpoint.cases != cases:
                 raise OfficeAlreadyFilled(cases=checkpoint.cases)
+            self._wants_example_office = wants_example_office
             if checkpoint.office_time:
-                if not await self._is_clock_at_office_time():
-                    await self.clock.set_time(checkpoint.office_time)
+                await self._remember_office_time(checkpoint)
+                await self._move_clock_to_wanted_office(checkpoint)
                 return Filling(checkpoint, "ended", None)
             if not (filling and filling.state == "filling"):
                 await save_filling_checkpoint(self.clock.pool, checkpoint)
@@ -99,16 +117,25 @@ class OfficeFiller:
         if self._has_clock:
             raise FillingUnderWay
         self._clock_set_at = monotonic()
-        if await self._is_clock_at_office_time():
-            checkpoint = await load_filling_checkpoint(self.clock.pool)
-            if checkpoint and checkpoint.office_time:
-                checkpoint.office_time = max(checkpoint.office_time, await self.clock.now())
-                await save_filling_checkpoint(self.clock.pool, checkpoint)
+        if checkpoint := await load_filling_checkpoint(self.clock.pool):
+            await self._remember_office_time(checkpoint)
 
-    async def _is_clock_at_office_time(self) -> bool:
-        """Return whether the clock is after the end of the filling, while the office's act is still in force."""
-        office, now = load_demo_office(), await self.clock.now()
-        return now >= office.end_time and not office.edition.act.has_expired(now)
+    async def _remember_office_time(self, checkpoint: FillingCheckpoint) -> None:
+        now = await self.clock.now()
+        if checkpoint.office_time and load_demo_office().is_office_time(now):
+            checkpoint.office_time = max(checkpoint.office_time, now)
+        elif checkpoint.example_office_time and load_example_office().office.is_office_time(now):
+            checkpoint.example_office_time = max(checkpoint.example_office_time, now)
+        else:
+            return
+        await save_filling_checkpoint(self.clock.pool, checkpoint)
+
+    async def _move_clock_to_wanted_office(self, checkpoint: FillingCheckpoint) -> None:
+        office, at = load_demo_office(), checkpoint.office_time
+        if self._wants_example_office and checkpoint.example_office_time:
+            office, at = load_example_office().office, checkpoint.example_office_time
+        if at and not office.is_office_time(await self.clock.now()):
+            await self.clock.set_time(at)
 
     async def _fill_office(self, checkpoint: FillingCheckpoint, operator: OperatorClientContextManager) -> None:
         try:
@@ -124,9 +151,29 @@ class OfficeFiller:
             self._has_clock = False
 
     async def _send_remaining_actions(self, checkpoint: FillingCheckpoint, operator: Client) -> None:
-        office = load_demo_office()
+        """Fill the example office and then the main one. In the other order, all running cases would miss their deadlines."""
+        office, logins = load_demo_office(), Logins(operator)
+        if not (checkpoint.example_office_time or _has_main_work(checkpoint)):
+            await self._fill_example_office(checkpoint, logins)
         schedule = build_schedule(office, await asyncio.to_thread(plan_cases, office, checkpoint.cases))
-        sender = ActionSender(office, Logins(operator), checkpoint.abandoned)
+        await self._send_days(checkpoint, ActionSender(office, logins, checkpoint.abandoned), schedule)
+        checkpoint.office_time = office.end_time
+        await self._move_clock_to_wanted_office(checkpoint)
+        await save_filling_checkpoint(self.clock.pool, checkpoint)
+
+    async def _fill_example_office(self, checkpoint: FillingCheckpoint, logins: Logins) -> None:
+        office, plan = load_example_office().office, plan_example_office(checkpoint.cases)
+        if plan.schedule:
+            await self._send_days(
+                checkpoint, DisputeSender(office, logins, checkpoint.abandoned, plan=plan), plan.schedule
+            )
+            checkpoint.example_office_time, checkpoint.done_until = office.end_time, None
+            await save_filling_checkpoint(self.clock.pool, checkpoint)
+
+    async def _send_days(
+        self, checkpoint: FillingCheckpoint, sender: ActionSender, schedule: list[list[Action]]
+    ) -> None:
+        """Send the days of one office that are not done yet, and leave the clock at the office's end."""
         await self.clock.set_time(checkpoint.done_until or schedule[0][0].at)
         if checkpoint.done_until is None:
             await sender.set_up_office(checkpoint.cases)
@@ -136,11 +183,10 @@ class OfficeFiller:
                 await self.clock.set_time(actions[-1].at)
                 await _send_day(sender, actions)
                 checkpoint.done_until = actions[-1].at
-                checkpoint.registered += sum(action.kind == "register" for action in actions)
+                if _has_main_work(checkpoint):
+                    checkpoint.registered += sum(action.kind == "register" for action in actions)
                 await save_filling_checkpoint(self.clock.pool, checkpoint)
-        await self.clock.set_time(office.end_time)
-        checkpoint.office_time = office.end_time
-        await save_filling_checkpoint(self.clock.pool, checkpoint)
+        await self.clock.set_time(sender.office.end_time)
 
 
 async def _send_day(sender: ActionSender, actions: Sequence[Action]) -> None:

@@ -1,7 +1,7 @@
 """Put the actions of all planned cases in the order of time, because an installation has only one legal clock."""
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime, time
 from itertools import groupby
@@ -34,18 +34,32 @@ class Action:
 
 def build_schedule(office: DemoOffice, cases: list[PlannedCase]) -> list[list[Action]]:
     """Return the actions of each day, in the order of time."""
-    actions, agendas = list(_iter_pay_lists(office)), defaultdict[tuple[datetime, str, str], list[PlannedCase]](list)
-    for case in cases:
-        for code, day in case.timeline.step_days.items():
-            at, kind = office.to_instant(day, office.steps[code].at), office.edition.procedure.steps[code][1].kind
-            if kind in SITTING_STEP_KINDS:
-                agendas[at, kind, code].append(case)
-            else:
-                actions.append(Action(at, kind, code, (case,)))
-        actions += [Action(at, kind, kind, (case,)) for kind, at in _iter_actions_beside_steps(office, case)]
-    actions += [Action(*key, tuple(agenda)) for key, agenda in agendas.items()]
-    actions = sorted((action for action in actions if action.at <= office.end_time), key=lambda action: action.at)
-    return [list(group) for _, group in groupby(actions, key=lambda action: action.at.date())]
+    return group_by_day(
+        office, [*_iter_pay_lists(office), *(a for case in cases for a in list_case_actions(office, case))]
+    )
+
+
+def list_case_actions(office: DemoOffice, case: PlannedCase) -> list[Action]:
+    steps = [
+        Action(
+            office.to_instant(day, office.steps[code].at), office.edition.procedure.steps[code][1].kind, code, (case,)
+        )
+        for code, day in case.timeline.step_days.items()
+    ]
+    return steps + [Action(at, kind, kind, (case,)) for kind, at in _iter_actions_beside_steps(office, case)]
+
+
+def group_by_day(office: DemoOffice, actions: Iterable[Action]) -> list[list[Action]]:
+    """Join the actions that the cases of one sitting share, and return those of each day in the order of time."""
+    joined, agendas = [], defaultdict[tuple[datetime, str, str], list[PlannedCase]](list)
+    for action in actions:
+        if action.cases and action.kind in SITTING_STEP_KINDS:
+            agendas[action.at, action.kind, action.step] += action.cases
+        else:
+            joined.append(action)
+    joined += [Action(*key, tuple(agenda)) for key, agenda in agendas.items()]
+    joined = sorted((action for action in joined if action.at <= office.end_time), key=lambda action: action.at)
+    return [list(group) for _, group in groupby(joined, key=lambda action: action.at.date())]
 
 
 def _iter_pay_lists(office: DemoOffice) -> Iterator[Action]:

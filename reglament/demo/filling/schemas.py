@@ -1,13 +1,14 @@
 """The request and the responses of the demo API's routes for filling an office."""
 
 from datetime import date
+from typing import Any
 from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from reglament.demo.filling.office import load_demo_office
+from reglament.demo.filling.example_office import choose_stories, load_example_office
+from reglament.demo.filling.office import DemoOffice, load_demo_office
 from reglament.demo.filling.runner import Filling, FillingState
-from reglament.demo.people import DEMO_USERS
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 
@@ -19,6 +20,9 @@ class FillOffice(BaseModel):
     model_config = ConfigDict(extra="forbid")
 
     cases: int = Field(DEFAULT_FILLING_CASES, ge=1, le=MAX_FILLING_CASES, strict=True)
+    example_office: bool = Field(
+        False, description="Leave the legal clock at the time of the example office, if the filling has one"
+    )
 
 
 class FillingResponse(BaseModel):
@@ -47,7 +51,7 @@ class FillingResponse(BaseModel):
             cases=checkpoint.cases,
             done=checkpoint.registered,
             abandoned=len(checkpoint.abandoned),
-            day=reached or office.first_day,
+            day=reached if reached and reached <= office.last_day else office.first_day,
             provider=office.provider,
             first_day=office.first_day,
             last_day=office.last_day,
@@ -63,6 +67,14 @@ class OfficeRoleResponse(BaseModel):
     name: str
 
 
+class ExampleOfficeResponse(BaseModel):
+    """The small office with hearings, complaints and competitions that is filled along with the main one."""
+
+    provider: str
+    title: str
+    roles: list[OfficeRoleResponse]
+
+
 class DemoOfficeResponse(BaseModel):
     """The office that the demo can fill. `cases` is the size of its filling, or else the usual size."""
 
@@ -71,17 +83,26 @@ class DemoOfficeResponse(BaseModel):
     cases: int
     roles: list[OfficeRoleResponse]
     filling: FillingResponse | None
+    example_office: ExampleOfficeResponse | None = Field(description="Null if the filling is too small to have one")
 
     @classmethod
     def from_filling(cls, filling: Filling | None, language: Language) -> "DemoOfficeResponse":
-        office = load_demo_office()
-        names = {handle: user.name for handle, user in DEMO_USERS.items()} | {
-            h: p.name for h, p in office.people.items()
-        }
+        cases = filling.checkpoint.cases if filling else DEFAULT_FILLING_CASES
+        has_example_office = filling.has_example_office if filling else bool(choose_stories(cases))
+        example_office = ExampleOfficeResponse(**_describe_office(load_example_office().office, language))
         return cls(
-            provider=office.provider,
-            title=getattr(get_display_names(office.edition).provider, language),
-            cases=filling.checkpoint.cases if filling else DEFAULT_FILLING_CASES,
-            roles=[OfficeRoleResponse(role=role, handle=h, name=names[h]) for role, h in office.main_roles.items()],
+            **_describe_office(load_demo_office(), language),
+            cases=cases,
             filling=FillingResponse.from_filling(filling) if filling else None,
+            example_office=example_office if has_example_office else None,
         )
+
+
+def _describe_office(office: DemoOffice, language: Language) -> dict[str, Any]:
+    return {
+        "provider": office.provider,
+        "title": getattr(get_display_names(office.edition).provider, language),
+        "roles": [
+            OfficeRoleResponse(role=role, handle=h, name=office.get_name(h)) for role, h in office.main_roles.items()
+        ],
+    }

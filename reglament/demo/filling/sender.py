@@ -13,21 +13,38 @@ from reglament.demo.filling.cases import PlannedCase
 from reglament.demo.filling.office import DemoOffice
 from reglament.demo.filling.schedule import Action
 from reglament.demo.filling.staff import Logins
-from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
 from reglament.demo.seed_data import ensure_commission_or_council_exists
 from shared.documents.sample_scan import make_scan_pdf
 from shared.identity.roles import Role
+from shared.procedure.format import Procedure
 from shared.telemetry.log import log
 
 INTAKE_PATH = "/api/intake/v1"
 COMMISSION_PATH = "/api/commission/v1"
-SECRETARY_HANDLE = "secretary"
 SCANS_PER_RUNNING_CASE = 2
 """How many documents of a running case are uploaded. Ended cases keep theirs on paper, which saves requests."""
 ALREADY_DONE_CODES = ("already-done", "item-decided", "roll-call-held", "signed-already")
 """The refusals of a command that was sent before an interruption, or whose step a user has done meanwhile."""
-UNDATED_KINDS = ("answer", "note", "pay")
+UNDATED_KINDS = ("answer", "note", "pay", "announce", "satisfy")
 CHANGED_COURSE_STATUSES = (403, 409, 422)
+
+
+async def ensure_commission_exists(office: DemoOffice, logins: Logins, procedure: Procedure) -> str:
+    """Return the id of the procedure's body in which the office's people have their seats. Form it if needed."""
+    accounts = {seat: await logins.get_account_id(handle) for seat, handle in office.commission.items()}
+    names = {seat: office.get_name(handle) for seat, handle in office.commission.items()}
+    members, day = [seat for seat in accounts if seat != "secretary"], office.to_instant(0, office.ends_at)
+    return await ensure_commission_or_council_exists(logins.operator, accounts, procedure, day, members, names)
+
+
+async def sign_protocol(office: DemoOffice, logins: Logins, path: str, stated_time: dict[str, str]) -> None:
+    """Sign a protocol as each signer who has not done so yet."""
+    protocol = await (await logins.get_official(office.secretary_handle)).get(path)
+    awaited = {signer["member"] for signer in protocol["signers"] if not signer["signed"]}
+    for handle in office.commission.values():
+        if await logins.get_account_id(handle) in awaited:
+            signer = await logins.get_official(handle)
+            await signer.command(f"{path}/signatures", {"digest": protocol["digest"], **stated_time})
 
 
 @dataclass
@@ -42,6 +59,7 @@ class ActionSender:
     logins: Logins
     abandoned: list[int]
     _body: str = ""
+    _tokens_by_case: dict[int, str] = field(default_factory=dict)
     _ids_by_receipt: dict[datetime, str] = field(default_factory=dict)
     _sittings_by_day: dict[date, str] = field(default_factory=dict)
 
@@ -58,11 +76,8 @@ class ActionSender:
 
     async def load_earlier_work(self) -> None:
         """Find the commission, and the cases and sittings from before an interruption."""
-        office, handles = self.office, (*COMMISSION_MEMBER_USERNAMES, SECRETARY_HANDLE)
-        accounts = {handle: await self.logins.get_account_id(handle) for handle in handles}
-        self._body = await ensure_commission_or_council_exists(
-            self.logins.operator, accounts, office.edition.procedure, office.to_instant(0, office.ends_at)
-        )
+        office = self.office
+        self._body = await ensure_commission_exists(office, self.logins, office.edition.procedure)
         head = await self.logins.get_official(office.find_official(Role.HEAD))
         async for page in head.pages(f"{INTAKE_PATH}/applications", procedure=office.procedure, limit=200):
             self._ids_by_receipt |= {datetime.fromisoformat(row["received_at"]): row["id"] for row in page["items"]}
@@ -75,18 +90,18 @@ class ActionSender:
         if action.kind == "register":
             await self.register(action)
         elif (cases := tuple(c for c in action.cases if c.index not in self.abandoned)) or not action.cases:
-            async with self._abandon_if_refused(*cases):
+            async with self._abandon_if_refused(*(case.index for case in cases)):
                 await getattr(self, action.kind.replace("-", "_"))(replace(action, cases=cases))
 
     @asynccontextmanager
-    async def _abandon_if_refused(self, *cases: PlannedCase) -> AsyncIterator[None]:
+    async def _abandon_if_refused(self, *indexes: int) -> AsyncIterator[None]:
         try:
             yield
         except Answered as refusal:
             if refusal.status not in CHANGED_COURSE_STATUSES or refusal.problem.get("code") == "not-open-yet":
                 raise
-            log("filling-command-refused", code=refusal.problem.get("code"), cases=len(cases))
-            self.abandoned += [case.index for case in cases]
+            log("filling-command-refused", code=refusal.problem.get("code"), cases=len(indexes))
+            self.abandoned += indexes
 
     async def _send(self, action: Action, handle: str, path: str, body: dict[str, Any]) -> str:
         """Send a command as this official and return the id in its answer. Repeating it changes nothing."""
@@ -94,11 +109,13 @@ class ActionSender:
         client = await self.logins.get_official(handle)
         key = f"filling-{action.at.isoformat()}-{action.cases[0].index if action.cases else ''}"
         try:
-            return str((await client.command(path, body, key=key))["id"])
+            done = await client.command(path, body, key=key)
         except Answered as refusal:
             if refusal.problem.get("code") not in ALREADY_DONE_CODES:
                 raise
             return ""
+        self._tokens_by_case |= {case.index: done["after"] for case in action.cases}
+        return str(done["id"])
 
     async def _send_step(self, action: Action, service: str, route: str, body: dict[str, Any]) -> None:
         """Send the command that does a step of one case, as the official to whom the procedure gives the step."""
@@ -191,7 +208,7 @@ class ActionSender:
         sitting = {"body": self._body, "starts_at": starts_at.isoformat(), "place": self.office.sitting_place}
         for case in action.cases:
             executor, application = self._find_executor(case), self._get_id(case)
-            async with self._abandon_if_refused(case):
+            async with self._abandon_if_refused(case.index):
                 if convened := self._sittings_by_day.get(starts_at.date()):
                     path = f"{COMMISSION_PATH}/sittings/{convened}/items"
                     await self._send(replace(action, cases=(case,)), executor, path, {"application": application})
@@ -204,45 +221,49 @@ class ActionSender:
     def _get_sitting_path(self, action: Action) -> str:
         return f"{COMMISSION_PATH}/sittings/{self._sittings_by_day[action.at.date()]}"
 
-    def _list_present_members(self, action: Action) -> tuple[str, ...]:
+    def _list_present_members(self, action: Action) -> list[str]:
         """Return the members who attend, the chair first. The last member misses about every third sitting."""
         is_somebody_absent = action.at.day % 3 == 0
-        return COMMISSION_MEMBER_USERNAMES[:-1] if is_somebody_absent else COMMISSION_MEMBER_USERNAMES
+        return self.office.member_handles[: -1 if is_somebody_absent else None]
 
     async def sit(self, action: Action) -> None:
         present = [await self.logins.get_account_id(member) for member in self._list_present_members(action)]
-        await self._send(action, SECRETARY_HANDLE, f"{self._get_sitting_path(action)}/roll-call", {"present": present})
+        await self._send(
+            action, self.office.secretary_handle, f"{self._get_sitting_path(action)}/roll-call", {"present": present}
+        )
 
     async def decide(self, action: Action) -> None:
         """Record the votes on the cases that are still on the agenda. A user may have withdrawn some."""
         present = [await self.logins.get_account_id(member) for member in self._list_present_members(action)]
-        sitting = await (await self.logins.get_official(SECRETARY_HANDLE)).get(self._get_sitting_path(action))
+        sitting = await (await self.logins.get_official(self.office.secretary_handle)).get(
+            self._get_sitting_path(action)
+        )
         undecided = {item["application"] for item in sitting["items"] if not item["off"] and not item["count"]}
         if items := [
             {"application": self._get_id(case), **payloads.build_vote_result(self.office, case, action.step, present)}
             for case in action.cases
             if self._get_id(case) in undecided
         ]:
-            await self._send(action, SECRETARY_HANDLE, f"{self._get_sitting_path(action)}/results", {"items": items})
+            await self._send(
+                action, self.office.secretary_handle, f"{self._get_sitting_path(action)}/results", {"items": items}
+            )
 
     async def draw_protocol(self, action: Action) -> None:
-        await self._send(action, SECRETARY_HANDLE, f"{self._get_sitting_path(action)}/protocol", {})
+        await self._send(action, self.office.secretary_handle, f"{self._get_sitting_path(action)}/protocol", {})
 
     async def sign_protocol(self, action: Action) -> None:
         path = f"{self._get_sitting_path(action)}/protocol"
-        protocol = await (await self.logins.get_official(SECRETARY_HANDLE)).get(path)
-        awaited = {signer["member"] for signer in protocol["signers"] if not signer["signed"]}
-        for handle in (*COMMISSION_MEMBER_USERNAMES, SECRETARY_HANDLE):
-            if await self.logins.get_account_id(handle) in awaited:
-                await self._send(action, handle, f"{path}/signatures", {"digest": protocol["digest"]})
+        await sign_protocol(self.office, self.logins, path, {"at": action.at.isoformat()})
 
     async def determine(self, action: Action) -> None:
-        course, language = action.cases[0].course, action.cases[0].resident.language
-        if course.ground:
-            refusal = {"ground": course.ground, "reasons": course.reasons[language]}
-            await self._send_step(action, "commission", "determinations/{}/refusal", refusal)
+        if action.cases[0].course.ground:
+            await self._send_step(action, "commission", "determinations/{}/refusal", await self._build_refusal(action))
         else:
             await self._send_step(action, "commission", "determinations/{}/grant", {})
+
+    async def _build_refusal(self, action: Action) -> dict[str, Any]:
+        case = action.cases[0]
+        return {"ground": case.course.ground, "reasons": case.course.reasons[case.resident.language]}
 
     async def pay(self, action: Action) -> None:
         """Send the bank a list of everything that is due. It is refused if nothing is."""

@@ -9,7 +9,8 @@ from time import monotonic
 
 from reglament.client.client import Client
 from reglament.demo.environment import LOGIN_REUSE_SECONDS
-from reglament.demo.filling.office import load_demo_office
+from reglament.demo.filling.example_office import load_example_office
+from reglament.demo.filling.office import DemoOffice, load_demo_office
 from reglament.demo.people import DEMO_USERS
 from reglament.demo.signing import log_in_with_certificate
 from shared.identity.roles import Role
@@ -17,12 +18,19 @@ from shared.identity.roles import Role
 ACCOUNTS_PATH = "/api/intake/v1/accounts"
 
 
-async def create_office_accounts(operator: Client) -> None:
+def find_office_of(handle: str) -> DemoOffice | None:
+    """Return the main office or the example office, whichever has a person with this handle."""
+    return next(
+        (office for office in (load_demo_office(), load_example_office().office) if handle in office.people), None
+    )
+
+
+async def create_office_accounts(operator: Client, office: DemoOffice) -> None:
     """Create the accounts of the office's people, or restore their names and roles."""
-    office = load_demo_office()
     for person in office.people.values():
         scope = {} if person.role == Role.APPLICANT else {"provider": person.office or office.provider}
-        account = {"number": person.iin, "name": person.name, "grants": [{"role": person.role, **scope}]}
+        roles = (Role.MEMBER, Role.CHAIR) if person.role == Role.CHAIR else (person.role,)
+        account = {"number": person.iin, "name": person.name, "grants": [{"role": role, **scope} for role in roles]}
         await operator.command(ACCOUNTS_PATH, account)
 
 
@@ -37,8 +45,8 @@ class Logins:
 
     async def get_official(self, handle: str) -> Client:
         """Return the client of one of the office's people, or of a demo user such as a member of the commission."""
-        person = load_demo_office().people.get(handle)
-        return await self.get_client(person.iin if person else DEMO_USERS[handle].number)
+        office = find_office_of(handle)
+        return await self.get_client(office.people[handle].iin if office else DEMO_USERS[handle].number)
 
     async def get_client(self, iin: str) -> Client:
         async with self._lock:

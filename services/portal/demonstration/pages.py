@@ -52,12 +52,14 @@ async def _enter_office(visit: PortalRequestContext, handle: str) -> Response:
     office, plays = await asyncio.gather(
         *(visit.api.get(f"{DEMONSTRATION_API}/{path}") for path in ("office", "plays"))
     )
-    if handle not in [role["handle"] for role in office["roles"]]:
+    is_example_office = handle in [role["handle"] for role in (office["example_office"] or {}).get("roles", ())]
+    if not is_example_office and handle not in [role["handle"] for role in office["roles"]]:
         return _render_not_found(visit)
     for play in plays:
         if play["state"] == "playing":
             await visit.api.send_request("POST", f"{DEMONSTRATION_API}/plays/{play['id']}/stop")
-    filling = await visit.api.send_request("POST", f"{DEMONSTRATION_API}/fillings", json={"cases": office["cases"]})
+    wanted = {"cases": office["cases"], "example_office": is_example_office}
+    filling = await visit.api.send_request("POST", f"{DEMONSTRATION_API}/fillings", json=wanted)
     await _log_in_as(visit, handle)
     return visit.redirect(_choose_office_start_page(visit) if filling.json()["state"] == "ended" else FILLING_PATH)
 

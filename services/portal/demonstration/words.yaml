@@ -45,6 +45,33 @@ demo-as-applicant-how:
   kk: "Өтінішіңіз қай кезеңде екенін біліп, сұрақ қойыңыз."
   ru: "Узнайте, что с вашим заявлением, и задайте вопрос."
   en: "See how your application stands, and ask a question."
+demo-as-head: {kk: "Басшы", ru: "Руководитель", en: "Head"}
+demo-as-member: {kk: "Комиссия мүшесі", ru: "Член комиссии", en: "Member of the commission"}
+demo-today: {kk: "Тыңдаулар, шағымдар және конкурс", ru: "Заслушивания, жалобы и конкурс", en: "Hearings, complaints and a competition"}
+demo-today-how:
+  kk: "{0} бүгінгі заңмен жұмыс істейді. Бұл рөлдер сағатты 2026 жылғы қазанға ауыстырады."
+  ru: "{0} работает по сегодняшнему закону. Эти роли переводят часы на октябрь 2026 года."
+  en: "{0} works under today's law. These roles move the clock to October 2026."
+demo-today-as-head-how:
+  kk: "Қарсылықты оқып, шағым бойынша шешім қабылдаңыз."
+  ru: "Прочитайте возражение и примите решение по жалобе."
+  en: "Read an objection, and decide a complaint."
+demo-today-as-applicant-how:
+  kk: "Сізге бас тартпақшы. Қарсылығыңызды білдіріңіз."
+  ru: "Вам собираются отказать. Подайте возражение."
+  en: "You are about to be refused. Object to it."
+demo-today-as-clerk-how:
+  kk: "Шағымды жоғары тұрған органға жіберіңіз."
+  ru: "Передайте жалобу в вышестоящий орган."
+  en: "Pass a complaint on to the higher body."
+demo-today-as-member-how:
+  kk: "Төрт жобаға балл қойыңыз."
+  ru: "Поставьте баллы четырём проектам."
+  en: "Give points to four projects."
+demo-today-as-secretary-how:
+  kk: "Рейтингті және ақша қай жобаларға жететінін көріңіз."
+  ru: "Посмотрите рейтинг и на какие проекты хватает денег."
+  en: "See the ranking, and how far the money goes."
 demo-examples: {kk: "Басқа қызметтер мен рөлдер", ru: "Другие услуги и роли", en: "Other services and roles"}
 demo-examples-how:
   kk: "Кәсіпкерлерге грант, сарапшылар, оператор. Өзі жүретін істер және алға жылжытуға болатын сағат."

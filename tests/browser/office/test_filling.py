@@ -1,6 +1,7 @@
 """A visitor of a demonstration fills its office with one button, and the figures of that office agree."""
 
 import asyncio
+from collections import Counter
 from collections.abc import AsyncIterator, Iterator
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -77,7 +78,7 @@ async def test_one_button_fills_the_office_even_after_an_interruption(
     visitors = Visitors(browser, installation.url, {"java_script_enabled": False})
     async with visitors.page("", DisplaySettings("en", 360)) as page:
         await page.goto("/")
-        assert await page.locator("main button").count() == 6
+        assert await page.locator("main button").count() == {12: 6, 300: 11}[cases]
         await page.get_by_role("button", name="Open the head's overview").click()
         await expect(page.get_by_role("progressbar")).to_have_attribute("max", str(cases))
         await interruption.is_reached.wait()
@@ -160,7 +161,7 @@ async def test_filled_office_has_every_kind_of_work(filling: Json, head: Client,
     assert len([line for line in report["by_executor"] if line["key"] != "none"]) == 3
     assert len(report["by_step"]) >= 6
     assert await list_register(head, unanswered="true")
-    assert [sitting["state"] for sitting in sittings if sitting["state"] != "signed"] == ["begun"]
+    assert [s["state"] for s in sittings if s["state"] != "signed" and s["starts_at"] < "2017"] == ["begun"]
 
 
 @pytest.mark.exhaustive
@@ -193,3 +194,21 @@ async def test_filling_with_another_number_of_cases_is_refused(installation: Ins
         installation.operator, f"{DEMONSTRATION}/fillings", body, code="office-already-filled", status=409
     )
     assert str(filling["cases"]) in problem["detail"]
+
+
+@pytest.mark.exhaustive
+async def test_example_office_has_every_stage_and_its_own_time(installation: Installation, filling: Json) -> None:
+    """This test moves the clock to 2026, so it comes after those that count the main office's missed deadlines."""
+    if (await installation.operator.get(f"{DEMONSTRATION}/office"))["example_office"] is None:
+        assert filling["cases"] == 12
+        return
+    await installation.http.post(f"{DEMONSTRATION}/fillings", json={"cases": filling["cases"], "example_office": True})
+    assert (await read_clock(installation)).date().isoformat() == "2026-10-08"
+    session = await installation.http.post(f"{DEMONSTRATION}/people/example-head/sessions")
+    head = Client(installation.http, session.json()["token"])
+    rows = await list_register(head)
+    assert Counter(row["outcome"] for row in rows) == {"running": 9, "granted": 6, "refused": 8}
+    marks = ("refuse_from", "has_open_complaint", "anew_of")
+    assert [sum(bool(row[mark]) for row in rows) for mark in marks] == [3, 4, 2]
+    await installation.http.post(f"{DEMONSTRATION}/fillings", json={"cases": filling["cases"]})
+    assert (await read_clock(installation)).date().isoformat() == OFFICE_DAY

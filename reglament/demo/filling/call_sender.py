@@ -1,0 +1,137 @@
+"""Send the actions of the example office's competition, from announcing a call to its contracts."""
+
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Any
+
+from reglament.client.client import Client
+from reglament.demo.competition_actions import split_points
+from reglament.demo.filling.example_office import CALL_ACTION_TIME, ExamplePlan, load_example_office
+from reglament.demo.filling.office import DemoOffice
+from reglament.demo.filling.schedule import Action
+from reglament.demo.filling.sender import COMMISSION_PATH, INTAKE_PATH, ensure_commission_exists, sign_protocol
+from reglament.demo.filling.staff import Logins
+from shared.documents.sample_scan import make_scan_pdf
+from shared.identity.roles import Role
+from shared.procedure.act import RegulationEdition
+from shared.procedure.editions import load_all_editions
+
+
+@dataclass
+class CallSender:
+    """Each kind of action has a method of the same name. A call has at most one action a day.
+
+    The commands state no time, so they take effect at the time of the day's last action.
+    """
+
+    office: DemoOffice
+    logins: Logins
+    plan: ExamplePlan
+    _body: str = ""
+    _ids_by_day: dict[date, str] = field(default_factory=dict)
+    _sittings_by_day: dict[date, str] = field(default_factory=dict)
+
+    @property
+    def _edition(self) -> RegulationEdition:
+        return load_all_editions()[load_example_office().competition].edition
+
+    async def load_earlier_work(self) -> None:
+        """Find the commission, and the applications and sittings from before an interruption."""
+        self._body = await ensure_commission_exists(self.office, self.logins, self._edition.procedure)
+        head, to_date = await self._get_client(Role.HEAD), self._edition.provider_calendar.to_local_date
+        async for page in head.pages(f"{INTAKE_PATH}/applications", procedure=self._edition.code, limit=200):
+            self._ids_by_day |= {to_date(datetime.fromisoformat(r["received_at"])): r["id"] for r in page["items"]}
+        async for page in head.pages(f"{COMMISSION_PATH}/sittings", body=self._body, limit=200):
+            self._sittings_by_day |= {to_date(datetime.fromisoformat(r["starts_at"])): r["id"] for r in page["items"]}
+
+    async def _get_client(self, role: Role) -> Client:
+        return await self.logins.get_official(self.office.find_official(role))
+
+    async def _send(self, action: Action, client: Client, path: str, body: Any = None, **options: Any) -> str:
+        """Send a command and return the id in its answer. Repeating it changes nothing."""
+        key = f"filling-{action.step}-{action.at.date()}-{'-'.join(path.split('/')[-2:])}"
+        return str((await client.command(path, body, key=key, **options))["id"])
+
+    def _get_sitting_path(self, action: Action) -> str:
+        return f"{COMMISSION_PATH}/sittings/{self._sittings_by_day[self.plan.calls[action.step].days['score']]}"
+
+    def _list_applications(self, action: Action) -> list[str]:
+        return [self._ids_by_day[project.day] for project in self.plan.calls[action.step].projects]
+
+    async def announce(self, action: Action) -> None:
+        body = {"code": action.step, **(self.plan.calls[action.step].announced or {})}
+        await self._send(action, self.logins.operator, f"{INTAKE_PATH}/procedures/{self._edition.code}/calls", body)
+
+    async def enter(self, action: Action) -> None:
+        """Register the day's project, and admit it."""
+        project = next(p for p in self.plan.calls[action.step].projects if p.day == action.at.date())
+        clerk, entrant, documents = await self._get_client(Role.CHANCELLERY), self.plan.entrants[project], []
+        person = {"number": entrant.person.number, "name": entrant.person.name}
+        for document in self._edition.procedure.documents:
+            file = {"file": ("scan.pdf", make_scan_pdf(f"{project.day} {document.code}"), "application/pdf")}
+            scan = await clerk.command(f"{INTAKE_PATH}/documents", data={"number": person["number"]}, files=file)
+            documents.append({"code": document.code, "digest": scan["id"], "compared": True})
+        body = {
+            "procedure": self._edition.code,
+            "receipt": action.at.isoformat(),
+            "applicant": {"kind": "entrepreneur", **person, "phone": entrant.phone, "language": entrant.language},
+            "unit": entrant.unit,
+            "project": {"title": project.title, "amount": str(project.amount)},
+            "consent": True,
+            "documents": documents,
+        }
+        self._ids_by_day[project.day] = id_ = await self._send(action, clerk, f"{INTAKE_PATH}/applications", body)
+        await self._send(
+            action, await self._get_client(Role.EXECUTOR), f"{INTAKE_PATH}/applications/{id_}/admission", {}
+        )
+
+    async def convene(self, action: Action) -> None:
+        day = self.plan.calls[action.step].days["score"]
+        starts_at = datetime.combine(day, CALL_ACTION_TIME, action.at.tzinfo).isoformat()
+        body = {"body": self._body, "starts_at": starts_at, "place": self.office.sitting_place}
+        self._sittings_by_day[day] = await self._send(
+            action,
+            await self._get_client(Role.EXECUTOR),
+            f"{COMMISSION_PATH}/sittings",
+            body | {"agenda": self._list_applications(action)},
+        )
+
+    async def score(self, action: Action) -> None:
+        """Hold the roll call, and enter the members' points from their sheets."""
+        secretary, path = await self._get_client(Role.SECRETARY), self._get_sitting_path(action)
+        members = [await self.logins.get_account_id(handle) for handle in self.office.member_handles]
+        await self._send(action, secretary, f"{path}/roll-call", {"present": members})
+        scores = self._edition.procedure.scores
+        assert scores
+        rows = [
+            {"application": self._ids_by_day[p.day], "member": member, "points": split_points(total, scores.criteria)}
+            for p in self.plan.calls[action.step].projects
+            for member, total in zip(members, p.points, strict=False)
+        ]
+        await self._send(action, secretary, f"{path}/points", {"rows": rows})
+
+    async def rank(self, action: Action) -> None:
+        """Close the ranking, and draw up and sign its protocol."""
+        secretary, path = await self._get_client(Role.SECRETARY), self._get_sitting_path(action)
+        await self._send(action, secretary, f"{path}/ranking", {})
+        await self._send(action, secretary, f"{path}/protocol", {})
+        await sign_protocol(self.office, self.logins, f"{path}/protocol", {})
+
+    async def approve(self, action: Action) -> None:
+        """Approve the protocol, now that the losers could be heard, and tell everybody the result."""
+        chair, path = await self._get_client(Role.CHAIR), f"{self._get_sitting_path(action)}/protocol"
+        await self._send(action, chair, f"{path}/approval", {"digest": (await chair.get(path))["digest"]})
+        for application in self._list_applications(action):
+            path = f"/api/notification/v1/applications/{application}/notices"
+            await self._send(action, await self._get_client(Role.CHANCELLERY), path, {"channel": "paper"})
+
+    async def conclude(self, action: Action) -> None:
+        """Sign the winners' contracts."""
+        head, clerk = await self._get_client(Role.HEAD), await self._get_client(Role.CHANCELLERY)
+        for row in (await head.get(f"{self._get_sitting_path(action)}/ranking"))["rows"]:
+            if row["outcome"] == "granted":
+                path = f"{COMMISSION_PATH}/contracts/{row['application']}"
+                signed = {"digest": (await head.get(path))["digest"]}
+                file = {"scan": ("contract.pdf", make_scan_pdf(signed["digest"]), "application/pdf")}
+                await self._send(action, clerk, f"{path}/paper-signature", data=signed, files=file)
+                await self._send(action, head, f"{path}/signatures", {"party": "provider", **signed})

@@ -1,0 +1,182 @@
+"""Plan the small office that shows hearings, complaints and competitions, from `example_office.yaml`.
+
+The main office works in 2016, before the law had them. So this one works under the example act, in a year of its own.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from datetime import date, datetime, time, timedelta
+from functools import cache
+from itertools import accumulate
+from pathlib import Path
+from random import Random
+from typing import Any
+
+from pydantic import Field
+
+from reglament.demo.filling.cases import PlannedCase, Timeline
+from reglament.demo.filling.office import BilingualText, Course, DemoOffice, OfficeData
+from reglament.demo.filling.residents import Person, Resident, ResidentGenerator
+from reglament.demo.filling.schedule import PAY_LIST_TIME, Action, group_by_day, list_case_actions
+from shared.texts.bundled_yaml import load_bundled_yaml
+
+MAIN_CASES_PER_EXAMPLE_CASE = 12
+"""Keeps the example office's share of a filling's time below a tenth."""
+MIN_MAIN_CASES = 100
+"""A smaller filling leaves the example office empty, because its sittings alone would exceed that share."""
+FIRST_CASE_INDEX = 100_000
+"""Keeps the indexes apart from the main office's, because a filling has one list of abandoned cases."""
+CALL_ACTION_TIME = time(10, 0)
+
+
+class Dispute(OfficeData):
+    ground: str | None = None
+    outcomes: dict[str, str] = Field(default_factory=dict)
+    reasons: BilingualText = Field(default_factory=dict)
+    objection: BilingualText = Field(default_factory=dict)
+    answer: BilingualText = Field(default_factory=dict)
+    complaint: BilingualText = Field(default_factory=dict)
+    verdict: BilingualText = Field(default_factory=dict)
+
+
+class CaseDays(OfficeData):
+    """The day of a case's sitting, which implies the steps up to it, and the days of everything else."""
+
+    sitting: date | None = None
+    days: dict[str, date]
+
+
+class CaseStory(CaseDays):
+    """One application for assistance. `is_granted` is set if the head grants it despite the dispute's ground."""
+
+    what: str
+    applicant: str | None = None
+    dispute: str | None = None
+    is_granted: bool = False
+    successor: CaseDays | None = None
+
+
+class Project(OfficeData):
+    """One application in a call. `points` has the total of each member who scores it."""
+
+    day: date
+    title: str
+    amount: int
+    points: tuple[int, ...]
+
+
+class CallStory(OfficeData):
+    """One call of the competition. `announced` is the request that announces it, unless the act has it already."""
+
+    call: str
+    announced: dict[str, str] | None = None
+    days: dict[str, date]
+    projects: tuple[Project, ...]
+
+
+class ExampleOffice(OfficeData):
+    """The comments in `example_office.yaml` explain the fields."""
+
+    office: DemoOffice
+    competition: str
+    days_before_sitting: dict[str, int]
+    times: dict[str, time]
+    pay_lists: tuple[date, ...]
+    disputes: dict[str, Dispute]
+    stories: tuple[CaseStory | CallStory, ...]
+
+
+@cache
+def load_example_office() -> ExampleOffice:
+    main: dict[str, Any] = load_bundled_yaml(Path(__file__).with_name("office.yaml"))
+    example = load_bundled_yaml(Path(__file__).with_name("example_office.yaml"))
+    return ExampleOffice.model_validate(example | {"office": main | example["office"]})
+
+
+@dataclass
+class ExamplePlan:
+    """What the example office does. A successor has the `index` of the case that it replaces."""
+
+    cases: list[PlannedCase] = field(default_factory=list)
+    disputes: dict[int, Dispute] = field(default_factory=dict)
+    successors: dict[int, PlannedCase] = field(default_factory=dict)
+    calls: dict[str, CallStory] = field(default_factory=dict)
+    call_indexes: dict[str, int] = field(default_factory=dict)
+    entrants: dict[Project, Resident] = field(default_factory=dict)
+    schedule: list[list[Action]] = field(default_factory=list)
+
+
+def choose_stories(main_cases: int) -> list[CaseStory | CallStory]:
+    """Return the stories that go with a filling of this size."""
+    stories = load_example_office().stories if main_cases >= MIN_MAIN_CASES else ()
+    totals = accumulate(len(story.projects) if isinstance(story, CallStory) else 1 for story in stories)
+    return [s for s, total in zip(stories, totals, strict=True) if total * MAIN_CASES_PER_EXAMPLE_CASE <= main_cases]
+
+
+def plan_example_office(main_cases: int) -> ExamplePlan:
+    """Return the plan that goes with a filling of this size. It is the same every time."""
+    example, stories = load_example_office(), choose_stories(main_cases)
+    if not stories:
+        return ExamplePlan()
+    planner = _Planner(example, ResidentGenerator(example.office, Random(0)))  # noqa: S311 - demo data, not secrets
+    actions = [Action(planner.to_instant(day, PAY_LIST_TIME), "pay", "pay", ()) for day in example.pay_lists]
+    for index, story in enumerate(stories, FIRST_CASE_INDEX):
+        actions += planner.plan_call(index, story) if isinstance(story, CallStory) else planner.plan_case(index, story)
+    planner.plan.schedule = group_by_day(example.office, actions)
+    return planner.plan
+
+
+@dataclass
+class _Planner:
+    example: ExampleOffice
+    generator: ResidentGenerator
+    plan: ExamplePlan = field(default_factory=ExamplePlan)
+    _named_residents: dict[str, Resident] = field(default_factory=dict)
+
+    def to_instant(self, day: date, at: time) -> datetime:
+        return self.example.office.to_instant(self.example.office.working_days.index(day), at)
+
+    def plan_call(self, index: int, story: CallStory) -> Iterator[Action]:
+        """Yield the call's actions. They have no cases, and their `step` is the call's code."""
+        self.plan.calls[story.call], self.plan.call_indexes[story.call] = story, index
+        for project in story.projects:
+            self.plan.entrants[project] = self.generator.generate_resident(self._unit, "family")
+        for kind, day in (*(("enter", project.day) for project in story.projects), *story.days.items()):
+            yield Action(self.to_instant(day, CALL_ACTION_TIME), kind, story.call, ())
+
+    def plan_case(self, index: int, story: CaseStory) -> Iterator[Action]:
+        office, dispute = self.example.office, self.example.disputes[story.dispute] if story.dispute else Dispute()
+        need = next(need for need in office.needs if need.what == story.what)
+        if story.applicant and story.applicant not in self._named_residents:
+            person = Person(office.people[story.applicant].iin, office.people[story.applicant].name)
+            self._named_residents[story.applicant] = self.generator.generate_resident(
+                self._unit, need.household, person
+            )
+        resident = self._named_residents.get(story.applicant or "")
+        resident = resident or self.generator.generate_resident(self._unit, need.household)
+        ground = None if story.is_granted else dispute.ground
+        course = Course(outcomes=dispute.outcomes, ground=ground, reasons=dispute.reasons)
+        case = PlannedCase(index, self._build_timeline(index, course, story), resident, need)
+        self.plan.cases.append(case)
+        self.plan.disputes[index] = dispute
+        yield from list_case_actions(office, case)
+        for kind in story.days.keys() & self.example.times.keys():
+            yield Action(self.to_instant(story.days[kind], self.example.times[kind]), kind, kind, (case,))
+        if story.successor:
+            successor = PlannedCase(index, self._build_timeline(index, Course(), story.successor), resident, need)
+            self.plan.successors[index] = successor
+            yield from (action for action in list_case_actions(office, successor) if action.kind != "register")
+
+    @property
+    def _unit(self) -> str:
+        return next(iter(self.example.office.settlements))
+
+    def _build_timeline(self, index: int, course: Course, story: CaseDays) -> Timeline:
+        office = self.example.office
+        days = {code: office.working_days.index(day) for code, day in story.days.items() if code in office.steps}
+        if story.sitting:
+            sitting = office.working_days.index(story.sitting)
+            days = {code: sitting - before for code, before in self.example.days_before_sitting.items()} | days
+        first_day, opens = min(days.values()), office.counter_hours[0][0]
+        registered_at = office.to_instant(first_day, opens) + timedelta(minutes=9 * (index - FIRST_CASE_INDEX))
+        return Timeline(course, registered_at, first_day, days, None)
