@@ -39,7 +39,7 @@ def test_act_that_was_repealed_before_the_code_has_no_warning(until, expected):
     assert find_tight_actions("sozak-2015/hardship", until) == expected
 
 
-def test_bundled_real_acts_have_no_warning():
-    real_acts = [text for text in built_in_procedures().values() if text.act.repealed_by]
-    assert real_acts
-    assert [fault.message for text in real_acts for fault in find_time_limits_without_room_for_hearing(text)] == []
+def test_bundled_acts_have_no_warning():
+    texts = built_in_procedures().values()
+    assert any(text.act.example for text in texts)
+    assert [fault.message for text in texts for fault in find_time_limits_without_room_for_hearing(text)] == []

@@ -69,7 +69,7 @@ actions:
     paragraph: "§22"
     actor: site-commission
     title: {kk: "Отбасының тұрмысын тексеру", ru: "Обследование условий жизни семьи", en: "Examining the household"}
-    term: {working_days: 2}
+    term: {working_days: 1}
     from: {first: send}
     steps:
       - {code: household, kind: report, role: executor, office: site-commission, after: [send]}
@@ -77,7 +77,7 @@ actions:
     paragraph: "§22"
     actor: head
     title: {kk: "Тексеру актісін ауданға жіберу", ru: "Передача акта обследования в район", en: "Sending the report to the district"}
-    term: {working_days: 2}
+    term: {working_days: 1}
     from: {first: household}
     steps:
       - {code: akim, kind: pass-on, role: head, office: akim, after: [household], only: [register.akim]}
@@ -96,7 +96,7 @@ actions:
     paragraph: "§24"
     actor: commission
     title: {kk: "Арнайы комиссияның қорытындысы", ru: "Заключение специальной комиссии", en: "Conclusion of the special commission"}
-    term: {working_days: 2}
+    term: {working_days: 1}
     from: {first: income}
     steps:
       - {kind: convene, role: executor, after: [income]}
@@ -130,7 +130,7 @@ ends:
 withdrawal: {until: [determine], paragraph: "§3"}
 contradictions:
   - code: no-total
-    shows: ["no-total:total=19-working-days"]
+    shows: ["no-total:total=16-working-days"]
     about: {kk: "Бүкіл іске қанша уақыт беріледі", ru: "Сколько времени отведено на всё дело", en: "How long the whole case may take"}
     readings:
       - {value: eight-days, paragraph: "§25", says: {kk: "Шешімге дейін сегіз жұмыс күні; алдыңғы мерзімдер соның ішіне кіреді", ru: "Восемь рабочих дней до решения; предыдущие сроки входят в них", en: "Eight working days until the decision, which include the earlier time limits"}}

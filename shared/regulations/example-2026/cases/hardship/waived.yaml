@@ -26,11 +26,11 @@ expect:
   # 3 months from 6 March end on Saturday 6 June, so on Monday 8
   complaint: {complain_by: 2026-06-08, late: false}
   actions:
-    # 1 working day from Monday 2 March; 2 from the 2nd; 1 from the 3rd; 2 from the 3rd
+    # 1 working day each: two from Monday 2 March, and two from the 3rd
     - {code: send, started_at: "2026-03-02 10:00", due_at: "2026-03-03 18:30", completed_at: "2026-03-02 11:30"}
-    - {code: household, started_at: "2026-03-02 11:30", due_at: "2026-03-04 18:30", completed_at: "2026-03-03 12:00"}
+    - {code: household, started_at: "2026-03-02 11:30", due_at: "2026-03-03 18:30", completed_at: "2026-03-03 12:00"}
     - {code: income, started_at: "2026-03-03 12:00", due_at: "2026-03-04 18:30", completed_at: "2026-03-03 15:00"}
-    - {code: conclusion, started_at: "2026-03-03 15:00", due_at: "2026-03-05 18:30", completed_at: "2026-03-04 12:00"}
+    - {code: conclusion, started_at: "2026-03-03 15:00", due_at: "2026-03-04 18:30", completed_at: "2026-03-04 12:00"}
     # 8 from Monday 2: 3-6 (4); Monday 9 is a day off; 10-13 (8)
     - {code: decision, started_at: "2026-03-02 10:00", due_at: "2026-03-13 18:30", completed_at: "2026-03-06 10:05"}
     # 3 from Friday 6: 10, 11, 12
