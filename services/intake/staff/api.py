@@ -52,8 +52,7 @@ async def list_staff_positions(
 ) -> list[StaffPositionResponse]:
     work = await begin_unit_of_work_for_reading(request, caller)
     current = (published.edition for published, _ in await list_current_editions(work.store, work.now))
-    # An invented act needs no real staff. The demonstration that publishes it brings its own.
-    editions = [edition for edition in current if not (edition.act.example or edition.act.has_expired(work.now))]
+    editions = [edition for edition in current if not edition.act.has_expired(work.now)]
     required_posts, scope_titles = list_required_staff_positions(editions), build_provider_and_office_titles(editions)
     holder_counts = Counter(
         grant for account in await accounts.list_role_holders(work, *required_posts) for grant in account.grants
