@@ -15,6 +15,8 @@ from reglament.output import JsonOutputOption, print_result
 LEGAL_ACTS_API_PATH = "/api/intake/v1/acts"
 DATE_FORMATS = ["%Y-%m-%d", "%d.%m.%Y"]
 DEFAULT_TIME_ZONE = "Asia/Almaty"
+REGISTRATION_DAY_PROMPT = "Registered with the justice authorities on"
+REGISTRATION_NUMBER_PROMPT = "Registration number"
 NEXT_STEPS_MESSAGE = """Written in {folder}. Run `reglament lint {folder}` to see what you still need to review.
 Then publish it: on the page /acts as a ZIP archive, or with `reglament act publish {folder}`."""
 
@@ -57,6 +59,43 @@ def _prompted_text_option(prompt: str) -> Any:
     return _prompted_option(prompt, parser=NON_EMPTY_TEXT_PARSER, metavar="TEXT")
 
 
+def _prompt_for_registration_day(ctx: typer.Context, param: typer.CallbackParam, day: datetime | None) -> Any:
+    """Ask for a day that was not given. A script that gives the other dates is not asked: its act has no registration."""
+    if day or not (sys.stdin.isatty() or "since" not in ctx.params or ctx.params.get("registered_as")):
+        return day
+    return typer.prompt(
+        f"{REGISTRATION_DAY_PROMPT} (leave empty if the act needs no registration)",
+        default="",
+        show_default=False,
+        value_proc=lambda text: param.type.convert(text.strip(), param, ctx) if text.strip() else None,
+    )
+
+
+def _prompt_for_registration_number(ctx: typer.Context, number: str | None) -> Any:
+    if number or not ctx.params.get("registered"):
+        return number
+    return typer.prompt(REGISTRATION_NUMBER_PROMPT, value_proc=NON_EMPTY_TEXT_PARSER)
+
+
+RegistrationDayOption = Annotated[
+    datetime | None,
+    typer.Option(
+        help=f"{REGISTRATION_DAY_PROMPT}. Omit it if the act needs no registration.",
+        formats=DATE_FORMATS,
+        callback=_prompt_for_registration_day,
+    ),
+]
+RegistrationNumberOption = Annotated[
+    str | None,
+    typer.Option(
+        help=REGISTRATION_NUMBER_PROMPT,
+        parser=NON_EMPTY_TEXT_PARSER,
+        metavar="TEXT",
+        callback=_prompt_for_registration_number,
+    ),
+]
+
+
 @app.command("new")
 def create_legal_act(
     folder: Annotated[Path, typer.Argument(help="New folder. Its name is the act's code, such as abai-2027.")],
@@ -72,10 +111,9 @@ def create_legal_act(
     ],
     number: Annotated[str, _prompted_text_option("Number of the act")],
     adopted: Annotated[datetime, _prompted_option("Adopted on, such as 2027-01-10", formats=DATE_FORMATS)],
-    registered: Annotated[
-        datetime, _prompted_option("Registered with the justice authorities on", formats=DATE_FORMATS)
-    ],
-    registered_as: Annotated[str, _prompted_text_option("Registration number")],
+    *,
+    registered: RegistrationDayOption = None,
+    registered_as: RegistrationNumberOption = None,
     since: Annotated[datetime, _prompted_option("First day in force", formats=DATE_FORMATS)],
     zone: TimeZoneOption = None,
     also: ExtraProceduresToCopyOption = None,
@@ -90,7 +128,7 @@ def create_legal_act(
 
     if zone is None:
         zone = typer.prompt("Time zone", DEFAULT_TIME_ZONE) if sys.stdin.isatty() else DEFAULT_TIME_ZONE
-    days = {"adopted": adopted.date(), "registered": registered.date(), "since": since.date()}
+    days = {"adopted": adopted.date(), "registered": registered and registered.date(), "since": since.date()}
     name = {"kk": name_kk, "ru": name_ru, "en": name_en}
     more = {"zone": zone, "also": also or (), "units": "\n".join(unit or ())}
     create_legal_act_from_existing(

@@ -4,7 +4,9 @@ from pathlib import Path
 
 import pytest
 import yaml
+from typer.testing import CliRunner
 
+from reglament.cli import app
 from services.intake.act.units import parse_towns_and_villages
 from services.intake.lint.notes import COPIED_LINE_YAML_COMMENT
 from shared.procedure.display_names import get_display_names
@@ -93,6 +95,22 @@ def test_the_zone_is_asked_for_at_a_terminal(tmp_path: Path) -> None:
     command = [REGLAMENT_EXECUTABLE, "act", "new", tmp_path / "abai-2027", "--from", IDEAS, *options]
     run_in_terminal(command, {"Time zone": "Asia/Aqtobe"}, tmp_path / "home")
     assert load_editions_from_act_folder(tmp_path / "abai-2027")[0].edition.act.zone == "Asia/Aqtobe"
+
+
+@pytest.mark.parametrize(
+    ("omitted", "typed", "number"),
+    [
+        (("registered", "registered-as"), "", None),
+        (("registered", "registered-as", "since"), "\n2027-02-06\n", None),
+        (("registered", "registered-as", "since"), "soon\n17.01.2027\n7002\n2027-02-06\n", "7002"),
+    ],
+)
+def test_registration_is_optional(omitted: tuple[str, ...], typed: str, number: str | None, tmp_path: Path) -> None:
+    options = [f"--{name}={value}" for name, value in DEFAULT_OPTIONS.items() if name not in omitted]
+    result = CliRunner().invoke(app, ["act", "new", str(tmp_path / "abai-2027"), "--from", IDEAS, *options], typed)
+    assert result.exit_code == 0, result.output
+    registration = load_editions_from_act_folder(tmp_path / "abai-2027")[0].edition.act.registered
+    assert (registration and registration.number) == number
 
 
 def test_copy_has_no_announced_calls(tmp_path: Path) -> None:
