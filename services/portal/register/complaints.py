@@ -33,5 +33,7 @@ async def complaints_page(visit: PortalRequestContext) -> Response:
         found=found,
         tabs=FILTER_BY_TAB,
         chosen=chosen,
+        asked=shared,
+        choices=choices,
         describe=lambda say: describe_filters(say, shared, choices, with_tabs=False),
     )
