@@ -1,12 +1,12 @@
-"""The HTTP route that appoints a person to a commission or council. It also updates the upcoming sittings."""
+"""The HTTP routes that appoint a person to a commission or council. They also update the upcoming sittings."""
 
 from uuid import UUID
 
 from fastapi import APIRouter
 
 from services.commission.access import COMMISSION_API_PREFIX, OperatorCommandRequest
-from services.commission.body.commands import AppointToDecidingBody
-from services.commission.handlers import appoint_to_deciding_body
+from services.commission.body.commands import AppointMemberWithoutAccount, AppointToDecidingBody
+from services.commission.handlers import appoint_member_without_account, appoint_to_deciding_body
 from shared.web.command_execution import CommandAcceptedResponse
 
 router = APIRouter(prefix=COMMISSION_API_PREFIX, tags=["bodies"])
@@ -17,3 +17,11 @@ async def appoint_person_to_deciding_body(
     body: UUID, by: OperatorCommandRequest, command: AppointToDecidingBody
 ) -> CommandAcceptedResponse:
     return await by.execute(appoint_to_deciding_body, body, command)
+
+
+@router.post("/bodies/{body}/appointments-by-name", summary="Appoint a member who has no account")
+async def appoint_by_name(
+    body: UUID, by: OperatorCommandRequest, command: AppointMemberWithoutAccount
+) -> CommandAcceptedResponse:
+    """The response's `id` stands for the member wherever a member's account is expected."""
+    return await by.execute(appoint_member_without_account, body, command, by.document_issuer)

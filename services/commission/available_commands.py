@@ -102,7 +102,7 @@ async def offer_sitting_commands(
         docket = await query_commission_case_entries(work.store, sitting.items)
         titles = defaultdict(lambda: "–", {a: describe_agenda_entry(e.summary, language) for a, e in docket.items()})
         benefit_choices = await _load_benefit_choices(work, sitting, docket, language)
-        offers += offer_secretary_commands(sitting, items, names, titles, benefit_choices)
+        offers += offer_secretary_commands(sitting, items, names, titles, benefit_choices, body.without_account)
         offers += await offer_sum_proposals(work, sitting, items)
         offers += await offer_ranking_commands(work, sitting, selected_item, names, language)
         offers += offer_agenda_item_corrections(sitting, selected_item, names) if selected_item else ()

@@ -7,6 +7,7 @@ from uuid import UUID
 from services.commission import api
 from services.commission.body import api as bodies
 from services.commission.body.domain import DecidingBody, DecidingBodySeat
+from services.commission.body.refusals import MemberHasAccount, MemberNumberRequired
 from services.commission.body.titles import DecidingBodyTitles
 from shared.identity.roles import Role
 from shared.texts.texts import load_display_names
@@ -63,6 +64,8 @@ def offer_membership_commands(body: DecidingBody, today: date, sample_account: U
                 item=seat,
                 summary_values={"seat": load_display_names("seats")[seat]},
             )
+            if seat is not DecidingBodySeat.SECRETARY:
+                yield _offer_appointment_by_name(body, seat, today)
     for tenure in current_tenures:
         name = body.names.get(tenure.account)
         earliest = max(today, tenure.since).isoformat()
@@ -76,3 +79,16 @@ def offer_membership_commands(body: DecidingBody, today: date, sample_account: U
             item=f"{tenure.seat}.{tenure.account}",
             summary_values={"account": (name and name.text) or "–", "seat": load_display_names("seats")[tenure.seat]},
         )
+
+
+def _offer_appointment_by_name(body: DecidingBody, seat: DecidingBodySeat, today: date) -> CandidateCommand:
+    return CandidateCommand(
+        "appoint-by-name",
+        api.appoint_by_name,
+        {"body": body.body},
+        preset_fields={"seat": seat},
+        schema={"since": {"type": "string", "format": "date", "default": today.isoformat()}},
+        example_refusals=(MemberHasAccount, MemberNumberRequired),
+        item=seat,
+        summary_values={"seat": load_display_names("seats")[seat]},
+    )

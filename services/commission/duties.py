@@ -4,15 +4,17 @@ Each function first looks for a conflict in the events that are already loaded. 
 one, so an ordinary case costs no query.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from uuid import UUID
 
+from services.commission.body.access import load_deciding_body
 from shared.case.assignment import get_assigned_experts
 from shared.case.case import Case
 from shared.case.events import CaseEvent
+from shared.case.officials import load_official_numbers
 from shared.case.policies import Policy, load_policies
 from shared.case.refusals import CheckerMayNotDecide, DeciderMayNotPay
-from shared.contracts.commission import ApplicationDecided
+from shared.contracts.commission import ApplicationDecided, ApplicationScheduled, ProtocolApproved, ProtocolSigned
 from shared.contracts.expertise import ExpertiseCorrected, ReportCorrected
 from shared.contracts.intake import CorrectionsAsked, RegistrationCorrected
 from shared.contracts.payment_details import ApplicantDetailsGiven
@@ -40,14 +42,22 @@ HAS_VOTED_SQL = (
 )
 
 
-async def filter_barred_checkers(work: UnitOfWork, case: Case, accounts: Collection[UUID]) -> set[UUID]:
-    """Return those of the accounts that may not decide the case because they registered or checked it."""
+async def filter_barred_checkers(
+    work: UnitOfWork, case: Case, accounts: Collection[UUID], numbers: Mapping[UUID, str] | None = None
+) -> set[UUID]:
+    """Return those of the accounts that may not decide the case because they registered or checked it.
+
+    `numbers` are the IINs of the members without an account, who may be officials as well.
+    """
     authors = {
         event.author
         for event in case.events.values()
         if isinstance(event.body, CHECKING_EVENT_TYPES) or _get_step_kind(case, event) in CHECKING_STEP_KINDS
     }
     checkers = {account for account in accounts if account in authors or account in get_assigned_experts(case)}
+    if numbers:
+        known = await load_official_numbers(work, {*filter(None, authors), *get_assigned_experts(case)})
+        checkers |= {member for member, number in numbers.items() if number in known.values()}
     return checkers if checkers and await are_duties_separated(work, case.registered.provider) else set()
 
 
@@ -77,13 +87,29 @@ async def _has_decided(work: UnitOfWork, case: Case, account: UUID) -> bool:
     Only the sitting's own events say who voted. Every voter is asked to sign or approve the protocol, so they are read
     only for a signer.
     """
-    events = case.events.values()
-    if any(_get_step_kind(case, event) in DECIDING_STEP_KINDS and event.author == account for event in events):
+    events, ids = case.events.values(), {account} | await _find_seats_without_account(work, case, account)
+    if any(_get_step_kind(case, event) in DECIDING_STEP_KINDS and _get_decider(event) in ids for event in events):
         return True
     decided = case.get_latest_event(ApplicationDecided)
-    if decided is None or not any(event.step and event.step.part == str(account) for event in events):
-        return False
-    return bool(await work.store.pool.fetchval(HAS_VOTED_SQL, str(decided.sitting), case.subject, str(account)))
+    for signer in {event.step.part for event in events if event.step}.intersection(map(str, ids)):
+        if decided and await work.store.pool.fetchval(HAS_VOTED_SQL, str(decided.sitting), case.subject, signer):
+            return True
+    return False
+
+
+def _get_decider(event: CaseEvent) -> UUID | None:
+    """Return the event's author, unless the secretary only recorded another person's approval on paper."""
+    return (event.body.approver if isinstance(event.body, ProtocolApproved) else None) or event.author
+
+
+async def _find_seats_without_account(work: UnitOfWork, case: Case, account: UUID) -> set[UUID]:
+    """Return the ids under which this official was appointed by name to the body that signed on paper."""
+    scheduled, bodies = case.get_latest_event(ApplicationScheduled), (event.body for event in case.events.values())
+    if not (scheduled and any(isinstance(body, ProtocolSigned | ProtocolApproved) and body.scans for body in bodies)):
+        return set()
+    numbers = (await load_deciding_body(work, scheduled.body)).get_numbers_of_members_without_account()
+    own_number = (await load_official_numbers(work, [account])).get(account) if numbers else None
+    return {member for member, number in numbers.items() if number == own_number}
 
 
 def _get_step_kind(case: Case, event: CaseEvent) -> str | None:

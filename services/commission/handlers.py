@@ -1,16 +1,19 @@
-"""The handler that appoints a person to a commission or council. It also updates the upcoming sittings."""
+"""The handlers that appoint a person to a commission or council. They also update the upcoming sittings."""
 
 from uuid import UUID
 
 from services.commission.body.access import load_deciding_body
-from services.commission.body.commands import AppointToDecidingBody
+from services.commission.body.commands import AppointMemberWithoutAccount, AppointToDecidingBody
 from services.commission.body.domain import DecidingBody
+from services.commission.body.members_without_account import seat_member_without_account
 from services.commission.body.refusals import UnknownPerson
 from services.commission.duties import are_duties_separated
 from services.commission.sitting.domain import Sitting
+from services.commission.sitting.paper_protocol import require_paper_signatures_accepted
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER, load_official_name, load_official_numbers
 from shared.case.policies import SelfGrantForbidden
 from shared.contracts.personal import Personal
+from shared.documents.issuing import DocumentIssuer
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
 
@@ -36,6 +39,20 @@ async def appoint_to_deciding_body(
         await _invite_to_sitting(work, body, sitting, command.account)
     work.save_aggregate(body)
     return str(body.body)
+
+
+async def appoint_member_without_account(
+    work: UnitOfWork, acting: ActorContext, body_id: UUID, command: AppointMemberWithoutAccount, issuer: DocumentIssuer
+) -> str:
+    """Appoint a person by name, add them to the upcoming sittings, and return the member's id."""
+    body = await load_deciding_body(work, body_id)
+    acting.require_current_version(body)
+    require_paper_signatures_accepted(issuer)  # otherwise the member could never sign
+    member = await seat_member_without_account(work, acting, body, command)
+    for sitting in body.list_sittings_on_or_after(command.since):
+        await _invite_to_sitting(work, body, sitting, member)
+    work.save_aggregate(body)
+    return str(member)
 
 
 async def _require_no_self_appointment(

@@ -250,12 +250,18 @@ class ProtocolSigned(AnswersObjections):
 
 
 class ProtocolApproved(AnswersObjections):
-    """The chair approved the protocol (minutes) of the sitting. If the application was refused, `reasons` says why."""
+    """The chair approved the protocol (minutes) of the sitting. If the application was refused, `reasons` says why.
+
+    If the chair approved on paper, the secretary has recorded it. `approver` then names the chair, and `scans`
+    identifies the files that show the signature.
+    """
 
     sitting: UUID
     number: str
     digest: Digest
     reasons: Personal
+    approver: UUID | None = None
+    scans: tuple[Digest, ...] = ()
 
 
 class ContractDrawn(CaseFact):

@@ -125,6 +125,21 @@ commands:
         title: {kk: "Кімді", ru: "Кого", en: "Whom"}
         hint: {kk: "Тізімде осы рөлі бар адамдар. Адам жоқ болса, алдымен оған «Адамдар» бетінде рөл беріңіз", ru: "В списке те, у кого есть такая роль. Если человека нет, сначала дайте ему роль на странице «Люди»", en: "People who hold this role. If somebody is missing, first give them the role on the page “People”"}
       since: {title: {kk: "Бірінші күні", ru: "Первый день", en: "First day"}}
+  appoint-by-name:
+    title: {kk: "Есептік жазбасыз тағайындау", ru: "Назначить без учётной записи", en: "Appoint without an account"}
+    effect:
+      kk: Бұл адам жүйеге кірмейді және шақыру алмайды. Оның қатысуын, дауысын және қағаздағы қолын хатшы енгізеді.
+      ru: Этот человек не входит в систему и не получает приглашений. Его присутствие, голос и подпись на бумаге вносит секретарь.
+      en: This person does not log in and gets no invitations. The secretary records their attendance, vote and signature on paper.
+    fields:
+      seat: {title: {kk: "Лауазымы", ru: "Кем", en: "As"}}
+      name:
+        title: {kk: "Аты-жөні", ru: "Фамилия и имя", en: "Name"}
+        hint: {kk: "Хаттамада осылай жазылады", ru: "Так будет напечатано в протоколе", en: "As the protocol will print it"}
+      since: {title: {kk: "Бірінші күні", ru: "Первый день", en: "First day"}}
+      iin:
+        title: {kk: "ЖСН", ru: "ИИН", en: "IIN"}
+        hint: {kk: "ЖСН болса, жүйе оны өз ісін қараудан өзі шеттетеді. Болмаса, мұны хатшы қадағалайды", ru: "По ИИН система сама отведёт его от собственного дела. Без ИИН за этим следит секретарь", en: "With an IIN, the system recuses them from their own case. Without one, the secretary must see to that"}
   relieve:
     title: {kk: "Босату", ru: "Освободить", en: "Relieve"}
     effect:

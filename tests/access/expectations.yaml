@@ -278,6 +278,7 @@ commission:
   GET /bodies/{body}/commands: overseers
   POST /bodies: operator
   POST /bodies/{body}/appointments: operator
+  POST /bodies/{body}/appointments-by-name: operator
   POST /bodies/{body}/reliefs: operator
 
   GET /convocations: body*

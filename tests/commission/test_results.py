@@ -31,7 +31,7 @@ async def test_rows_share_the_budget_and_a_revote_frees_its_sum(region: Region) 
     assert await region.get_budget() == ("900000.00", "0.00", "4000000.00")
 
 
-async def test_signatures_on_paper_count_for_signers_but_never_for_the_approval(office: CommissionDriver) -> None:
+async def test_signatures_on_paper_mix_with_a_dissent_and_an_approval_in_the_system(office: CommissionDriver) -> None:
     application = await office.create_admitted_application()
     sitting = await office.convene_sitting(application)
     await office.begin_sitting(sitting)

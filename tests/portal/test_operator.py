@@ -67,7 +67,7 @@ def test_vacant_role_links_to_the_form_that_grants_it():
         {"role": "head", "role_name": "басшы", "provider": "town", "place": "Әкімдік", "people": 0},
         {"role": "executor", "role_name": "орындаушы", "provider": "town", "place": "Әкімдік", "people": 2},
     ]
-    assert find_roles_with_no_user(posts) == [("Әкімдік", {"басшы": '{"provider": "town", "role": "head"}'})]
+    assert find_roles_with_no_user(posts, []) == [("Әкімдік", {"басшы": '{"provider": "town", "role": "head"}'})]
 
 
 def test_body_is_incomplete_without_a_chair_a_secretary_or_members():

@@ -1,11 +1,13 @@
 """Request schemas of the operator's commands that manage commissions and councils."""
 
+from typing import Annotated, Literal
 from uuid import UUID
 
-from pydantic import Field
+from pydantic import AfterValidator, Field, WithJsonSchema
 
 from services.commission.body.domain import DecidingBodySeat
 from shared.contracts.schema_names import published_as
+from shared.identity.number import TWELVE_DIGITS_PATTERN, parse_iin
 from shared.procedure.format import Code
 from shared.web.commands import Command, InputDate
 from shared.web.printed_text import PrintedText
@@ -31,6 +33,18 @@ class AppointToDecidingBody(Command):
         description="The name to show beside the protocol; defaults to the name on the account",
         examples=["А. Сериков"],
     )
+
+
+class AppointMemberWithoutAccount(Command):
+    """Appoints a person who has no account. The secretary records their votes and their signature on paper."""
+
+    name: Annotated[PrintedText, Field(max_length=200)] = Field(examples=["А. Сериков"])
+    seat: Literal[DecidingBodySeat.MEMBER, DecidingBodySeat.CHAIR, DecidingBodySeat.DEPUTY]
+    since: InputDate = Field(description="First day in the seat", examples=["2019-11-01"])
+    iin: (
+        Annotated[str, AfterValidator(parse_iin), WithJsonSchema({"type": "string", "pattern": TWELVE_DIGITS_PATTERN})]
+        | None
+    ) = Field(None, description="With it, the member is recused from their own cases automatically")
 
 
 @published_as("Relieve")

@@ -101,6 +101,15 @@ class DecidingBody(Aggregate):
         since: date
         name: Personal | None
 
+    class MemberWithoutAccountAppointed(Aggregate.Event):
+        """`member` is an id that stands for the person in this body. `number` is their IIN, if it was given."""
+
+        member: UUID
+        seat: DecidingBodySeat
+        since: date
+        name: Personal
+        number: Personal | None
+
     class PersonRemovedFromSeat(Aggregate.Event):
         account: UUID
         seat: DecidingBodySeat
@@ -124,6 +133,7 @@ class DecidingBody(Aggregate):
         self.body, self.kind, self.provider = body, kind, provider
         self.tenures: list[CommissionMembershipPeriod] = []
         self.names: dict[UUID, Personal] = {}
+        self.without_account: dict[UUID, Personal | None] = {}  # each such member's IIN
         self.sittings: dict[UUID, SittingCalendarEntry] = {}
 
     # -- rules
@@ -134,14 +144,25 @@ class DecidingBody(Aggregate):
         There is only one chair, one deputy and one secretary at a time. Raises CommissionSeatAlreadyTaken, or
         PersonAlreadyAppointed if the account holds the position from a different day.
         """
+        if self._check_is_new_appointment(account, seat, since):
+            self._record_person_appointed(account, seat, since, name)
+
+    def appoint_without_account(
+        self, member: UUID, seat: DecidingBodySeat, since: date, name: Personal, number: Personal | None
+    ) -> None:
+        """Appoint a person who has no account. Raises as `appoint_to_seat` does."""
+        if self._check_is_new_appointment(member, seat, since):
+            self._record_member_without_account_appointed(member, seat, since, name, number)
+
+    def _check_is_new_appointment(self, account: UUID, seat: DecidingBodySeat, since: date) -> bool:
         tenures = [t for t in self.tenures if t.seat == seat and t.is_seat_held_on_or_after(since)]
         if own_tenure := next((t for t in tenures if t.account == account), None):
             if own_tenure.since != since:
                 raise PersonAlreadyAppointed(since=own_tenure.since)
-            return
+            return False
         if seat is not DecidingBodySeat.MEMBER and tenures:
             raise CommissionSeatAlreadyTaken
-        self._record_person_appointed(account, seat, since, name)
+        return True
 
     def remove_from_seat(self, account: UUID, seat: DecidingBodySeat, until: date) -> None:
         """Remove a person from a position in the commission or council. `until` is their first day without it.
@@ -195,7 +216,19 @@ class DecidingBody(Aggregate):
         """Return whether the account is the secretary of this commission or council on that day."""
         return self.get_membership_on_day(day).secretary == account
 
+    def get_numbers_of_members_without_account(self) -> dict[UUID, str]:
+        """Return the IINs that were given, by member."""
+        return {member: number.text for member, number in self.without_account.items() if number and number.text}
+
     # -- state
+
+    @event(MemberWithoutAccountAppointed)
+    def _record_member_without_account_appointed(
+        self, member: UUID, seat: DecidingBodySeat, since: date, name: Personal, number: Personal | None
+    ) -> None:
+        self.tenures.append(CommissionMembershipPeriod(account=member, seat=seat, since=since))
+        self.names[member] = name
+        self.without_account[member] = number or self.without_account.get(member)
 
     @event(PersonAppointed)
     def _record_person_appointed(
@@ -220,6 +253,7 @@ class DecidingBody(Aggregate):
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "body.formed": DecidingBody.DecidingBodyFormed,
     "body.appointed": DecidingBody.PersonAppointed,
+    "body.appointed-without-account": DecidingBody.MemberWithoutAccountAppointed,
     "body.relieved": DecidingBody.PersonRemovedFromSeat,
     "body.sitting-fixed": DecidingBody.SittingDateSet,
 }

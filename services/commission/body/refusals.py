@@ -43,3 +43,16 @@ class BodyTooSmall(Refused):
 
     status = 422
     param_names = ("members", "minimum")
+
+
+class MemberHasAccount(Refused):
+    """A person with this IIN or name already has a seat in the body, with their account."""
+
+    field = "/name"
+
+
+class MemberNumberRequired(Refused):
+    """The policy `separate-duties` needs the IIN of a member without an account, to recognise them as an official."""
+
+    status = 422
+    field = "/iin"

@@ -20,6 +20,7 @@ class MembershipPeriodResponse(BaseModel):
     seat: DecidingBodySeat
     since: date
     until: date | None = Field(description="First day without the seat")
+    has_account: bool = Field(description="If false, `account` is an id that stands for the person in this body only")
 
 
 @published_as("BodyShown")
@@ -46,7 +47,12 @@ def build_deciding_body_response(
         provider=body.provider,
         title=titles.title if titles else None,
         provider_title=titles.provider_title if titles else None,
-        seats=[MembershipPeriodResponse(name=names.get(t.account), **t.model_dump()) for t in body.tenures],
+        seats=[
+            MembershipPeriodResponse(
+                name=names.get(t.account), has_account=t.account not in body.without_account, **t.model_dump()
+            )
+            for t in body.tenures
+        ],
         today=body.get_membership_on_day(today),
         version=body.version,
     )

@@ -9,7 +9,10 @@ from shared.kernel.store.security_log import SecurityEntryKind
 def record_seat_security_entry(event: DomainEvent, body: DecidingBody, work: UnitOfWork) -> None:
     """Queue the security log entry for a deciding body's domain event, if the event needs one."""
     match event:
-        case DecidingBody.PersonAppointed(account=account, seat=seat, since=day):
+        case (
+            DecidingBody.PersonAppointed(account=account, seat=seat, since=day)
+            | DecidingBody.MemberWithoutAccountAppointed(member=account, seat=seat, since=day)
+        ):
             kind = SecurityEntryKind.SEAT_GRANTED
         case DecidingBody.PersonRemovedFromSeat(account=account, seat=seat, until=day):
             kind = SecurityEntryKind.SEAT_REVOKED

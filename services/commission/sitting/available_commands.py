@@ -1,6 +1,7 @@
 """The commands that are available during a sitting and on its protocol, with their choices."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
+from typing import Any
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
@@ -59,6 +60,7 @@ def offer_secretary_commands(
     names: NamesById,
     titles: NamesById,
     benefit_choices: Mapping[UUID, Mapping[str, str]],
+    without_account: Container[UUID],
 ) -> Iterator[CandidateCommand]:
     """Yield the commands for the secretary of a commission or council.
 
@@ -87,25 +89,39 @@ def offer_secretary_commands(
         yield CandidateCommand(
             "draw-protocol", protocol_api.draft_sitting_protocol, path_params, step_kind="draw-protocol"
         )
-    elif unanswered := {str(m): names[m] for m in sitting.protocol.pending_signers}:
-        yield _offer_paper_signatures(sitting, unanswered)
+    else:
+        yield _offer_paper_signatures(sitting, names, without_account)
+    if sitting.protocol and (unanswered := {str(m): names[m] for m in sitting.protocol.pending_signers}):
         yield CandidateCommand(
             "record-not-signed", protocol_api.record_missing_signature, path_params, choices={"member": unanswered}
         )
     yield _offer_roll_call_correction(sitting, members, titles)
 
 
-def _offer_paper_signatures(sitting: Sitting, unanswered: Mapping[str, str]) -> CandidateCommand:
-    """Return the command that records the signatures on paper. By default they are those of the members present."""
+def _offer_paper_signatures(sitting: Sitting, names: NamesById, without_account: Container[UUID]) -> CandidateCommand:
+    """Return the command that records the signatures on paper. By default they are those of the members present.
+
+    If only the approval is missing and the chair can give it in the system, it is not the secretary's step.
+    """
+    protocol = sitting.drafted_protocol
+    unanswered = {str(member): names[member] for member in protocol.pending_signers}
     present = [str(member) for member in sitting.roll_call.present if str(member) in unanswered]
+    presets: dict[str, Any] = {"digest": protocol.digest} | ({} if protocol.approver else {"approved": False})
+    schema: dict[str, Any] = dict(PAPER_SIGNATURE_SCHEMA)
+    if unanswered:
+        schema["members"] = {"type": "array", "minItems": 1, "default": present}
+    else:
+        presets |= {"members": [], "dissenting": [], "approved": True}
+    approval_step = "approve-protocol" if protocol.approver in without_account else None
     return CandidateCommand(
-        "record-paper-signatures",
+        "record-paper-signatures" if unanswered else "record-paper-approval",
         protocol_api.record_paper_signatures,
         {"sitting": sitting.sitting},
-        {"digest": sitting.drafted_protocol.digest},
-        choices={"members": unanswered},
-        step_kind="sign-protocol",
-        schema={"members": {"type": "array", "minItems": 1, "default": present}, **PAPER_SIGNATURE_SCHEMA},
+        presets,
+        choices={"members": unanswered, "dissenting": unanswered} if unanswered else {},
+        step_kind="sign-protocol" if unanswered else approval_step,
+        schema=schema,
+        summary_values={"approver": names[protocol.approver]} if protocol.approver else {},
     )
 
 

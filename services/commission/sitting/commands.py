@@ -170,10 +170,12 @@ class SignProtocol(BackdatableCommand):
 
 
 class RecordPaperSignatures(BackdatableCommand):
-    """Records that these signers have signed the printed protocol."""
+    """Records that these signers have signed the printed protocol, and whether it was approved on paper."""
 
     digest: Sha256HexDigest
-    members: MemberIds
+    members: tuple[UUID, ...] = ()
+    dissenting: tuple[UUID, ...] = ()
+    approved: bool = False
 
 
 @published_as("RecordNotSigned")

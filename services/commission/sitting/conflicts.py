@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from uuid import UUID
 
+from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBodyMembership
 from services.commission.body.size import require_minimum_size
 from services.commission.duties import filter_barred_checkers
@@ -15,7 +16,8 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.refusals import NobodyMayPreside, SecretaryIsParty
 from services.commission.sitting.state import ProtocolExclusions
 from shared.case.case import Case
-from shared.case.parties import filter_parties
+from shared.case.parties import filter_parties, get_party_numbers
+from shared.case.representation import list_representatives
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.texts.languages import Language
 from shared.texts.texts import load_display_names
@@ -31,19 +33,31 @@ class CaseConflicts:
 
 
 async def find_conflicts(
-    work: UnitOfWork, composition: DecidingBodyMembership, cases: Iterable[Case]
+    work: UnitOfWork, sitting: Sitting, cases: Iterable[Case], composition: DecidingBodyMembership | None = None
 ) -> list[CaseConflicts]:
-    """Return the conflicts of those cases that have any."""
+    """Return the conflicts of those cases that have any. `composition` defaults to that of the roll call.
+
+    A member without an account is recognised by their IIN, if one was given.
+    """
+    composition = composition or sitting.roll_call.composition
+    all_numbers = (await load_deciding_body(work, sitting.body)).get_numbers_of_members_without_account()
+    numbers = {member: number for member, number in all_numbers.items() if member in composition.members}
     participants = {*composition.members, *filter(None, [composition.secretary])}
     conflicts = [
         CaseConflicts(
             case,
-            await filter_parties(work, case, participants),
-            await filter_barred_checkers(work, case, composition.members),
+            await filter_parties(work, case, participants) | _filter_parties_by_number(case, numbers),
+            await filter_barred_checkers(work, case, composition.members, numbers),
         )
         for case in cases
     ]
     return [conflict for conflict in conflicts if conflict.parties or conflict.checkers]
+
+
+def _filter_parties_by_number(case: Case, numbers: dict[UUID, str]) -> set[UUID]:
+    people = (case.registered.applicant, *filter(None, list_representatives(case)))
+    party_numbers = get_party_numbers(case) | {person.number.text for person in people}
+    return {member for member, number in numbers.items() if number in party_numbers}
 
 
 def get_protocol_exclusions(conflicts: list[CaseConflicts]) -> ProtocolExclusions:
@@ -61,7 +75,7 @@ async def check_body_may_hear_cases(
     """
     if cases:
         await require_minimum_size(work, cases[0].registered.provider, composition, (c.procedure for c in cases))
-    conflicts = await find_conflicts(work, composition, cases)
+    conflicts = await find_conflicts(work, sitting, cases, composition)
     _require_sitting_can_finish(sitting, composition, conflicts)
     return conflicts
 

@@ -143,6 +143,7 @@ def build_protocol_part_document(sitting: Sitting, body: DecidingBody, case: Cas
         "applicant": build_applicant_template_values(case),
         "protocol": protocol and protocol.number,
         "is_final": bool(protocol and protocol.is_final),
+        "entered_by": [_get_member_name(body, secretary) for secretary in _list_recording_secretaries(protocol)],
         "is_advice": not has_body_last_word(case),
         "title": to_bilingual_text(case.procedure.deciding_body.title),
         "place": sitting.place,
@@ -154,6 +155,11 @@ def build_protocol_part_document(sitting: Sitting, body: DecidingBody, case: Cas
         **_describe_decision(item),
     }
     return PdfDocument("protocol-part", case.edition, sitting.to_local_date(roll.at), values, specimen)
+
+
+def _list_recording_secretaries(protocol: SittingProtocol | None) -> list[UUID]:
+    answers = protocol.answers_with_approval.values() if protocol else ()
+    return list(dict.fromkeys(answer.entered_by for answer in answers if answer.entered_by))
 
 
 def _describe_proposed_benefit(case: Case, proposed_benefit: Proposed | None, index: Decimal | None) -> dict[str, str]:
@@ -178,9 +184,7 @@ def _build_signature_blocks(
 
     The approval comes last.
     """
-    answers = dict(draft.answers)
-    if draft.approver and draft.approved_at:
-        answers[draft.approver] = ProtocolSignatureOrRefusal(True, draft.approved_at)
+    answers = draft.answers_with_approval
     seated = [_describe_participant(sitting, body, account) for account in answers]
     return [
         build_signature_line_values(
@@ -192,6 +196,7 @@ def _build_signature_blocks(
             answer.dissent.text if answer.dissent else None,
             account,
         )
+        | ({"entered_by": _get_member_name(body, answer.entered_by)} if answer.entered_by else {})
         for (account, answer), signer in zip(answers.items(), seated, strict=True)
     ]
 

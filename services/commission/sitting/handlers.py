@@ -8,6 +8,7 @@ from services.commission.access import SITTING_PARTICIPANT_ROLES
 from services.commission.award.budget import account_for_grants
 from services.commission.body.access import load_deciding_body
 from services.commission.body.domain import DecidingBody
+from services.commission.body.members_without_account import build_texts_about_members
 from services.commission.contract.handlers import draft_contracts_if_granted
 from services.commission.duties import require_may_decide
 from services.commission.sitting import documents
@@ -27,7 +28,6 @@ from services.commission.sitting.commands import (
     ProposeBenefit,
     RecordAgendaItemDiscussion,
     RecordMemberDidNotSign,
-    RecordPaperSignatures,
     RecordSittingAttendance,
     SignProtocol,
     VoteOnAgendaItem,
@@ -44,13 +44,11 @@ from services.commission.sitting.domain import Sitting
 from services.commission.sitting.hearing import require_applicants_heard
 from services.commission.sitting.proposal import apply_proposal
 from services.commission.sitting.protocol_text import build_protocol_text
-from services.commission.sitting.refusals import NotAProtocolSigner, PaperSignaturesNotAccepted
 from shared.case.loading import load_case
 from shared.case.parties import require_caller_not_party
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS, answer_withdrawal_requests
 from shared.contracts.personal import Personal, derive_provider_encryption_key_id
 from shared.documents.issuing import DocumentIssuer
-from shared.documents.scans import check_and_hash_scans
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.web.commands import ActorContext
@@ -96,8 +94,10 @@ async def record_member_recusal(
         )
     else:
         sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
-    await work.load_person_keys([member])
-    sitting.recuse_member(application, member, Personal(person=member, text=command.reason))
+    reasons = await build_texts_about_members(
+        work, await load_deciding_body(work, sitting.body), {member: command.reason}
+    )
+    sitting.recuse_member(application, member, reasons[member])
     work.save_aggregate(sitting)
     return str(sitting_id)
 
@@ -111,7 +111,7 @@ async def record_agenda_item_discussion(
     sitting.discuss_agenda_item(
         application, note, at, get_latest_expert_conclusion_digest(await load_case(work, application))
     )
-    await _check_cases_and_save(work, sitting, "sit", at, [application])
+    await check_cases_and_save(work, sitting, "sit", at, [application])
     return str(sitting_id)
 
 
@@ -151,7 +151,7 @@ async def close_vote(
     sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, [application])
     reasons = sitting.as_personal_data(application, command.reasons)
     case = await load_case(work, application)
-    conflicts = await find_conflicts(work, sitting.roll_call.composition, [case])
+    conflicts = await find_conflicts(work, sitting, [case])
     recuse_barred_members(sitting, conflicts, acting.caller.language)  # a conflict can arise after the roll call
     latest_conclusion = get_latest_expert_conclusion_digest(case)
     sitting.close_vote(application, reasons, at, command.silent, latest_conclusion, command.conclusion, command.ground)
@@ -173,11 +173,11 @@ async def draft_protocol(
         cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
         for case in cases:  # before the documents are stored, where a dry run ends
             await require_caller_not_party(work, acting.identity, case)
-        excluded = get_protocol_exclusions(await find_conflicts(work, sitting.roll_call.composition, cases))
+        excluded = get_protocol_exclusions(await find_conflicts(work, sitting, cases))
         protocol = sitting.prepare_protocol(protocol.number, excluded)
         files = await documents.store_protocol_documents(work, issuer, sitting, protocol, body)
         sitting.draft_protocol(protocol.number, files, at, excluded)
-    await _check_cases_and_save(work, sitting, "draw-protocol", at)
+    await check_cases_and_save(work, sitting, "draw-protocol", at)
     return str(sitting_id)
 
 
@@ -190,37 +190,8 @@ async def sign_protocol(
     dissent = Personal(person=acting.account, text=command.dissent) if command.dissent else None
     sitting.sign_protocol(acting.account, command.digest, at, dissent)
     await _record_digital_signature(work, issuer, sitting, command.signature, command.dissent)
-    await _check_cases_and_save(work, sitting, "sign-protocol", at)
-    await _draft_contracts(work, issuer, sitting, at)
-    return str(sitting_id)
-
-
-async def record_paper_signatures(
-    work: UnitOfWork,
-    acting: ActorContext,
-    sitting_id: UUID,
-    command: RecordPaperSignatures,
-    files: list[bytes],
-    issuer: DocumentIssuer,
-) -> str:
-    """Record the signatures on the printed protocol, and store its scan with the provider's key as their proof."""
-    at = command.resolve_action_time(work)
-    sitting, body = await load_sitting_as_secretary(work, sitting_id, acting, only=())
-    if issuer.pen.notary.trust.signatures == "eds":
-        raise PaperSignaturesNotAccepted
-    cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
-    barred = get_protocol_exclusions(await find_conflicts(work, sitting.roll_call.composition, cases)).from_signing
-    if barred.intersection(command.members):  # a signer can become a party after the protocol is drafted
-        raise NotAProtocolSigner
-    files_by_digest = await check_and_hash_scans(files, "/scan")
-    for member in command.members:
-        sitting.sign_protocol(member, command.digest, at, scans=tuple(files_by_digest))
-    office = derive_provider_encryption_key_id(body.provider)
-    await work.load_person_keys([office])
-    for file in files_by_digest.values() if sitting.pending_events else ():
-        work.add_document(office, file)
-    await _check_cases_and_save(work, sitting, "sign-protocol", at)
-    await _draft_contracts(work, issuer, sitting, at)
+    await check_cases_and_save(work, sitting, "sign-protocol", at)
+    await draft_contracts_if_final(work, issuer, sitting, at)
     return str(sitting_id)
 
 
@@ -228,11 +199,11 @@ async def record_member_did_not_sign(
     work: UnitOfWork, acting: ActorContext, sitting_id: UUID, command: RecordMemberDidNotSign, issuer: DocumentIssuer
 ) -> str:
     at = command.resolve_action_time(work)
-    sitting, _ = await load_sitting_as_secretary(work, sitting_id, acting, only=())
-    await work.load_person_keys([command.member])
-    sitting.record_member_did_not_sign(command.member, Personal(person=command.member, text=command.reason), at)
-    await _check_cases_and_save(work, sitting, "sign-protocol", at)
-    await _draft_contracts(work, issuer, sitting, at)
+    sitting, body = await load_sitting_as_secretary(work, sitting_id, acting, only=())
+    reasons = await build_texts_about_members(work, body, {command.member: command.reason})
+    sitting.record_member_did_not_sign(command.member, reasons[command.member], at)
+    await check_cases_and_save(work, sitting, "sign-protocol", at)
+    await draft_contracts_if_final(work, issuer, sitting, at)
     return str(sitting_id)
 
 
@@ -251,8 +222,8 @@ async def approve_protocol(
     for case in await load_cases(work, [item.application for item in sitting.active_agenda_items]):
         await require_may_decide(work, case, acting.account)
     await _record_digital_signature(work, issuer, sitting, command.signature)
-    await _check_cases_and_save(work, sitting, "approve-protocol", at)
-    await _draft_contracts(work, issuer, sitting, at)
+    await check_cases_and_save(work, sitting, "approve-protocol", at)
+    await draft_contracts_if_final(work, issuer, sitting, at)
     return str(sitting_id)
 
 
@@ -271,14 +242,14 @@ async def _record_digital_signature(
         )
 
 
-async def _draft_contracts(work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, at: datetime) -> None:
+async def draft_contracts_if_final(work: UnitOfWork, issuer: DocumentIssuer, sitting: Sitting, at: datetime) -> None:
     """Draft the contracts of the granted applications, if the protocol is final."""
     if (protocol := sitting.drafted_protocol).is_final:
         cases = await load_cases(work, [i.application for i in sitting.active_agenda_items if not i.is_sent_back])
         await draft_contracts_if_granted(work, issuer, cases, protocol.number, protocol.digest, at)
 
 
-async def _check_cases_and_save(
+async def check_cases_and_save(
     work: UnitOfWork, sitting: Sitting, kind: str, at: datetime, applications: Collection[UUID] | None = None
 ) -> None:
     """Save the sitting's new events after checking the cases concerned (by default, all on the agenda).

@@ -252,7 +252,7 @@ def _to_application_integration_events(
             )
         case ProtocolSigning.ProtocolSigned() | ProtocolSigning.MemberDidNotSignProtocol():
             yield _build_protocol_signed_event(event, sitting, case)
-        case ProtocolSigning.ProtocolApproved(at=at) if item.reasons:
+        case ProtocolSigning.ProtocolApproved(by=approver, at=at, scans=scans) if item.reasons:
             protocol = sitting.drafted_protocol
             step = build_new_or_repeated_step_completion(
                 case, "approve-protocol", outcome=outcome, at=at, pins=[protocol.digest]
@@ -264,6 +264,8 @@ def _to_application_integration_events(
                 number=protocol.number,
                 digest=protocol.digest,
                 reasons=item.reasons,
+                approver=approver if scans else None,
+                scans=scans,
                 answers=list_objection_answers(sitting, item, case),
             )
 

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
+from services.commission.body.access import load_deciding_body
+from services.commission.body.members_without_account import build_texts_about_members
 from services.commission.sitting.access import load_sitting_as_secretary, require_proposal_for_grants
 from services.commission.sitting.commands import AgendaItemResult, RecordSittingResults
 from services.commission.sitting.conclusions import get_latest_expert_conclusion_digest
@@ -25,7 +27,6 @@ from services.commission.sitting.refusals import (
 from services.commission.sitting.voting import MemberVoteChoice
 from shared.case.case import Case
 from shared.case.loading import load_case
-from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.refusal import Refused, raise_combined_request_errors
@@ -146,14 +147,15 @@ class _ResultRecorder:
             )
 
     async def _record_recusals(self, row: AgendaItemResult, case: Case) -> None:
-        conflicts = await find_conflicts(self.work, self.sitting.roll_call.composition, [case])
+        conflicts = await find_conflicts(self.work, self.sitting, [case])
         recuse_barred_members(self.sitting, conflicts, self.language)
         standard = self._get_standard_text("recusal")
         reasons = row.recused if isinstance(row.recused, Mapping) else dict.fromkeys(row.recused, standard)
-        await self.work.load_person_keys(reasons)
+        body = await load_deciding_body(self.work, self.sitting.body)
+        texts = await build_texts_about_members(self.work, body, dict(reasons))
         with _default_error_field("/recused"):
-            for member, reason in reasons.items():
-                self.sitting.recuse_member(row.application, member, Personal(person=member, text=reason))
+            for member, reason in texts.items():
+                self.sitting.recuse_member(row.application, member, reason)
 
     async def _record_proposal(self, row: AgendaItemResult, case: Case) -> None:
         """Set the row's proposal. What the row leaves out stays as it was proposed earlier."""

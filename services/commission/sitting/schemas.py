@@ -130,6 +130,7 @@ class ProtocolSignerStatusResponse(BaseModel):
     dissent: PersonalText
     reason: PersonalText
     scans: list[str] = Field(description="For a signature on paper, the digests of the scan's files")
+    entered_by: PersonalText = Field(description="For a signature on paper, the name of the secretary who recorded it")
 
 
 @published_as("SittingShown")
@@ -161,6 +162,8 @@ class SittingResponse(BaseModel):
     names: dict[UUID, PersonalText] = Field(description="The names for the account ids in this response")
     items: list[AgendaItemResponse]
     signers: list[ProtocolSignerStatusResponse] = Field(description="Empty until the protocol is drafted")
+    approval: ProtocolSignerStatusResponse | None = Field(description="Set if a drafted protocol needs an approval")
+    without_account: list[UUID] = Field(description="The members who have no account, and so get no invitation")
     abstention: bool = Field(description="Whether the members may abstain")
     call: str | None = Field(description="Set if the sitting ranks this call by points instead of voting")
     version: int
@@ -182,6 +185,7 @@ class SittingProtocolResponse(BaseModel):
     signers: list[ProtocolSignerStatusResponse]
     approver: UUID | None
     approved: bool
+    approval: ProtocolSignerStatusResponse | None = Field(description="The approver's signature, if one is needed")
     version: int
 
 
@@ -245,6 +249,10 @@ def build_sitting_response(
             _build_protocol_signer_status_response(sitting, body, member)
             for member in (sitting.protocol.signers if sitting.protocol else ())
         ],
+        approval=_build_approval_response(sitting, body),
+        without_account=[
+            m for m in (roll.composition if roll else sitting.composition).members if m in body.without_account
+        ],
         abstention=sitting.terms.rules.abstention,
         call=sitting.terms.competition.call if sitting.terms.competition else None,
         version=sitting.version,
@@ -289,6 +297,7 @@ def build_protocol_response(sitting: Sitting, body: DecidingBody) -> SittingProt
         signers=[_build_protocol_signer_status_response(sitting, body, member) for member in protocol.signers],
         approver=protocol.approver,
         approved=protocol.is_approved,
+        approval=_build_approval_response(sitting, body),
         version=sitting.version,
     )
 
@@ -382,10 +391,15 @@ def _describe_proposal(item: AgendaItem, summary: dict[str, Any], language: Lang
     return describe_benefit_proposal(definition["title"], definition["unit"], item.proposed.count)[language]
 
 
+def _build_approval_response(sitting: Sitting, body: DecidingBody) -> ProtocolSignerStatusResponse | None:
+    approver = sitting.protocol.approver if sitting.protocol else None
+    return _build_protocol_signer_status_response(sitting, body, approver) if approver else None
+
+
 def _build_protocol_signer_status_response(
     sitting: Sitting, body: DecidingBody, member: UUID
 ) -> ProtocolSignerStatusResponse:
-    answer = sitting.drafted_protocol.answers.get(member)
+    answer = sitting.drafted_protocol.answers_with_approval.get(member)
     return ProtocolSignerStatusResponse(
         member=member,
         name=_get_personal_text(body.names.get(member)),
@@ -393,6 +407,7 @@ def _build_protocol_signer_status_response(
         dissent=_get_personal_text(answer.dissent) if answer else None,
         reason=_get_personal_text(answer.reason) if answer else None,
         scans=list(answer.scans) if answer else [],
+        entered_by=_get_personal_text(body.names.get(answer.entered_by)) if answer and answer.entered_by else None,
     )
 
 

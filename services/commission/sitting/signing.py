@@ -66,6 +66,7 @@ class ProtocolSigning(SittingMeeting):
         dissent: Personal | None
         at: datetime
         scans: tuple[str, ...] = ()
+        entered_by: UUID | None = None
 
     class MemberDidNotSignProtocol(Aggregate.Event):
         member: UUID
@@ -75,6 +76,8 @@ class ProtocolSigning(SittingMeeting):
     class ProtocolApproved(Aggregate.Event):
         by: UUID
         at: datetime
+        scans: tuple[str, ...] = ()
+        entered_by: UUID | None = None
 
     # -- rules
 
@@ -107,7 +110,13 @@ class ProtocolSigning(SittingMeeting):
             )
 
     def sign_protocol(
-        self, member: UUID, digest: str, at: datetime, dissent: Personal | None = None, scans: tuple[str, ...] = ()
+        self,
+        member: UUID,
+        digest: str,
+        at: datetime,
+        dissent: Personal | None = None,
+        scans: tuple[str, ...] = (),
+        entered_by: UUID | None = None,
     ) -> None:
         """Record a member's signature of the text with this digest, optionally with a dissenting opinion.
 
@@ -117,11 +126,11 @@ class ProtocolSigning(SittingMeeting):
         protocol = self._get_protocol_for_signer(member)
         self._require_current_protocol_digest(digest)
         answer = protocol.answers.get(member)
-        if answer and answer.signed and not (answer.scans and dissent):
+        if answer and answer.signed and not (answer.scans and dissent and not (scans and answer.dissent)):
             return
         if protocol.is_approved:
             raise ProtocolAlreadyApproved
-        self._record_protocol_signed(member, digest, dissent, at, scans)
+        self._record_protocol_signed(member, digest, dissent, at, scans, entered_by)
 
     def record_member_did_not_sign(self, member: UUID, reason: Personal, at: datetime) -> None:
         """Record, with a reason, that a member refuses or is unable to sign the protocol."""
@@ -132,9 +141,11 @@ class ProtocolSigning(SittingMeeting):
         if answer is None:
             self._record_protocol_not_signed(member, reason, at)
 
-    def approve_protocol(self, by: UUID, digest: str, at: datetime) -> None:
+    def approve_protocol(
+        self, by: UUID, digest: str, at: datetime, scans: tuple[str, ...] = (), entered_by: UUID | None = None
+    ) -> None:
         """Approve the protocol as the presiding member, once every signer has signed or been recorded as not
-        signing.
+        signing. An approval on paper has `scans`, and is `entered_by` the secretary.
         """
         protocol = self.drafted_protocol
         if by != protocol.approver:
@@ -143,7 +154,7 @@ class ProtocolSigning(SittingMeeting):
         if protocol.pending_signers:
             raise SignaturesMissing(missing=len(protocol.pending_signers))
         if not protocol.is_approved:
-            self._record_protocol_approved(by, at)
+            self._record_protocol_approved(by, at, scans, entered_by)
 
     # -- reading
 
@@ -224,14 +235,22 @@ class ProtocolSigning(SittingMeeting):
 
     @event(ProtocolSigned)
     def _record_protocol_signed(
-        self, member: UUID, digest: str, dissent: Personal | None, at: datetime, scans: tuple[str, ...]
+        self,
+        member: UUID,
+        digest: str,
+        dissent: Personal | None,
+        at: datetime,
+        scans: tuple[str, ...],
+        entered_by: UUID | None,
     ) -> None:
-        self.drafted_protocol.answers[member] = ProtocolSignatureOrRefusal(True, at, dissent, scans=scans)
+        self.drafted_protocol.answers[member] = ProtocolSignatureOrRefusal(True, at, dissent, None, scans, entered_by)
 
     @event(MemberDidNotSignProtocol)
     def _record_protocol_not_signed(self, member: UUID, reason: Personal, at: datetime) -> None:
         self.drafted_protocol.answers[member] = ProtocolSignatureOrRefusal(False, at, reason=reason)
 
     @event(ProtocolApproved)
-    def _record_protocol_approved(self, by: UUID, at: datetime) -> None:
-        self.drafted_protocol.approved_at = at
+    def _record_protocol_approved(
+        self, by: UUID, at: datetime, scans: tuple[str, ...], entered_by: UUID | None
+    ) -> None:
+        self.drafted_protocol.approval = ProtocolSignatureOrRefusal(True, at, scans=scans, entered_by=entered_by)

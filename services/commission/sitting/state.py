@@ -132,7 +132,8 @@ class AgendaItem:
 @dataclass(frozen=True, slots=True)
 class ProtocolSignatureOrRefusal:
     """A signer's answer to a protocol: a signature with an optional dissenting opinion, or the reason for not
-    signing. `scans` are the digests of the files that show a signature on paper.
+    signing. `scans` are the digests of the files that show a signature on paper, and `entered_by` is the secretary
+    who recorded it.
     """
 
     signed: bool
@@ -140,6 +141,7 @@ class ProtocolSignatureOrRefusal:
     dissent: Personal | None = None
     reason: Personal | None = None
     scans: tuple[str, ...] = ()
+    entered_by: UUID | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,11 +170,16 @@ class SittingProtocol:
     form: int = 1
     files: Mapping[str, str] = field(default_factory=dict)
     answers: dict[UUID, ProtocolSignatureOrRefusal] = field(default_factory=dict)
-    approved_at: datetime | None = None
+    approval: ProtocolSignatureOrRefusal | None = None
 
     @property
     def is_approved(self) -> bool:
-        return self.approved_at is not None
+        return self.approval is not None
+
+    @property
+    def answers_with_approval(self) -> dict[UUID, ProtocolSignatureOrRefusal]:
+        """The signers' answers in the order in which they were recorded, and then the approval."""
+        return self.answers | ({self.approver: self.approval} if self.approver and self.approval else {})
 
     @property
     def pending_signers(self) -> list[UUID]:

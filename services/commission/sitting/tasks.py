@@ -1,6 +1,6 @@
 """Works out each participant's pending tasks at a sitting."""
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
@@ -27,8 +27,13 @@ class SittingTask:
     at: datetime | None = None
 
 
-def iter_pending_tasks(sitting: Sitting, account: UUID, is_secretary: bool) -> Iterator[SittingTask]:
-    """Yield the tasks that this account has at the sitting now."""
+def iter_pending_tasks(
+    sitting: Sitting, account: UUID, is_secretary: bool, without_account: Container[UUID] = ()
+) -> Iterator[SittingTask]:
+    """Yield the tasks that this account has at the sitting now.
+
+    The secretary has the task of recording the signatures of the members `without_account`.
+    """
     applications, own_part = tuple(item.application for item in sitting.active_agenda_items), str(account)
     if not applications:
         return
@@ -53,6 +58,10 @@ def iter_pending_tasks(sitting: Sitting, account: UUID, is_secretary: bool) -> I
         yield SittingTask("sign-protocol", Role.MEMBER, applications, own_part, "sign-protocol")
     elif sitting.protocol.awaits_approval and account == sitting.protocol.approver:
         yield SittingTask("approve-protocol", Role.CHAIR, applications, command="approve-protocol")
+    elif is_secretary and any(signer in without_account for signer in sitting.protocol.pending_signers):
+        yield SittingTask("sign-protocol", Role.SECRETARY, applications, command="record-paper-signatures")
+    elif is_secretary and sitting.protocol.awaits_approval and sitting.protocol.approver in without_account:
+        yield SittingTask("approve-protocol", Role.SECRETARY, applications, command="record-paper-approval")
 
 
 def _get_secretary_task(sitting: Sitting) -> SittingTask:

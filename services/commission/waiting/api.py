@@ -63,10 +63,9 @@ async def list_my_tasks(
     ]
     for sitting, entries in await _load_open_sittings(work, caller):
         day = sitting.to_local_date(work.now)
-        secretary = caller.has_role(Role.SECRETARY) and (await load_deciding_body(work, sitting.body)).is_secretary(
-            caller.account, day
-        )
-        for task in iter_pending_tasks(sitting, caller.account, secretary):
+        body = await load_deciding_body(work, sitting.body) if caller.has_role(Role.SECRETARY) else None
+        is_secretary = body is not None and body.is_secretary(caller.account, day)
+        for task in iter_pending_tasks(sitting, caller.account, is_secretary, body.without_account if body else ()):
             if task_entries := [e for e in entries if e.application in task.applications]:
                 tasks.append(build_task_response(task, task_entries, work.now, language, sitting))
     return Page(items=sorted(tasks, key=lambda w: (w.due is None, w.due)))

@@ -10,6 +10,8 @@ from starlette.responses import Response
 from services.portal.api_client import INTAKE_API_PATH, ApiError
 from services.portal.forms import encode_form_value
 from services.portal.logs.security_log import fetch_account_labels
+from services.portal.operator.bodies import COMMISSIONS_AND_COUNCILS_API_PATH
+from services.portal.operator.outages import none_if_service_down
 from services.portal.visit import PortalRequestContext
 
 ACCOUNTS_PATH = f"{INTAKE_API_PATH}/accounts"
@@ -40,26 +42,33 @@ async def user_accounts_page(visit: PortalRequestContext) -> Response:
 async def _render_user_accounts_page(
     visit: PortalRequestContext, accounts: dict[str, Any], search_text: str, problem: ApiError | None = None
 ) -> Response:
-    posts, commands = await asyncio.gather(
-        visit.api.get(f"{INTAKE_API_PATH}/posts"), visit.api.get(f"{ACCOUNTS_PATH}/commands")
+    posts, commands, bodies = await asyncio.gather(
+        visit.api.get(f"{INTAKE_API_PATH}/posts"),
+        visit.api.get(f"{ACCOUNTS_PATH}/commands"),
+        none_if_service_down(visit.api.get(COMMISSIONS_AND_COUNCILS_API_PATH)),
     )
     status, details = (problem.status, visit.describe_error(problem)) if problem else (200, None)
     values = {
         "found": accounts,
         "who": search_text,
-        "vacant": find_roles_with_no_user(posts),
+        "vacant": find_roles_with_no_user(posts, bodies or []),
         "commands": commands,
         "problem": details,
     }
     return visit.render_page("operator/people.html", status, **values)
 
 
-def find_roles_with_no_user(posts: list[dict[str, Any]]) -> list[tuple[str, dict[str, str]]]:
+def find_roles_with_no_user(
+    posts: list[dict[str, Any]], bodies: list[dict[str, Any]]
+) -> list[tuple[str, dict[str, str]]]:
     """Return the vacant roles, grouped by workplace.
 
-    Each role's name maps to the form value with which the operator can grant that role to someone.
+    Each role's name maps to the form value with which the operator can grant that role to someone. A role is not
+    vacant if a member without an account holds its seat in one of the `bodies`.
     """
-    empty = [post for post in posts if not post["people"]]
+    seats = ((body["provider"], seat) for body in bodies for seat in body["seats"])
+    filled = {(provider, seat["seat"]) for provider, seat in seats if not (seat["has_account"] or seat["until"])}
+    empty = [post for post in posts if not post["people"] and (post["provider"], post["role"]) not in filled]
     return [
         (place, {p["role_name"]: _encode_role_grant_for_form(p) for p in place_posts})
         for place, place_posts in groupby(empty, itemgetter("place"))

@@ -109,6 +109,15 @@ item-by-item-how:
   en: Then take the items one by one. First record what you have entered in the table.
 protocol-signed-by: {kk: "Хаттамаға қол қойғандар: {0} / {1}", ru: "Протокол подписали {0} из {1}", en: "{0} of {1} have signed the protocol"}
 will-not-sign: {kk: "қол қоймайды", ru: "подписи не будет", en: "will not sign"}
+with-dissent: {kk: "ерекше пікірмен", ru: "с особым мнением", en: "with a dissenting opinion"}
+protocol-approver-is: {kk: "Бекітетін: {0}", ru: "Утверждает: {0}", en: "To be approved by {0}"}
+protocol-approved-by: {kk: "Бекіткен: {0}", ru: "Утвердил(а): {0}", en: "Approved by {0}"}
+approved-on-paper-by: {kk: "Қағазда бекіткен: {0}", ru: "Утвердил(а) на бумаге: {0}", en: "Approved on paper by {0}"}
+on-paper-entered-by: {kk: "Қағазда қол қойғандар: {0}. Жүйеге енгізген: {1}", ru: "На бумаге подписали: {0}. В систему внёс(ла): {1}", en: "Signed on paper: {0}. Entered by {1}"}
+invite-yourself:
+  kk: "Есептік жазбасы жоқ мүшелерге жүйе шақыру жібермейді. Оларды өзіңіз шақырыңыз:"
+  ru: "Членам без учётной записи система приглашений не отправляет. Пригласите их сами:"
+  en: "Members without an account get no invitation from the system. Invite them yourself:"
 signatures-scan: {kk: "Қол қойылған хаттаманың сканы", ru: "Скан подписанного протокола", en: "Scan of the signed protocol"}
 look-again: {kk: "Мына шешімдерді қайта қарап шығыңыз", ru: "Посмотрите на эти решения ещё раз", en: "Look at these decisions again"}
 granted-against-report:

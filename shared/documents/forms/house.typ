@@ -64,6 +64,7 @@
       let role = post(if type(s.role) == str { seats.at(s.role) } else { s.role })
       let proof = s.at("proof", default: none)
       let how = [#pair(ways.at(s.way))
+        #if "entered_by" in s [#linebreak() Енгізген · #ru[Внёс(ла)]: #s.entered_by]
         #if proof != none { text(size: 7pt, fill: faint)[#linebreak() #proof.holder #linebreak()
           #if proof.at("organisation", default: "") != "" [#proof.organisation #linebreak()] № #proof.certificate #linebreak() #proof.issuer] }
         #if s.at("dissent", default: none) != none { quoted(s.dissent) }]

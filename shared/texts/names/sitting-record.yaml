@@ -4,3 +4,4 @@ unanimous: {kk: Іс материалдарының негізінде біра�
 recusal: {kk: отырыста мәлімделді, ru: заявлен на заседании, en: declared at the sitting}
 nothing-proposed: {kk: ұсынылмады, ru: не предлагалась, en: none was proposed}
 in-tenge: {kk: "{what} ({sum} теңге)", ru: "{what} ({sum} тенге)", en: "{what} ({sum} tenge)"}
+dissent: {kk: Ерекше пікірі хаттаманың сканына қоса берілген., ru: Особое мнение приложено к скану протокола., en: "The dissenting opinion is attached to the protocol's scan."}

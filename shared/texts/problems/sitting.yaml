@@ -32,3 +32,33 @@ paper-signatures-not-accepted:
     kk: Комиссияның әр мүшесі жүйеге кіріп, өз кілтімен қол қоюы керек.
     ru: Каждому члену комиссии нужно войти в систему и подписать его своим ключом.
     en: Each member must log in and sign with their own key.
+no-paper-signature-named:
+  title: {kk: Кім қол қойғаны көрсетілмеген, ru: "Не указано, кто подписал", en: No signer is named}
+  fix: {kk: Қол қойғандарды немесе хаттаманың бекітілгенін белгілеңіз., ru: Отметьте подписавших или утверждение протокола., en: Name the signers or tick the approval.}
+protocol-needs-no-approval:
+  title: {kk: Бұл хаттама бекітілмейді, ru: Этот протокол не утверждают, en: This protocol needs no approval}
+  fix: {kk: Төрағаны қол қойғандардың қатарында белгілеңіз., ru: Отметьте председателя среди подписавших., en: Name the chair among the signers.}
+approver-is-barred:
+  title:
+    kk: Төрағалық етуші бұл хаттаманы бекіте алмайды
+    ru: Председательствующий не может утвердить этот протокол
+    en: The presiding member may not approve this protocol
+  fix:
+    kk: Ол істердің біріне тарап немесе оны тексерген. Сол мәселе бойынша қайта дауыс беріп, хаттаманы қайта ресімдеңіз.
+    ru: Он участник одного из дел или проверял его. Переголосуйте по этому вопросу и оформите протокол заново.
+    en: They are a party to one of the cases, or have checked it. Vote on that item again, and draw up the protocol anew.
+member-has-account:
+  title:
+    kk: Бұл адам құрамға өз есептік жазбасымен енгізілген
+    ru: Этот человек уже в составе со своей учётной записью
+    en: This person already has a seat, with their account
+  fix:
+    kk: Оны есептік жазбасымен тағайындаңыз. Егер бұл аттас басқа адам болса, оның ЖСН-ін көрсетіңіз.
+    ru: Назначьте его по учётной записи. Если это тёзка, укажите его ИИН.
+    en: Appoint them by their account. If this is a namesake, give the IIN.
+member-number-required:
+  title: {kk: ЖСН көрсетіңіз, ru: Укажите ИИН, en: Give the IIN}
+  fix:
+    kk: Міндеттерді бөлу ережесі қосылған. Істі тексерген адам ол бойынша дауыс бермеуі үшін ЖСН керек.
+    ru: Включено разделение обязанностей. ИИН нужен, чтобы тот, кто проверял дело, не голосовал по нему.
+    en: This office separates duties. The IIN is needed so that nobody votes on a case that they have checked.

@@ -119,7 +119,7 @@ async def close_ranking(
     if not items:
         raise NoAgendaItemDecided
     cases = [contest.entries[item.application].case for item in items if not item.standing]
-    recuse_barred_members(sitting, await find_conflicts(work, sitting.roll_call.composition, cases), language)
+    recuse_barred_members(sitting, await find_conflicts(work, sitting, cases), language)
     raise_combined_request_errors(find_obstacles_to_closing(contest, sitting, at, command.silent))
     note = get_display_name_for_code("sitting-record", "note", "ru" if language == "ru" else "kk")
     for case in cases:

@@ -1,0 +1,83 @@
+"""Records a protocol that was signed and approved on paper, with its scan."""
+
+from uuid import UUID
+
+from services.commission.body.domain import DecidingBody
+from services.commission.body.members_without_account import build_texts_about_members
+from services.commission.sitting.access import load_cases, load_sitting_as_secretary
+from services.commission.sitting.commands import RecordPaperSignatures
+from services.commission.sitting.conflicts import find_conflicts, get_protocol_exclusions
+from services.commission.sitting.domain import Sitting
+from services.commission.sitting.handlers import check_cases_and_save, draft_contracts_if_final
+from services.commission.sitting.refusals import (
+    ApproverIsBarred,
+    NoPaperSignatureNamed,
+    NotAProtocolSigner,
+    PaperSignaturesNotAccepted,
+    ProtocolNeedsNoApproval,
+)
+from shared.contracts.personal import derive_provider_encryption_key_id
+from shared.documents.issuing import DocumentIssuer
+from shared.documents.scans import check_and_hash_scans
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.texts.texts import get_display_name_for_code
+from shared.web.commands import ActorContext
+
+
+def require_paper_signatures_accepted(issuer: DocumentIssuer) -> None:
+    """Raise PaperSignaturesNotAccepted if the operator requires an electronic signature of every official."""
+    if issuer.pen.notary.trust.signatures == "eds":
+        raise PaperSignaturesNotAccepted
+
+
+async def record_paper_signatures(
+    work: UnitOfWork,
+    acting: ActorContext,
+    sitting_id: UUID,
+    command: RecordPaperSignatures,
+    files: list[bytes],
+    issuer: DocumentIssuer,
+) -> str:
+    """Record the signatures and the approval on the printed protocol, all or none.
+
+    The scan is their proof. It names every application of the sitting, so it is stored with the provider's key.
+    """
+    at = command.resolve_action_time(work)
+    sitting, body = await load_sitting_as_secretary(work, sitting_id, acting, only=())
+    require_paper_signatures_accepted(issuer)
+    signers = list(dict.fromkeys((*command.members, *command.dissenting)))
+    await _require_may_sign(work, sitting, signers, command.approved)
+    files_by_digest = await check_and_hash_scans(files, "/scan")
+    scans, note = tuple(files_by_digest), get_display_name_for_code("sitting-record", "dissent", acting.caller.language)
+    dissents = await build_texts_about_members(work, body, dict.fromkeys(command.dissenting, note))
+    for member in signers:
+        sitting.sign_protocol(member, command.digest, at, dissents.get(member), scans, acting.account)
+    if command.approved and (approver := sitting.drafted_protocol.approver):
+        sitting.approve_protocol(approver, command.digest, at, scans, acting.account)
+    if sitting.pending_events:
+        await _store_scan(work, body, list(files_by_digest.values()))
+    await check_cases_and_save(work, sitting, "sign-protocol" if signers else "approve-protocol", at)
+    await draft_contracts_if_final(work, issuer, sitting, at)
+    return str(sitting_id)
+
+
+async def _require_may_sign(work: UnitOfWork, sitting: Sitting, signers: list[UUID], is_approved: bool) -> None:
+    """Check the conflicts of interest again, because one can arise after the protocol is drafted."""
+    approver = sitting.drafted_protocol.approver
+    if not (signers or is_approved):
+        raise NoPaperSignatureNamed
+    if is_approved and approver is None:
+        raise ProtocolNeedsNoApproval
+    cases = await load_cases(work, [item.application for item in sitting.active_agenda_items])
+    excluded = get_protocol_exclusions(await find_conflicts(work, sitting, cases))
+    if excluded.from_signing.intersection(signers):
+        raise NotAProtocolSigner
+    if is_approved and approver in excluded.from_approving:
+        raise ApproverIsBarred
+
+
+async def _store_scan(work: UnitOfWork, body: DecidingBody, files: list[bytes]) -> None:
+    office = derive_provider_encryption_key_id(body.provider)
+    await work.load_person_keys([office])
+    for file in files:
+        work.add_document(office, file)
