@@ -111,7 +111,9 @@ class TestSecretaryCommands:
             *corrections,
         }
         digest = await office.draft_and_sign_protocol(sitting)
-        assert await get_unblocked_command_names(office, FARIDA, f"/applications/{application}") == corrections
+        assert await get_unblocked_command_names(office, FARIDA, f"/applications/{application}") == corrections | {
+            "record-paper-approval"
+        }
         await office.post_ok(ASEL, f"/sittings/{sitting}/protocol/approval", digest=digest)
         assert await get_unblocked_command_names(office, FARIDA, f"/applications/{application}") == set()
 

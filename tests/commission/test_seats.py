@@ -42,7 +42,10 @@ async def test_single_seat_is_offered_only_when_it_is_vacant(
     office: CommissionDriver, seat_commands: dict[str, dict[str, Any]]
 ) -> None:
     """The chair, deputy and secretary are already appointed. Another member can always be added."""
-    assert {name for name in seat_commands if name.startswith("appoint")} == {"appoint member"}
+    assert {name for name in seat_commands if name.startswith("appoint")} == {
+        "appoint member",
+        "appoint-by-name member",
+    }
     await office.post_ok(OPERATOR, f"/bodies/{office.body}/reliefs", account=ASEL, seat="chair", until="2019-11-20")
     again = await office.get_json(OPERATOR, f"/bodies/{office.body}/commands")
     assert [c["item"] for c in again if c["name"] == "appoint"] == ["chair", "member"]
