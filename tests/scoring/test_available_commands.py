@@ -134,7 +134,7 @@ class TestOrganisationForm:
         ]
         norms = ["audits-areas", "audits-cars", "audits-telephones-furniture"]
         objects = ["objects-inventory", "objects-passporting", "objects-revaluation"]
-        assert list(form) == ["net-result", "net-result-before", *norms, *objects]
+        assert list(form) == ["closed-or-sold", "net-result", "net-result-before", *norms, *objects]
 
     async def test_organisation_form_accepts_the_import_tables_formats(self, scoring: ScoringHarness) -> None:
         await scoring.send_ok(

@@ -236,7 +236,7 @@ class TestEvaluationLint:
         assert all(f["declared"] for f in evaluation["findings"])
         by_reading = {c["code"]: c["in_use"] for c in evaluation["by_reading"]}
         assert by_reading["some-and-fewer"] == "compared"
-        assert by_reading["count-of-last-year"] == "as-reported-now"
+        assert by_reading["count-of-last-year"] == "with-departed"
         assert by_reading["no-organisation"] == "not-enough-data"
 
     def test_lint_without_arguments_includes_the_evaluation_act(self) -> None:

@@ -35,6 +35,14 @@ not-answered: {kk: "Жауап әлі берілмеген", ru: "Ответа �
 that-lack: {kk: "Мәліметі толық емес", ru: "Не хватает сведений", en: "With missing facts"}
 that-cost: {kk: "Балды төмендететін", ru: "Снижают балл", en: "Lowering the score"}
 costs-points: {kk: "балды төмендетеді, жолдар: {0}", ru: "снижает балл, строки: {0}", en: "lowers the score in rows: {0}"}
+not-state-controlled:
+  kk: Ұйымды мемлекет бақыламайды, сондықтан ол парақтың бірде-бір жолында есепке алынбайды (Қағидалардың 5-тармағы).
+  ru: Организацию не контролирует государство, поэтому она не учитывается ни в одной строке листа (пункт 5 Правил).
+  en: The state does not control this company, so it counts in no row of the sheet (Rules §5).
+counts-last-year-only:
+  kk: Ұйым есепті жылы жабылған немесе сатылған. Оның тек өткен жылғы нәтижесі есепке алынады.
+  ru: Организация закрыта или продана в отчётном году. Учитывается только её результат за прошлый год.
+  en: The organisation was closed or sold in the reporting year. Only its result of the year before counts.
 left-out: {kk: "Есептен шығарылған: {0}", ru: "Исключена: {0}", en: "Excluded: {0}"}
 no-organisations: {kk: "Мұндай ұйым жоқ.", ru: "Таких организаций нет.", en: "No organisations found."}
 set-aside: {kk: "Есепке алынбайды", ru: "Не учитывается", en: "Not counted"}

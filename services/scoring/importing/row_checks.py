@@ -6,9 +6,10 @@ fact.
 
 from typing import NamedTuple
 
-from services.scoring.organisation.refusals import WrongOrganisationKind
+from services.scoring.organisation.refusals import ScopeNotInEdition, WrongOrganisationKind
 from services.scoring.refusals import NotYourOrganisation
 from services.scoring.sheet.facts import OrganisationWithReportedData
+from services.scoring.sheet.scope import excludes_organisation
 from services.scoring.table import refusals
 from shared.tables.rows import TableRowReader
 
@@ -16,11 +17,13 @@ from shared.tables.rows import TableRowReader
 class AllowedOrganisations(NamedTuple):
     """The organisations that a file import may contain.
 
-    They must be of this `kind`. If `bins` is not None, their business id (BIN) must be in it.
+    They must be of this `kind`. If `bins` is not None, their business id (BIN) must be in it. Unless the evaluation
+    `has_scope`, no fact may take an organisation out of the count.
     """
 
     kind: str
     bins: tuple[str, ...] | None = None
+    has_scope: bool = True
 
     def check_row(self, organisation: OrganisationWithReportedData, row: TableRowReader) -> None:
         """Add an error to the row if its organisation is not allowed."""
@@ -28,6 +31,8 @@ class AllowedOrganisations(NamedTuple):
             row.add_error("bin", NotYourOrganisation(organisation=organisation.bin))
         if organisation.kind != self.kind:
             row.add_error("kind", WrongOrganisationKind(organisation=organisation.bin, kind=self.kind))
+        if not self.has_scope and any(map(excludes_organisation, organisation.facts)):
+            row.add_error("bin", ScopeNotInEdition(organisation=organisation.bin))
 
 
 class _SeenOrganisation(NamedTuple):

@@ -82,9 +82,8 @@ class ReportedDataFileUpload:
         self, evaluation: Evaluation, file: Path, file_digest: str, tracker: ProgressTracker
     ) -> FileImportResponse:
         rows = file.with_name("rows")
-        validation = partial(
-            validate_import_file, file, evaluation.period, rows, allowed=self._get_allowed_organisations(evaluation)
-        )
+        allowed = await self._load_allowed_organisations(evaluation)
+        validation = partial(validate_import_file, file, evaluation.period, rows, allowed=allowed)
         checked = await validate_table_in_subprocess(validation, tracker.report_validation_progress)
         if checked.problems:
             raise TableHasInvalidRows(checked)
@@ -92,8 +91,10 @@ class ReportedDataFileUpload:
         new = await self._import_batches(file_digest, checked, rows, tracker)
         return await self._complete_import(file_digest, checked, new)
 
-    def _get_allowed_organisations(self, evaluation: Evaluation) -> AllowedOrganisations:
-        return AllowedOrganisations(evaluation.kind, get_reportable_organisations(self.acting.caller, evaluation.body))
+    async def _load_allowed_organisations(self, evaluation: Evaluation) -> AllowedOrganisations:
+        bins = get_reportable_organisations(self.acting.caller, evaluation.body)
+        has_scope = await handlers.has_scope(await self.node.begin_unit_of_work(self.actor), evaluation)
+        return AllowedOrganisations(evaluation.kind, bins, has_scope)
 
     async def _import_batches(
         self, file: str, checked: TableValidationResult, rows: Path, tracker: ProgressTracker

@@ -58,3 +58,10 @@ class OrganisationFormHasInvalidValues(Refused, code="wrong-cells"):
 
     status = 422
     field = "/cells"
+
+
+class ScopeNotInEdition(Refused):
+    """The evaluation was opened under an edition of the scale in which every reported organisation counts."""
+
+    status = 422
+    param_names = ("organisation",)

@@ -17,7 +17,7 @@ class RequiredReportedFact(NamedTuple):
     """A fact that must be reported about each organisation.
 
     `rows` lists the evaluation sheet rows that are scored from this fact. The list is empty for a fact about last year,
-    because such a fact is only compared with this year's.
+    because such a fact is only compared with this year's, and for a fact that decides whether the organisation counts.
     """
 
     columns: ReportedFactColumns
@@ -38,7 +38,11 @@ def list_facts_required_for_scoring(
     matching = (
         (key, fact_columns) for key, fact_columns in get_columns_by_reported_fact_key(period).items() if key in rows
     )
-    return {
+    scope = {
+        key: RequiredReportedFact(get_columns_by_reported_fact_key(period)[key], question.whom, ())
+        for key, question in scale.get_scope_questions(edition.get_sheet_part(part).kind).items()
+    }
+    return scope | {
         key: RequiredReportedFact(fact_columns, scale.facts[fact_columns.fact].whom, rows[key])
         for key, fact_columns in matching
     }

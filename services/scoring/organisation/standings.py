@@ -14,6 +14,7 @@ CHAR_BY_CRITERION_RESULT: dict[CriterionResult | None, str] = {
     "against": "-",
     "apart": "o",
     "missing": "?",
+    "outside": "x",
     None: ".",
 }
 CRITERION_RESULT_BY_CHAR: dict[str, CriterionResult | None] = {

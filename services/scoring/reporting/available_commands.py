@@ -26,6 +26,7 @@ from shared.web.available_commands.offer import CandidateCommand
 
 EXAMPLE_BUSINESS_ID = "010140000004"
 """A valid business identification number (BIN) that belongs to no real organisation."""
+STATE_CONTROL_COLUMN = "state-controlled"
 MONEY_FIELD = {"format": "money"}
 MULTILINE_FIELD = {"maxLength": 8000}
 FIELD_SCHEMA_BY_CELL_READER: Mapping[str, Mapping[str, Any]] = {
@@ -129,7 +130,7 @@ def _build_reported_data_form_schema(
 ) -> dict[str, Any]:
     """Return the schema of the form for reporting facts, with a field for each required column of the import table.
 
-    Values in `current_facts` are shown as hints.
+    Values in `current_facts` are shown as hints. The first report about a company must say whether the state controls it.
     """
     cells = {}
     for key, required in list_facts_required_for_scoring(edition, evaluation.part, evaluation.period).items():
@@ -138,9 +139,10 @@ def _build_reported_data_form_schema(
         )
         for column in required.columns.columns:
             cells[column.code] = _build_field_schema(column, previous.get(column.code), language)
+    must_answer = [STATE_CONTROL_COLUMN] if STATE_CONTROL_COLUMN in cells and not current_facts else []
     return {
         "date": {"type": "string", "format": "date", "default": today.isoformat()},
-        "cells": {"type": "object", "properties": cells},
+        "cells": {"type": "object", "properties": cells, **({"required": must_answer} if must_answer else {})},
     }
 
 

@@ -6,12 +6,14 @@ from uuid import UUID
 
 from services.scoring.access import find_role_grant_for_reporting
 from services.scoring.aggregates import load_evaluation, load_organisation
+from services.scoring.edition.adopted import load_scoring_rules_edition
 from services.scoring.evaluation.commands import CommandWithReason
 from services.scoring.evaluation.domain import Evaluation, ImportedFileSummary
 from services.scoring.organisation.domain import ManagedOrganisation
 from services.scoring.organisation.refusals import (
     OnlyEvaluatorMayAssumeValues,
     ReportedDataDoesNotMatchYear,
+    ScopeNotInEdition,
     WrongOrganisationKind,
 )
 from services.scoring.organisation.reported_facts import ReportingParty
@@ -24,6 +26,7 @@ from services.scoring.sheet import facts as sheet
 from services.scoring.sheet.compute import merge_organisations_by_business_id
 from services.scoring.sheet.fact_validation import find_reported_fact_period_error
 from services.scoring.sheet.facts import ReportedFact
+from services.scoring.sheet.scope import excludes_organisation
 from services.scoring.table.form_row import parse_organisation_form
 from shared.identity.number import Bin
 from shared.identity.roles import Role
@@ -73,7 +76,7 @@ async def set_final_value_of_reported_fact(
 ) -> str:
     """Set the final value of a fact. It overrides all reported values, which resolves any conflict between them."""
     aggregate, organisation = await _load_existing_organisation(work, acting, evaluation, bin)
-    _require_fact_may_be_reported(get_reporting_party(work.actor), aggregate, bin, command.fact)
+    await _require_fact_may_be_reported(work, get_reporting_party(work.actor), aggregate, bin, command.fact)
     organisation.set_final_value_of_reported_fact(
         _with_caller_as_reporter(acting, command.fact), command.reason, work.now
     )
@@ -168,7 +171,7 @@ async def _record_reported_organisation_data(
 ) -> ManagedOrganisation:
     by = get_reporting_party(resolve_reporting_actor(acting, evaluation, reported.bin))
     for fact in reported.facts:
-        _require_fact_may_be_reported(by, evaluation, reported.bin, fact)
+        await _require_fact_may_be_reported(work, by, evaluation, reported.bin, fact)
     stream = ManagedOrganisation.create_id(evaluation.evaluation, reported.bin)
     organisation = await work.find_aggregate(ManagedOrganisation, stream) or _add_organisation_to_evaluation(
         evaluation, reported, work.now
@@ -202,15 +205,25 @@ def require_reported_fact_in_period(evaluation: Evaluation, bin: str, fact: Repo
         raise ReportedDataDoesNotMatchYear(organisation=bin, fact=fact.fact, period=evaluation.period)
 
 
-def _require_fact_may_be_reported(by: ReportingParty, evaluation: Evaluation, bin: str, fact: ReportedFact) -> None:
+async def _require_fact_may_be_reported(
+    work: UnitOfWork, by: ReportingParty, evaluation: Evaluation, bin: str, fact: ReportedFact
+) -> None:
     """Check that this fact may be reported.
 
     Raises ReportedDataDoesNotMatchYear if it belongs to another year. Raises OnlyEvaluatorMayAssumeValues if it is an
-    assumed value and does not come from the evaluating authority.
+    assumed value and does not come from the evaluating authority. Raises ScopeNotInEdition if it would exclude the
+    organisation, but the evaluation's edition would ignore it.
     """
     require_reported_fact_in_period(evaluation, bin, fact)
     if fact.assumed and by != "authority":
         raise OnlyEvaluatorMayAssumeValues(organisation=bin, fact=fact.fact)
+    if excludes_organisation(fact) and not await has_scope(work, evaluation):
+        raise ScopeNotInEdition(organisation=bin)
+
+
+async def has_scope(work: UnitOfWork, evaluation: Evaluation) -> bool:
+    """Return whether the evaluation's edition of the scale asks which organisations count."""
+    return (await load_scoring_rules_edition(work, evaluation.edition)).evaluation.scale.scope is not None
 
 
 def get_reporting_party(actor: EventActor) -> ReportingParty:

@@ -179,7 +179,10 @@ def _explain_row_score(
             "paragraph": format_paragraph_reference(row.criterion.paragraph, language),
         }
         pattern: str = getattr(template, language)
-        return pattern.format(**words, **numbers)
+        reason, outside = pattern.format(**words, **numbers), tally.count_results_this_year("outside")
+        return (
+            f"{reason}; {getattr(scale.scope.not_counted, language)}: {outside}" if scale.scope and outside else reason
+        )
 
     return TrilingualName(**{language: format_reason(language) for language in LANGUAGES})
 
@@ -199,7 +202,8 @@ def _list_missing_reported_facts(
         fact_name: Literal["organisation"] | ReportedFactKind = asks if tally.organisations else "organisation"
         wording = scale.facts[fact_name]
         yield MissingReportedFact(row.number, None, fact_name, "not-reported", wording.what, wording.whom)
-    wording = scale.facts[asks]
+    scope_questions = scale.get_scope_questions()
     for organisation, gap in get_missing_facts(row):
+        wording = scope_questions.get(gap.fact) or scale.facts[asks]
         if not gap.before or needs_last_year_data(tally):
             yield MissingReportedFact(row.number, organisation, gap.fact, gap.why, wording.what, wording.whom)

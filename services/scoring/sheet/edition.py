@@ -12,6 +12,7 @@ from pathlib import Path
 
 from services.scoring.sheet.checks import validate_scoring_scale, validate_sheet_part
 from services.scoring.sheet.scale import (
+    EvaluationScope,
     EvaluationScoringScale,
     EvaluationSheetLineDefinition,
     EvaluationSheetPartDefinition,
@@ -54,11 +55,13 @@ class ScoredRowDefinition:
 
     - `criterion`: the criterion by which the row is scored.
     - `choices`: how the scoring rules interpret each unclear point of the legal act.
+    - `scope_questions`: the keys of the facts that can take an organisation out of the count.
     """
 
     line: EvaluationSheetLineDefinition
     criterion: ScoringCriterion
     choices: Mapping[str, str]
+    scope_questions: tuple[str, ...] = ()
 
     @property
     def number(self) -> str:
@@ -95,7 +98,12 @@ class ScoringRulesEdition:
         scale = self.evaluation.scale
         return {
             part.code: tuple(
-                ScoredRowDefinition(line, scale.get_criterion(line.scored_by), scale.selected_interpretations)
+                ScoredRowDefinition(
+                    line,
+                    scale.get_criterion(line.scored_by),
+                    scale.selected_interpretations,
+                    tuple(scale.get_scope_questions(part.kind)),
+                )
                 for line in part.rows
                 if line.scored_by
             )
@@ -157,6 +165,8 @@ def get_scoring_scale_path(folder: Path) -> Path:
 def load_scoring_rules_from_folder(folder: Path) -> ScoringRulesEdition:
     """Load and validate the scoring rules in an act's folder. Raises InvalidRegulation."""
     scale = read_regulation_file(get_scoring_scale_path(folder), EvaluationScoringScale)
+    if (scope_path := get_scoring_scale_path(folder).with_name("scope.yaml")).is_file():
+        scale = scale.with_scope(read_regulation_file(scope_path, EvaluationScope))
     files = {code: get_scoring_scale_path(folder).parent / "parts" / f"{code}.yaml" for code in scale.parts}
     parts = {code: read_regulation_file(path, EvaluationSheetPartDefinition) for code, path in files.items()}
     _raise_on_validation_errors(get_scoring_scale_path(folder), list(validate_scoring_scale(scale, parts.values())))

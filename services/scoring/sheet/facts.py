@@ -291,6 +291,23 @@ class OrganisationSolvency(ReportedFactBase):
     solvent: bool
 
 
+class StateControl(ReportedFactBase):
+    """Whether the state holds the controlling stake in a joint-stock company or partnership (Rules §5).
+
+    The answer is for the period's end or, if the company was closed or sold, for the day before that.
+    """
+
+    fact: Literal["state-control"]
+    controlled: bool
+
+
+class OrganisationDeparture(ReportedFactBase):
+    """Whether the organisation was closed or sold during the period."""
+
+    fact: Literal["departure"]
+    closed_or_sold: bool
+
+
 ReportedFact = Annotated[
     NetFinancialResult
     | IncomeTransferToBudget
@@ -300,7 +317,9 @@ ReportedFact = Annotated[
     | DevelopmentReportSubmissions
     | DevelopmentPlanQuality
     | KeyPerformanceIndicators
-    | OrganisationSolvency,
+    | OrganisationSolvency
+    | StateControl
+    | OrganisationDeparture,
     Field(discriminator="fact"),
 ]
 """Any fact that can be reported about an organisation."""

@@ -25,6 +25,7 @@ from services.scoring.sheet.facts import (
     ResourceLimitAudits,
 )
 from services.scoring.sheet.scale import CriterionDataRequirement, ReportedFactKind
+from services.scoring.sheet.scope import assess_scope
 from services.scoring.sheet.tally import CriterionResult, MissingOrConflictingReportedFact, OrganisationVerdict
 
 LegalInterpretationChoices = Mapping[str, str]
@@ -128,8 +129,16 @@ def assess_resolved_reported_data(
 
     This lets the caller resolve an organisation's facts once for all rows.
     """
-    now = _assess_reported_data_of_one_year(row, effective_facts, period, before=False)
-    if row.criterion.rule != "compared-with-last-year":
+    scope, is_compared = assess_scope(row, effective_facts), row.criterion.rule == "compared-with-last-year"
+    if scope.counts_in == "neither-year":
+        return OrganisationVerdict("outside", "outside" if is_compared else None, assumed=scope.assumed)
+    if scope.lacks or scope.counts_in == "last-year":
+        now = OrganisationVerdict("missing" if scope.lacks else "outside", lacks=scope.lacks)
+    else:
+        now = _assess_reported_data_of_one_year(row, effective_facts, period, before=False)
+    if scope.assumed:
+        now = now._replace(assumed=scope.assumed + now.assumed)
+    if not is_compared:
         return now
     last_year = _assess_reported_data_of_one_year(row, effective_facts, period - 1, before=True)
     before: CriterionResult = last_year.standing

@@ -15,6 +15,8 @@ ReportedFactKind = Literal[
     "net-result", "transfer", "audits", "objects", "plans", "reports", "plan-quality", "indicators", "solvency"
 ]
 """The kind of fact that a criterion requires of each organisation."""
+ScopeFactKind = Literal["state-control", "departure"]
+"""The kind of fact that decides whether an organisation counts at all."""
 ScoringRule = Literal[
     "share-of-organisations", "all-or-nothing", "compared-with-last-year", "violated-none-or-not-audited"
 ]
@@ -142,6 +144,25 @@ class ReportedFactDescription(RegulationModel):
     whom: TrilingualName
 
 
+class ScopeQuestion(ReportedFactDescription):
+    """A question whose answer can take an organisation of one of these `kinds` out of the count."""
+
+    paragraph: Paragraph
+    kinds: tuple[OrganisationKind, ...] = Field(min_length=1)
+
+
+class EvaluationScope(RegulationModel):
+    """Which organisations count in the evaluation sheet.
+
+    - `not_counted`: the label of the number of other organisations, in a row's explanation.
+    - `contradictions`: replacements for the scale's contradictions with the same codes.
+    """
+
+    questions: dict[ScopeFactKind, ScopeQuestion]
+    not_counted: TrilingualName
+    contradictions: tuple[LegalTextContradiction, ...] = ()
+
+
 class EvaluationScoringScale(RegulationModel):
     """The scoring scale (annex 1): the criteria by which a state body earns points.
 
@@ -151,6 +172,7 @@ class EvaluationScoringScale(RegulationModel):
       run time.
     - `contradictions`: unclear points whose selected reading is already written into the criteria and rows. Another
       reading needs other criteria or rows.
+    - `scope`: which organisations count. Without it, every reported organisation does.
     """
 
     parts: tuple[Code, ...] = Field(min_length=1)
@@ -160,6 +182,23 @@ class EvaluationScoringScale(RegulationModel):
     criteria: tuple[ScoringCriterion, ...] = Field(min_length=1)
     choices: tuple[LegalTextContradiction, ...]
     contradictions: tuple[LegalTextContradiction, ...] = ()
+    scope: EvaluationScope | None = None
+
+    def with_scope(self, scope: EvaluationScope) -> Self:
+        """Return the scale with this scope, whose readings replace those of the scale and of its criteria."""
+        revised = {contradiction.code: contradiction for contradiction in scope.contradictions}
+        readings = {code: contradiction.in_use for code, contradiction in revised.items()}
+        criteria = tuple(
+            c.model_copy(update={"follows": {code: readings.get(code, old) for code, old in c.follows.items()}})
+            for c in self.criteria
+        )
+        contradictions = tuple(({c.code: c for c in self.contradictions} | revised).values())
+        return self.model_copy(update={"scope": scope, "criteria": criteria, "contradictions": contradictions})
+
+    def get_scope_questions(self, kind: OrganisationKind | None = None) -> dict[str, ScopeQuestion]:
+        """Return the questions of the scope by fact key: all of them, or those asked about this kind of organisation."""
+        questions = self.scope.questions.items() if self.scope else ()
+        return {key: question for key, question in questions if kind is None or kind in question.kinds}
 
     @property
     def selected_interpretations(self) -> dict[str, str]:

@@ -8,13 +8,14 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
-CriterionResult = Literal["for", "against", "apart", "missing"]
+CriterionResult = Literal["for", "against", "apart", "missing", "outside"]
 """An organisation's result for the criterion of one evaluation sheet row.
 
 - "for": the organisation meets the criterion.
 - "against": the organisation fails the criterion.
 - "apart": the criterion does not apply, for example because there was no audit or nothing was due.
 - "missing": the reported facts are not enough to decide.
+- "outside": the organisation does not count in this year, because it was closed or sold, or the state does not control it.
 """
 OrganisationCountsByResult = Mapping[tuple[CriterionResult, CriterionResult | None], int]
 
@@ -82,7 +83,8 @@ class RowResultCounts:
 
     @property
     def organisations(self) -> int:
-        return sum(self.counts.values())
+        """The number of organisations that count in this year."""
+        return sum(self.counts.values()) - self.count_results_this_year("outside")
 
     def count_results_this_year(self, standing: CriterionResult) -> int:
         return sum(n for (now, _), n in self.counts.items() if now == standing)

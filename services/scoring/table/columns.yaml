@@ -109,3 +109,13 @@ groups:
     columns:
       - {code: solvent, makes: {fact: solvency}, field: solvent, reads: yes_or_no, hint: *yes,
          heading: {kk: Төлемге қабілетті, ru: Платёжеспособна, en: Solvent}}
+  - title: {kk: Мемлекеттің бақылауы, ru: Контроль государства, en: State control}
+    columns:
+      - {code: state-controlled, makes: {fact: state-control}, field: controlled, reads: yes_or_no,
+         heading: {kk: Мемлекет бақылайды, ru: Контролируется государством, en: Controlled by the state},
+         hint: {kk: "Тек АҚ мен ЖШС үшін: жыл соңында немесе жабылар, сатылар алдында бақылау пакеті (үлесі) мемлекетте болды ма. «Жоқ» болса, ұйым бағаланбайды", ru: "Только для АО и ТОО: был ли у государства контрольный пакет (доля) на конец года или перед закрытием, продажей. Если нет, организация не оценивается", en: "JSCs and LLPs only: whether the state held the controlling stake at the year's end, or before the closure or sale. If not, the company is not evaluated"}}
+  - title: {kk: Жабылу немесе сатылу, ru: Закрытие или продажа, en: Closure or sale}
+    columns:
+      - {code: closed-or-sold, makes: {fact: departure}, field: closed_or_sold, reads: yes_or_no,
+         heading: {kk: Есепті жылы жабылды немесе сатылды, ru: Закрыта или продана в отчётном году, en: Closed or sold in the reporting year},
+         hint: {kk: "«Иә» болса, тек өткен жылдың таза нәтижесі керек", ru: "Если да, нужен только чистый результат прошлого года", en: "If yes, only the net result of the year before is needed"}}

@@ -7,3 +7,5 @@ reports: {kk: есептерді ұсыну, ru: представление от
 plan-quality: {kk: даму жоспарының сапасы, ru: качество плана развития, en: quality of the development plan}
 indicators: {kk: көрсеткіштер, ru: показатели, en: indicators}
 solvency: {kk: төлем қабілеттілігі, ru: платёжеспособность, en: solvency}
+state-control: {kk: мемлекеттің бақылауы, ru: контроль государства, en: state control}
+departure: {kk: жабылу немесе сатылу, ru: закрытие или продажа, en: closure or sale}
