@@ -1,4 +1,4 @@
-"""HTTP routes that list and print the reports on an application."""
+"""HTTP routes that list and print the reports and the letters to other bodies on an application."""
 
 from typing import Annotated
 from uuid import UUID
@@ -9,6 +9,12 @@ from services.expertise.access import API_PREFIX
 from services.expertise.report.documents import build_report_document
 from services.expertise.report.domain import OfficialReport
 from services.expertise.report.handlers import COMPUTE_INCOME_STEP_KIND
+from services.expertise.report.inquiry_letters import (
+    INQUIRY_DOCUMENT_KIND,
+    build_inquiry_letter,
+    build_inquiry_letter_location,
+    load_inquiry_letters,
+)
 from shared.calendar.reason import format_day
 from shared.case.case import Case
 from shared.case.loading import load_case
@@ -43,7 +49,7 @@ router = APIRouter(prefix=API_PREFIX + "/applications/{application}", tags=["pap
 async def list_printable_documents(
     request: Request, application: UUID, caller: CallerWithReadAccess, language: RequestLanguage
 ) -> list[PrintableDocumentListItem]:
-    _, case = await _load_case_with_read_access(request, application, caller)
+    work, case = await _load_case_with_read_access(request, application, caller)
     if case.is_erased:
         return []
     base_url = f"{API_PREFIX}/applications/{application}/reports"
@@ -56,7 +62,26 @@ async def list_printable_documents(
             format_day(case.calendar.to_local_date(version.happened_at), language),
         )
         for step, version in latest_reports.items()
+    ] + [
+        build_document_link(
+            INQUIRY_DOCUMENT_KIND,
+            f"{API_PREFIX}/applications/{application}/inquiries/letters/{position}/paper",
+            language,
+            f"№ {case.registered.number}-{position}",
+        )
+        for position, _ in enumerate(await load_inquiry_letters(work, case), 1)
     ]
+
+
+@router.get("/inquiries/letters/{position}/paper", summary="A letter to another body as a PDF", **PDF_ROUTE_OPTIONS)
+async def download_inquiry_letter(
+    request: Request, application: UUID, position: int, caller: CallerWithReadAccess
+) -> Response:
+    work, case = await _load_case_with_read_access(request, application, caller)
+    if not can_act_for_applicant(case, caller, work.now):
+        await log_data_access(request, caller, [application])
+    document = await _build_printable_letter(request, work, case, position)
+    return await issue_and_serve_pdf(request, document, build_inquiry_letter_location(case, position))
 
 
 @router.get("/reports/{step}/paper", name="paper", summary="A report as a PDF", **PDF_ROUTE_OPTIONS)
@@ -109,4 +134,23 @@ async def _find_report_by_verification_code(
     return await _build_printable_report(request, work, case, step)
 
 
-DOCUMENT_FINDERS_BY_KIND: dict[str, DocumentFinder] = {"report": _find_report_by_verification_code}
+async def _build_printable_letter(request: Request, work: UnitOfWork, case: Case, position: int) -> PdfDocument:
+    """Build the letter at this position, or raise NotFound. The caller must have checked read access."""
+    case.require_not_erased()
+    letters = await load_inquiry_letters(work, case)
+    if not 1 <= position <= len(letters):
+        raise NotFound
+    return await build_inquiry_letter(work, case, letters[position - 1], position, is_demo_installation(request))
+
+
+async def _find_letter_by_verification_code(
+    request: Request, work: UnitOfWork, _version: int | None, application: str, position: str
+) -> PdfDocument:
+    case = await load_case_anonymously(request, work, application)
+    return await _build_printable_letter(request, work, case, int(position))
+
+
+DOCUMENT_FINDERS_BY_KIND: dict[str, DocumentFinder] = {
+    "report": _find_report_by_verification_code,
+    INQUIRY_DOCUMENT_KIND: _find_letter_by_verification_code,
+}

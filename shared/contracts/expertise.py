@@ -57,11 +57,13 @@ class ReportFiled(CaseFact, SensitiveModel):
     """An official examined the case and filed a report.
 
     `step.outcome` is `positive` or `negative`. If the report is about income, `income` shows the calculation.
+    `members` names the people who examined the case together, such as a site commission.
     """
 
     findings: Personal
     income: Annotated[Income | None, Sensitive(None)] = None
     attachments: tuple[ReportAttachment, ...] = ()
+    members: tuple[Personal, ...] = ()
 
 
 class ReportCorrected(CaseFact, SensitiveModel):
@@ -76,6 +78,7 @@ class ReportCorrected(CaseFact, SensitiveModel):
     income: Annotated[Income | None, Sensitive(None)] = None
     reason: Personal
     attachments: tuple[ReportAttachment, ...] = ()
+    members: tuple[Personal, ...] = ()
 
 
 class ExpertiseConcluded(CaseFact):

@@ -130,9 +130,24 @@ report: &report
   project: Үйдегі өрттің зардабы
   outcome: positive
   findings: Үйдің төбесі мен екі бөлмесі өртенген, отбасы туыстарында тұрып жатыр.
+  members:
+    title: {kk: Учаскелік комиссияның мүшелері, ru: Члены участковой комиссии}
+    names: ["Серік Ахметов, төраға", "Гүлнар Әбенова, фельдшер"]
   income: null
   signers: [&inspector {name: Серік Ахметов, role: {kk: Учаскелік комиссия, ru: Участковая комиссия}}]
   signed: [{<<: *inspector, at: *hour, way: account}]
+inquiry:
+  number: KRG/2019/000003-1
+  application: KRG/2019/000003
+  day: *day
+  received: *dated
+  applicant: *applicant
+  service: *service
+  to: Созақ ауданының төтенше жағдайлар бөлімі
+  asked: 2019 жылғы 15 қарашадағы өрт туралы акті.
+  act: {kk: Әлеуметтік көмек көрсету қағидасы, ru: Правила оказания социальной помощи}
+  paragraph: {kk: §17, ru: §17}
+  signers: [*inspector]
 income:
   <<: *report
   provider: {kk: Созақ ауданының уәкілетті органы, ru: Уполномоченный орган Созакского района}

@@ -41,6 +41,8 @@ class DisplayNamesFile(RegulationModel):
     - `summaries`, `eligibility`: what a service is and who qualifies, by procedure code, for its public page.
     - `benefits`: a benefit's name and who it is for, for the public page only. A person's own case and documents keep
       the official name, which may leave out a diagnosis on purpose.
+    - `members`: the heading of the list of people in a report that a commission files, by step code. The report's form
+      then requires that list.
     """
 
     procedures: dict[Code, TrilingualName] = Field(default_factory=dict)
@@ -52,6 +54,7 @@ class DisplayNamesFile(RegulationModel):
     summaries: dict[Code, TrilingualName] = Field(default_factory=dict)
     eligibility: dict[Code, TrilingualName] = Field(default_factory=dict)
     benefits: dict[Code, DisplayNameWithHint] = Field(default_factory=dict)
+    members: dict[Code, DisplayNameWithHint] = Field(default_factory=dict)
 
 
 def select_used_display_names(wording: DisplayNamesFile, *procedures: Procedure) -> DisplayNamesFile:
@@ -91,4 +94,5 @@ def _get_valid_codes_by_section(procedures: Sequence[Procedure]) -> dict[str, Co
         "summaries": [p.code for p in procedures],
         "eligibility": [p.code for p in procedures],
         "benefits": {benefit.code for p in procedures if p.gives for benefit in p.gives.what},
+        "members": {code for p in procedures for code, (_, step) in p.steps.items() if step.kind == "report"},
     }

@@ -255,6 +255,8 @@ expertise:
   POST /applications/{application}/income: officials
   POST /applications/{application}/income/corrections: officials
   POST /applications/{application}/inquiries: officials
+  POST /applications/{application}/inquiries/letters: officials
+  GET /applications/{application}/inquiries/letters/{position}/paper: file-readers no-example
   POST /applications/{application}/passed-papers: officials
   POST /applications/{application}/reports: officials
   POST /applications/{application}/reports/corrections: officials

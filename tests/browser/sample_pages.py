@@ -109,6 +109,7 @@ SAMPLE_PAGES = (
     SamplePage("new-body", "operator", "/bodies/form-body"),
     SamplePage("body", "operator", "/bodies/{body}"),
     SamplePage("body-seat", "operator", "/bodies/{body}/appoint"),
+    SamplePage("body-seat-by-name", "operator", "/bodies/{body}/appoint-by-name"),
     SamplePage("find-trace", "operator", "/traces"),
     SamplePage("trace", "operator", "/traces/{voted}"),
     SamplePage("audit", "auditor", "/audit"),

@@ -17,6 +17,7 @@ from shared.contracts.commission import ProtocolApproved
 from shared.contracts.intake import OfficialNamed, PolicySet, Representative, RepresentativeNamed
 from shared.contracts.personal import Personal
 from shared.documents.sample_scan import make_scan_pdf
+from tests.commission.competitions import JURY, open_competition, split_total
 from tests.commission.office import (
     ASEL,
     CLERK,
@@ -183,3 +184,21 @@ async def test_official_appointed_by_name_still_may_not_pay_their_decision(body:
         assert [await is_barred_decider(work, case, account) for account in (CLERK, FARIDA)] == [True, False]
     finally:
         await set_policy(False)
+
+
+@pytest.mark.exhaustive
+async def test_points_of_a_member_without_an_account_count_in_a_ranking(office: CommissionDriver) -> None:
+    competition = await open_competition(office)
+    member = (await PaperBody(office).appoint("Дана Ахметова"))["id"]
+    application = await competition.apply("1000000.00")
+    sitting = await competition.begin_sitting(application, present=(*JURY, member))
+    await competition.enter_points(sitting, {application: (12, 12, 12)})
+    row = {"application": application, "member": member, "points": split_total(20)}
+    await office.post_ok(FARIDA, f"/sittings/{sitting}/points", rows=[row])
+    assert (await competition.close(sitting)).is_success
+    signers = [*map(str, JURY[1:]), member]
+    assert (
+        await enter_scan(office, sitting, await office.draft_protocol(sitting), members=signers, approved="true")
+        is None
+    )
+    assert float((await competition.get_decision(application)).points or 0) == (12 * 3 + 20) / 4

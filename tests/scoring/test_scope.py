@@ -85,6 +85,7 @@ async def test_stored_sheet_counts_a_departure_unless_its_edition_is_the_first(
         await scoring.report(nth_bin(1), sold, net_result_fact(2021, "-1"))
         sheet = await scoring.get_sheet()
         assert (sheet["rows"][0]["points"], sheet["total"], sheet["organisations"]) == (1, 9, 1)
+        assert [o["outside"] for o in (await scoring.get(scoring.path("organisations")))["items"]] == [False, True]
 
         monkeypatch.setattr(handlers, "get_installed_scoring_rules_editions", lambda: [first_edition])
         await scoring.open_evaluation("state-enterprises")

@@ -6,7 +6,7 @@ from uuid import UUID
 from fastapi import APIRouter
 
 from services.expertise.access import API_PREFIX
-from services.expertise.report import corrections, handlers
+from services.expertise.report import corrections, handlers, inquiry_letters
 from services.expertise.report.commands import (
     ComputeHouseholdIncome,
     CorrectHouseholdIncome,
@@ -14,6 +14,7 @@ from services.expertise.report.commands import (
     RecordDocumentsForwarded,
     RecordMissingDocumentInquiry,
     SubmitOfficialReport,
+    WriteInquiryLetter,
 )
 from shared.identity.roles import OFFICIAL_ROLES
 from shared.web.command_execution import CommandAcceptedResponse
@@ -49,6 +50,16 @@ async def record_missing_document_request(
     command: RecordMissingDocumentInquiry,
 ) -> CommandAcceptedResponse:
     return await by.execute(handlers.record_missing_document_request, application, command)
+
+
+@router.post("/inquiries/letters", status_code=201, summary="Write a letter that asks another body for information")
+async def write_inquiry_letter(
+    application: UUID,
+    by: Annotated[CommandRequest, command_request_for_roles(*OFFICIAL_ROLES)],
+    command: WriteInquiryLetter,
+) -> CommandAcceptedResponse:
+    """The first letter also records the inquiry. The response's `id` is the letter's position in the case."""
+    return await by.execute(inquiry_letters.write_inquiry_letter, application, command, by.document_issuer)
 
 
 @router.post("/income", name="compute_income", status_code=201, summary="Calculate the household's income per head")

@@ -16,9 +16,12 @@ from shared.case.progress import OpenStep, StepCompletion
 from shared.case.reports import collect_reports
 from shared.documents.scans import SCAN_LIMITS_SCHEMA
 from shared.identity.tokens import Caller
+from shared.procedure.display_names import get_custom_display_names
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.available_commands.offer import CandidateCommand
+
+MEMBERS_SCHEMA = {"type": "string", "maxLength": 8000}
 
 
 def list_report_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
@@ -26,15 +29,14 @@ def list_report_commands(case: Case, caller: Caller, language: Language) -> Iter
 
     If the caller may perform several steps of one kind, the command's form lets them choose the step.
     """
-    path_params, files = {"application": case.application}, _build_attachments_form(case, language)
+    path_params = {"application": case.application}
     if step_titles := _get_open_steps(case, caller, REPORT_STEP_KIND, language):
         yield CandidateCommand(
             "file-report",
             api.file_report,
             path_params,
-            *_build_step_choice(step_titles),
             step_kind=REPORT_STEP_KIND,
-            **files,
+            **_build_report_form(case, step_titles, language),
         )
     if step_titles := _get_open_steps(case, caller, FORWARD_DOCUMENTS_STEP_KIND, language):
         yield CandidateCommand(
@@ -44,10 +46,7 @@ def list_report_commands(case: Case, caller: Caller, language: Language) -> Iter
             *_build_step_choice(step_titles),
             step_kind=FORWARD_DOCUMENTS_STEP_KIND,
         )
-    if _get_open_steps(case, caller, REQUEST_MISSING_DOCUMENT_STEP_KIND, language):
-        yield CandidateCommand(
-            "inquire", api.record_missing_document_request, path_params, step_kind=REQUEST_MISSING_DOCUMENT_STEP_KIND
-        )
+    yield from _list_inquiry_commands(case, caller, language)
     if _get_open_steps(case, caller, COMPUTE_INCOME_STEP_KIND, language):
         yield CandidateCommand(
             "compute-income",
@@ -59,6 +58,16 @@ def list_report_commands(case: Case, caller: Caller, language: Language) -> Iter
     yield from _list_report_corrections(case, caller, language)
 
 
+def _list_inquiry_commands(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
+    path_params, kind = {"application": case.application}, REQUEST_MISSING_DOCUMENT_STEP_KIND
+    asked = [done for done in case.progress.done if done.outcome == "asked"]
+    if _get_open_steps(case, caller, kind, language):
+        yield CandidateCommand("inquire", api.record_missing_document_request, path_params, step_kind=kind)
+        yield CandidateCommand("write-inquiry", api.write_inquiry_letter, path_params, step_kind=kind)
+    elif _filter_steps_allowed_for_caller(case, caller, kind, language, asked):
+        yield CandidateCommand("write-inquiry", api.write_inquiry_letter, path_params)
+
+
 def _list_report_corrections(case: Case, caller: Caller, language: Language) -> Iterator[CandidateCommand]:
     path_params = {"application": case.application}
     if filed := _filter_steps_allowed_for_caller(case, caller, REPORT_STEP_KIND, language, case.progress.done):
@@ -66,9 +75,8 @@ def _list_report_corrections(case: Case, caller: Caller, language: Language) -> 
             "correct-report",
             api.correct_report,
             path_params,
-            *_build_step_choice(filed),
             present_values=_describe_report(case, filed),
-            **_build_attachments_form(case, language),
+            **_build_report_form(case, filed, language),
         )
     if computed := _filter_steps_allowed_for_caller(
         case, caller, COMPUTE_INCOME_STEP_KIND, language, case.progress.done
@@ -85,18 +93,39 @@ def _list_report_corrections(case: Case, caller: Caller, language: Language) -> 
 def _describe_report(case: Case, steps: Collection[str]) -> dict[str, Any]:
     """Return what the report says now, unless the form lets the user choose among several reports."""
     report = collect_reports(case).get(next(iter(steps))) if len(steps) == 1 else None
-    return {"outcome": report.outcome, "findings": report.latest.findings.text} if report else {}
+    if report is None:
+        return {}
+    members = "\n".join(member.text or "" for member in report.latest.members)
+    return {"outcome": report.outcome, "findings": report.latest.findings.text} | (
+        {"members": members} if members else {}
+    )
 
 
-def _build_attachments_form(case: Case, language: Language) -> dict[str, Any]:
-    """Return the arguments for a command whose form takes the signed act and photographs. Intake stores the files."""
+def _build_report_form(case: Case, step_titles: dict[str, str], language: Language) -> dict[str, Any]:
+    """Return the arguments for a report's form. It asks for the members where the act's `words.yaml` names them."""
+    presets: dict[str, Any]
+    presets, choices = _build_step_choice(step_titles)
+    schema, example = {"attachments": _build_attachments_field(case, language)}, dict[str, Any](attachments=[])
+    labels = [label for step in step_titles if (label := get_custom_display_names(case.edition).members.get(step))]
+    if labels:
+        texts = {"title": labels[0].title, "description": labels[0].hint}
+        schema["members"] = {key: getattr(text, language) for key, text in texts.items() if text} | MEMBERS_SCHEMA
+        schema["members"] |= {} if len(labels) == len(step_titles) else {"required": []}
+        example["members"] = "A"
+    else:
+        presets["members"] = []
+    return {"preset_fields": presets, "choices": choices, "schema": schema, "example": example}
+
+
+def _build_attachments_field(case: Case, language: Language) -> dict[str, Any]:
+    """Return the field for the signed act and photographs. Intake stores the files."""
     options = [
         {"const": code, "title": get_display_name_for_code("attachments", name, language), "needed": False}
         for code, name in (("act", "act"), ("photo", "photos"))
     ]
     upload = f"/api/intake/v1/applications/{case.subject}/documents"
     field = {"type": "array", "format": "documents", "items": {"oneOf": options}, "upload": upload, "paper": False}
-    return {"schema": {"attachments": field | SCAN_LIMITS_SCHEMA}, "example": {"attachments": []}}
+    return field | SCAN_LIMITS_SCHEMA
 
 
 def _build_incomes_form(case: Case) -> dict[str, Any]:

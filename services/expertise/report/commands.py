@@ -34,6 +34,17 @@ AttachmentOrDigest = Annotated[
     ),
 ]
 
+MAX_MEMBERS_PER_REPORT = 30
+PrintedLine = Annotated[PrintedText, Field(max_length=300)]
+MemberLines = Annotated[
+    tuple[PrintedLine, ...],
+    Field(max_length=MAX_MEMBERS_PER_REPORT),
+    BeforeValidator(
+        lambda value: [line for line in value.splitlines() if line.strip()] if isinstance(value, str) else value,
+        json_schema_input_type=list[str] | str,
+    ),
+]
+
 
 @published_as("FileReport")
 class SubmitOfficialReport(BackdatableCommand):
@@ -47,6 +58,12 @@ class SubmitOfficialReport(BackdatableCommand):
         max_length=MAX_FILES_PER_DOCUMENT,
         description="Digests that intake's `POST /applications/{application}/documents` returned, alone or with a `code`."
         " In a correction they are added to the report's files",
+    )
+    members: MemberLines = Field(
+        (),
+        description="Who took part, each with their post: a list, or a text with one person per line."
+        " A correction without any keeps the earlier ones",
+        examples=[["Серік Ахметов, төраға", "Гүлнар Әбенова, фельдшер"]],
     )
     signature: Signature | None = None
 
@@ -77,6 +94,13 @@ class RecordMissingDocumentInquiry(BackdatableCommand):
     """
 
     asked: NonEmptyInputText | None = None
+
+
+class WriteInquiryLetter(BackdatableCommand):
+    """Writes a letter that asks another body for information about the applicant."""
+
+    to: PrintedLine = Field(description="The body that is asked", examples=["Төтенше жағдайлар бөлімі"])
+    asked: PrintedText = Field(description="What it is asked for", examples=["Өрт туралы акті"])
 
 
 Money = Annotated[Decimal, Field(ge=0, max_digits=14, decimal_places=2, examples=["57000.00"]), PARSE_TENGE]

@@ -98,14 +98,16 @@ async def _file_correction(
     official = await load_official_name(work, acting.account)
     kept_files = [file for file, _ in list_report_attachments(case, history)]
     files = command.add_attachments_to(kept_files) if isinstance(command, CorrectOfficialReport) else ()
+    names = command.members if isinstance(command, CorrectOfficialReport) else ()
+    members = tuple(Personal(person=case.person, text=name) for name in names) or history.latest.members
     document = build_report_document(
-        case, step, outcome, command.findings, income, official, at, issuer.specimens, files
+        case, step, outcome, command.findings, income, official, at, issuer.specimens, files, members
     )
     location = build_document_location("report", case.application, step.code, version=len(history.versions) + 1)
     await issuer.store_and_sign_document(work, case, document, location, command.signature)
     findings, reason = (Personal(person=case.person, text=text) for text in (command.findings, command.reason))
     filed = await work.load_aggregate(OfficialReport, OfficialReport.create_id(case.application, step.code))
-    filed.correct_report(outcome, findings, income, reason, acting.account, at, files)
+    filed.correct_report(outcome, findings, income, reason, acting.account, at, files, members)
     work.save_aggregate(filed)
     return case.subject
 

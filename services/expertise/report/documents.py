@@ -8,6 +8,7 @@ from shared.case.case import Case
 from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
 from shared.case.reports import get_attachment_title, number_attachments
 from shared.contracts.expertise import Income, ReportAttachment
+from shared.contracts.personal import Personal
 from shared.documents.rendering import PdfDocument
 from shared.documents.values import (
     build_applicant_template_values,
@@ -16,10 +17,11 @@ from shared.documents.values import (
     format_document_date,
     to_bilingual_text,
 )
-from shared.procedure.display_names import get_display_names, get_participant_title
+from shared.procedure.display_names import get_custom_display_names, get_display_names, get_participant_title
 from shared.procedure.figures import load_reference_amounts, translate_reference_amount_source
 from shared.procedure.format import ProcedureStep
 from shared.texts.amounts import format_money
+from shared.texts.texts import load_display_names
 
 
 def build_report_document(
@@ -32,6 +34,7 @@ def build_report_document(
     at: datetime,
     specimen: bool,
     attachments: Sequence[ReportAttachment] = (),
+    members: Sequence[Personal] = (),
 ) -> PdfDocument:
     """Build the printable report. `official` is the author's name and `at` the time of the report."""
     role = to_bilingual_text(get_participant_title(case.edition, case.get_step_performer(step)))
@@ -52,6 +55,7 @@ def build_report_document(
             {"title": get_attachment_title(code), "digest": file.digest}
             for file, code in number_attachments(attachments)
         ],
+        "members": _describe_members(case, step, members) if members else None,
         "income": income and _format_income_details(income),
         "signers": [{"name": official, "role": role}],
         "signed": [build_signature_line_values(case, official, role, at)],
@@ -59,6 +63,13 @@ def build_report_document(
     }
     kind, day = "income" if income else "report", case.calendar.to_local_date(at)
     return PdfDocument(kind, case.edition, day, values, specimen, office=case.get_step_office(step))
+
+
+def _describe_members(case: Case, step: ProcedureStep, members: Sequence[Personal]) -> dict[str, Any]:
+    label = get_custom_display_names(case.edition).members.get(step.code)
+    general = load_display_names("reports")["members"].model_dump(include={"kk", "ru"})
+    names = [member.text or UNKNOWN_NAME_PLACEHOLDER for member in members]
+    return {"title": to_bilingual_text(label.title) if label else general, "names": names}
 
 
 def _format_income_details(income: Income) -> dict[str, Any]:

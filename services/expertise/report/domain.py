@@ -5,7 +5,7 @@ consent.
 # ruff: noqa: ARG002 (an event carries more fields than its aggregate needs to keep)
 
 from datetime import datetime
-from typing import Annotated, Literal
+from typing import Annotated, Literal, NamedTuple
 from uuid import UUID
 
 from eventsourcing.domain import event
@@ -17,6 +17,15 @@ from shared.kernel.commands.aggregate import Aggregate, DomainEvent
 
 ReportVerdict = Literal["positive", "negative"]
 ReportStepOutcome = Literal["positive", "negative", "done", "complete", "asked"]
+
+
+class InquiryLetter(NamedTuple):
+    """A letter that asks the body `to` for information. `by` is its author."""
+
+    to: Personal
+    asked: Personal
+    by: UUID
+    at: datetime
 
 
 class OfficialReport(Aggregate):
@@ -34,6 +43,13 @@ class OfficialReport(Aggregate):
         at: datetime
         income: Annotated[Income | None, Sensitive(None)] = None
         attachments: tuple[ReportAttachment, ...] = ()
+        members: tuple[Personal, ...] = ()
+
+    class InquiryLetterWritten(Aggregate.Event):
+        to: Personal
+        asked: Personal
+        by: UUID
+        at: datetime
 
     class OfficialReportCorrected(Aggregate.Event, SensitiveModel):
         outcome: ReportVerdict
@@ -43,6 +59,7 @@ class OfficialReport(Aggregate):
         by: UUID
         at: datetime
         attachments: tuple[ReportAttachment, ...] = ()
+        members: tuple[Personal, ...] = ()
 
     @staticmethod
     def create_id(application: UUID, step: str) -> str:
@@ -59,8 +76,14 @@ class OfficialReport(Aggregate):
         at: datetime,
         income: Income | None = None,
         attachments: tuple[ReportAttachment, ...] = (),
+        members: tuple[Personal, ...] = (),
     ) -> None:
         self.application, self.step, self.outcome, self.by = application, step, outcome, by
+        self.letters: list[InquiryLetter] = []
+
+    @event(InquiryLetterWritten)
+    def add_inquiry_letter(self, to: Personal, asked: Personal, by: UUID, at: datetime) -> None:
+        self.letters.append(InquiryLetter(to, asked, by, at))
 
     @event(OfficialReportCorrected)
     def correct_report(
@@ -72,11 +95,13 @@ class OfficialReport(Aggregate):
         by: UUID,
         at: datetime,
         attachments: tuple[ReportAttachment, ...] = (),
+        members: tuple[Personal, ...] = (),
     ) -> None:
         self.outcome, self.by = outcome, by
 
 
 EVENT_CLASSES_BY_STORED_NAME: dict[str, type[DomainEvent]] = {
     "report.filed": OfficialReport.ReportCreated,
+    "report.inquiry-letter-written": OfficialReport.InquiryLetterWritten,
     "report.corrected": OfficialReport.OfficialReportCorrected,
 }

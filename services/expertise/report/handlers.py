@@ -143,13 +143,25 @@ async def _store_report(
 ) -> str:
     official, findings = await load_official_name(work, acting.account), command.findings
     files = command.add_attachments_to() if isinstance(command, SubmitOfficialReport) else ()
-    document = build_report_document(case, step, outcome, findings, income, official, at, issuer.specimens, files)
+    names = command.members if isinstance(command, SubmitOfficialReport) else ()
+    members = tuple(_as_personal_data(case, name) for name in names)
+    document = build_report_document(
+        case, step, outcome, findings, income, official, at, issuer.specimens, files, members
+    )
     await issuer.store_and_sign_document(
         work, case, document, build_document_location("report", case.application, step.code), command.signature
     )
     work.save_aggregate(
         OfficialReport(
-            case.application, step.code, outcome, _as_personal_data(case, findings), acting.account, at, income, files
+            case.application,
+            step.code,
+            outcome,
+            _as_personal_data(case, findings),
+            acting.account,
+            at,
+            income,
+            files,
+            members,
         )
     )
     return case.subject

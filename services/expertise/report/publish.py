@@ -19,9 +19,19 @@ def publish(event: DomainEvent, report: OfficialReport, work: UnitOfWork) -> Ite
             if event.findings is None or event.outcome == "asked":
                 yield str(application), PapersPassedOn(happened_at=at, step=step, asked=event.findings)
             else:
-                fields = {"findings": event.findings, "income": event.income, "attachments": event.attachments}
+                fields = {
+                    "findings": event.findings,
+                    "income": event.income,
+                    "attachments": event.attachments,
+                    "members": event.members,
+                }
                 yield str(application), ReportFiled(happened_at=at, step=step, **fields)
         case OfficialReport.OfficialReportCorrected(outcome=outcome, reason=reason, at=at):
-            fields = {"findings": event.findings, "income": event.income, "attachments": event.attachments}
+            fields = {
+                "findings": event.findings,
+                "income": event.income,
+                "attachments": event.attachments,
+                "members": event.members,
+            }
             corrected = ReportCorrected(happened_at=at, report=report.step, outcome=outcome, reason=reason, **fields)
             yield str(report.application), corrected

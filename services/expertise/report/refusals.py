@@ -27,3 +27,14 @@ class ReportOutcomeAlreadyAffectedLaterSteps(Refused, code="outcome-set-the-way"
 
     status = 422
     field = "/outcome"
+
+
+class InquiryClosed(Refused):
+    """No further body can be asked: the documents were recorded as complete, or the application is decided."""
+
+
+class TooManyInquiryLetters(Refused):
+    """The case has as many letters to other bodies as it can have."""
+
+    status = 422
+    param_names = ("most",)

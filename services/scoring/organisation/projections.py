@@ -118,6 +118,7 @@ class OrganisationListItem(BaseModel):
     )
     left_out: str | None = Field(description="Reason for its exclusion, if it is excluded")
     set_aside: int = Field(description="Number of reports overruled by a settlement")
+    outside: bool = Field(False, description="It does not count this year: closed, sold or not controlled by the state")
 
 
 class OrganisationFilter(NamedTuple):
@@ -369,4 +370,10 @@ def _build_organisation_list_item(
         ((number, MissingOrConflictingReportedFact(*gap)) for number, *gap in json.loads(record["lacks"] or "[]")),
         compared_rows,
     )
-    return OrganisationListItem(**fields, against=against, missing=missing, lacks=gaps)
+    return OrganisationListItem(
+        **fields,
+        against=against,
+        missing=missing,
+        lacks=gaps,
+        outside=signs[0][1] == CHAR_BY_CRITERION_RESULT["outside"],
+    )

@@ -16,6 +16,12 @@
   (both([Мемлекеттік қызмет], [Государственная услуга]), pair(said.service)),
 )
 
+#let members = said.at("members", default: none)
+#if members != none {
+  part(members.title.kk, members.title.ru)
+  enum(..members.names)
+}
+
 #part([Анықталғаны], [Установлено])
 #quoted(said.findings)
 
@@ -29,3 +35,10 @@
 }
 
 #signers(said.signers)
+#if members != none {
+  caption([Мүшелердің қолдары], [Подписи членов])
+  for name in members.names {
+    block(breakable: false, above: 1.6em, grid(columns: (1fr, 45mm), column-gutter: 4mm, align: (left + bottom, bottom),
+      par(justify: false, name), line(length: 100%, stroke: 0.5pt)))
+  }
+}

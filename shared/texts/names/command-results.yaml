@@ -38,6 +38,7 @@ extend-term: {kk: "Мерзім ұзартылды", ru: "Срок продлё�
 name-experts: {kk: "Сарапшылар тағайындалды", ru: "Эксперты назначены", en: "The experts are assigned"}
 replace-expert: {kk: "Сарапшы ауыстырылды", ru: "Эксперт заменён", en: "The expert is replaced"}
 pass-on: {kk: "Құжаттар жіберілді", ru: "Документы направлены", en: "The documents are forwarded"}
+write-inquiry: {kk: "Сұрау хаты істің құжаттарында дайын. Оны басып шығарып, жіберіңіз", ru: "Запрос готов и лежит в документах дела. Распечатайте и отправьте его", en: "The request is among the case's documents. Print it and send it"}
 inquire: {kk: "Құжаттардың толықтығы белгіленді", ru: "Проверка документов записана", en: "The check of the documents is recorded"}
 compute-income: {kk: "Орташа табыс есептелді", ru: "Среднедушевой доход рассчитан", en: "The income per person is calculated"}
 file-report: {kk: "Қорытынды тапсырылды", ru: "Заключение подано", en: "The report is filed"}

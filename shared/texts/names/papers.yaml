@@ -12,6 +12,7 @@ cover-letter: {kk: ілеспе хат, ru: сопроводительное п�
 notice: {kk: хабарлама, ru: уведомление, en: notice}
 signatures: {kk: қолтаңбалар парағы, ru: лист подписей, en: sheet of signatures}
 decision: {kk: шешім, ru: решение, en: decision}
+inquiry: {kk: сұрау салу, ru: запрос, en: request}
 report: {kk: қорытынды, ru: заключение, en: report}
 income: {kk: табыс есебі, ru: расчёт дохода, en: income calculation}
 letters: {kk: хаттар, ru: письма, en: letters}

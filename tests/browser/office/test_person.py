@@ -54,6 +54,7 @@ async def test_site_commission_finds_its_houses_and_attaches_photographs(
             assert "Другие обращения" not in shown
         await page.locator('[data-command="file-report"]').click()
         await page.check("[name=outcome][value=positive]")
+        await page.fill("[name=members]", "Серік Ахметов, төраға\nГүлнар Әбенова, фельдшер")
         await page.fill("[name=findings]", "Печь разрушена, угля нет.")
         act = FilePayload(name="act.pdf", mimeType="application/pdf", buffer=make_scan_pdf("the signed act"))
         await page.set_input_files('[name="attachments.act.scan"]', act)

@@ -24,15 +24,22 @@ summaries:
     kk: "Ардагерлерге, көп балалы аналарға және басқа азаматтарға атаулы күндерге орай берілетін төлем."
     ru: "Выплаты ветеранам, многодетным матерям и другим гражданам к памятным датам."
     en: "Payments to veterans, mothers of many children and others on memorial days."
-eligibility: # §2 and §9; §12
+members: # §3.10 and §16
+  household:
+    title: {kk: "Учаскелік комиссияның мүшелері", ru: "Члены участковой комиссии", en: "Members of the site commission"}
+    hint:
+      kk: "Тексеруге қатысқандар: әр жолға бір адам, аты-жөні мен лауазымы. Олар актіде жазылады"
+      ru: "Кто участвовал в обследовании: по одному в строке, имя и должность. Они будут названы в акте"
+      en: "Who took part in the visit: one per line, with name and post. The act names them"
+eligibility: # §2, §5 and §9; §12
   hardship:
-    kk: "Ауданда тұрақты тұратын мұқтаж азаматтар. Мұқтаждық негіздері: табиғи апаттан не өрттен келген зиян, әлеуметтік мәні бар ауру, табыстың аздығы немесе заңда көзделген басқа негіз."
-    ru: "Нуждающиеся, которые постоянно живут в районе. Основанием может быть ущерб от стихийного бедствия или пожара, социально значимое заболевание, низкий доход или другое основание, указанное в законе."
-    en: "People in need who live in the district permanently. The ground can be damage from a natural disaster or fire, a socially significant disease, a low income, or another ground that the law gives."
+    kk: "Ауданда тұрақты тұратын мұқтаж азаматтар. Мұқтаждық негіздері: табиғи апаттан не өрттен келген зиян, әлеуметтік мәні бар ауру, табыстың аздығы немесе заңда көзделген басқа негіз.\n\nОсы тәртіппен көмек «Ұлы Отан соғысының қатысушылары мен мүгедектеріне және соларға теңестірілген адамдарға берілетін жеңілдіктер мен оларды әлеуметтік қорғау туралы» 1995 жылғы 28 сәуірдегі Заңның 20-бабында және «Қазақстан Республикасында мүгедектерді әлеуметтік қорғау туралы» 2005 жылғы 13 сәуірдегі Заңның 16-бабында аталған адамдарға да көрсетіледі (5-тармақ)."
+    ru: "Нуждающиеся, которые постоянно живут в районе. Основанием может быть ущерб от стихийного бедствия или пожара, социально значимое заболевание, низкий доход или другое основание, указанное в законе.\n\nВ том же порядке помощь получают люди, названные в статье 20 Закона от 28 апреля 1995 года «О льготах и социальной защите участников, инвалидов Великой Отечественной войны и лиц, приравненных к ним» и в статье 16 Закона от 13 апреля 2005 года «О социальной защите инвалидов в Республике Казахстан» (пункт 5)."
+    en: "People in need who live in the district permanently. The ground can be damage from a natural disaster or fire, a socially significant disease, a low income, or another ground that the law gives.\n\nThe same rules apply to the people named in article 20 of the Law of 28 April 1995 on the benefits and social protection of participants and invalids of the Great Patriotic War and persons equated to them, and in article 16 of the Law of 13 April 2005 on the social protection of disabled people (§5)."
   memorial-days:
-    kk: "Ауданда тұрақты тұратын, төменде аталған азаматтар."
-    ru: "Постоянные жители района из групп, перечисленных ниже."
-    en: "Permanent residents of the district who belong to the groups below."
+    kk: "Ауданда тұрақты тұратын, төменде аталған азаматтар.\n\nОсы тәртіппен көмек «Ұлы Отан соғысының қатысушылары мен мүгедектеріне және соларға теңестірілген адамдарға берілетін жеңілдіктер мен оларды әлеуметтік қорғау туралы» 1995 жылғы 28 сәуірдегі Заңның 20-бабында және «Қазақстан Республикасында мүгедектерді әлеуметтік қорғау туралы» 2005 жылғы 13 сәуірдегі Заңның 16-бабында аталған адамдарға да көрсетіледі (5-тармақ)."
+    ru: "Постоянные жители района из групп, перечисленных ниже.\n\nВ том же порядке помощь получают люди, названные в статье 20 Закона от 28 апреля 1995 года «О льготах и социальной защите участников, инвалидов Великой Отечественной войны и лиц, приравненных к ним» и в статье 16 Закона от 13 апреля 2005 года «О социальной защите инвалидов в Республике Казахстан» (пункт 5)."
+    en: "Permanent residents of the district who belong to the groups below.\n\nThe same rules apply to the people named in article 20 of the Law of 28 April 1995 on the benefits and social protection of participants and invalids of the Great Patriotic War and persons equated to them, and in article 16 of the Law of 13 April 2005 on the social protection of disabled people (§5)."
 benefits: # §9 and §7.8
   hardship:
     title: {kk: "Өрт, табиғи апат немесе басқа қиын жағдай", ru: "Пожар, стихийное бедствие или другая беда", en: "Fire, natural disaster or other hardship"}
