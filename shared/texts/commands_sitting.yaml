@@ -46,16 +46,16 @@ commands:
       kk: Хаттаманы басып шығарып, қол қойғызыңыз да, сканын тіркеңіз. Барлығы қол қойған соң іс әрі қарай жүреді.
       ru: Распечатайте протокол, соберите подписи и приложите скан. Когда подпишут все, дела пойдут дальше.
       en: Print the protocol, have it signed and attach its scan. Once everybody has signed, the cases move on.
-    fields:
+    fields: &paper-signatures
       members: {title: {kk: "Кім қол қойды", ru: "Кто подписал", en: "Who has signed"}}
       dissenting:
         title: {kk: "Кім ерекше пікірмен қол қойды", ru: "Кто подписал с особым мнением", en: "Who has signed with a dissenting opinion"}
         hint: {kk: "Ерекше пікірді сканға қоса беріңіз", ru: "Приложите особое мнение к скану", en: "Include the opinion in the scan"}
-      approver: &approver {title: {kk: "Хаттаманы бекітетін адам", ru: "Протокол утверждает", en: "The protocol's approver"}}
+      approver: {title: {kk: "Хаттаманы бекітетін адам", ru: "Протокол утверждает", en: "The protocol's approver"}}
       approved:
         title: {kk: "Хаттама қағазда бекітілді", ru: "Протокол утверждён на бумаге", en: "The protocol is approved on paper"}
         hint: {kk: "«Бекітемін» деген жерде қол тұрса, белгілеңіз. Одан кейін хаттаманы түзетуге болмайды", ru: "Отметьте, если под грифом «Утверждаю» стоит подпись. После этого протокол нельзя исправить", en: "Tick this if the approval block is signed. The protocol can then no longer be corrected"}
-      scan: &protocol-scan
+      scan:
         title: {kk: "Қол қойылған хаттаманың сканы не фотосуреті", ru: "Скан или фото подписанного протокола", en: "Scan or photograph of the signed protocol"}
         hint: {kk: "Қосымшаларсыз: оларда өтініш берушілердің жеке деректері бар", ru: "Без приложений: в них личные данные заявителей", en: "Without the annexes, which hold the applicants' personal data"}
   record-paper-approval:
@@ -64,6 +64,4 @@ commands:
       kk: Хаттама түпкілікті болады, оны енді түзетуге болмайды. Бекітуді сіз енгізгеніңіз жазылады.
       ru: Протокол станет окончательным, исправить его будет нельзя. Будет записано, что утверждение внесли вы.
       en: The protocol becomes final and can no longer be corrected. The record says that you entered the approval.
-    fields:
-      approver: *approver
-      scan: *protocol-scan
+    fields: *paper-signatures

@@ -1,7 +1,6 @@
 """The commands that are available during a sitting and on its protocol, with their choices."""
 
 from collections.abc import Container, Iterable, Iterator, Mapping
-from typing import Any
 from uuid import UUID
 
 from services.commission.access import COMMISSION_API_PREFIX
@@ -90,38 +89,49 @@ def offer_secretary_commands(
             "draw-protocol", protocol_api.draft_sitting_protocol, path_params, step_kind="draw-protocol"
         )
     else:
-        yield _offer_paper_signatures(sitting, names, without_account)
-    if sitting.protocol and (unanswered := {str(m): names[m] for m in sitting.protocol.pending_signers}):
-        yield CandidateCommand(
-            "record-not-signed", protocol_api.record_missing_signature, path_params, choices={"member": unanswered}
-        )
+        yield from _offer_signature_records(sitting, names, without_account)
     yield _offer_roll_call_correction(sitting, members, titles)
 
 
-def _offer_paper_signatures(sitting: Sitting, names: NamesById, without_account: Container[UUID]) -> CandidateCommand:
-    """Return the command that records the signatures on paper. By default they are those of the members present.
+def _offer_signature_records(
+    sitting: Sitting, names: NamesById, without_account: Container[UUID]
+) -> Iterator[CandidateCommand]:
+    protocol, path_params = sitting.drafted_protocol, {"sitting": sitting.sitting}
+    if unanswered := {str(m): names[m] for m in protocol.pending_signers}:
+        yield _offer_paper_signatures(sitting, unanswered, names)
+        yield CandidateCommand(
+            "record-not-signed", protocol_api.record_missing_signature, path_params, choices={"member": unanswered}
+        )
+    elif protocol.approver:
+        yield _offer_paper_approval(sitting, names[protocol.approver], protocol.approver in without_account)
 
-    If only the approval is missing and the chair can give it in the system, it is not the secretary's step.
-    """
+
+def _offer_paper_signatures(sitting: Sitting, unanswered: Mapping[str, str], names: NamesById) -> CandidateCommand:
+    """Return the command that records the signatures on paper. By default they are those of the members present."""
     protocol = sitting.drafted_protocol
-    unanswered = {str(member): names[member] for member in protocol.pending_signers}
     present = [str(member) for member in sitting.roll_call.present if str(member) in unanswered]
-    presets: dict[str, Any] = {"digest": protocol.digest} | ({} if protocol.approver else {"approved": False})
-    schema: dict[str, Any] = dict(PAPER_SIGNATURE_SCHEMA)
-    if unanswered:
-        schema["members"] = {"type": "array", "minItems": 1, "default": present}
-    else:
-        presets |= {"members": [], "dissenting": [], "approved": True}
-    approval_step = "approve-protocol" if protocol.approver in without_account else None
     return CandidateCommand(
-        "record-paper-signatures" if unanswered else "record-paper-approval",
+        "record-paper-signatures",
         protocol_api.record_paper_signatures,
         {"sitting": sitting.sitting},
-        presets,
-        choices={"members": unanswered, "dissenting": unanswered} if unanswered else {},
-        step_kind="sign-protocol" if unanswered else approval_step,
-        schema=schema,
+        {"digest": protocol.digest, **({} if protocol.approver else {"approved": False})},
+        choices={"members": unanswered, "dissenting": unanswered},
+        step_kind="sign-protocol",
+        schema={"members": {"type": "array", "minItems": 1, "default": present}, **PAPER_SIGNATURE_SCHEMA},
         summary_values={"approver": names[protocol.approver]} if protocol.approver else {},
+    )
+
+
+def _offer_paper_approval(sitting: Sitting, approver_name: str, is_own_step: bool) -> CandidateCommand:
+    """Return the command that records the approval on paper. It is the secretary's step if the chair has no account."""
+    return CandidateCommand(
+        "record-paper-approval",
+        protocol_api.record_paper_signatures,
+        {"sitting": sitting.sitting},
+        {"digest": sitting.drafted_protocol.digest, "members": [], "dissenting": [], "approved": True},
+        step_kind="approve-protocol" if is_own_step else None,
+        schema=PAPER_SIGNATURE_SCHEMA,
+        summary_values={"approver": approver_name},
     )
 
 

@@ -36,5 +36,4 @@ class InquiryClosed(Refused):
 class TooManyInquiryLetters(Refused):
     """The case has as many letters to other bodies as it can have."""
 
-    status = 422
     param_names = ("most",)

@@ -63,5 +63,4 @@ class OrganisationFormHasInvalidValues(Refused, code="wrong-cells"):
 class ScopeNotInEdition(Refused):
     """The evaluation was opened under an edition of the scale in which every reported organisation counts."""
 
-    status = 422
     param_names = ("organisation",)
