@@ -12,7 +12,7 @@ from pydantic import ValidationError
 
 from services.commission.entitlement.budget import YearlyBudget
 from services.commission.entitlement.calculation import find_missed_application_deadline, validate_benefit_proposal
-from services.commission.entitlement.domain import Entitlement, PaymentDetailsChange
+from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.refusals import (
     BenefitAmountAboveMaximum,
     BenefitAmountFixedByLaw,
@@ -25,6 +25,7 @@ from services.commission.entitlement.refusals import (
     RepaymentExceedsDebt,
     UnknownBenefit,
 )
+from services.commission.entitlement.values import PaymentDetailsChange
 from shared.case.benefit_calculation import calculate_benefit
 from shared.case.benefit_texts import describe_benefit
 from shared.case.case import Case

@@ -10,7 +10,7 @@ from uuid import UUID
 
 import pytest
 
-from services.commission.entitlement.domain import spread_over_months
+from services.commission.entitlement.balance import spread_over_months
 from shared.case.payment_status import get_granted_benefit
 from shared.case.successors import calculate_added_sum
 from shared.contracts.payment_details import ApplicantDetailsGiven, PaymentDetails

@@ -6,10 +6,11 @@ from services.commission.confirmation.domain import ConfirmationRequest, Proposa
 from services.commission.confirmation.handlers import close_repeated_requests, is_confirmation_required, queue_request
 from services.commission.duties import is_barred_decider
 from services.commission.entitlement.commands import ChooseCashPayment, SetBankAccount
-from services.commission.entitlement.domain import Entitlement, PaymentDetailsChange
+from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.four_eyes import KIND_BY_COMMAND_TYPE, make_target
 from services.commission.entitlement.payee import get_applicant_name, get_personal_text_or_empty
 from services.commission.entitlement.succession import load_newest_entitlement
+from services.commission.entitlement.values import PaymentDetailsChange
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.payment_details import pays_money_to_applicant

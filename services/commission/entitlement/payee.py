@@ -5,7 +5,8 @@ filed.
 from typing import NamedTuple
 from uuid import UUID
 
-from services.commission.entitlement.domain import Entitlement, PaymentDetailsChange
+from services.commission.entitlement.domain import Entitlement
+from services.commission.entitlement.values import PaymentDetailsChange
 from shared.case.case import Case
 from shared.case.payment_details import PaymentHoldReason, get_payment_details
 from shared.case.payment_status import is_granted_in_kind

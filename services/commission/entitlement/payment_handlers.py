@@ -15,7 +15,7 @@ from services.commission.entitlement.commands import (
     RecordPaymentReturnedByBank,
     SetBankAccount,
 )
-from services.commission.entitlement.domain import Entitlement, PaymentDetailsChange
+from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
 from services.commission.entitlement.refusals import ApplicantNotNotifiedYet, BenefitReplaced
 from services.commission.entitlement.succession import hold_if_paid_alike, load_newest_entitlement
@@ -24,6 +24,7 @@ from services.commission.entitlement.updates import (
     save_entitlement_and_budget_on_exit,
     tell_recipient_if_payment_is_held,
 )
+from services.commission.entitlement.values import PaymentDetailsChange
 from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.case.payment_status import is_granted_in_kind

@@ -8,8 +8,9 @@ from dataclasses import dataclass, field
 from itertools import accumulate
 from uuid import UUID
 
-from services.commission.entitlement.domain import Entitlement, RecipientListPersonEntry, make_entitlement_key
+from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import Payee, get_personal_text_or_empty
+from services.commission.entitlement.values import RecipientListPersonEntry, make_entitlement_key
 from services.commission.order.lines import OrderLine, PaymentOrder, SentBenefit
 from services.commission.people.domain import RecipientListPayment
 from services.commission.people.shares import find_or_build_share

@@ -14,8 +14,8 @@ from services.commission.confirmation.handlers import ConfirmingContext, close_r
 from services.commission.confirmation.refusals import BankReferenceMissing, ConfirmationOutdated
 from services.commission.entitlement import payment_handlers
 from services.commission.entitlement.corrections import apply_corrected_payment_details
-from services.commission.entitlement.domain import PaymentDetailsChange
 from services.commission.entitlement.four_eyes import KIND_BY_COMMAND_TYPE, EntitlementHandler
+from services.commission.entitlement.values import PaymentDetailsChange
 from services.commission.payment.commands import ConfirmRequest, RejectRequest
 from services.commission.payment.handlers import load_drawn_payments, send_payments
 from services.commission.people.commands import PayListedRecipients

@@ -6,10 +6,11 @@ is stored only if a person's payment is stopped, is returned by the bank or wait
 
 from collections.abc import Sequence
 
-from services.commission.entitlement.domain import Entitlement, RecipientListPersonEntry
+from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.handlers import get_budget_stream
 from services.commission.entitlement.recipient import ReasonToStopBenefits, RecipientListMembership
 from services.commission.entitlement.updates import apply_reasons_to_stop_benefit, is_benefit_stopped_by_reason
+from services.commission.entitlement.values import RecipientListPersonEntry
 from services.commission.people.domain import RecipientListPayment
 from shared.case.case import Case
 from shared.case.loading import load_case

@@ -1,0 +1,198 @@
+"""Calculates from an entitlement's state what is paid, due, owed and reserved. Nothing here changes that state."""
+
+from collections.abc import Collection, Iterable, Mapping
+from datetime import date, datetime, tzinfo
+from decimal import Decimal
+from uuid import UUID
+
+from services.commission.entitlement.values import (
+    PaymentStop,
+    SentPayment,
+)
+from shared.calendar.deadline import add_months
+from shared.contracts.commission import Giving
+from shared.contracts.money import Standing
+from shared.procedure.benefits import PAYMENT_INTERVAL_MONTHS
+
+
+def spread_over_months(received: Mapping[date, Decimal], months: Iterable[date], each: Decimal) -> dict[date, Decimal]:
+    """Return how much of the received sums counts towards each of these months, whose payment is `each`.
+
+    A sum counts towards its own month. What that month cannot take goes to the earliest months that have room.
+    """
+    counted = {month: min(received.get(month, Decimal(0)), each) for month in months}
+    rest = sum(received.values(), Decimal(0)) - sum(counted.values())
+    for month, own in counted.items():
+        counted[month] += (more := min(rest, each - own))
+        rest -= more
+    return {month: amount for month, amount in counted.items() if amount}
+
+
+class EntitlementBalance:
+    """The base class of `Entitlement` that reads its sums. The aggregate's events set these attributes.
+
+    - `sent_payments`: every payment that was sent. `standing_payments` are those that have not come back.
+    - `earlier_sums`, `earlier_reservations`: what cancelled decisions paid by month, and reserved by budget.
+    """
+
+    gives: Giving
+    months: list[date]
+    budget: str | None
+    annulled: bool
+    paid_at: datetime | None
+    sent_payments: list[SentPayment]
+    standing_payments: list[SentPayment]
+    stops: list[PaymentStop]
+    repayments: list[Decimal]
+    earlier_sums: dict[date, Decimal]
+    earlier_reservations: dict[str, Decimal]
+    replaced_by: UUID | None
+
+    @property
+    def benefit_stopped_since(self) -> date | None:
+        """The day from which the benefit is stopped, according to the earliest recorded stop.
+
+        Later stops are kept in case the earliest turns out to be a mistake.
+        """
+        return min(self.stops).since if self.stops else None
+
+    @property
+    def repaid_amount(self) -> Decimal:
+        return sum(self.repayments, Decimal(0))
+
+    @property
+    def paid_sums(self) -> dict[date, Decimal]:
+        """What this entitlement has sent for each month, without the payments that came back."""
+        sums: dict[date, Decimal] = {}
+        for payment in self.standing_payments:
+            sums[payment.month] = sums.get(payment.month, 0) + payment.sum
+        return sums
+
+    @property
+    def paid_months(self) -> tuple[date, ...]:
+        return tuple(self.paid_sums)
+
+    @property
+    def unpaid_sums(self) -> dict[date, Decimal]:
+        """What is still open of each month's payment, even if the benefit is stopped."""
+        each, paid, earlier = Decimal(self.gives.sum), self.paid_sums, self.earlier_sums
+        rests = {month: each - paid.get(month, 0) - earlier.get(month, 0) for month in self.months}
+        return {} if self.replaced_by else {month: rest for month, rest in rests.items() if rest > 0}
+
+    @property
+    def received_sums(self) -> dict[date, Decimal]:
+        """What the recipient has received for each month under this and earlier decisions, and has not repaid."""
+        paid, repaid, sums = self.paid_sums, self.repaid_amount, {}
+        for month in reversed(self.months):
+            repaid -= (taken := min(repaid, paid.get(month, Decimal(0))))
+            sums[month] = paid.get(month, 0) + self.earlier_sums.get(month, 0) - taken
+        return sums
+
+    def get_months_due_for_payment(self, until: date) -> tuple[date, ...]:
+        """Return the unpaid months up to the day `until`.
+
+        If payments were stopped, only months before the stop count.
+        """
+        unpaid = (month for month in self.unpaid_sums if month <= until)
+        return tuple(
+            month for month in unpaid if self.benefit_stopped_since is None or month < self.benefit_stopped_since
+        )
+
+    def list_standing_payments(self, ordinal: int) -> tuple[SentPayment, ...]:
+        """Return those months' parts of one payment that have not come back."""
+        return tuple(payment for payment in self.standing_payments if payment.ordinal == ordinal)
+
+    def find_standing_payment(self, month: date, ordinal: int | None = None) -> SentPayment | None:
+        """Return the month's payment with this ordinal, or else its latest, unless it has come back."""
+        candidates = (payment for payment in reversed(self.standing_payments) if payment.month == month)
+        return next((payment for payment in candidates if ordinal in (None, payment.ordinal)), None)
+
+    @property
+    def overpaid_amount(self) -> Decimal:
+        """The overpayment: the amount paid for months in which the benefit was already stopped, minus the recipient's
+        repayments.
+        """
+        return self._calculate_sum_paid_since(self.benefit_stopped_since or date.max) - self.repaid_amount
+
+    def _calculate_sum_paid_since(self, day: date) -> Decimal:
+        return sum((payment.sum for payment in self.standing_payments if payment.month >= day), Decimal(0))
+
+    def _is_benefit_stopped_in_month(self, month: date) -> bool:
+        """Return whether payments had already been stopped in this month, so that nothing was due."""
+        return self.benefit_stopped_since is not None and month >= self.benefit_stopped_since
+
+    def calculate_sum_for_months(self, months: Collection[date]) -> Decimal:
+        """Return what is still to be paid for these months."""
+        return sum((rest for month, rest in self.unpaid_sums.items() if month in months), Decimal(0))
+
+    @property
+    def last_benefit_date(self) -> date:
+        """The last valid day of a non-cash benefit, or the month of the last payment of a money benefit."""
+        return date.min if self.annulled else self.gives.last or max(self.months, default=date.min)
+
+    @property
+    def months_covered_by_benefit(self) -> set[date]:
+        """The months that past and future payments cover. A quarterly payment covers three months."""
+        span = range(PAYMENT_INTERVAL_MONTHS[self.gives.every] if self.gives.every else 0)
+        months = (*self.paid_months, *self.earlier_sums, *self.get_months_due_for_payment(date.max))
+        return {add_months(month, later) for month in months for later in span}
+
+    @property
+    def cost_to_budget(self) -> Decimal:
+        """The entitlement's cost to the budget: everything paid and not repaid, plus all future payments."""
+        received = self._calculate_sum_paid_since(date.min) + sum(self.earlier_sums.values()) - self.repaid_amount
+        return received + self.calculate_sum_for_months(self.get_months_due_for_payment(date.max))
+
+    @property
+    def reservations(self) -> dict[str, Decimal]:
+        """The cost by the stream id of the budget that bears it. A replaced benefit's cost is its successor's.
+
+        What a cancelled decision had reserved stays in that budget, even if its year is over. The bank's return of an
+        old payment therefore never needs new money.
+        """
+        if self.budget is None or self.replaced_by:
+            return {}
+        rest, shares = self.cost_to_budget, {}
+        for budget, reserved in self.earlier_reservations.items():
+            shares[budget] = min(rest, reserved)
+            rest -= shares[budget]
+        return shares | {self.budget: shares.get(self.budget, 0) + rest}
+
+    @property
+    def payment_status(self) -> Standing:
+        ground = min(self.stops).ground if self.stops else None
+        return Standing(
+            due=self.get_months_due_for_payment(date.max),
+            owed=f"{self.overpaid_amount:.2f}",
+            ground=ground,
+            since=self.benefit_stopped_since,
+        )
+
+    def was_one_time_benefit_paid_by_date(self, day: date, zone: tzinfo) -> bool:
+        """Return whether a one-time sum had been paid by this day."""
+        return bool(self.paid_months and self.paid_at and self.paid_at.astimezone(zone).date() <= day)
+
+    def calculate_benefit_stop_date(self, arose: date, zone: tzinfo) -> date:
+        """Return the date from which the benefit stops, given the day on which the reason (such as death) arose.
+
+        A non-cash benefit stops from that day. A money benefit stops from the first day of that month.
+
+        We assume that a one-time sum is stopped too if it was still unpaid on that day. For example, an unpaid sum for
+        March is stopped by a death in April, so the result is 1 March.
+        """
+        if self.gives.last:
+            return arose
+        return min(
+            arose.replace(day=1),
+            date.max if self.gives.every or self.was_one_time_benefit_paid_by_date(arose, zone) else self.gives.first,
+        )
+
+    def find_payment_stop(self, ground: str, arose: date | None = None) -> PaymentStop | None:
+        """Return the stop of payments that has this reason code (`ground`) and arose on the given day.
+
+        If no day is given, return the earliest stop with this reason.
+        """
+        return min(
+            (candidate for candidate in self.stops if candidate.ground == ground and arose in (None, candidate.arose)),
+            default=None,
+        )

@@ -1,0 +1,87 @@
+"""The value objects in an entitlement's events and state: its payee, payments and stops."""
+
+from datetime import date, datetime
+from decimal import Decimal
+from typing import NamedTuple
+from uuid import UUID, uuid5
+
+from pydantic import BaseModel, ConfigDict
+
+from shared.contracts.commission import Giving
+from shared.contracts.payment_details import PaymentDetails
+from shared.contracts.people import ListedPerson
+
+
+class RecipientListPersonEntry(BaseModel):
+    """One person's entry in an approved list of benefit recipients.
+
+    - `part`: the number of the batch that contains the person. Long lists are processed in batches.
+    - `of`: the person.
+    - `paid_at`: when the whole list was paid, if it was and the payment included this person.
+    - `cash`: the list's people without a bank account were paid in cash.
+    """
+
+    model_config = ConfigDict(frozen=True)
+
+    part: int
+    of: ListedPerson
+    paid_at: datetime | None
+    cash: bool = False
+
+    @property
+    def payment_details(self) -> PaymentDetails | None:
+        return PaymentDetails(iban=self.of.account, cash=not self.of.account) if self.of.account or self.cash else None
+
+
+class PaymentDetailsChange(BaseModel):
+    """A change of how a recipient is paid. `PaymentDetailsChanged` describes the fields."""
+
+    model_config = ConfigDict(frozen=True)
+
+    payment: PaymentDetails
+    by: UUID
+    happened_at: datetime
+    confirmed_by: UUID | None = None
+    correction: UUID | None = None
+
+
+class SentPayment(NamedTuple):
+    """One month's payment as it was sent, even if it came back later. `to` is None if nobody recorded it.
+
+    `ordinal` counts the entitlement's payments from 1, and is 0 for the payment of a whole list of recipients.
+    """
+
+    month: date
+    at: datetime
+    to: PaymentDetails | None
+    sum: Decimal
+    ordinal: int = 0
+
+
+class ReturnedAccount(NamedTuple):
+    """Where a payment came back from, and when that was recorded. `to` is None if nobody recorded where it was sent."""
+
+    to: PaymentDetails | None
+    at: datetime
+
+
+class PaymentStop(NamedTuple):
+    """A stop of a benefit's payments, identified by `ground` and `arose` together.
+
+    - `since`: the first day for which no payment is due.
+    - `ground`: the code of the legal reason, such as death.
+    - `arose`: the day on which the reason arose, such as the date of death.
+    """
+
+    since: date
+    ground: str
+    arose: date
+
+
+BLANK_STOP = PaymentStop(date.min, "", date.min)
+BLANK_BENEFIT = Giving(what="", count="", sum="0.00", payments=0, first=date.min, total="0.00")
+"""What remains of a benefit after its recipient's data was erased."""
+
+
+def make_entitlement_key(application: UUID, share: RecipientListPersonEntry | None) -> UUID:
+    return uuid5(application, str(share.of.person)) if share else application
