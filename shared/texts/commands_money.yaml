@@ -119,10 +119,13 @@ commands:
   record-share-sent-back:
     title: {kk: "Банк біреудің ақшасын қайтарды", ru: "Банк вернул чью-то выплату", en: "Record a person's payment returned by the bank"}
     effect:
-      kk: Ақша қайтадан төленуге тиіс болады. Бұл адам шоты қайта енгізілгеннен кейін төлем тізіміне кіреді. Бұрын жазылған қайтаруды, соның ішінде қазынашылық хабарлағанын, қайта жазбаңыз, әйтпесе ақша екі рет төленеді.
-      ru: Сумма снова подлежит выплате. Человек войдёт в платёжный список, когда его счёт введут заново. Не записывайте возврат, который уже записан или о котором сообщило казначейство, иначе деньги выплатят дважды.
-      en: The sum becomes due again. This person goes on a pay list once their account has been entered again. Do not record a return that is already recorded or that the treasury has reported, or the money is paid twice.
+      kk: Ақша қайтадан төленуге тиіс болады. Бұл адам шоты қайта енгізілгеннен кейін төлем тізіміне кіреді.
+      ru: Сумма снова подлежит выплате. Человек войдёт в платёжный список, когда его счёт введут заново.
+      en: The sum becomes due again. This person goes on a pay list once their account has been entered again.
 fields:
+  sent_on:
+    title: {kk: "Қайтқан төлем жіберілген күн", ru: "Когда была отправлена вернувшаяся выплата", en: "When the returned payment was sent"}
+    hint: {kk: "Күнді банктің құжатынан алыңыз: бір айдың ақшасы бірнеше рет жіберілген.", ru: "Возьмите дату из документа банка: за один месяц деньги отправляли не один раз.", en: "Take the date from the bank's paper, because a month was sent more than once."}
   takes_effect: {title: {kk: "Қашан күшіне енеді", ru: "Когда вступит в силу", en: "Takes effect"}, format: pending}
   payment:
     title: {kk: "Ақшаны қалай алады", ru: "Как получить деньги", en: "How the money is to be paid"}

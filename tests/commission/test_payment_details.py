@@ -163,3 +163,27 @@ async def test_auditor_finds_the_paying_providers_and_reviews_them(district: Dis
     payers = await district.office.get_json(auditor, "/payments?readable=true")
     assert district.code in [payer["provider"] for payer in payers]
     assert (await district.office.get_json(auditor, f"{district.payments_path}/review"))["changed_accounts"] == []
+
+
+@pytest.mark.parametrize("is_listed", [False, pytest.param(True, marks=pytest.mark.exhaustive)])
+async def test_stale_return_does_not_make_a_payment_that_was_sent_again_due(
+    district: District, is_listed: bool
+) -> None:
+    office = district.office
+    if is_listed:
+        listed = await district.create_approved_list([0])
+        await district.pay_approved_list(listed)
+        path, paper = f"/lists/{listed}/sent-back", {"number": IINS[0]}
+    else:
+        path, paper = f"/entitlements/{await district.create_grant(0, 'once')}/sent-back", {"month": "2016-04-01"}
+        await district.issue_pay_list()
+    entitlement = f"/entitlements/{await office.post_ok(EXECUTOR, path, reason='-', **paper)}"
+    district.set_date(5, 12)
+    await office.put(EXECUTOR, f"{entitlement}/account", iban=make_fictional_iban(IINS[0]))
+    sent_again = await district.issue_pay_list()
+    [form] = [c for c in await office.get_json(EXECUTOR, f"{entitlement}/commands") if c["name"] == "record-sent-back"]
+    assert "sent_on" in form["form"]["required"]
+    for day in ("2016-04-19", "2016-04-20", "2016-05-11"):
+        assert await office.post_refused(EXECUTOR, path, reason="-", sent_on=day, **paper) == "return-already-recorded"
+    await office.post_ok(EXECUTOR, path, reason="-", sent_on="2016-05-12", **paper)
+    assert (await office.get_json(EXECUTOR, entitlement))["due"] == sent_again[0][1]

@@ -113,8 +113,41 @@ async def test_successor_pays_for_the_year_of_the_refusal_at_the_figure_of_its_o
     assert await grant(district, await district.create_application(0), "index") is None  # the claim of 2017 is free
 
 
+@pytest.mark.parametrize("is_death_known_first", [True, pytest.param(False, marks=pytest.mark.exhaustive)])
+async def test_returned_part_of_a_one_time_sum_is_not_due_after_a_death(
+    district: District, is_death_known_first: bool
+) -> None:
+    """The 500 that were paid in May, before the death, are not owed."""
+    office, old = district.office, await district.create_grant(0, "once", count="1000")
+    await district.issue_pay_list()
+    district.set_date(5, 20)
+    new = await replace_grant(district, old, "once", count="1500")
+    assert await district.issue_pay_list() == [(0, "500.00")]
+    district.set_date(6, 20)
+    if is_death_known_first:
+        await district.record_circumstance(0, "2016-06-02")
+    await office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back", month="2016-04-01", reason="-")
+    await district.record_circumstance(0, "2016-06-02")
+    assert (await get_entitlement(district, new))["due"] == "0.00"
+    assert await district.get_reserved_and_owed() == ("500.00", "0.00")
+    assert await district.lift_circumstance(0, "mistaken") is None
+    assert (await get_entitlement(district, new))["due"] == "1000.00"
+
+
 @pytest.mark.exhaustive
 class TestVariations:
+    async def test_only_the_part_that_was_sent_after_a_death_is_owed(self, district: District) -> None:
+        office, old = district.office, await district.create_grant(0, "once", count="1000")
+        await district.issue_pay_list()
+        new = await replace_grant(district, old, "once", count="1500")
+        await district.issue_pay_list()
+        district.set_date(6, 20)
+        await office.post_ok(EXECUTOR, f"/entitlements/{old}/sent-back", month="2016-04-01", reason="-")
+        await office.put(EXECUTOR, f"/entitlements/{new}/account", iban=IBAN)
+        assert await district.issue_pay_list() == [(0, "1000.00")]
+        await district.record_circumstance(0, "2016-06-02")
+        assert await district.get_reserved_and_owed() == ("1500.00", "1000.00")
+
     async def test_chain_of_monthly_benefits_pays_the_arrears(self, district: District) -> None:
         first = await district.create_grant(0, "monthly", count="1000")
         district.set_date(5, 20)

@@ -32,6 +32,7 @@ class EntitlementBalance:
     """The base class of `Entitlement` that reads its sums. The aggregate's events set these attributes.
 
     - `sent_payments`: every payment that was sent. `standing_payments` are those that have not come back.
+    - `spared_payments`: for each stop, the ordinals of the payments that the recipient keeps in spite of it.
     - `earlier_sums`, `earlier_reservations`: what cancelled decisions paid by month, and reserved by budget.
     """
 
@@ -43,6 +44,7 @@ class EntitlementBalance:
     sent_payments: list[SentPayment]
     standing_payments: list[SentPayment]
     stops: list[PaymentStop]
+    spared_payments: dict[PaymentStop, tuple[int, ...]]
     repayments: list[Decimal]
     earlier_sums: dict[date, Decimal]
     earlier_reservations: dict[str, Decimal]
@@ -107,19 +109,29 @@ class EntitlementBalance:
         candidates = (payment for payment in reversed(self.standing_payments) if payment.month == month)
         return next((payment for payment in candidates if ordinal in (None, payment.ordinal)), None)
 
+    def find_payment_sent_on(self, month: date, day: date, zone: tzinfo) -> SentPayment | None:
+        """Return the month's payment that a bank's paper with this day of sending means, even if it has come back.
+
+        That is the first one of that day, or else the last one before it, because a bank may send a few days later.
+        """
+        sent = [payment for payment in self.sent_payments if payment.month == month]
+        by_then = [payment for payment in sent if payment.at.astimezone(zone).date() <= day]
+        on_day = [payment for payment in by_then if payment.at.astimezone(zone).date() == day]
+        return next(iter(on_day or by_then[-1:] or sent), None)
+
     @property
     def overpaid_amount(self) -> Decimal:
         """The overpayment: the amount paid for months in which the benefit was already stopped, minus the recipient's
         repayments.
         """
-        return self._calculate_sum_paid_since(self.benefit_stopped_since or date.max) - self.repaid_amount
+        return self._calculate_sum_paid_despite(self.stops) - self.repaid_amount
 
-    def _calculate_sum_paid_since(self, day: date) -> Decimal:
-        return sum((payment.sum for payment in self.standing_payments if payment.month >= day), Decimal(0))
+    def _calculate_sum_paid_despite(self, stops: Collection[PaymentStop]) -> Decimal:
+        return sum((p.sum for p in self.standing_payments if self._is_paid_despite(p, stops)), Decimal(0))
 
-    def _is_benefit_stopped_in_month(self, month: date) -> bool:
-        """Return whether payments had already been stopped in this month, so that nothing was due."""
-        return self.benefit_stopped_since is not None and month >= self.benefit_stopped_since
+    def _is_paid_despite(self, payment: SentPayment, stops: Collection[PaymentStop]) -> bool:
+        """Return whether one of these stops means that the payment was not due."""
+        return any(payment.month >= s.since and payment.ordinal not in self.spared_payments[s] for s in stops)
 
     def calculate_sum_for_months(self, months: Collection[date]) -> Decimal:
         """Return what is still to be paid for these months."""
@@ -140,7 +152,7 @@ class EntitlementBalance:
     @property
     def cost_to_budget(self) -> Decimal:
         """The entitlement's cost to the budget: everything paid and not repaid, plus all future payments."""
-        received = self._calculate_sum_paid_since(date.min) + sum(self.earlier_sums.values()) - self.repaid_amount
+        received = sum((*self.paid_sums.values(), *self.earlier_sums.values()), Decimal(0)) - self.repaid_amount
         return received + self.calculate_sum_for_months(self.get_months_due_for_payment(date.max))
 
     @property
@@ -169,8 +181,18 @@ class EntitlementBalance:
         )
 
     def was_one_time_benefit_paid_by_date(self, day: date, zone: tzinfo) -> bool:
-        """Return whether a one-time sum had been paid by this day."""
-        return bool(self.paid_months and self.paid_at and self.paid_at.astimezone(zone).date() <= day)
+        """Return whether a one-time sum had been paid in full by this day. A successor's is paid in parts."""
+        paid_by_then = self._list_payments_made_by(day, zone)
+        return bool(paid_by_then) and len(paid_by_then) == len(self.standing_payments) and not self.unpaid_sums
+
+    def _list_spared_payments(self, arose: date, zone: tzinfo) -> tuple[int, ...]:
+        """Return the ordinals of those parts of a half-paid one-time sum that were paid before a stop's reason arose."""
+        if self.gives.every or self.was_one_time_benefit_paid_by_date(arose, zone):
+            return ()
+        return tuple(payment.ordinal for payment in self._list_payments_made_by(arose, zone))
+
+    def _list_payments_made_by(self, day: date, zone: tzinfo) -> list[SentPayment]:
+        return [payment for payment in self.standing_payments if payment.at.astimezone(zone).date() <= day]
 
     def calculate_benefit_stop_date(self, arose: date, zone: tzinfo) -> date:
         """Return the date from which the benefit stops, given the day on which the reason (such as death) arose.

@@ -34,6 +34,15 @@ IinOrBin = Annotated[
 ]
 
 
+PaymentSentOn = Annotated[
+    PlausibleDate | None,
+    Field(
+        description="The day on which the returned payment was sent, from the bank's paper. Always send it: without it,"
+        " the month's latest payment is meant, so a return that was recorded before makes the money due a second time"
+    ),
+]
+
+
 class RecordPayment(Command):
     """Records that all payments due by today were made."""
 
@@ -44,6 +53,7 @@ class RecordPaymentReturnedByBank(Command):
 
     month: PlausibleDate
     reason: NonEmptyInputText
+    sent_on: PaymentSentOn = None
 
 
 class StopPayments(Command):

@@ -134,9 +134,12 @@ class Entitlement(EntitlementBalance, Aggregate):
         at: datetime
 
     class BenefitStopped(Aggregate.Event, SensitiveModel):
+        """`spared` are the ordinals of the parts of a one-time sum that were paid in time, and so are not owed."""
+
         stop: Annotated[PaymentStop, Sensitive(BLANK_STOP)]
         by: UUID
         at: datetime
+        spared: tuple[int, ...] = ()
 
     class BenefitResumed(Aggregate.Event, SensitiveModel):
         """The benefit was resumed because it had been stopped by mistake."""
@@ -192,6 +195,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.earlier_reservations: dict[str, Decimal] = {}
         self.replaced_by: UUID | None = None
         self.stops: list[PaymentStop] = []
+        self.spared_payments: dict[PaymentStop, tuple[int, ...]] = {}
         self.repayments: list[Decimal] = []
         self.annulled = False
 
@@ -242,7 +246,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         """
         if (sent := self.find_standing_payment(month, ordinal)) is None:
             raise NoPaymentMadeForMonth
-        if self._is_benefit_stopped_in_month(month) and sent.sum > self.overpaid_amount:
+        if self._is_paid_despite(sent, self.stops) and sent.sum > self.overpaid_amount:
             raise RepaymentExceedsDebt(owed=f"{self.overpaid_amount:.2f}")
         details_changed = month in self.months_paid_before_change and sent.to != self.payment_details
         self._record_payment_returned_by_bank(month, reason, by, at, details_changed, sent.ordinal)
@@ -257,7 +261,7 @@ class Entitlement(EntitlementBalance, Aggregate):
             raise BenefitAlreadyStopped(since=same.since)
         if first > self.last_benefit_date:
             raise BenefitEndsBeforeStopDate
-        self._record_benefit_stopped(PaymentStop(first, ground, since), by, at)
+        self._record_benefit_stopped(PaymentStop(first, ground, since), by, at, self._list_spared_payments(since, zone))
 
     def resume_benefit(self, stop: PaymentStop | None, reason: Personal, by: UUID, at: datetime) -> None:
         """Resume a benefit that was stopped by mistake.
@@ -267,8 +271,7 @@ class Entitlement(EntitlementBalance, Aggregate):
         """
         if stop is None:
             raise BenefitStopReasonNotRecorded
-        next_stop_start = min((candidate.since for candidate in self.stops if candidate != stop), default=date.max)
-        if self.repaid_amount > self._calculate_sum_paid_since(next_stop_start):
+        if self.repaid_amount > self._calculate_sum_paid_despite([other for other in self.stops if other != stop]):
             raise OverpaymentAlreadyRepaid
         self._record_benefit_resumed(stop, reason, by, at)
 
@@ -357,8 +360,9 @@ class Entitlement(EntitlementBalance, Aggregate):
         self.standing_payments = [payment for payment in self.standing_payments if payment is not sent]
 
     @event(BenefitStopped)
-    def _record_benefit_stopped(self, stop: PaymentStop, by: UUID, at: datetime) -> None:
+    def _record_benefit_stopped(self, stop: PaymentStop, by: UUID, at: datetime, spared: tuple[int, ...]) -> None:
         self.stops.append(stop)
+        self.spared_payments[stop] = spared
 
     @event(BenefitResumed)
     def _record_benefit_resumed(self, stop: PaymentStop, reason: Personal, by: UUID, at: datetime) -> None:

@@ -17,7 +17,7 @@ from services.commission.entitlement.commands import (
 )
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
-from services.commission.entitlement.refusals import ApplicantNotNotifiedYet, BenefitReplaced
+from services.commission.entitlement.refusals import ApplicantNotNotifiedYet, BenefitReplaced, ReturnAlreadyRecorded
 from services.commission.entitlement.succession import hold_if_paid_alike, load_newest_entitlement
 from services.commission.entitlement.updates import (
     reapply_reasons_to_stop_benefit,
@@ -84,8 +84,14 @@ async def set_payment_details(
 async def record_payment_returned_by_bank(
     work: UnitOfWork, acting: ActorContext, key: UUID, command: RecordPaymentReturnedByBank
 ) -> str:
+    """Record that a month's payment came back. Raises ReturnAlreadyRecorded, or as `make_months_due_again` does."""
     case, entitlement = await load_entitlement_for_executor(work, acting, key)
-    await make_months_due_again(work, case, entitlement, [command.month.replace(day=1)], command.reason, acting.account)
+    month, zone = command.month.replace(day=1), case.calendar.zone
+    sent = entitlement.find_payment_sent_on(month, command.sent_on, zone) if command.sent_on else None
+    if sent and sent not in entitlement.standing_payments:
+        raise ReturnAlreadyRecorded(sent=case.calendar.to_local_date(sent.at))
+    ordinal = sent.ordinal if sent else None
+    await make_months_due_again(work, case, entitlement, [month], command.reason, acting.account, ordinal)
     return str(key)
 
 

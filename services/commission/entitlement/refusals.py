@@ -99,6 +99,12 @@ class ApplicantNotNotifiedYet(Refused, code="not-told-yet"):
     default_retry_after = 1
 
 
+class ReturnAlreadyRecorded(Refused):
+    """The payment that was sent on the day `sent` has come back before, and its month may have been paid again since."""
+
+    param_names = ("sent",)
+
+
 class NoPaymentMadeForMonth(Refused, code="never-paid"):
     """Nothing was paid for this month, so the bank cannot have sent it back."""
 

@@ -20,8 +20,8 @@ from shared.kernel.commands.unit_of_work import UnitOfWork
 async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Entitlement) -> AsyncIterator[None]:
     """Save the entitlement on exit, and adjust its budget reservation to its new cost.
 
-    If a successor has replaced it, that one counts this one's payments again. The entitlement's case must already be
-    loaded. Raises InsufficientBudget.
+    If a successor has replaced it, that one counts this one's payments again. Money that thereby becomes due is stopped
+    if the recipient has died, for example. The entitlement's case must already be loaded. Raises InsufficientBudget.
     """
     reserved = entitlement.reservations
     yield
@@ -30,10 +30,13 @@ async def save_entitlement_and_budget_on_exit(work: UnitOfWork, entitlement: Ent
         await work.prepare_to_record_events(part_of(entitlement.application, entitlement.share.part))
     work.save_aggregate(entitlement)
     if entitlement.replaced_by:
-        await load_case(work, entitlement.replaced_by)
+        case = await load_case(work, entitlement.replaced_by)
         successor = await work.load_aggregate(Entitlement, Entitlement.create_id(entitlement.replaced_by))
+        counted = successor.earlier_sums
         async with save_entitlement_and_budget_on_exit(work, successor):
             successor.recount_earlier_payments(entitlement.received_sums, work.now)
+        if successor.earlier_sums != counted:
+            await reapply_reasons_to_stop_benefit(work, case, successor)
 
 
 async def adjust_reservations(
@@ -95,8 +98,8 @@ async def apply_reasons_to_stop_benefit(
 
 
 async def reapply_reasons_to_stop_benefit(work: UnitOfWork, case: Case, entitlement: Entitlement) -> None:
-    """Check the recipient's reasons to stop benefits (such as death) again, after the bank has returned a one-time
-    payment.
+    """Check the recipient's reasons to stop benefits (such as death) again, after a one-time sum has become due
+    again.
 
     A reason that was ignored because the sum had been paid may now stop the benefit.
     """

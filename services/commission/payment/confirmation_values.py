@@ -85,6 +85,8 @@ async def _describe_command_body(work: UnitOfWork, request: ConfirmationRequest,
         values["new_account"] = parse_iban(fields["iban"]) if fields else get_cash_label(language)
     if "month" in fields:
         values["month"] = f"{fields['month']:%m.%Y}"
+    if fields.get("sent_on"):
+        values["sent_on"] = fields["sent_on"]
     if "sum" in fields:
         values["total"] = f"{fields['sum']:.2f}"
     if "ground" in fields:
@@ -108,9 +110,11 @@ async def _describe_current_state(
         total: SummaryValues = {"total": f"{entitlement.calculate_sum_for_months(months):.2f}"}
         return total if is_granted_in_kind(case) else total | account
     if entitlement and kind == "sent-back":
-        month = parse_queued_command(request).month.replace(day=1)
+        command = parse_queued_command(request)
+        month, day = command.month.replace(day=1), command.sent_on
         sent_to = [payment.to for payment in entitlement.sent_payments if payment.month == month]
-        sent = entitlement.find_standing_payment(month)
+        zone = case.calendar.zone
+        sent = entitlement.find_payment_sent_on(month, day, zone) if day else entitlement.find_standing_payment(month)
         return {
             "total": f"{sent.sum:.2f}" if sent else entitlement.gives.sum,
             "sent_to": tuple(format_payment_details(to, language) for to in sent_to),

@@ -7,6 +7,7 @@ from services.commission.circumstance import api as circumstances
 from services.commission.entitlement import api
 from services.commission.entitlement.domain import Entitlement
 from services.commission.entitlement.payee import get_payee
+from services.commission.entitlement.refusals import ReturnAlreadyRecorded
 from shared.case.case import Case
 from shared.case.payment_status import get_benefit_stop_reason_titles, is_granted_in_kind
 from shared.texts.languages import Language
@@ -28,10 +29,7 @@ def offer_entitlement_commands(
         yield CandidateCommand("record-payment", api.record_benefit_payment, path_params, summary_values=due)
         yield CandidateCommand("choose-cash", api.choose_cash_payment, path_params)
     if entitlement.paid_months and not is_granted_in_kind(case):
-        month_choices = {"month": {month.isoformat(): f"{month:%m.%Y}" for month in sorted(entitlement.paid_months)}}
-        yield CandidateCommand(
-            "record-sent-back", api.record_payment_returned_by_bank, path_params, choices=month_choices
-        )
+        yield _offer_return_command(entitlement, today)
     example = {"since": min(entitlement.gives.first, today).isoformat()}
     choices = {"ground": grounds}
     if grounds and entitlement.months:
@@ -52,6 +50,22 @@ def offer_entitlement_commands(
             explain_any_refusal=True,
         )
     yield from _offer_repayment_commands(entitlement)
+
+
+def _offer_return_command(entitlement: Entitlement, today: date) -> CandidateCommand:
+    """Return the command to record a bank's return. If a month was sent more than once, it asks which payment is meant."""
+    months = [payment.month for payment in entitlement.sent_payments]
+    is_ambiguous = any(months.count(month) > 1 for month in entitlement.paid_months)
+    return CandidateCommand(
+        "record-sent-back",
+        api.record_payment_returned_by_bank,
+        {"entitlement": entitlement.key},
+        preset_fields={} if is_ambiguous else {"sent_on": None},
+        choices={"month": {month.isoformat(): f"{month:%m.%Y}" for month in sorted(entitlement.paid_months)}},
+        schema={"sent_on": {"type": "string", "format": "date"}} if is_ambiguous else {},
+        example={"sent_on": today.isoformat()} if is_ambiguous else {},
+        example_refusals=(ReturnAlreadyRecorded,),
+    )
 
 
 def _offer_repayment_commands(entitlement: Entitlement) -> Iterator[CandidateCommand]:

@@ -28,6 +28,7 @@ async def offer_recipient_list_commands(work: UnitOfWork, case: Case) -> list[Ca
                 summary_values=totals | unbanked | returned,
             )
         ]
-    if case.get_latest_event(ListPaid) and not is_granted_in_kind(case):
-        return [CandidateCommand("record-share-sent-back", api.record_payment_returned_by_bank, path_params)]
+    if (paid := case.get_latest_event(ListPaid)) and not is_granted_in_kind(case):
+        preset = {"sent_on": case.calendar.to_local_date(paid.happened_at).isoformat()}
+        return [CandidateCommand("record-share-sent-back", api.record_payment_returned_by_bank, path_params, preset)]
     return []

@@ -2,7 +2,7 @@
 
 from pydantic import Field
 
-from services.commission.entitlement.commands import IinOrBin
+from services.commission.entitlement.commands import IinOrBin, PaymentSentOn
 from shared.contracts.people import UnbankedPeopleRule
 from shared.contracts.schema_names import published_as
 from shared.web.commands import BackdatableCommand, Command, NonEmptyInputText
@@ -25,3 +25,4 @@ class RecordRecipientPaymentReturned(Command):
 
     number: IinOrBin
     reason: NonEmptyInputText
+    sent_on: PaymentSentOn = None

@@ -161,7 +161,7 @@ async def record_list_payment_returned_by_bank(
     if get_payee(case, share).is_personal_data_erased or not share.paid_months:
         raise PersonNotPaidThroughRecipientList
     work.save_aggregate(share)
-    returned = RecordPaymentReturnedByBank(month=share.paid_months[0], reason=command.reason)
+    returned = RecordPaymentReturnedByBank(month=share.paid_months[0], reason=command.reason, sent_on=command.sent_on)
     request = build_entitlement_request(work, acting.account, case, share, returned)
     if await is_confirmation_required(work, provider):
         await queue_request(work, request)

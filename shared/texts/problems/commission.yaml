@@ -359,6 +359,16 @@ nothing-due:
 not-told-yet:
   title: {kk: Өтініш берушіге шешім әлі хабарланған жоқ, ru: Заявителю ещё не сообщили о решении, en: The applicant has not been notified of the decision yet}
   fix: {kk: "Алдымен оған хабарлау керек. Жаңа ғана хабарланса, сәлден соң қайталаңыз.", ru: "Сначала его нужно уведомить. Если это только что сделано, повторите чуть позже.", en: "Notify the applicant first. If that was done just now, try again in a moment."}
+return-already-recorded:
+  title: {kk: Бұл қайтару бұрын жазылған, ru: Этот возврат уже записан, en: This return is already recorded}
+  detail:
+    kk: "Бұл төлемнің қайтқаны бұрын жазылған. Ол жіберілген күн: {sent}."
+    ru: "Возврат этой выплаты уже записан. День её отправки: {sent}."
+    en: "The return of the payment that was sent on {sent} is already recorded."
+  fix:
+    kk: Банк кейінгі төлемді де қайтарса, оны алушының бетінде сол төлемнің күнімен жазыңыз. Екеуі бір күні жіберілсе, келесі күнді көрсетіңіз.
+    ru: Если банк вернул и повторную выплату, запишите это на странице получателя с её датой. Если обе отправлены в один день, укажите следующий день.
+    en: If the bank has returned the later payment too, record that on the recipient's page with its date. If both were sent on one day, enter the next day.
 never-paid:
   title: {kk: Бұл ай үшін төлем жасалмаған, ru: За этот месяц не платили, en: Nothing was paid for this month}
   fix: {kk: Басқа айды таңдаңыз., ru: Выберите другой месяц., en: Choose another month.}
