@@ -2,6 +2,7 @@
 
 from services.commission.award.budget import free_money_if_grant_fell_away
 from services.commission.circumstance.cancelled_stops import when_stop_is_cancelled_then_resume_benefit
+from services.commission.contract.handlers import close_contract_if_decision_was_cancelled
 from services.commission.entitlement.corrections import when_payment_details_are_corrected_then_change_them
 from services.commission.entitlement.handlers import revoke_benefit
 from services.commission.people.granting import (
@@ -26,11 +27,20 @@ from shared.kernel.subscriptions.reactions import Reaction
 
 
 async def when_case_changes_then_answer_withdrawal_request(work: UnitOfWork, row: EventRow) -> None:
-    """Answer the case's withdrawal requests. If the case has ended without its grant, here or elsewhere, free the sum."""
+    """Answer the case's withdrawal requests. If the case has ended without its grant, here or elsewhere, free the sum.
+
+    The event may also cancel the decision, or bring back a case whose decision was cancelled meanwhile.
+    """
     case = await load_case(work, row.subject or "")
     await answer_withdrawal_requests(work, case, _undo_work_on_withdrawn_case)
+    await close_contract_if_decision_was_cancelled(work, case)
     if case.progress.ended:
         await free_money_if_grant_fell_away(work, case)
+
+
+async def when_complaint_is_decided_then_carry_it_out(work: UnitOfWork, row: EventRow) -> None:
+    await when_stop_is_cancelled_then_resume_benefit(work, row)
+    await close_contract_if_decision_was_cancelled(work, await load_case(work, row.subject or ""))
 
 
 async def _undo_work_on_withdrawn_case(work: UnitOfWork, case: Case) -> None:
@@ -47,6 +57,6 @@ REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     PeopleGranted.name(): when_recipient_batch_is_granted_then_grant_next,
     **dict.fromkeys((ListPaid.name(), PeopleHeld.name()), when_list_is_paid_then_hold_next_batch),
     ApplicantDetailsGiven.name(): when_payment_details_are_corrected_then_change_them,
-    ComplaintDecided.name(): when_stop_is_cancelled_then_resume_benefit,
+    ComplaintDecided.name(): when_complaint_is_decided_then_carry_it_out,
     ApplicantErased.name(): when_a_person_is_erased_then_remove_their_documents,
 }

@@ -8,8 +8,10 @@ from services.intake.disclosure.reactions import (
 )
 from services.intake.mistake.annulment import disown_case_if_annulled
 from services.intake.mistake.removal import when_scan_is_removed_then_delete_unused_file
+from services.intake.successor.handlers import finish_awaited_cancellation
 from shared.case.loading import load_case
 from shared.case.withdrawal import answer_withdrawal_requests, get_withdrawal_trigger_event_names
+from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.conversation import DocumentRemoved
 from shared.contracts.disclosures import NamesDisclosed, PaymentOrderRead
 from shared.contracts.intake import ApplicantErased, PolicySet
@@ -22,15 +24,22 @@ async def when_a_case_comes_back_then_answer_withdrawal(work: UnitOfWork, row: E
     """Answer any pending request to withdraw the application, now that the case has returned to the intake service.
 
     The request was made while another service was responsible for the case. If the case was annulled, here or there,
-    also take it out of the wrong person's account.
+    also take it out of the wrong person's account. If it has ended after a complaint succeeded, register its successor.
     """
     case = await load_case(work, row.subject or "")
     await answer_withdrawal_requests(work, case)
     await disown_case_if_annulled(work, case)
+    await finish_awaited_cancellation(work, case)
+
+
+async def when_a_complaint_is_decided_then_finish_cancellation(work: UnitOfWork, row: EventRow) -> None:
+    """Register the successor if the case's end arrived while the complaint was being decided."""
+    await finish_awaited_cancellation(work, await load_case(work, row.subject or ""))
 
 
 REACTIONS_BY_EVENT_NAME: dict[str, Reaction] = {
     **dict.fromkeys(get_withdrawal_trigger_event_names("intake"), when_a_case_comes_back_then_answer_withdrawal),
+    ComplaintDecided.name(): when_a_complaint_is_decided_then_finish_cancellation,
     ApplicantErased.name(): when_a_person_is_erased_then_tell_agencies,
     NamesDisclosed.name(): when_names_are_disclosed_then_tell_of_earlier_erasures,
     PaymentOrderRead.name(): when_an_order_is_read_then_log_the_reading,

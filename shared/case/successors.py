@@ -10,7 +10,8 @@ from uuid import UUID
 
 from shared.case.case import Case
 from shared.case.events import CaseEvent, get_event_time_sort_key
-from shared.contracts.commission import ApplicationDecided, ApplicationDetermined
+from shared.contracts.commission import ApplicationDecided, ApplicationDetermined, CaseClosed
+from shared.contracts.complaints import ComplaintDecided
 from shared.contracts.intake import ApplicationRefused
 from shared.contracts.successors import DecisionCancelled, GrantReinstated, GrantReplaced
 
@@ -21,6 +22,22 @@ DECISION_EVENT_TYPES = (ApplicationDetermined, ApplicationRefused, ApplicationDe
 def find_cancellation(case: Case) -> DecisionCancelled | None:
     """Return the cancellation of the case's decision, which names the successor. A case has at most one."""
     return case.get_latest_event(DecisionCancelled)
+
+
+def find_awaited_cancellation(case: Case) -> ComplaintDecided | None:
+    """Return the decision on a complaint that has cancelled the case's decision, if the case has no successor yet.
+
+    That lasts until the case ends, which only the service with custody can make it do.
+    """
+    decisions = (e.body for e in case.events.values() if isinstance(e.body, ComplaintDecided))
+    decided = next((d for d in decisions if (d.about, d.outcome) == ("decision", "cancelled")), None)
+    return None if decided is None or find_cancellation(case) else decided
+
+
+def is_closed_for_successor(case: Case) -> bool:
+    """Return whether the case's unsigned contract was closed because a complaint succeeded."""
+    ending = case.progress.ended and case.progress.ended.ending_event.body
+    return isinstance(ending, CaseClosed) and ending.complaint is not None
 
 
 def get_first_application(case: Case) -> UUID:

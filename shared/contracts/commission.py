@@ -294,6 +294,11 @@ class ContractDeclined(Decision):
 
 
 class CaseClosed(Decision):
-    """The head of the service provider closed the case because its contract was still unsigned at the deadline."""
+    """The head of the service provider closed the case because its contract was still unsigned at the deadline.
+
+    If `complaint` is set, the contract was closed instead because that complaint has cancelled the decision. The sum
+    then stays reserved for the successor.
+    """
 
     reason: Personal
+    complaint: UUID | None = None

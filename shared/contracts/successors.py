@@ -25,11 +25,13 @@ class HeldGrant(Contract):
     - `sum`: the whole sum in tenge. It is null if no money was granted.
     - `contracted`: the part of it that contracts already cover. The successor's contract is for the rest.
     - `last`: the last valid day of a right without money.
+    - `is_in_force`: false if no contract was ever signed, so that the applicant keeps nothing without the successor.
     """
 
     sum: str | None = None
     contracted: str | None = None
     last: date | None = None
+    is_in_force: bool = True
 
 
 class DecisionCancelled(CaseFact):

@@ -23,6 +23,20 @@ refusal-cancelled:
     kk: "Өтінішіңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Қайта өтініш берудің және құжат әкелудің қажеті жоқ. Себебі: {reasons}"
     ru: "Мы рассмотрим Ваше заявление заново в деле № {successor} и сообщим новое решение. Подавать заявление и приносить документы заново не нужно. Причина: {reasons}"
     en: "We will consider your application again in the case {successor}, and tell you the new decision. You need not apply or bring your documents again. Reason: {reasons}"
+contract-closed-for-successor:
+  values: []
+  title: {kk: Бұл шартқа қол қоюдың қажеті жоқ, ru: Этот договор подписывать не нужно, en: You need not sign this contract}
+  text:
+    kk: "Шағымыңыз қанағаттандырылды. Жаңа шешімнен кейін жаңа шарт аласыз. Сізге берілгені оған дейін сақталады."
+    ru: "Ваша жалоба удовлетворена. После нового решения Вы получите новый договор. То, что Вам предоставили, до тех пор сохраняется за Вами."
+    en: "Your complaint has succeeded. You will get a new contract after the new decision. Until then, what you were granted is kept for you."
+lapsed-grant-cancelled:
+  values: [successor, reasons]
+  title: {kk: Шешім қайта қабылданады, ru: Решение примут заново, en: The decision will be made again}
+  text:
+    kk: "Өтінішіңізді № {successor} істе қайта қарап, жаңа шешімді хабарлаймыз. Бұрынғы шарт жасалмағандықтан, ол бойынша берілетіні басқаға өтіп кетуі мүмкін. Қайта өтініш берудің қажеті жоқ. Себебі: {reasons}"
+    ru: "Мы рассмотрим Ваше заявление заново в деле № {successor} и сообщим новое решение. Прежний договор не был заключён, поэтому предназначенное Вам могло перейти к другим. Подавать заявление заново не нужно. Причина: {reasons}"
+    en: "We will consider your application again in the case {successor}, and tell you the new decision. The earlier contract was not concluded, so what it offered may have gone to others. You need not apply again. Reason: {reasons}"
 grant-cancelled:
   values: [successor, reasons]
   title: {kk: Шешім қайта қабылданады, ru: Решение примут заново, en: The decision will be made again}

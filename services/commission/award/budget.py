@@ -6,16 +6,16 @@ checked. Benefits reserve their money elsewhere, when an official grants them. A
 its predecessors' contracts do not cover.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from decimal import Decimal
 
 from services.commission.award.calls import set_call_shares
+from services.commission.award.shares import load_grant_shares
 from services.commission.entitlement.budget import NO_GRANT, GrantShare, YearlyBudget
 from services.commission.entitlement.updates import save_budget
-from shared.case.award import is_protocol_final, is_sum_granted
+from shared.case.award import is_sum_granted
 from shared.case.case import Case
 from shared.case.held_grant import require_vote_not_worse
-from shared.case.successors import get_contract_sum
 from shared.case.sum_ceiling import require_sum_within_ceiling
 from shared.case.withdrawal import PROTOCOL_STEP_KINDS
 from shared.contracts.commission import ApplicationDecided
@@ -29,21 +29,25 @@ async def account_for_grants(work: UnitOfWork, cases: Iterable[Case]) -> None:
     changes nothing. Raises CallMoneyExceeded, InsufficientBudget, SumAboveCeiling, ReferenceAmountNotSet,
     LessThanBefore or RefusalAfterOwnComplaint.
     """
-    shares = {case: _get_grant_share(case) for case in cases}
-    await set_call_shares(work, shares)
-    for case, share in sorted(shares.items(), key=lambda pair: bool(pair[1].sum)):  # a new ranking frees money first
+    shares = await load_grant_shares(work, cases)
+    for case, share in shares.items():
         if not any(done.step.kind in PROTOCOL_STEP_KINDS for done in case.progress.done):
             require_vote_not_worse(case)
             if share.sum:
                 await require_sum_within_ceiling(work, case.edition, case.applied_at, Decimal(case.awarded), "")
-        await _set_grant_share(work, case, share)
+    await _set_shares(work, shares)
 
 
 async def free_money_if_grant_fell_away(work: UnitOfWork, case: Case) -> None:
-    """Free the case's sum if it is no longer granted. Unlike `account_for_grants`, this is never refused."""
+    """Free the case's sum if it is no longer granted. For an ended case, this is never refused."""
     if not is_sum_granted(case):
-        await set_call_shares(work, {case: NO_GRANT})
-        await _set_grant_share(work, case, NO_GRANT)
+        await _set_shares(work, await load_grant_shares(work, [case]))
+
+
+async def _set_shares(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
+    await set_call_shares(work, shares)
+    for case, share in sorted(shares.items(), key=lambda pair: bool(pair[1].sum)):  # a new ranking frees money first
+        await _set_grant_share(work, case, share)
 
 
 async def _set_grant_share(work: UnitOfWork, case: Case, share: GrantShare) -> None:
@@ -56,9 +60,3 @@ async def _set_grant_share(work: UnitOfWork, case: Case, share: GrantShare) -> N
         if budget := await work.find_aggregate(YearlyBudget, YearlyBudget.create_id(case.registered.provider, year)):
             budget.set_grant_share(case.application, share if year == years[-1] else NO_GRANT)
             await save_budget(work, budget)
-
-
-def _get_grant_share(case: Case) -> GrantShare:
-    if not is_sum_granted(case) or not case.awarded:
-        return NO_GRANT
-    return GrantShare(Decimal(get_contract_sum(case)), is_protocol_final(case))

@@ -3,7 +3,7 @@
 Moving a call or changing its money publishes a new edition, so the applications of one call can have different ones.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 from decimal import Decimal
@@ -11,6 +11,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from services.commission.award.call_budget import CallBudget
+from services.commission.award.shares import load_grant_shares
 from services.commission.entitlement.budget import GrantShare
 from shared.case.case import Case
 from shared.case.competition import find_call
@@ -35,11 +36,15 @@ class CallKey(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class CurrentCall:
-    """A call as its latest edition states it. `period` spans the times that any edition has given it."""
+    """A call as its latest edition states it. `period` spans the times that any edition has given it.
+
+    `has_budget` is true if any edition has ranked the call or stated its money.
+    """
 
     edition: RegulationEdition
     call: Call
     period: tuple[datetime, datetime]
+    has_budget: bool
 
     @property
     def key(self) -> CallKey:
@@ -59,9 +64,10 @@ async def load_current_calls(work: UnitOfWork) -> dict[CallKey, CurrentCall]:
     for edition in await load_regulation_edition_contents(work.store):
         for call in edition.procedure.calls.announced if edition.procedure.calls else ():
             opens, closes = (local_time_to_instant(at, edition.act.zone) for at in (call.opens, call.closes))
-            current = CurrentCall(edition, call, (opens, closes))
+            current = CurrentCall(edition, call, (opens, closes), bool(call.tenge or edition.procedure.scores))
             if earlier := calls.get(current.key):
-                current = replace(current, period=(min(opens, earlier.period[0]), max(closes, earlier.period[1])))
+                period = min(opens, earlier.period[0]), max(closes, earlier.period[1])
+                current = replace(current, period=period, has_budget=current.has_budget or earlier.has_budget)
             calls[current.key] = current
     return calls
 
@@ -82,10 +88,18 @@ async def load_cases_of_call(work: UnitOfWork, current: CurrentCall) -> list[Cas
     return [case for case in cases if (call := find_call(case)) and call.code == current.call.code]
 
 
-async def load_call_budget(work: UnitOfWork, current: CurrentCall) -> CallBudget:
-    """Return the call's budget. If nothing was granted yet, it is a new one that is not saved."""
-    stored = await work.find_aggregate(CallBudget, CallBudget.create_id(*current.key))
-    return stored or CallBudget(*current.key, current.edition.procedure.provider.code)
+async def load_call_budget(work: UnitOfWork, current: CurrentCall, changing: Container[UUID] = ()) -> CallBudget:
+    """Return the call's budget, or else a new one that is not saved.
+
+    A new one starts with what a body granted before the call stated any money, except to the `changing` applications.
+    """
+    if stored := await work.find_aggregate(CallBudget, CallBudget.create_id(*current.key)):
+        return stored
+    budget = CallBudget(*current.key, current.edition.procedure.provider.code)
+    if current.has_budget and not current.edition.procedure.scores:
+        shares = await load_grant_shares(work, await load_cases_of_call(work, current))
+        budget.set_shares({c.application: share for c, share in shares.items() if c.application not in changing}, None)
+    return budget
 
 
 def calculate_free_money(current: CurrentCall, budget: CallBudget, without: Iterable[UUID] = ()) -> Decimal | None:
@@ -97,15 +111,17 @@ def calculate_free_money(current: CurrentCall, budget: CallBudget, without: Iter
 async def set_call_shares(work: UnitOfWork, shares: Mapping[Case, GrantShare]) -> None:
     """Record what these cases take from their calls' money. Raises CallMoneyExceeded.
 
-    A case costs no query unless it is in a competition or its call states money.
+    The latest edition says whether a call has money, because it may have been stated after a case was filed.
     """
     shares_by_call: dict[CallKey, dict[UUID, GrantShare]] = {}
     for case, share in shares.items():
-        if case.procedure.awards_sum and (call := find_call(case)) and (call.tenge or case.procedure.scores):
+        if case.procedure.awards_sum and (call := find_call(case)):
             shares_by_call.setdefault(CallKey(case.registered.procedure, call.code), {})[case.application] = share
     for key, call_shares in shares_by_call.items():
         current = await load_current_call(work, key)
-        budget = await load_call_budget(work, current)
+        if not current.has_budget:
+            continue
+        budget = await load_call_budget(work, current, call_shares)
         budget.set_shares(call_shares, current.call.tenge)
         if budget.shares:
             await work.load_person_keys([budget.key_id])

@@ -124,8 +124,11 @@ class GrantContract(Aggregate):
         at: datetime
 
     class UnsignedContractClosed(Aggregate.Event):
+        """`complaint` is set if the contract was closed because that complaint cancelled the decision."""
+
         reason: Personal
         at: datetime
+        complaint: UUID | None = None
 
     @staticmethod
     def create_id(terms: GrantContractTerms) -> str:
@@ -218,7 +221,12 @@ class GrantContract(Aggregate):
         self._require_open_for_signing()
         if due is None or at <= due:
             raise SigningDeadlineNotPassed(due=due or "-")
-        self._record_contract_closed(reason, at)
+        self._record_contract_closed(reason, at, None)
+
+    def close_for_successor(self, complaint: UUID, reason: Personal, at: datetime) -> None:
+        """Close the contract because a complaint has cancelled its decision. One that is in force stays so."""
+        if not (self.in_force or self.end_state):
+            self._record_contract_closed(reason, at, complaint)
 
     # -- helpers
 
@@ -275,7 +283,7 @@ class GrantContract(Aggregate):
         self.end_state = "declined"
 
     @event(UnsignedContractClosed)
-    def _record_contract_closed(self, reason: Personal, at: datetime) -> None:
+    def _record_contract_closed(self, reason: Personal, at: datetime, complaint: UUID | None) -> None:
         self.end_state = "closed"
 
 

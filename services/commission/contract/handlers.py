@@ -16,7 +16,7 @@ from services.commission.contract.commands import (
 )
 from services.commission.contract.documents import build_contract_document
 from services.commission.contract.domain import GrantContract, GrantContractTerms, contract_stream_id
-from services.commission.contract.refusals import CannotSignForAnotherParty, NotAContractParty
+from services.commission.contract.refusals import CannotSignForAnotherParty, ContractContested, NotAContractParty
 from services.commission.contract.requisites import (
     ContractRequisites,
     merge_requisites,
@@ -24,6 +24,7 @@ from services.commission.contract.requisites import (
     require_no_blanks_under_policy,
 )
 from shared.case.case import Case
+from shared.case.complaints import list_complaints
 from shared.case.loading import load_case
 from shared.case.representation import (
     can_act_for_applicant,
@@ -31,7 +32,7 @@ from shared.case.representation import (
     require_can_act_for_applicant,
     require_case_in_scope,
 )
-from shared.case.successors import get_contract_sum
+from shared.case.successors import find_awaited_cancellation, get_contract_sum
 from shared.contracts.canonical import canonical, digest_of
 from shared.contracts.personal import Personal
 from shared.documents.issuing import DocumentIssuer, DocumentToStore, StoredDocument, build_document_location
@@ -209,10 +210,16 @@ async def decline_contract(work: UnitOfWork, acting: ActorContext, application: 
 
 
 async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, command: CloseCase) -> str:
-    """Close the case of a contract that is still unsigned after its deadline. Only the head may do this."""
+    """Close the case of a contract that is still unsigned after its deadline. Only the head may do this.
+
+    Raises ContractContested, because closing would take away the grant that the complainant must keep.
+    """
     contract, case = await _load_contract_and_case(work, acting, application)
     acting.caller.require_service_provider_role(Role.HEAD, provider=case.registered.provider)
     acting.set_actor_role(work, Role.HEAD, provider=case.registered.provider)
+    contested = [c for c in list_complaints(case) if c.about == "decision" and (c.is_open or c.outcome == "cancelled")]
+    if contested and not case.progress.ended:
+        raise ContractContested(number=contested[0].number)
     open_step = case.progress.get_open_step(case.get_current_step(SIGN_CONTRACT_STEP).code)
     deadline = case.calculate_deadline(open_step) if open_step else None
     reason = Personal(person=case.person, text=command.reason)
@@ -220,6 +227,16 @@ async def close_case(work: UnitOfWork, acting: ActorContext, application: UUID, 
     _save_contract(work, contract, case, work.now)
     await free_money_if_grant_fell_away(work, case)
     return str(application)
+
+
+async def close_contract_if_decision_was_cancelled(work: UnitOfWork, case: Case) -> None:
+    """End a case whose complaint has succeeded before its contract was signed, so that intake registers the successor."""
+    if case.progress.ended or not case.is_this_service_responsible or not (decided := find_awaited_cancellation(case)):
+        return
+    if contract := await work.find_aggregate(GrantContract, contract_stream_id(case.application)):
+        reason = decided.reasons or Personal(person=case.person, text="")
+        contract.close_for_successor(decided.complaint, reason, max(work.now, decided.happened_at))
+        work.save_aggregate(contract)
 
 
 async def _require_complete_before_first_signature(work: UnitOfWork, case: Case, contract: GrantContract) -> None:

@@ -40,10 +40,9 @@ def _to_integration_events(event: DomainEvent, contract: GrantContract, work: Un
             yield ContractDeclined(
                 happened_at=at, ends="declined", rests_on=_get_handover_dependency_ids(contract, work), reason=reason
             )
-        case GrantContract.UnsignedContractClosed(reason=reason, at=at):
-            yield CaseClosed(
-                happened_at=at, ends="closed", rests_on=_get_handover_dependency_ids(contract, work), reason=reason
-            )
+        case GrantContract.UnsignedContractClosed(reason=reason, at=at, complaint=complaint):
+            rests_on = _get_handover_dependency_ids(contract, work)
+            yield CaseClosed(happened_at=at, ends="closed", rests_on=rests_on, reason=reason, complaint=complaint)
 
 
 def _get_handover_dependency_ids(contract: GrantContract, work: UnitOfWork) -> tuple[UUID, ...]:

@@ -3,6 +3,7 @@
 Granting checks for earlier grants, calculates the amount and reserves it in the budget.
 """
 
+from contextlib import suppress
 from datetime import date, datetime
 from decimal import Decimal
 
@@ -17,7 +18,7 @@ from services.commission.entitlement.earlier_grants import (
     load_held_claims,
 )
 from services.commission.entitlement.refusals import BenefitAlreadyGrantedThisYear, NoBudgetForYear
-from services.commission.entitlement.renewal import RenewableNonCashBenefit
+from services.commission.entitlement.renewal import RenewableNonCashBenefit, find_renewable_non_cash_benefits
 from services.commission.entitlement.succession import (
     annul_and_reinstate,
     find_earlier_entitlement,
@@ -36,6 +37,7 @@ from shared.contracts.commission import Giving, Proposed
 from shared.identity.roles import Role
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.procedure.benefits import BenefitRules
+from shared.procedure.figures import ReferenceAmountNotSet
 from shared.web.commands import ActorContext
 
 
@@ -78,6 +80,22 @@ async def grant_benefit(
     if applicant := await link_application_to_beneficiaries(work, case, definition):
         await apply_reasons_to_stop_benefit(work, case, entitlement, applicant.circumstances)
     return entitlement.gives
+
+
+async def require_proposal_not_less(work: UnitOfWork, case: Case, gives: BenefitRules, proposal: Proposed) -> None:
+    """Raise LessThanBefore or ShorterThanBefore if granting this today would leave a complainant with less.
+
+    A right is taken to renew the one that lasts longest. If today's index is not entered, only the decision is checked.
+    """
+    if not case.registered.held:
+        return
+    rights = (
+        right for right in await find_renewable_non_cash_benefits(work, case) if right.benefit_code == proposal.what
+    )
+    starts_on = max([case.calendar.to_local_date(work.now), *(right.last_day + ONE_DAY for right in rights)])
+    earlier_grants = await find_earlier_grants(work, case, gives.get_benefit(proposal.what))
+    with suppress(ReferenceAmountNotSet):
+        require_benefit_not_less(case, await calculate_benefit_of_case(work, case, proposal, earlier_grants, starts_on))
 
 
 async def _reserve_and_save_entitlement(

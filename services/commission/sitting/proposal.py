@@ -4,6 +4,7 @@ from decimal import Decimal
 
 from services.commission.award.refusals import SumAboveRequest, SumNotDecidedHere
 from services.commission.entitlement.calculation import validate_benefit_proposal
+from services.commission.entitlement.handlers import require_proposal_not_less
 from services.commission.sitting.domain import Sitting
 from shared.case.case import Case
 from shared.case.held_grant import require_sum_not_less
@@ -22,7 +23,9 @@ async def apply_proposal(
     if gives := case.procedure.gives:
         if amount is not None:
             raise SumNotDecidedHere
-        sitting.propose_benefit(case.application, validate_benefit_proposal(gives, what, count))
+        proposal = validate_benefit_proposal(gives, what, count)
+        await require_proposal_not_less(work, case, gives, proposal)
+        sitting.propose_benefit(case.application, proposal)
         return
     if what is not None or count is not None or not case.procedure.awards_sum:
         raise NoSuchStep

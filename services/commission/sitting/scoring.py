@@ -126,9 +126,9 @@ class SittingScoring(ProtocolSigning):
         if (item.standing, item.ground) == (standing, ground) and new_sum is None:
             return False
         self._reopen_protocol("vote", "", at)
+        self._record_agenda_item_ranked(application, standing)
         if new_sum:
             self._record_sum_proposed(application, new_sum)
-        self._record_agenda_item_ranked(application, standing)
         outcome = "refused" if ground else "granted"
         count = VoteCountResult(outcome=outcome, in_favour=0, against=0, abstained=0, chair_broke_tie=False)
         decided_at = item.decided_at or at
@@ -223,4 +223,7 @@ class SittingScoring(ProtocolSigning):
 
     @event(AgendaItemRanked)
     def _record_agenda_item_ranked(self, application: UUID, standing: Standing) -> None:
-        self.items[application].standing = standing
+        item = self.items[application]
+        if item.standing is None:
+            item.sum_before_ranking = item.sum
+        item.standing = standing

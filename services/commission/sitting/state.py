@@ -103,7 +103,8 @@ class AgendaItem:
     `is_sent_back` stays in the final protocol, but its case no longer depends on it. `answers` holds the body's answers
     to the applicant's objections, by the id of the objection.
 
-    In a competition, `sheets` holds each member's points by criterion, and `vote_count` only the outcome.
+    In a competition, `sheets` holds each member's points by criterion, and `vote_count` only the outcome. A ranking may
+    change `sum`, so `sum_before_ranking` keeps what the secretary proposed.
     """
 
     application: UUID
@@ -126,6 +127,7 @@ class AgendaItem:
     sheets: dict[UUID, dict[str, int]] = field(default_factory=dict)
     added: AddedPoints | None = None
     standing: Standing | None = None
+    sum_before_ranking: str | None = None
     answers: dict[UUID, Personal] = field(default_factory=dict)
 
 

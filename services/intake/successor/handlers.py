@@ -24,7 +24,7 @@ from shared.case.address import get_applicant_address
 from shared.case.case import Case
 from shared.case.payment_details import get_payment_details
 from shared.case.refusals import StatedTimeInFuture, StepTimeBeforePrerequisite
-from shared.case.successors import find_cancellation
+from shared.case.successors import find_awaited_cancellation, find_cancellation
 from shared.contracts.payment_details import ApplicantDetailsGiven
 from shared.contracts.personal import Personal
 from shared.identity.roles import Role
@@ -37,23 +37,48 @@ async def cancel_refusal(work: UnitOfWork, acting: ActorContext, application: UU
     """Cancel a refusal on the head's own motion, and return the successor's id."""
     case = await load_current_case(work, acting, application)
     work.actor = build_event_actor(acting.caller, Role.HEAD, provider=case.registered.provider)
-    return (await cancel_decision(work, case, reason=command.reason, at=command.at)).subject
-
-
-async def cancel_decision(
-    work: UnitOfWork, case: Case, *, reason: str | None, complaint: UUID | None = None, at: datetime | None = None
-) -> Case:
-    """Cancel the decision of a loaded case, register its successor and return that.
-
-    The caller has authorised the command and set `work.actor`. `complaint` is the applicant's complaint that succeeded,
-    and `at` defaults to now. Nothing that guards a new application is checked: the call may be closed, and the act
-    repealed. Two concurrent cancellations write to the same streams, so the second runs again and is refused.
-
-    Raises the errors of `require_cancellable_decision`, StatedTimeInFuture or StepTimeBeforePrerequisite.
-    """
-    at = at or work.now
-    require_cancellable_decision(case, on_complaint=complaint is not None)
+    at = command.at or work.now
+    _require_cancellable_decision(case, on_complaint=False)
     _require_time_after_end(case, at, work.now)
+    return (await _cancel_and_register_again(work, case, command.reason, None, at)).subject
+
+
+async def cancel_decision(work: UnitOfWork, case: Case, *, reason: str | None, complaint: UUID, at: datetime) -> None:
+    """Cancel the decision of a loaded case because this complaint has succeeded. The caller has set `work.actor`.
+
+    A case that still runs in the commission service must end there first, because its contract may be signed at this
+    very moment. `finish_awaited_cancellation` then does the rest.
+
+    Raises the errors of `_require_cancellable_decision`, or StatedTimeInFuture.
+    """
+    ended = case.progress.ended
+    if ended is None and case.progress.custodian == "commission":
+        return
+    _require_cancellable_decision(case, on_complaint=True)
+    assert ended
+    if at > work.now:
+        raise StatedTimeInFuture(stated=case.format_local_time(at), now=case.format_local_time(work.now))
+    await _cancel_and_register_again(work, case, reason, complaint, max(at, ended.at))
+
+
+async def finish_awaited_cancellation(work: UnitOfWork, case: Case) -> None:
+    """Register the successor of a case whose complaint succeeded while it still ran, if it has ended by now."""
+    ended = case.progress.ended
+    if ended is None or ended.outcome == "withdrawn" or case.is_erased:
+        return
+    if decided := find_awaited_cancellation(case):
+        reason = decided.reasons.text if decided.reasons else None
+        await _cancel_and_register_again(work, case, reason, decided.complaint, max(decided.happened_at, ended.at))
+
+
+async def _cancel_and_register_again(
+    work: UnitOfWork, case: Case, reason: str | None, complaint: UUID | None, at: datetime
+) -> Case:
+    """Cancel an ended case's decision, register its successor and return that.
+
+    Nothing that guards a new application is checked: the call may be closed, and the act repealed. Two concurrent
+    cancellations write to the same streams, so the second runs again and finds the first.
+    """
     application = await work.load_aggregate(Application, Application.create_id(case.application))
     number = await issue_next_application_number(
         work.store.pool, case.procedure.provider, case.calendar.to_local_date(at)
@@ -68,7 +93,7 @@ async def cancel_decision(
     return successor
 
 
-def require_cancellable_decision(case: Case, *, on_complaint: bool) -> None:
+def _require_cancellable_decision(case: Case, *, on_complaint: bool) -> None:
     """Raise NotFound after an erasure, or CaseNotEndedYet, NoDecisionToCancel, DecisionAlreadyCancelled or
     GrantCancelledOnlyOnComplaint.
     """

@@ -11,14 +11,12 @@ from services.intake.application.registration import (
 )
 from services.intake.application.schemas import get_corrected_form_answers, get_corrected_registration_fields
 from shared.case.case import APPLIED_MOMENT, Case
-from shared.case.payment_status import get_granted_benefit
+from shared.case.held_grant import find_held_grant
 from shared.case.representation import get_representative, get_representative_name
 from shared.case.successors import FIRST_DECISION_MOMENT, find_last_decision
 from shared.case.timeline import list_filed_application_documents
 from shared.contracts.personal import Personal
-from shared.contracts.successors import HeldGrant, Predecessor
-
-OUTCOMES_WITHOUT_CONTRACT = ("declined", "closed")
+from shared.contracts.successors import Predecessor
 
 
 def build_successor_registration(
@@ -46,7 +44,7 @@ def build_successor_registration(
                 Predecessor(application=case.application, number=registered.number),
             ),
             "after_complaint": after_complaint,
-            "held": _find_held_grant(case),
+            "held": find_held_grant(case),
         }
     )
 
@@ -74,22 +72,3 @@ def _copy_representative(case: Case) -> StoredRepresentative | None:
         return None
     name = Personal(person=representative.name.person, text=get_representative_name(case, representative))
     return StoredRepresentative.model_validate(representative).model_copy(update={"name": name})
-
-
-def _find_held_grant(case: Case) -> HeldGrant | None:
-    """Return what the chain has granted so far, or None if it has only refused.
-
-    A sum whose contract was never signed still is the least that the successor may give, but none of it is contracted.
-    """
-    earlier, decision, ended = case.registered.held, find_last_decision(case), case.progress.ended
-    is_granted = decision and decision.step and decision.step.outcome == "granted"
-    if not is_granted or ended is None or ended.outcome == "refused" or case.procedure.people:
-        return earlier
-    if benefit := get_granted_benefit(case):
-        return HeldGrant(last=benefit.last) if benefit.last else HeldGrant(sum=benefit.total)
-    if not (case.procedure.awards_sum and case.registered.project.amount):
-        return HeldGrant()
-    is_unsigned = ended.outcome in OUTCOMES_WITHOUT_CONTRACT
-    return HeldGrant(
-        sum=case.awarded, contracted=(earlier.contracted if earlier else None) if is_unsigned else case.awarded
-    )

@@ -334,6 +334,8 @@ def _build_commission_event_message(
             return "contract-signed", {}
         case ContractDeclined():
             return "contract-declined", {}
+        case CaseClosed(complaint=complaint) if complaint:
+            return "contract-closed-for-successor", {}
         case CaseClosed():
             return "case-closed", {"reason": body.reason.text}
         case GrantStopped():

@@ -8,6 +8,7 @@ from pydantic import AwareDatetime, BaseModel, Field
 
 from shared.case.award import get_announced_sum
 from shared.case.case import Case
+from shared.case.held_grant import find_held_grant
 from shared.case.successors import calculate_added_sum, find_cancellation, find_grant_replacement
 from shared.contracts.common import CaseFact
 from shared.contracts.intake import AnyRegistered
@@ -70,7 +71,9 @@ def select_succession_message(case: Case, body: CaseFact) -> tuple[str, Mapping[
         case DecisionCancelled(number=number, reason=reason):
             is_refusal = case.progress.ended is None or case.progress.ended.outcome == "refused"
             reasons = {"reasons": reason.text} if reason else {}
-            return "refusal-cancelled" if is_refusal else "grant-cancelled", {"successor": number, **reasons}
+            is_held = case.progress.ended and (case.procedure.people or find_held_grant(case))
+            kind = "refusal" if is_refusal else "grant" if is_held else "lapsed-grant"
+            return f"{kind}-cancelled", {"successor": number, **reasons}
         case AnyRegistered(predecessors=[*_, earlier], held=held):
             return "registered-anew", {
                 "number": body.number,

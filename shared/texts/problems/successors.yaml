@@ -2,9 +2,16 @@ case-not-ended-yet:
   title: {kk: Іс әлі аяқталған жоқ, ru: Дело ещё не завершено, en: The case has not ended yet}
   detail: {kk: Шешімнің күшін тек аяқталған істе жоюға болады., ru: Отменить решение можно только в завершённом деле., en: A decision can only be cancelled in a case that has ended.}
   fix:
-    kk: Алдымен өтініш берушіге хабарлаңыз. Шарт болса, оған қол қойылуы не одан бас тартылуы керек.
-    ru: Сначала уведомите заявителя. Если есть договор, его нужно подписать или отказаться от него.
-    en: Notify the applicant first. A contract must be signed or declined.
+    kk: Алдымен істің қалған қадамдарын орындаңыз.
+    ru: Сначала выполните оставшиеся шаги дела.
+    en: Complete the case's remaining steps first.
+contract-contested:
+  title: {kk: Шешімге шағым берілген, ru: Решение обжаловано, en: The decision is contested}
+  detail:
+    kk: "№ {number} шағым қаралып жатқанда, істі жабуға болмайды."
+    ru: "Пока рассматривается жалоба № {number}, закрыть дело нельзя."
+    en: "The case cannot be closed while the complaint {number} is being considered."
+  fix: {kk: Шағым бойынша шешімді күтіңіз., ru: Дождитесь решения по жалобе., en: Wait for the decision on the complaint.}
 no-decision-to-cancel:
   title: {kk: Күшін жоятын шешім жоқ, ru: "Нет решения, которое можно отменить", en: There is no decision to cancel}
   detail: {kk: Өтініш кері қайтарып алынған немесе тіркеудің күші жойылған., ru: Заявление отозвано или его регистрация аннулирована., en: The application was withdrawn or annulled.}

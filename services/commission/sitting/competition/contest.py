@@ -26,7 +26,7 @@ from services.commission.sitting.state import AgendaItem, KeptScore, Score
 from shared.case.award import is_grant_standing
 from shared.case.case import Case
 from shared.case.competition import find_lot
-from shared.case.successors import calculate_added_sum, get_first_application
+from shared.case.successors import calculate_added_sum, get_first_application, is_closed_for_successor
 from shared.kernel.commands.unit_of_work import UnitOfWork
 
 
@@ -53,7 +53,12 @@ class Entry:
     @property
     def claim(self) -> Claim:
         vote, ended = self.case.standing_vote, self.case.progress.ended
-        if is_grant_standing(self.case) or self.case.registered.held:
+        held = self.case.registered.held
+        if (
+            is_grant_standing(self.case)
+            or is_closed_for_successor(self.case)
+            or (held and (held.is_in_force or not ended))
+        ):
             return "won"
         has_lost = vote and vote.step and vote.step.outcome == "refused" and (not ended or ended.outcome == "refused")
         return "open" if (has_lost or self.is_undecided) and not self.case.is_erased else "given-up"
@@ -75,19 +80,25 @@ class Entry:
         earlier = self.ranked.sum if self.ranked and not is_open_again else None
         return (item and item.sum) or earlier or self.case.requested_amount
 
+    def get_wanted_sum(self, item: AgendaItem | None) -> str:
+        """Return the sum that the application competes for. A complainant's is not what an earlier ranking cut it to."""
+        if item and self.case.registered.held and self.case.procedure.awards_sum:
+            return item.sum_before_ranking or self.case.requested_amount
+        return self.get_sum(item)
+
     def get_ground(self, placing: Placing) -> str | None:
         """Return the ground of this application's refusal. A complainant who holds a grant is never refused."""
         return placing.ground.value if placing.ground and not self.case.registered.held else None
 
     def find_new_sum(self, item: AgendaItem, placing: Placing) -> str | None:
         """Return the sum that this placing grants, if it is not the item's. A complainant keeps at least their own."""
-        amount, held = self.get_sum(item), self.case.registered.held
+        amount, held = self.get_wanted_sum(item), self.case.registered.held
         if amount and held and held.sum:
             amount = held.sum if placing.ground else max(amount, held.sum, key=Decimal)
         return amount if amount and Decimal(amount) != Decimal(item.sum or self.case.requested_amount) else None
 
     def build_competitor(self, score: Score, claim: Claim, item: AgendaItem | None = None) -> Competitor:
-        case, amount = self.case, self.get_sum(item)
+        case, amount = self.case, self.get_wanted_sum(item)
         first_number = next((earlier.number for earlier in case.registered.predecessors), case.registered.number)
         needs = max(Decimal(calculate_added_sum(case, amount) if amount else 0) - self.assured_sum, Decimal(0))
         lot = " ".join((find_lot(case) or "").casefold().split())
@@ -116,13 +127,22 @@ class Contest:
         return sorted(missing, key=lambda entry: entry.case.registered.number)
 
     def calculate_money_for(self, items: Iterable[AgendaItem]) -> Decimal | None:
-        """Return the money that these items can share, or None if money sets no limit."""
-        return calculate_free_money(self.current, self.budget, (item.application for item in items))
+        """Return the money that these items can share, or None if money sets no limit.
+
+        It includes what their predecessors keep for them.
+        """
+        applications = [item.application for item in items]
+        entries = (self.entries[application] for application in applications if application in self.entries)
+        keeping = [earlier for entry in entries if entry.assured_sum and (earlier := entry.case.registered.anew_of)]
+        return calculate_free_money(self.current, self.budget, [*applications, *keeping])
 
     def rank_items(self, sitting: Sitting, items: list[AgendaItem]) -> dict[UUID, Placing]:
         """Return the placing of each of these items that has points, from the best down."""
         scored = {item.application: (item, score) for item in items if (score := sitting.calculate_score(item))}
-        own = [self.entries[a].build_competitor(score, "open", item) for a, (item, score) in scored.items()]
+        own = [
+            self.entries[a].build_competitor(score, "held" if self.entries[a].case.registered.held else "open", item)
+            for a, (item, score) in scored.items()
+        ]
         others = self._list_ranked_competitors(without={item.application for item in items})
         if (free := self.calculate_money_for(items)) is not None:
             free = max(free - sum(self.entries[application].assured_sum for application in scored), Decimal(0))

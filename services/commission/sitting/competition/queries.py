@@ -9,6 +9,7 @@ from services.commission.award.call_budget import CallBudget
 from services.commission.award.calls import CurrentCall, calculate_free_money
 from services.commission.body.domain import DecidingBody
 from services.commission.body.rules import get_competition_rules
+from services.commission.entitlement.budget import NO_GRANT
 from services.commission.sitting.access import load_cases
 from services.commission.sitting.competition import schemas
 from services.commission.sitting.competition.contest import Contest, Entry, load_contest, load_contest_of_sitting
@@ -66,7 +67,9 @@ async def load_ranking(
     granted = sum(
         Decimal(calculate_added_sum(case, row.sum))
         for case, row in zip(cases, rows, strict=True)
-        if row.outcome == "granted" and row.sum and (not is_final or is_sum_granted(case))
+        if row.outcome == "granted"
+        and row.sum
+        and (not is_final or is_sum_granted(case) or _is_sum_kept(contest, case))
     )
     order = {application: (-standing.score.points, standing.place) for application, (standing, *_) in results.items()}
     available, is_pending = contest.calculate_money_for(items), bool(items and sitting.roll and not is_closed)
@@ -118,6 +121,11 @@ async def load_call_line(work: UnitOfWork, current: CurrentCall, language: Langu
         if placing.ground in GROUNDS_THAT_KEEP_IN_LINE
     ]
     return schemas.CallLineResponse(**dict(build_call_money(current, contest.budget, language)), line=line)
+
+
+def _is_sum_kept(contest: Contest, case: Case) -> bool:
+    """Return whether the case's sum stays reserved for its successor."""
+    return bool(contest.budget.shares.get(case.application, NO_GRANT).sum)
 
 
 def _calculate_results(contest: Contest, sitting: Sitting) -> Mapping[UUID, Result]:

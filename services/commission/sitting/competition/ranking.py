@@ -12,7 +12,7 @@ from services.commission.body.rules import CompetitionRules
 from services.commission.sitting.state import Score, Standing
 from shared.case.competition import RankingGround
 
-Claim = Literal["open", "won", "given-up"]
+Claim = Literal["open", "held", "won", "given-up"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,6 +22,7 @@ class Competitor:
     - `needs`: what it takes from the call's money if it wins.
     - `lot`: what it competes for, if there is one winner for each lot.
     - `claim`: `open` if it can still win, `won` if it did at another sitting, and `given-up` if it only keeps its place.
+      It is `held` for a complainant who keeps an earlier win, and competes only for what it `needs` beyond that.
     """
 
     application: UUID
@@ -57,11 +58,16 @@ def rank_competitors(rules: CompetitionRules, competitors: Iterable[Competitor],
     for competitor in ordered:
         lots.setdefault(competitor.lot, []).append(competitor)
     places = {c.application: place for lot in lots.values() for place, c in enumerate(lot, start=1)}
-    taken = {competitor.lot for competitor in ordered if competitor.claim == "won"}
+    taken = {competitor.lot for competitor in ordered if competitor.claim in ("won", "held")}
     placings, has_run_out = [], False
     for competitor in ordered:
         ground = None
-        if competitor.claim == "open":
+        if competitor.claim == "held" and free is not None and competitor.needs:
+            if has_run_out or competitor.needs > free:
+                ground = RankingGround.MONEY_RAN_OUT
+            else:
+                free -= competitor.needs
+        elif competitor.claim == "open":
             ground = _find_ground_besides_money(rules, competitor, len(lots[competitor.lot]), competitor.lot in taken)
             if ground is None and free is not None:
                 has_run_out = has_run_out or competitor.needs > free

@@ -23,11 +23,7 @@ acts:
   - {do: inquire, at: "2026-05-14 14:30", outcome: complete}
   - {do: compute-income, at: "2026-05-14 15:00", outcome: positive}
   - {do: convene, at: "2026-05-14 16:00", sitting: "2026-05-15 10:00"}
-  - {do: sit, at: "2026-05-15 10:00", what: living-alone, count: "50"}
-  - {do: decide, at: "2026-05-15 10:40", in_favour: 3}
-  - {do: draw-protocol, at: "2026-05-15 11:00"}
-  - {do: sign-protocol, at: "2026-05-15 12:00"}
-  - {do: determine, at: "2026-05-20 10:00", outcome: granted, refused_with: less-than-before}
+  - {do: sit, at: "2026-05-15 10:00", what: living-alone, count: "50", refused_with: less-than-before}
 expect:
   outcome: in-progress
   payments: [259500] # 60 × 4,325
