@@ -154,8 +154,16 @@ class ExampleCaseDriver:
         self.after, self.state = after or self.after, await self.wait_for_automatic_steps(after)
 
     async def continue_with_successor(self, after: str) -> None:
-        """Leave the case whose decision was just cancelled, and go on with the one that replaces it."""
-        self.predecessors.append(ended := await self.fetch_case_state(after))
+        """Leave the case whose decision was just cancelled, and go on with the one that replaces it.
+
+        If a contract was waiting, the successor comes a moment later.
+        """
+        ended = await self.fetch_case_state(after)
+        async with asyncio.timeout(PATIENCE):
+            while not (ended.get("succession") or {}).get("cancelled"):
+                await asyncio.sleep(0.05)
+                ended = await self.fetch_case_state(after)
+        self.predecessors.append(ended)
         self.application = ended["succession"]["cancelled"]["successor"]["id"]
         self.sitting, self.hearing = "", HearingActions(self)
         await self.wait_until_known_to("commission", after)

@@ -20,12 +20,12 @@ class CaseOrder(NamedTuple):
 
 def find_case_order(case: Case) -> CaseOrder | None:
     """Return the order of a contract in force or of a paid list of recipients. Goods need no order, nor does
-    a successor's contract that adds nothing.
+    a contract without money, or a successor's that adds nothing.
 
     The sum of an erased applicant's contract is None. A corrected sum is erased with them, and the registered one must
     never take its place.
     """
-    if case.get_latest_event(ContractSigned):
+    if case.get_latest_event(ContractSigned) and case.procedure.asks_for_amount:
         amount = None if case.is_erased else get_contract_sum(case)
         return None if amount == ZERO_TENGE else CaseOrder(build_contract_order_path(case.application), 1, amount)
     paid = case.get_latest_event(ListPaid)

@@ -60,7 +60,7 @@ STEP_KINDS: dict[str, StepKind] = {
     "notify": StepKind(NOTIFICATION_SERVICE_NAME, (*OFFICIAL_ROLES, Role.SYSTEM), ("admitted", *DECISION_OUTCOMES)),
 }
 
-DeadlineBesideStepsCode = Literal["pass_on_complaint", "answer_complaint", "carry_out"]
+DeadlineBesideStepsCode = Literal["pass_on_complaint", "answer_complaint", "resume_benefit", "carry_out"]
 DEADLINE_BESIDE_STEPS_CODES: tuple[str, ...] = get_args(DeadlineBesideStepsCode)
 """The deadlines that belong to no step. A procedure's own codes have no underscore, so they never collide with these."""
 

@@ -82,7 +82,7 @@ def _check_form_asks_for_amount(procedure: Procedure) -> Iterator[RegulationFaul
     kinds = {step.kind for _, step in procedure.steps.values()}
     papers = procedure.given.papers if procedure.given else (procedure.result,)
     prints_amount = "sign-contract" in kinds or ("prepare-result" in kinds and "contract" in papers)
-    if prints_amount and "amount" not in procedure.form.project.get("required", ()):
+    if prints_amount and procedure.asks_for_amount and "amount" not in procedure.form.project.get("required", ()):
         message = "every application has its {name}; list it under required"
         yield RegulationFault(("form", "project", "required"), translate_message(message, name="amount"))
 

@@ -20,8 +20,9 @@ def check_competition(procedure: Procedure) -> Iterator[RegulationFault]:
         elif call.tenge is None and procedure.needs_call_money and procedure.awards_sum:
             message = "the winners share the money of the call {call}; state it in tenge"
             yield RegulationFault(("calls", "announced", i), translate_message(message, call=call.code))
-    if scores:
+    if scores or any(call.tenge for call in calls):
         yield from find_duplicate_codes([call.code for call in calls], "calls", "announced")
+    if scores:
         yield from _check_scores(procedure, scores)
         yield from _check_winners(procedure, scores)
 

@@ -247,6 +247,7 @@ intake:
   GET /applications/{application}/people/letters: officials
   GET /applications/{application}/people/template.xlsx: officials*
   POST /applications/{application}/people: officials
+  POST /applications/{application}/people/copy: officials
   POST /applications/{application}/people/struck: officials
 
 expertise:

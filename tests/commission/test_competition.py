@@ -204,7 +204,31 @@ async def test_complainant_falls_back_to_the_held_sum_when_the_money_is_lowered(
     assert not (await competition.get_ranking(sitting))["is_outdated"]
     assert await competition.get_results(application) == [("15.00", 1, "400000.00")]
     assert (await competition.get_call())["free"] == "100000.00"
+    await competition.publish(tenge="900000")
+    assert (await competition.get_ranking(sitting))["is_outdated"]
+    assert (await competition.close(sitting)).is_success
+    assert await competition.get_results(application) == [("15.00", 1, "900000.00")]
     await competition.finish(sitting)
+
+
+@pytest.mark.exhaustive
+async def test_voting_bodys_call_counts_the_cases_that_were_filed_before_its_money_was_stated(
+    competition: Competition,
+) -> None:
+    office, procedure = competition.office, competition.edition["procedure"]
+    del procedure["body"]["scores"], procedure["calls"]["announced"][0]["tenge"]
+    await competition.publish()
+    first, second = [await competition.apply("1000000.00") for _ in range(2)]
+    sitting = await competition.begin_sitting(first, second)
+    for application in (first, second):
+        await office.discuss_item(sitting, application)
+        for member in JURY:
+            await office.post_ok(member, f"/sittings/{sitting}/items/{application}/votes", choice="for")
+    await office.post_ok(FARIDA, f"/sittings/{sitting}/items/{first}/decision", reasons="-")
+    await competition.publish(tenge="1999999.99")
+    assert (await competition.get_call())["free"] == "999999.99"
+    closing = f"/sittings/{sitting}/items/{second}/decision"
+    assert await office.post_refused(FARIDA, closing, reasons="-") == "call-money-exceeded"
 
 
 @pytest.mark.exhaustive

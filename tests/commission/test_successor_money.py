@@ -253,12 +253,30 @@ class TestVariations:
 
     async def test_successor_of_a_list_pays_only_the_people_who_were_left_out(self, district: District) -> None:
         await district.publish_edition(True, once_a_year=None)
+        await district.set_budget("21210.00")
         old = await district.create_approved_list([0])
         new = await district.create_approved_list(
             [0, 1], anew_of=old, predecessors=(Predecessor(application=old, number="SZK/2016/000001"),)
         )
         assert await district.pay_approved_list(new) == [(1, "10605.00")]
         assert await district.get_reserved_and_owed() == ("21210.00", "0.00")
+
+    async def test_successor_of_a_renewal_renews_the_same_right(self, district: District) -> None:
+        """The first right lasts until 19 May 2016. A month from the 20th ends on 19 June."""
+        right = {"valid": {"months": 1}, "renew": {"days": 30}, **TITLE}
+        await district.publish_edition(False, what=[{"code": "right", **right}], once_a_year=None)
+        first = await district.create_grant(0, "right")
+        number = (await load_current_case(district, first)).registered.number
+        district.set_date(5, 5)
+        renewal = await district.create_application(0, received_at=district.office.clock.at)
+        assert await grant(district, renewal, "right", renews=number) is None
+        district.set_date(5, 10)
+        successor = await create_successor(district, renewal)
+        assert await grant(district, successor, "right", renews="separate") == "shorter-than-before"
+        assert await grant(district, successor, "right", renews=number) is None
+        benefit = get_granted_benefit(await load_current_case(district, successor))
+        assert benefit
+        assert (benefit.first, benefit.last) == (date(2016, 5, 20), date(2016, 6, 19))
 
     async def test_goods_that_were_handed_over_count_at_their_value(self, district: District) -> None:
         old = await district.create_grant(0, "once", count="1000", in_kind="Coal")

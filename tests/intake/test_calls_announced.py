@@ -3,6 +3,7 @@
 The time is 25 November 2019, 10:10 in Almaty.
 """
 
+import json
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
@@ -10,8 +11,15 @@ from typing import Any
 import pytest
 
 from services.intake.main import publish_editions
+from shared.contracts.canonical import canonical
 from shared.identity.roles import Role
-from shared.procedure.editions import load_all_editions, load_editions_from_act_folder, to_published_edition
+from shared.operator_files import InvalidRegulation
+from shared.procedure.editions import (
+    load_all_editions,
+    load_editions_from_act_folder,
+    parse_edition,
+    to_published_edition,
+)
 from tests.intake.archives import copy_act, replace_in_file, zip_act
 from tests.intake.intake_client import IDEAS_PROCEDURE, PREFIX, IntakeClient, package_body
 from tests.intake.test_publishing_acts import upload_act
@@ -154,3 +162,24 @@ class TestRepublishingAnAct:
         await publish_editions(counter.node, [to_published_edition(other)])
         data = (await counter.client.get(f"{PREFIX}/procedures/{GRANTS_PROCEDURE}")).json()
         assert (data["act"]["number"], await get_call_periods(counter)) == ("754", before)
+
+
+class TestCallWithMoneyHasOneCode:
+    async def test_opened_call_cannot_be_renamed(self, counter: IntakeClient) -> None:
+        await announce_call(counter, tenge="3000000")
+        assert await announce_call(counter, instead="2019-11-25", code="other") == (422, "opened-call-keeps-its-code")
+
+    @pytest.mark.exhaustive
+    async def test_code_of_a_replaced_call_is_not_announced_again(self, counter: IntakeClient) -> None:
+        later = {"opens": "2019-12-09T09:00:00+06:00", "closes": "2019-12-13T18:00:00+06:00"}
+        await announce_call(counter, code="winter", **later)
+        await announce_call(counter, code="renamed", instead="winter", **later)
+        assert await announce_call(counter, code="winter", tenge="3000000") == (422, "call-code-already-used")
+
+    @pytest.mark.exhaustive
+    async def test_file_cannot_give_a_new_call_the_code_of_one_that_is_over(self, counter: IntakeClient) -> None:
+        edition = json.loads(load_all_editions()[GRANTS_PROCEDURE].text)
+        over, coming, *_ = edition["procedure"]["calls"]["announced"]
+        edition["procedure"]["calls"]["announced"] = [coming | {"code": over["code"], "tenge": "3000000"}]
+        with pytest.raises(InvalidRegulation, match=over["code"]):
+            await publish_editions(counter.node, [parse_edition(canonical(edition))])

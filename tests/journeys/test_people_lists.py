@@ -10,7 +10,7 @@ import pytest
 from reglament.client.client import Answered, Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import FictionalApplicant
-from reglament.demo.example_case import parse_local_time
+from reglament.demo.example_case import ScriptedCaseAction, parse_local_time
 from reglament.demo.example_case_loading import load_example_case
 from reglament.demo.people import DEMO_PASSWORD
 from services.intake.people import handlers
@@ -259,3 +259,29 @@ async def test_list_pages_and_letters_can_be_filtered_by_rural_district(
     assert ["Таукент" in row.data for row in stored_rows] == [False, False]
     pdf_text = extract_pdf_text((await clerk.file(f"{at}/letters?unit=2"))[1])
     assert [name in pdf_text for name in ("Айгүл", "Бекзат", "Дана")] == [True, False, True]
+
+
+@EMBEDDED_ONLY
+@pytest.mark.exhaustive
+async def test_successor_takes_the_list_over_and_pays_who_was_struck_by_mistake(installation: Installation) -> None:
+    people = [(installation.new_iin(), "Айгүл") for _ in range(101)]
+    case = await propose_list(installation, *people)
+    executor, old = await case.stage.get_client("executor"), f"{INTAKE}/applications/{case.application}"
+    await installation.send_refused(executor, f"{old}/people/copy", {}, code="no-earlier-recipient-list", status=409)
+    await executor.command(f"{old}/people/struck", {"number": people[-1][0], "ground": "death"})
+    await approve_list(case)
+    await pay_list(installation, case)
+    await case.stage.move_demo_clock(parse_local_time("2021-07-05 10:00", case.stage.time_zone))
+    for do in ("complain", "decide-complaint"):
+        await case.perform_action(ScriptedCaseAction(do=do, at="2021-07-05 10:00"))
+
+    executor, new = await case.stage.get_client("executor"), f"{INTAKE}/applications/{case.application}"
+    assert "copy-people" in [command["name"] for command in await executor.get(f"{new}/commands")]
+    for _ in range(2):
+        await executor.command(f"{new}/people/copy", {})
+    assert "copy-people" not in [command["name"] for command in await executor.get(f"{new}/commands")]
+    for act in case.example_case.acts[1:4]:
+        for subject in (case.application, f"{case.application}:1", f"{case.application}:2"):
+            await installation.wait_until_consistent(subject)
+        state = await case.perform_action(act.model_copy(update={"at": "2021-07-05 11:00"}))
+    assert (state["people"]["proposed"], state["people"]["paid"], state["people"]["sum"]) == (101, 1, "10605.00")

@@ -51,18 +51,20 @@ async def test_cancelled_refusal_is_granted_from_the_month_of_applying(installat
 async def test_successor_of_too_small_a_grant_pays_the_difference(installation: Installation) -> None:
     """60 MCI were paid, 259,500. Of 100 MCI, 432,500, another 173,000 are due, and 567,500 of a million are left."""
     chain = await begin_paid_grant(installation, PROVIDER)
-    old, decision = chain.application, f"{COMMISSION}/determinations"
+    old, decision, reserved = chain.application, f"{COMMISSION}/determinations", await chain.get_reserved()
     await chain.cancel_on_complaint("2026-05-13 11:00")
-    await chain.play(*build_hardship_acts("2026-05-14", "living-alone", "50"))
-    assert await chain.send_refused("head", f"{decision}/{chain.application}/grant") == "less-than-before"
+    acts = build_hardship_acts("2026-05-14", "living-alone", "100")
+    await chain.play(*acts[:-3])
+    proposal = f"{chain.driver._agenda_item_path}/proposal"
+    assert await chain.send_refused("secretary", proposal, what="living-alone", count="50") == "less-than-before"
+    await chain.play(*acts[-3:])
     refusal = {"ground": "unreliable-data", "reasons": "-"}
     assert (
         await chain.send_refused("head", f"{decision}/{chain.application}/refusal", **refusal)
         == "refusal-after-own-complaint"
     )
 
-    await chain.send("head", f"{decision}/{chain.application}/referral", reason="-")
-    await chain.play(*build_hardship_acts("2026-05-15", "living-alone", "100")[-5:])
+    assert await chain.get_reserved() == reserved
     await chain.decide("2026-05-20")
     assert (await chain.get("head", chain.budget_path))["left"] == "567500.00"
     assert await chain.pay() == "173000.00"

@@ -208,3 +208,16 @@ async def test_complaint_in_an_ended_case_reaches_the_head_once(harness, story):
     harness.clock.at = local_time("2026-05-14 09:00")
     assert await escalate_overdue_actions(harness.node) == 1
     assert [(t.kind, t.role) for t in await read_queue(Role.HEAD)] == [("answer_complaint", "chancellery")]
+
+
+def test_cancelled_stop_is_the_executors_task_until_the_benefit_is_resumed(granted):
+    """Five working days from Tuesday 12 May are 13 to 15, 18 and 19 May."""
+    granted.add(pay("2026-03-11 10:00"))
+    about = {"about": "stop", "contested": granted.add(stop("2026-05-04 09:00")).id}
+    complaint = granted.add(build_complaint("2026-05-04 10:00").model_copy(update=about), "intake").body.complaint
+    decided = {"about": "stop", "outcome": "cancelled", "decided_by": "provider"}
+    granted.add(ComplaintDecided(happened_at=local_time("2026-05-12 10:00"), complaint=complaint, **decided), "intake")
+    assert list_tasks(granted) == [("resume_benefit", "executor", "2026-05-19T18:30")]
+    assert name_events(granted.run_background_work("2026-05-20 09:00")) == [("ActionEscalated", "resume_benefit")]
+    granted.add(GrantResumed(happened_at=local_time("2026-05-20 10:00")))
+    assert list_tasks(granted) == granted.run_background_work("2026-05-20 11:00") == []

@@ -43,7 +43,9 @@ class ContractRequisites:
     def list_unset_fields(self, party: str) -> list[str]:
         """Return the party's requisites that neither the settings nor the application provide."""
         if party == APPLICANT_PARTY_CODE:
-            return [] if get_applicant_account(self.case, {}) else ["account"]
+            return (
+                [] if get_applicant_account(self.case, {}) or not self.case.procedure.asks_for_amount else ["account"]
+            )
         details = find_party_official_details(self.case.edition, party, self.settings.requisites)
         names = ("bin", "address", "account") if party == "provider" else ("name", "bin", "address", "account")
         return [name for name in names if getattr(details, name) is None]

@@ -32,7 +32,7 @@ async def load_contract_order(application: UUID, work: UnitOfWork, procedures: C
     """Return the contract's order. Its sum is the one that the parties signed."""
     contract = await work.load_aggregate(GrantContract, contract_stream_id(application))
     case = await load_case(work, application)
-    has_order = contract.in_force and contract.terms.amount != ZERO_TENGE
+    has_order = contract.in_force and case.procedure.asks_for_amount and contract.terms.amount != ZERO_TENGE
     if not has_order or (procedures is not None and case.registered.procedure not in procedures):
         raise NotFound
     account = get_applicant_account(case, contract.entered_requisites)

@@ -32,6 +32,8 @@ async def grant_benefit_to_recipient_list(
 ) -> Giving:
     """Calculate the benefit for a whole list of recipients and reserve the total in the budget.
 
+    Nothing is reserved for the people whom a cancelled list has granted already.
+
     Raises NobodyLeftOnRecipientList, NoBudgetForYear or InsufficientBudget.
     """
     admitted, day = case.get_latest_event(ApplicationAdmitted), get_benefit_occasion_date(case)
@@ -40,8 +42,20 @@ async def grant_benefit_to_recipient_list(
     benefit = calculate_benefit(
         gives, proposal, day, day, admitted.people, await load_entered_reference_amounts(work, case.edition.act.code)
     )
-    await reserve_money_in_budget(work, case, gives, benefit, day.year)
+    covered = await _count_people_on_cancelled_lists(work, case, benefit)
+    needed = Decimal(benefit.total) - Decimal(benefit.sum) * covered
+    await reserve_money_in_budget(work, case, gives, benefit.model_copy(update={"total": f"{needed:.2f}"}), day.year)
     return benefit
+
+
+async def _count_people_on_cancelled_lists(work: UnitOfWork, case: Case, benefit: Giving) -> int:
+    """Return how many people on a successor's list have the sum from a predecessor. Raises EventDependencyMissing."""
+    count = 0
+    for part in range(1, _count_recipient_batches(case, benefit) + 1) if case.registered.predecessors else ():
+        people = await _load_people_in_batch(work, case, part)
+        recipients = await load_recipients(work, case.registered.provider, [listed.mark for listed in people])
+        count += len(_find_people_on_cancelled_lists(people, recipients, case))
+    return count
 
 
 async def when_recipient_list_is_approved_then_grant_first_batch(work: UnitOfWork, row: EventRow) -> None:
@@ -87,14 +101,13 @@ async def _grant_to_people_in_batch(
     people = await _load_people_in_batch(work, case, part)
     day, registered = get_benefit_occasion_date(case), case.registered
     recipients_by_mark = await load_recipients(work, registered.provider, [listed.mark for listed in people])
-    duplicates = (
-        _find_people_already_on_recipient_list(people, recipients_by_mark, case.procedure.code, day)
-        if gives.once_a_year
-        else _find_people_on_cancelled_lists(people, recipients_by_mark, case)
-    )
+    duplicates = unreserved = _find_people_on_cancelled_lists(people, recipients_by_mark, case)
+    if gives.once_a_year:
+        on_other_lists = _find_people_already_on_recipient_list(people, recipients_by_mark, case.procedure.code, day)
+        duplicates = on_other_lists | unreserved
     granted = {listed.person: recipients_by_mark[listed.mark] for listed in people if listed.person not in duplicates}
-    if duplicates:
-        await release_money_reserved_in_budget(work, case, gives, Decimal(benefit.sum) * len(duplicates), day.year)
+    if freed := len(duplicates) - len(unreserved):
+        await release_money_reserved_in_budget(work, case, gives, Decimal(benefit.sum) * freed, day.year)
     total_granted = granted_so_far + len(granted)
     work.save_aggregate(
         GrantedRecipientBatch(

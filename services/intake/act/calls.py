@@ -4,13 +4,16 @@ Each change creates a new edition. Cases filed earlier keep their edition.
 """
 
 from collections.abc import Collection, Sequence
+from datetime import datetime
 from decimal import Decimal
 from typing import Any
 
 from services.intake.act.refusals import (
+    CallCodeAlreadyUsed,
     CallHasNoMoneyToShare,
     CallMoneyRequired,
     CallsForApplicationsOverlap,
+    OpenedCallKeepsItsCode,
     ProcedureHasNoApplicationPeriods,
 )
 from shared.procedure.act import RegulationEdition
@@ -52,6 +55,33 @@ def choose_call_money(
     if procedure.needs_call_money:
         raise CallMoneyRequired
     return {}
+
+
+def require_unused_call_codes(edition: RegulationEdition, earlier: Sequence[RegulationEdition], now: datetime) -> None:
+    """Raise CallCodeAlreadyUsed if a file gives a new call the code of one that is over, and so its money and ranking."""
+    last_by_code = {call.code: call for other in earlier for call in list_calls_for_applications(other)}
+    for call in list_calls_for_applications(edition):
+        last = last_by_code.get(call.code)
+        if last is None or not (call.tenge or last.tenge or edition.procedure.scores):
+            continue
+        if call.opens >= last.closes and local_time_to_instant(last.closes, edition.act.zone) <= now:
+            raise CallCodeAlreadyUsed(call=call.code)
+
+
+def require_call_code_fits(
+    editions: Sequence[RegulationEdition], call: Call, instead: str | None, now: datetime
+) -> None:
+    """Check that an announced call with money or a ranking has a new code, and that a moved one keeps its own.
+
+    Raise CallCodeAlreadyUsed or OpenedCallKeepsItsCode. Under a second code, the call's money would be given out twice.
+    """
+    if call.code == instead or not (call.tenge or editions[-1].procedure.scores):
+        return
+    known = {other.code: other for edition in editions for other in list_calls_for_applications(edition)}
+    if call.code in known:
+        raise CallCodeAlreadyUsed(call=call.code).attach_to_field("/code")
+    if instead and local_time_to_instant(known[instead].opens, editions[-1].act.zone) <= now:
+        raise OpenedCallKeepsItsCode(call=instead)
 
 
 def merge_announced_calls_for_applications(

@@ -14,6 +14,8 @@ from services.intake.act.calls import (
     choose_call_money,
     list_calls_for_applications,
     merge_announced_calls_for_applications,
+    require_call_code_fits,
+    require_unused_call_codes,
 )
 from services.intake.act.commands import AnnounceCallForApplications, CopyLegalActForRegion, SetStatutoryReferenceAmount
 from services.intake.act.domain import LegalActAggregate
@@ -141,6 +143,7 @@ async def publish_legal_act(
             )
         )
         if not previous or previous[-1].digest != published.digest:
+            require_unused_call_codes(published.edition, [p.edition for p in previous], work.now)
             await publish_edition_as_latest(work, published)
     await _publish_document_templates(work, act)
     aggregate.store_published_archive(
@@ -160,11 +163,14 @@ async def publish_edition_from_folder(work: UnitOfWork, published: PublishedEdit
     if await work.load_events(published.digest):
         return published.digest
     aggregate = await work.find_aggregate(LegalActAggregate, LegalActAggregate.create_id(edition.act.code))
+    previous = (
+        [p.edition for p in await load_regulation_editions(work.store, edition.code)] if edition.procedure.calls else []
+    )
     if aggregate and edition.code in aggregate.calls:
-        previous = [p.edition for p in await load_regulation_editions(work.store, edition.code)]
         published = to_published_edition(
             merge_announced_calls_for_applications(edition, previous, aggregate.calls[edition.code])
         )
+    require_unused_call_codes(published.edition, previous, work.now)
     return await publish_regulation_edition(work, published)
 
 
@@ -286,8 +292,10 @@ async def announce_call_for_applications(
     }:
         raise UnknownCallForApplications
     opens, closes = (at.astimezone(zone).replace(tzinfo=None) for at in (command.opens, command.closes))
-    money = choose_call_money([published.edition for published in known_editions], command.instead, command.tenge)
+    editions = [published.edition for published in known_editions]
+    money = choose_call_money(editions, command.instead, command.tenge)
     call = Call(code=command.code or command.instead or str(opens.date()), opens=opens, closes=closes, **money)
+    require_call_code_fits(editions, call, command.instead, work.now)
     await _publish_editions_with_application_period(work, edition_at_opening, known_editions[-1], call, command.instead)
     aggregate.record_call_for_applications(procedure, call.code)
     work.save_aggregate(aggregate)

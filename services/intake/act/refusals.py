@@ -204,6 +204,21 @@ class ActRegistrationIncomplete(Refused):
     field = "/registered"
 
 
+class CallCodeAlreadyUsed(Refused):
+    """An earlier call had the code `call`, so the new one would share its money and its ranking."""
+
+    status = 422
+    param_names = ("call",)
+
+
+class OpenedCallKeepsItsCode(Refused):
+    """The call has opened, and its money and its applications are known by the code `call`."""
+
+    status = 422
+    field = "/code"
+    param_names = ("call",)
+
+
 class CallMoneyRequired(Refused):
     """As many applications win as the call's money allows, so the call must state it."""
 

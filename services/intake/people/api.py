@@ -11,7 +11,8 @@ from fastapi import APIRouter, Depends, File, Query, Request, Response, UploadFi
 from services.intake.access import INTAKE_API_PREFIX, OfficialCaller, OfficialCommandRequest
 from services.intake.account.login import get_installation_secret
 from services.intake.people import handlers
-from services.intake.people.commands import ExcludeBenefitRecipient
+from services.intake.people.commands import CopyRecipientList, ExcludeBenefitRecipient
+from services.intake.people.copying import RecipientListCopy
 from services.intake.people.documents import build_recipient_letters
 from services.intake.people.queries import (
     RecipientListState,
@@ -93,6 +94,24 @@ async def upload_recipient_list(
         return build_cell_errors_response(
             request, InvalidRecipientSpreadsheet(problems=len(error.checked.problems)), error
         )  # type: ignore[return-value]
+
+
+@router.post(
+    "/people/copy",
+    status_code=201,
+    summary="Take over the list of people from the cancelled decision",
+    dependencies=[Depends(UPLOAD_CONCURRENCY_LIMIT)],
+)
+async def copy_recipient_list(
+    application: UUID,
+    request: Request,
+    by: OfficialCommandRequest,
+    command: CopyRecipientList,  # noqa: ARG001
+) -> CommandAcceptedResponse:
+    """Sending it again is safe and resumes an interrupted copy."""
+    if by.optional_key is None:
+        await by.execute(handlers.dry_run_recipient_list_copy, application)
+    return await RecipientListCopy(by, get_installation_secret(request), application).copy_earlier_list()
 
 
 @router.post("/people/struck", name="strike", status_code=201, summary="Strike a person from the list")

@@ -18,6 +18,8 @@ def list_recipient_list_commands(case: Case, language: Language) -> Iterator[Can
     if case.procedure.people is None or case.procedure.gives is None:
         return
     path_params = {"application": case.application}
+    if case.registered.anew_of:
+        yield CandidateCommand("copy-people", api.copy_recipient_list, path_params)
     template_url = f"{INTAKE_API_PREFIX}/applications/{case.application}/people/template.xlsx?lang={language}"
     yield CandidateCommand(
         "propose-people",

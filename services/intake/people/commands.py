@@ -16,3 +16,7 @@ class ExcludeBenefitRecipient(Command):
 
     number: IinOrBin
     ground: str = Field(max_length=64, examples=["death"])
+
+
+class CopyRecipientList(Command):
+    """Takes over the list of the case whose decision was cancelled, without its exclusions."""

@@ -14,6 +14,7 @@ from services.intake.people.domain import (
     RecipientListEntry,
 )
 from services.intake.people.refusals import (
+    NoEarlierRecipientList,
     PersonNotOnRecipientList,
     RecipientListAlreadyUploaded,
     RecipientListImportIncomplete,
@@ -70,6 +71,25 @@ async def dry_run_recipient_list_upload(work: UnitOfWork, acting: ActorContext, 
         raise RecipientListAlreadyUploaded
     work.save_aggregate(RecipientListBatch(application, last, (), work.now))
     return str(application)
+
+
+async def load_earlier_recipient_list(
+    work: UnitOfWork, acting: ActorContext, application: UUID
+) -> BenefitRecipientList:
+    """Return the latest complete list of the case's predecessors. Raise NoEarlierRecipientList."""
+    case = await load_case_during_document_check(work, acting, application)
+    for earlier in reversed(case.registered.predecessors):
+        found = await work.find_aggregate(BenefitRecipientList, BenefitRecipientList.create_id(earlier.application))
+        if found and await work.find_aggregate(
+            RecipientListBatch, RecipientListBatch.create_id(earlier.application, found.parts)
+        ):
+            return found
+    raise NoEarlierRecipientList
+
+
+async def dry_run_recipient_list_copy(work: UnitOfWork, acting: ActorContext, application: UUID) -> str:
+    await load_earlier_recipient_list(work, acting, application)
+    return await dry_run_recipient_list_upload(work, acting, application)
 
 
 async def import_recipient_batch(

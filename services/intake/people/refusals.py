@@ -73,3 +73,7 @@ class RecipientAlreadyExcluded(Refused, code="struck-already"):
 
 class ListNamesUploader(Forbidden):
     """The list of benefit recipients names the official who uploads it."""
+
+
+class NoEarlierRecipientList(Refused):
+    """The case succeeds no case that has a complete list of benefit recipients."""

@@ -33,12 +33,29 @@ from shared.web.table_uploads import TableAcceptedResponse, build_table_remarks,
 
 
 @dataclass(frozen=True)
-class RecipientListUpload:
-    """One upload of a spreadsheet of benefit recipients for an application."""
+class RecipientListImport:
+    """One request that fills an application's list of benefit recipients, with one command for each batch."""
 
     by: CommandRequest
     secret: bytes
     application: UUID
+
+    async def _begin_unit_of_work(self) -> UnitOfWork:
+        return await get_service_node(self.by.request).begin_unit_of_work(self.by.event_actor)
+
+    async def _run_handler(self, handler: Callable[..., Awaitable[str]], *args: object) -> None:
+        async def run_in_unit_of_work(work: UnitOfWork) -> str:
+            running = handler(work, self.by.actor_context, *args)
+            return await self.by.own_case_guard.run_handler(work, running)
+
+        label = self.by.build_command_label(handler)
+        await get_service_node(self.by.request).execute_command(run_in_unit_of_work, self.by.event_actor, label=label)
+
+
+@dataclass(frozen=True)
+class RecipientListUpload(RecipientListImport):
+    """One upload of a spreadsheet of benefit recipients for an application."""
+
     confirmed_iins: set[str]
 
     async def import_spreadsheet(self, upload: UploadFile, language: Language) -> TableAcceptedResponse:
@@ -93,17 +110,6 @@ class RecipientListUpload:
             locations = (row.location for row in read_validated_people(rows_path) if row.number in comparison.differing)
             await asyncio.to_thread(reject_differing_names, locations)
 
-    async def _begin_unit_of_work(self) -> UnitOfWork:
-        return await get_service_node(self.by.request).begin_unit_of_work(self.by.event_actor)
-
     def _names_uploader(self, rows_path: Path) -> bool:
         identity = self.by.actor_context.identity
         return any(identity.has_number(person.number) for person in read_validated_people(rows_path))
-
-    async def _run_handler(self, handler: Callable[..., Awaitable[str]], *args: object) -> None:
-        async def run_in_unit_of_work(work: UnitOfWork) -> str:
-            running = handler(work, self.by.actor_context, *args)
-            return await self.by.own_case_guard.run_handler(work, running)
-
-        label = self.by.build_command_label(handler)
-        await get_service_node(self.by.request).execute_command(run_in_unit_of_work, self.by.event_actor, label=label)

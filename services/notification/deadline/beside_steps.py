@@ -1,4 +1,4 @@
-"""Deadlines beside steps: those of complaints and of a granted payment.
+"""Deadlines beside steps: those of complaints, of a cancelled stop and of a granted payment.
 
 They belong to no step of the procedure and also run after the case has ended. This module lists the open ones. The rules
 for reminders and escalations treat them like the deadlines of open steps.
@@ -13,11 +13,11 @@ from uuid import UUID
 from shared.calendar.deadline import CalculatedDeadline, compute_deadline
 from shared.case.carry_out import find_payment_deadline
 from shared.case.case import Case, decode_deadline_reasons
-from shared.case.complaints import CaseComplaint, list_complaints
+from shared.case.complaints import CaseComplaint, is_resumption_awaited, list_complaints
 from shared.case.events import CaseEvent
 from shared.contracts.complaints import ComplaintExtended, ComplaintRegistered
 from shared.identity.roles import Role
-from shared.procedure.general_law import find_complaint_rule
+from shared.procedure.general_law import find_carry_out_rule, find_complaint_rule
 from shared.procedure.kinds import DeadlineBesideStepsCode
 
 
@@ -52,6 +52,7 @@ class DeadlineBesideSteps:
 def list_deadlines_beside_steps(case: Case) -> list[DeadlineBesideSteps]:
     """Return the case's open deadlines beside steps. Those of one complaint follow each other, earliest first."""
     deadlines = [d for complaint in list_complaints(case) for d in _iter_complaint_deadlines(case, complaint)]
+    deadlines += filter(None, (_find_resumption_deadline(case, complaint) for complaint in list_complaints(case)))
     if (payment := find_payment_deadline(case)) and payment.is_escalating:
         roles, causes = (Role.EXECUTOR,), (payment.payable_since_event,)
         deadlines.append(
@@ -78,6 +79,18 @@ def _iter_complaint_deadlines(case: Case, complaint: CaseComplaint) -> Iterator[
     else:
         deadline = compute_deadline(since, rule.answer, case.calendar)
     yield build("answer_complaint", (Role.CHANCELLERY,), deadline=deadline)
+
+
+def _find_resumption_deadline(case: Case, complaint: CaseComplaint) -> DeadlineBesideSteps | None:
+    """Return the deadline for resuming a benefit whose stop was cancelled. Usually the system does that at once."""
+    if case.is_erased or not is_resumption_awaited(case, complaint):
+        return None
+    decided = complaint.decisions[-1]
+    if (rule := find_carry_out_rule(case.calendar.to_local_date(decided.happened_at))) is None:
+        return None
+    since, causes = decided.happened_at, tuple(e for e in case.events.values() if e.body is decided)
+    deadline = compute_deadline(since, rule.term, case.calendar)
+    return DeadlineBesideSteps("resume_benefit", (Role.EXECUTOR,), since, deadline, rule.paragraph, causes, complaint)
 
 
 def find_deadline_as_it_stood(

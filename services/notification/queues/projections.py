@@ -123,7 +123,7 @@ WORK_QUEUE_PROJECTION = Projection(
     load_projection_context,
     build_task_read_model_rows,
     person_column="person",
-    fold_version=13,
+    fold_version=14,
     inputs_version=get_projection_inputs_version,
 )
 

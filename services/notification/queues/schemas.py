@@ -44,7 +44,8 @@ class WorkQueueTaskResponse(BaseModel):
     """A task in an official's work queue: one open step of an application, or a deadline beside its steps.
 
     If several participants must act in the step, each has their own task. For the deadline of a complaint or of a payment,
-    `action`, `step` and `kind` are all `pass_on_complaint`, `answer_complaint` or `carry_out`, and the case may have ended.
+    `action`, `step` and `kind` are all `pass_on_complaint`, `answer_complaint`, `resume_benefit` or `carry_out`, and
+    the case may have ended.
     """
 
     application: UUID

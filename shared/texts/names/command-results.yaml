@@ -11,6 +11,7 @@ announce-call: {kk: "Өтінім қабылдау жарияланды", ru: "�
 admit: {kk: "Өтінім қарауға жіберілді", ru: "Заявка допущена к рассмотрению", en: "The application is admitted"}
 refuse: {kk: "Бас тарту жазылды", ru: "Отказ записан", en: "The refusal is recorded"}
 ask-for-corrections: {kk: "Құжаттарды түзету туралы сұрау жазылды", ru: "Запрос на исправление документов записан", en: "The request for corrected documents is recorded"}
+copy-people: {kk: "Тізім көшірілді", ru: "Список перенесён", en: "The list is taken over"}
 propose-people: {kk: "Тізім жүктелді", ru: "Список загружен", en: "The list is uploaded"}
 strike-person: {kk: "Адам тізімнен сызылды", ru: "Человек вычеркнут из списка", en: "The person is removed from the list"}
 correct-package: {kk: "Түзетілген құжаттар қабылданды", ru: "Исправленные документы приняты", en: "The corrected documents are received"}

@@ -4,6 +4,10 @@ pass_on_complaint:
   ru: Удовлетворение жалобы или её передача вышестоящему органу
   en: Satisfying the complaint or passing it to the higher body
 answer_complaint: {kk: Шағымға жауап беру, ru: Ответ на жалобу, en: Answering the complaint}
+resume_benefit:
+  kk: Шағым қанағаттандырылғаннан кейін көмекті қайта бастау
+  ru: Возобновление помощи после удовлетворённой жалобы
+  en: Resuming the benefit after a complaint has succeeded
 carry_out:
   kk: Тағайындалған көмекті төлеу немесе беру
   ru: Выплата или выдача назначенной помощи

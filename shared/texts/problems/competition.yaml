@@ -42,6 +42,13 @@ call-money-exceeded:
   title: {kk: "Конкурс қаражаты жетпейді", ru: "Не хватает средств конкурса", en: "The call's money is not enough"}
   detail: {kk: "Конкурс қаражаты – {money:money} теңге, ал бөлінетін сома – {needed:money} теңге.", ru: "Средства конкурса – {money:money} тенге, а выделить нужно {needed:money} тенге.", en: "The call has {money:money} tenge, and its grants would take {needed:money} tenge."}
   fix: {kk: "Қаражат азайтылған болса, хатшы қорытындыны қайта шығаруға тиіс. Дауыс беру кезінде азырақ сома ұсыныңыз.", ru: "Если средства сократили, секретарь должен заново подвести итоги. При голосовании предложите меньшую сумму.", en: "If the money was lowered, the secretary must close the ranking again. In a vote, propose a lower sum."}
+call-code-already-used:
+  title: {kk: "Бұл код басқа конкурсқа берілген", ru: "Этот код уже был у другого конкурса", en: "Another call had this code"}
+  detail: {kk: "{call} коды бұрынғы конкурста қолданылған. Екеуінің қаражаты мен рейтингі ортақ болып кетер еді.", ru: "Код {call} был у прежнего конкурса. Их средства и рейтинг оказались бы общими.", en: "An earlier call had the code {call}. The two would share their money and their ranking."}
+  fix: {kk: "Жаңа конкурсқа жаңа код беріңіз.", ru: "Дайте новому конкурсу новый код.", en: "Give the new call a new code."}
+opened-call-keeps-its-code:
+  title: {kk: "Басталған конкурстың коды өзгермейді", ru: "Код начавшегося конкурса не меняется", en: "A call that has opened keeps its code"}
+  fix: {kk: "Кодты көрсетпеңіз немесе бұрынғысын қалдырыңыз: {call}.", ru: "Не указывайте код или оставьте прежний: {call}.", en: "Leave the code out, or keep it as {call}."}
 call-money-required:
   title: {kk: "Конкурс қаражаты көрсетілмеген", ru: "Не указаны средства конкурса", en: "The call's money is not stated"}
   fix: {kk: "Барлық жеңімпазға бөлінетін соманы теңгемен енгізіңіз.", ru: "Введите сумму в тенге на всех победителей.", en: "Enter the sum in tenge for all winners together."}

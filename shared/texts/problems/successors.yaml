@@ -52,3 +52,6 @@ benefit-replaced:
   title: {kk: Бұл көмек жаңа шешіммен ауыстырылды, ru: Эта помощь заменена новым решением, en: A new decision has replaced this benefit}
   detail: {kk: "Енді төлемдер № {number} іс бойынша жасалады.", ru: "Выплаты теперь идут по делу № {number}.", en: "Payments are now made in the case {number}."}
   fix: {kk: Төлем тәсілін сол істе өзгертіңіз., ru: Измените способ выплаты в том деле., en: Change the payment details in that case.}
+no-earlier-recipient-list:
+  title: {kk: Көшіретін тізім жоқ, ru: "Нет списка, который можно перенести", en: There is no list to take over}
+  fix: {kk: Адамдар тізімін жүктеңіз., ru: Загрузите список людей., en: Send the list of people.}

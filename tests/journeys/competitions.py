@@ -1,0 +1,80 @@
+"""A test driver for the example act's competition, at a provider of its own. The call has 3,000,000 tenge."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Any
+
+from reglament.demo.environment import DemoEnvironment
+from reglament.demo.people import COMMISSION_MEMBER_USERNAMES
+from shared.procedure.editions import PublishedEdition
+from tests.journeys.installation import Installation
+from tests.journeys.successors import COMMISSION, Chain
+from tests.support.law_today import local_time, prepare_case, prepare_stage
+
+
+@dataclass
+class Call:
+    installation: Installation
+    stage: DemoEnvironment
+
+    @classmethod
+    async def open(cls, installation: Installation, published: PublishedEdition) -> "Call":
+        return cls(installation, await prepare_stage(installation, published))
+
+    async def apply(self, day: int = 2, **project: str) -> Chain:
+        """Register and admit an application on this day of March."""
+        at = f"2026-03-{day:02} 10:00"
+        register = {"do": "register", "at": at}
+        chain = Chain(self.installation, await prepare_case(self.installation, self.stage.published, [register]))
+        chain.driver.applicant = replace(chain.driver.applicant, project=chain.driver.applicant.project | project)
+        await chain.play(register, {"do": "check", "at": at, "outcome": "admitted"})
+        return chain
+
+    async def rank(
+        self, day: str, totals: Mapping[str, int], *chains: Chain, first_sum: str | None = None
+    ) -> list[tuple[str, str | None]]:
+        """Hold a sitting, approve its protocol and tell the applicants. Return each one's points, and sum or ground.
+
+        `totals` is what every member gives, by application. Successors are admitted first, and keep their points.
+        `first_sum` is what the secretary proposes for the first application.
+        """
+        for chain in chains:
+            if chain.application not in totals:
+                await chain.play({"do": "check", "at": f"{day} 09:00", "outcome": "admitted"})
+        first = chains[0]
+        await self.stage.move_demo_clock(local_time(f"{day} 09:30"))
+        agenda = {"body": self.stage.body, "place": "-", "agenda": [chain.application for chain in chains]}
+        convened = await first.send(
+            "executor", f"{COMMISSION}/sittings", starts_at=local_time(f"{day} 10:00").isoformat(), **agenda
+        )
+        first.driver.sitting, first.driver.present = convened["id"], COMMISSION_MEMBER_USERNAMES
+        await self.stage.move_demo_clock(local_time(f"{day} 10:00"))
+        await self._score_and_close(first, totals, first_sum)
+        steps = ("draw-protocol", "sign-protocol", "approve-protocol")
+        await first.play(*({"do": do, "at": f"{day} 1{hour}:00"} for hour, do in enumerate(steps, 1)))
+        results = []
+        for chain in chains:
+            await self.installation.wait_until_consistent(chain.application)
+            await chain.play({"do": "notify", "at": f"{day} 15:00"})
+            vote = (await self.installation.load_case("commission", chain.application)).standing_vote
+            assert vote
+            results.append((str(vote.points), vote.sum or vote.ground))
+        return results
+
+    async def _score_and_close(self, chain: Chain, totals: Mapping[str, int], proposed: str | None) -> None:
+        path, members = f"{COMMISSION}/sittings/{chain.driver.sitting}", COMMISSION_MEMBER_USERNAMES
+        await chain.send("secretary", f"{path}/roll-call", present=[self.stage.accounts[m] for m in members])
+        rows = [
+            {"application": a, "member": self.stage.accounts[m], "points": {"need": n // 2, "plan": n - n // 2}}
+            for a, n in totals.items()
+            for m in members
+        ]
+        if proposed:
+            await chain.send("secretary", f"{path}/items/{chain.application}/proposal", sum=proposed)
+        if rows:
+            await chain.send("secretary", f"{path}/points", rows=rows)
+        await chain.send("secretary", f"{path}/ranking")
+
+    async def get_money(self) -> Any:
+        path = f"{COMMISSION}/calls/{self.stage.published.edition.code}/spring"
+        return await (await self.stage.get_client("head")).get(path)
