@@ -38,7 +38,8 @@ def find_held_grant(case: Case) -> HeldGrant | None:
     that was declined or has lapsed where applicants compete, because it may have gone to another applicant since.
     """
     earlier, decision, ended = case.registered.held, find_last_decision(case), case.progress.ended
-    assert ended
+    if ended is None:
+        return earlier
     is_granted = bool(decision and decision.step and decision.step.outcome == "granted" and ended.outcome != "refused")
     is_unsigned = ended.outcome in OUTCOMES_WITHOUT_CONTRACT
     if (is_unsigned or not is_granted) and _do_applicants_compete(case) and not is_closed_for_successor(case):
