@@ -28,7 +28,7 @@ class RecipientListCopy(RecipientListImport):
         positions = await self._list_positions_to_copy(earlier)
         bounds = [bisect_left(positions, end) for end in (0, *accumulate(earlier.units))]
         units = tuple(end - start for start, end in pairwise(bounds) if end > start)
-        list_args = digest_of(canonical([earlier.file, len(positions)])), len(positions), units, ()
+        list_args = digest_of(canonical({"copy_of": earlier.file, "people": len(positions)})), len(positions), units, ()
         await self._run_handler(handlers.create_recipient_list, self.application, *list_args)
         part, batch, copied = 1, [], 0
         async for _, row in self._iter_people(earlier):
