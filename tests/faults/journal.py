@@ -14,9 +14,18 @@ from typing import Any, NamedTuple, Self
 
 import httpx
 
+from reglament.demo.legal_clock import CLOCK_PATH
+
 RESEND_PROBABILITY = 0.1
 """The probability that an acknowledged command is sent once more, to test idempotency."""
 RETRY_DELAY_SECONDS = 0.05
+
+
+class ClockChangeUnanswered(Exception):
+    """A request to set the legal clock got no response, and was not sent again.
+
+    It may have taken effect, and the clock runs on from there, so a repetition could move the clock back.
+    """
 
 
 class SentCommand(NamedTuple):
@@ -114,4 +123,6 @@ class RetryingTransport(httpx.AsyncBaseTransport):
                 self.retry_after_values.append(response.headers.get("Retry-After"))
             except httpx.TransportError:
                 self.journal.retry_count += "Idempotency-Key" in request.headers
+            if (request.method, request.url.path) == ("PUT", CLOCK_PATH):
+                raise ClockChangeUnanswered
             await asyncio.sleep(RETRY_DELAY_SECONDS)

@@ -1,6 +1,7 @@
 """Drive example cases through the API during fault injection, on a legal clock that only moves forward."""
 
 import asyncio
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
@@ -12,9 +13,12 @@ from reglament.client.client import Answered, Client
 from reglament.demo.driver import ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.example_case import ScriptedCaseAction
+from tests.faults.journal import ClockChangeUnanswered
 
 SITTING_LEAD_TIME = timedelta(minutes=10)
 """Legal time keeps running during outages, and a sitting must still be in the future when it is finally convened."""
+MIN_CLOCK_STEP = timedelta(minutes=1)
+"""The clock runs on while a request to set it is under way, and must not pass the requested time meanwhile."""
 
 
 @dataclass
@@ -31,8 +35,9 @@ class SharedStage(DemoEnvironment):
 
     async def move_demo_clock(self, to: datetime) -> None:
         async with self.clock_lock:
-            if await self.now() < to:
-                await super().move_demo_clock(to)
+            while (now := await self.now()) < to:
+                with suppress(ClockChangeUnanswered):
+                    await super().move_demo_clock(max(to, now + MIN_CLOCK_STEP))
 
     async def now(self) -> datetime:
         return datetime.fromisoformat((await self.operator.get("/api/demonstration/v1/clock"))["now"])
