@@ -17,13 +17,17 @@ from shared.contracts.sensitive import FreeText, Sensitive, SensitiveModel, Sens
 
 
 class SittingScheduled(PublicFact):
-    """A sitting of a commission or council was scheduled or rescheduled. The event's `subject` is the sitting's id."""
+    """A sitting of a commission or council was scheduled or rescheduled. The event's `subject` is the sitting's id.
+
+    `announces_agenda` says whether the members' letters list the agenda. Those of earlier releases did not.
+    """
 
     body: UUID
     starts_at: Instant
     place: str
     agenda: tuple[UUID, ...]
     members: tuple[UUID, ...]
+    announces_agenda: bool = False
 
 
 class SittingCancelled(PublicFact):

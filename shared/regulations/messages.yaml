@@ -493,6 +493,13 @@ convocation-moved:
     kk: "{body}. Отырыстың жаңа уақыты: {starts_at:instant}. Өтетін орны: {place}."
     ru: "{body}. Новое время заседания: {starts_at:instant}. Место: {place}."
     en: "{body}. The sitting's time is now: {starts_at:instant}. Place: {place}."
+convocation-agenda:
+  values: [body, "starts_at:instant", place]
+  title: {kk: Отырыстың күн тәртібі өзгерді, ru: Изменилась повестка заседания, en: The agenda of the sitting has changed}
+  text:
+    kk: "{body}. Отырыс уақыты бұрынғыдай: {starts_at:instant}. Өтетін орны: {place}."
+    ru: "{body}. Время заседания прежнее: {starts_at:instant}. Место: {place}."
+    en: "{body}. The time of the sitting is still: {starts_at:instant}. Place: {place}."
 convocation-reminder:
   values: [body, "starts_at:instant", place]
   title: {kk: Отырыс туралы еске салу, ru: Напоминание о заседании, en: Reminder of a sitting}

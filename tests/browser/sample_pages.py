@@ -82,6 +82,7 @@ SAMPLE_PAGES = (
     SamplePage("payment-review", "head", "/payments/sozak-social/review"),
     SamplePage("sitting", "secretary", "/sittings/{sitting}"),
     SamplePage("sitting-to-print", "secretary", "/sittings/{sitting}?print=1"),
+    SamplePage("sitting-letters", "member-1", "/letters"),
     SamplePage("sitting-vote", "member-1", "/sittings/{sitting}"),
     SamplePage("sitting-command", "member-1", "/sittings/{sitting}/recuse"),
     SamplePage("applications", "applicant", "/"),

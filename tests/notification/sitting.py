@@ -41,6 +41,7 @@ class SittingScenario:
             place="каб. 12",
             agenda=(application or self.story.application,),
             members=(self.asel, self.dana),
+            announces_agenda=True,
         )
         await self.receive_event("commission", self.sitting, event)
 

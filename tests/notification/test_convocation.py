@@ -51,6 +51,8 @@ class TestSittingEmails:
         assert text is not None
         # 5 December 2019, 05:00 UTC is 11:00 in Karaganda
         assert "Time of the sitting: 5 December 2019, 11:00. Place: каб. 12." in text.get_content()
+        agenda = ["Agenda:", "1. KRG/2019/000001 · Grant for a new business idea · Пекарня"]
+        assert text.get_content().splitlines()[-2:] == agenda
 
     async def test_invitation_links_to_the_sitting_page(
         self, scenario: SittingScenario, monkeypatch: pytest.MonkeyPatch

@@ -168,3 +168,52 @@ class TestVersionGap:
 def test_reminder_lead_is_one_day_and_marked_assumed() -> None:
     assert load_sitting_reminder_settings().assumed
     assert load_sitting_reminder_settings().reminder_lead_time == DAY
+
+
+def agenda_event(at: datetime, *agenda: UUID, members: tuple[UUID, ...] = (ASEL,)) -> SittingScheduled:
+    return scheduled_event(at, *members).model_copy(update={"agenda": agenda, "announces_agenda": True})
+
+
+def list_agendas(*bodies: SittingScheduled | SittingCancelled) -> list[tuple[str, datetime, tuple[UUID, ...] | None]]:
+    """Return the template, time and agenda of each letter to Asel, in order of time."""
+    letters = sorted(letters_for(agenda_event(CONVENED_AT, BAKERY), *bodies), key=lambda letter: letter.goes_at)
+    return [(x.template.removeprefix("convocation-"), x.goes_at, x.agenda) for x in letters if x.member == ASEL]
+
+
+class TestAgenda:
+    def test_changes_in_quick_succession_make_one_letter_and_reach_the_reminder(self) -> None:
+        assert list_agendas(
+            agenda_event(utc(11, 28, 4), BAKERY, SAWMILL), agenda_event(utc(11, 28, 4, 10), SAWMILL)
+        ) == [
+            ("convocation", CONVENED_AT, (BAKERY,)),
+            ("agenda", utc(11, 28, 4, 40), (SAWMILL,)),
+            ("reminder", STARTS_AT - DAY, (SAWMILL,)),
+        ]
+
+    def test_change_that_is_undone_at_once_makes_no_letter(self) -> None:
+        letters = list_agendas(agenda_event(utc(11, 28, 4), BAKERY, SAWMILL), agenda_event(utc(11, 28, 4, 10), BAKERY))
+        assert [template for template, _, _ in letters] == ["convocation", "reminder"]
+
+    def test_new_member_does_not_swallow_the_change(self) -> None:
+        joined = agenda_event(utc(11, 28, 4, 10), SAWMILL, members=(ASEL, DANA))
+        assert list_agendas(agenda_event(utc(11, 28, 4), SAWMILL), joined)[1] == (
+            "agenda",
+            utc(11, 28, 4, 40),
+            (SAWMILL,),
+        )
+
+    def test_late_change_is_told_at_once_but_not_during_the_sitting(self) -> None:
+        letters = list_agendas(
+            agenda_event(utc(12, 5, 4, 45), BAKERY, SAWMILL), agenda_event(utc(12, 5, 5, 5), SAWMILL)
+        )
+        assert letters[2:] == [("agenda", utc(12, 5, 4, 45), (BAKERY, SAWMILL))]
+
+    def test_released_member_learns_nothing_of_the_new_agenda(self) -> None:
+        letters = list_agendas(
+            agenda_event(utc(11, 28, 4), SAWMILL), agenda_event(utc(11, 28, 4, 5), SAWMILL, members=(DANA,))
+        )
+        assert letters[1:] == [("released", utc(11, 28, 4, 5), None)]
+
+    def test_letters_of_earlier_releases_gain_no_agenda(self) -> None:
+        changed = scheduled_event(utc(11, 28, 4), ASEL).model_copy(update={"agenda": (BAKERY,)})
+        assert [letter.agenda for letter in letters_for(scheduled_event(CONVENED_AT, ASEL), changed)] == [None, None]

@@ -106,6 +106,7 @@ def _build_sitting_scheduled_event(sitting: Sitting, at: datetime) -> tuple[str,
         place=sitting.place,
         agenda=tuple(item.application for item in sitting.active_agenda_items),
         members=sitting.composition.members,
+        announces_agenda=True,
     )
 
 

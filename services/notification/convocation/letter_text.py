@@ -3,21 +3,27 @@
 The message texts come from the procedure of the first application on the sitting's agenda.
 """
 
+from collections.abc import Sequence
+from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from services.notification.cabinet.messages import build_message_content
 from services.notification.cabinet.renderer import LocalisedValueRenderer
+from shared.case.annulment import is_disowned
+from shared.case.case import Case
 from shared.case.loading import load_case
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.store.event_store import EventRow
+from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
+from shared.texts.texts import get_display_name_for_code
 
 
 async def render_letter_about_sitting(work: UnitOfWork, letter: EventRow, language: Language) -> dict[str, str]:
     """Render a letter to a member about a sitting. Return its `title`, its `text` and the commission's name (`body`).
 
-    The text comes from the procedure of an application on the agenda. Raise UnknownApplication or
-    EventDependencyMissing if that application's events have not arrived.
+    The text comes from the procedure of an application on the agenda, and the agenda follows it. Raise
+    UnknownApplication or EventDependencyMissing if an application's events have not arrived.
     """
     case = await load_case(work, letter["application"])
     renderer = LocalisedValueRenderer(language, ZoneInfo(case.edition.act.zone))
@@ -26,4 +32,27 @@ async def render_letter_about_sitting(work: UnitOfWork, letter: EventRow, langua
     message = renderer.render(
         build_message_content(case, letter["template"], {"at": case.format_local_time(letter["goes_at"]), **params})
     )
-    return {"title": message["title"], "text": message["text"], "body": renderer.render(body)}
+    agenda = [] if letter["agenda"] is None else [await _render_agenda(work, letter["agenda"], language)]
+    return {"title": message["title"], "text": "\n\n".join([message["text"], *agenda]), "body": renderer.render(body)}
+
+
+async def _render_agenda(work: UnitOfWork, agenda: Sequence[UUID], language: Language) -> str:
+    if not agenda:
+        return get_display_name_for_code("agenda", "empty", language)
+    await work.prefetch_events(map(str, agenda))
+    items = [_describe_agenda_item(await load_case(work, application), language) for application in agenda]
+    lines = (f"{place}. {item}" for place, item in enumerate(items, 1))
+    return "\n".join([get_display_name_for_code("agenda", "heading", language), *lines])
+
+
+def _describe_agenda_item(case: Case, language: Language) -> str:
+    """Return the application's number and service, with the title of a business's project.
+
+    An e-mail can be neither erased nor logged when it is read. So it names nobody and no sum, and leaves out a citizen's
+    title, which may be a diagnosis.
+    """
+    parts = [case.registered.number, getattr(get_display_names(case.edition).short, language)]
+    if not (case.data_owner.is_private or case.is_erased or is_disowned(case)):
+        title = case.corrected_fields.get("project.title") or case.registered.project.title
+        parts.append(" ".join(title.split()))
+    return " · ".join(parts)

@@ -6,15 +6,17 @@ Letters and their ids depend only on the sitting's events, so no member gets the
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from itertools import takewhile
+from itertools import takewhile, zip_longest
 from typing import NamedTuple
 from uuid import UUID, uuid5
 
+from services.notification.convocation.rules import load_sitting_reminder_settings
 from shared.contracts.commission import SittingCancelled, SittingScheduled
 
 LETTER_ID_NAMESPACE = UUID("d0d7c2a5-5f6e-5a0e-8b51-8f4d1c9f3b7a")
 INVITATION_TEMPLATE = "convocation"
 SITTING_RESCHEDULED_TEMPLATE = "convocation-moved"
+AGENDA_CHANGED_TEMPLATE = "convocation-agenda"
 SITTING_REMINDER_TEMPLATE = "convocation-reminder"
 SITTING_CANCELLED_TEMPLATE = "convocation-cancelled"
 INVITATION_WITHDRAWN_TEMPLATE = "convocation-released"
@@ -35,6 +37,7 @@ class LetterToCommissionMember:
     - `goes_at`: when the letter is sent, on the clock used for legal deadlines.
     - `application`: the application whose procedure supplies the letter's text.
     - `sequence`: the version of the iCalendar entry.
+    - `agenda`: the applications on the agenda when the letter is sent, or None if the letter lists no agenda.
     """
 
     id: UUID
@@ -45,6 +48,7 @@ class LetterToCommissionMember:
     place: str
     application: UUID
     sequence: int
+    agenda: tuple[UUID, ...] | None = None
 
 
 def is_cancellation_template(template: str) -> bool:
@@ -79,16 +83,55 @@ def derive_letters_about_sitting(
         for previous in current_letters.values()
         for reminder in _build_reminder_letter(previous, reminder_lead)
     ]
+    letters = list(_add_agenda_to_reminders(all_letters, scheduled))
+    for event, following in zip_longest(contiguous, contiguous[1:]):
+        letters += _build_agenda_change_letters(event, following, letters)
+    return letters
+
+
+def _get_announced_agenda(body: SittingScheduled) -> tuple[UUID, ...] | None:
+    return body.agenda if body.announces_agenda else None
+
+
+def _add_agenda_to_reminders(
+    letters: Sequence[LetterToCommissionMember], scheduled: Sequence[SittingScheduled]
+) -> Iterator[LetterToCommissionMember]:
+    """Yield the letters, each reminder with the agenda of its own time. Members are not reminded of an empty sitting."""
+    for letter in letters:
+        if letter.template != SITTING_REMINDER_TEMPLATE:
+            yield letter
+        elif (current := [body for body in scheduled if body.happened_at <= letter.goes_at][-1]).agenda:
+            yield replace(letter, agenda=_get_announced_agenda(current))
+
+
+def _build_agenda_change_letters(
+    event: SittingEvent, following: SittingEvent | None, letters: Sequence[LetterToCommissionMember]
+) -> list[LetterToCommissionMember]:
+    """Return a letter for each member whose latest letter has another agenda than this event.
+
+    The letter waits until the agenda has settled, unless the sitting starts before that. None is sent once it has begun.
+    """
+    body = event.body
+    if not (isinstance(body, SittingScheduled) and body.announces_agenda and body.happened_at < body.starts_at):
+        return []
+    settled_at = body.happened_at + load_sitting_reminder_settings().agenda_settling_time
+    at = settled_at if settled_at < body.starts_at else body.happened_at
+    if following and following.body.happened_at < at:
+        return []
+    sent = (letter for letter in letters if letter.goes_at <= at and letter.sequence <= event.version)
+    latest = {letter.member: letter for letter in sorted(sent, key=lambda letter: (letter.goes_at, letter.sequence))}
     return [
-        letter
-        for letter in all_letters
-        if letter.template != SITTING_REMINDER_TEMPLATE or _sitting_has_agenda(scheduled, letter.goes_at)
+        replace(
+            letter,
+            id=_derive_letter_id(event.id, member, AGENDA_CHANGED_TEMPLATE),
+            template=AGENDA_CHANGED_TEMPLATE,
+            goes_at=at,
+            sequence=event.version,
+            agenda=body.agenda,
+        )
+        for member, letter in latest.items()
+        if member in body.members and letter.agenda != body.agenda
     ]
-
-
-def _sitting_has_agenda(scheduled: Sequence[SittingScheduled], at: datetime) -> bool:
-    """Return True if the sitting still has an agenda at this time. Members are not reminded of an empty sitting."""
-    return bool([body for body in scheduled if body.happened_at <= at][-1].agenda)
 
 
 def _iter_letters_caused_by_event(
@@ -106,7 +149,11 @@ def _iter_letters_caused_by_event(
                     template = SITTING_RESCHEDULED_TEMPLATE if previous else INVITATION_TEMPLATE
                     fields = body.happened_at, body.starts_at, body.place, wording_application, event.version
                     yield LetterToCommissionMember(
-                        _derive_letter_id(event.id, member, template), member, template, *fields
+                        _derive_letter_id(event.id, member, template),
+                        member,
+                        template,
+                        *fields,
+                        _get_announced_agenda(body),
                     )
             yield from (
                 _build_cancellation_letter(INVITATION_WITHDRAWN_TEMPLATE, event, previous)
@@ -123,9 +170,11 @@ def _iter_letters_caused_by_event(
 def _build_cancellation_letter(
     template: str, event: SittingEvent, previous: LetterToCommissionMember
 ) -> LetterToCommissionMember:
-    """Build the letter that withdraws the member's previous invitation."""
+    """Build the letter that withdraws the member's previous invitation. It lists no agenda."""
     letter_id = _derive_letter_id(event.id, previous.member, template)
-    return replace(previous, id=letter_id, template=template, goes_at=event.body.happened_at, sequence=event.version)
+    return replace(
+        previous, id=letter_id, template=template, goes_at=event.body.happened_at, sequence=event.version, agenda=None
+    )
 
 
 def _build_reminder_letter(

@@ -15,7 +15,7 @@ CREATE_TABLE_SQL = """
 create table {table}(
   subject text not null, id uuid not null, member uuid not null, template text not null, goes_at timestamptz not null,
   starts_at timestamptz not null, place text not null, application uuid not null, sequence int not null,
-  waiting boolean not null, primary key (subject, id)
+  agenda uuid[], waiting boolean not null, primary key (subject, id)
 );
 create index on {table}(member, goes_at desc, id desc);
 create index on {table}(goes_at, id) where waiting;
@@ -64,7 +64,7 @@ MEMBER_LETTERS_PROJECTION = Projection(
     is_relevant_event,
     load_empty_projection_context,
     build_letter_read_model_rows,
-    fold_version=2,
+    fold_version=3,
 )
 
 

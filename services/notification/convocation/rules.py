@@ -1,6 +1,6 @@
-"""Loads the setting for when commission members are reminded of a sitting.
+"""Loads the settings for when commission members are reminded of a sitting, and told of a changed agenda.
 
-No legal act states it, so it is an assumption.
+No legal act states them, so they are assumptions.
 """
 
 from datetime import timedelta
@@ -24,10 +24,15 @@ class SittingReminderSettings(BaseModel):
 
     assumed: Literal[True]
     remind_hours_before: int = Field(gt=0)
+    agenda_settles_minutes: int = Field(gt=0)
 
     @property
     def reminder_lead_time(self) -> timedelta:
         return timedelta(hours=self.remind_hours_before)
+
+    @property
+    def agenda_settling_time(self) -> timedelta:
+        return timedelta(minutes=self.agenda_settles_minutes)
 
 
 @cache
