@@ -11,14 +11,19 @@ from deploy.kafka.agencies import find_unencrypted_events
 from reglament.demo.register import when_question_is_asked_then_answer_as_demo_register
 from reglament.operator_files import validate_operator_files
 from services.commission import main as commission
+from services.commission.mailed_result import load_mailed_documents as load_commission_result
 from services.expertise import main as expertise
 from services.intake import main as intake
+from services.intake.application.documents_api import load_mailed_documents as load_intake_result
 from services.notification import main as notification
+from services.notification.result_mail.documents import load_mailed_documents as load_notification_result
 from services.portal import main as portal
 from services.scoring import main as scoring
 from shared.address import is_public_address_https
 from shared.calendar.clock import Clock
 from shared.contracts.questions import QuestionAsked
+from shared.contracts.result_mail import ResultCopyOrdered
+from shared.documents.result_copies import ResultCopier, ResultDocumentsLoader
 from shared.eds.notary import SignatureVerifier
 from shared.kernel.node import ServiceNode
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
@@ -35,6 +40,11 @@ NODE_BUILDER_BY_SERVICE = {
     "notification": notification.build,
     "scoring": scoring.build,
 }
+RESULT_LOADER_BY_SERVICE: dict[str, ResultDocumentsLoader] = {
+    "intake": load_intake_result,
+    "commission": load_commission_result,
+    "notification": load_notification_result,
+}
 
 
 class TokenSigningKeys(Protocol):
@@ -50,11 +60,14 @@ class TokenSigningKeys(Protocol):
     def secret(self) -> bytes: ...
 
 
-def build_service_node(service: str, store: EventStore, vault: KeyVault, clock: Clock) -> ServiceNode:
-    """Build a service's node for this installation. Raises InvalidRegulation."""
+def build_service_node(service: str, store: EventStore, vault: KeyVault, clock: Clock, secret: bytes) -> ServiceNode:
+    """Build a service's node for this installation, whose `secret` seals documents. Raises InvalidRegulation."""
     validate_operator_files()
     node = NODE_BUILDER_BY_SERVICE[service](store, vault, clock)
     node.unencrypted_events = find_unencrypted_events()
+    if loader := RESULT_LOADER_BY_SERVICE.get(service):
+        copier = ResultCopier(loader, secret, specimens=isinstance(clock, DemonstrationClock))
+        node.reactions = {**node.reactions, ResultCopyOrdered.name(): copier.when_copy_is_ordered_then_publish_files}
     if service == "intake" and isinstance(clock, DemonstrationClock):
         node.reactions = {**node.reactions, QuestionAsked.name(): when_question_is_asked_then_answer_as_demo_register}
     return node

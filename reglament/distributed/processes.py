@@ -198,7 +198,7 @@ async def _open_service_node(service: str, settings: Settings) -> AsyncIterator[
         )
         exit_stack.push_async_callback(event_store.close)
         exit_stack.push_async_callback(vault.close)
-        node = build_service_node(service, event_store, vault, clock)
+        node = build_service_node(service, event_store, vault, clock, settings.secret)
         exit_stack.push_async_callback(node.stop)
         yield node
 

@@ -87,7 +87,7 @@ class EmbeddedSystem:
             await stores.open_encryption_key_vault(self.postgres, service),
         )
         self._close_callbacks += [store.close, vault.close]
-        return build_service_node(service, store, vault, clock)
+        return build_service_node(service, store, vault, clock, self.home.secret)
 
     async def _connect_services(self) -> None:
         """Add the background loops that deliver events between services, either directly or through Kafka.

@@ -35,7 +35,7 @@ from shared.procedure.kinds import APPLICANT_PARTY_CODE
 from shared.refusal import Refused
 from shared.web.access import allow_roles
 from shared.web.command_request import begin_unit_of_work_for_reading
-from shared.web.documents import DocumentListScope, PrintableDocumentListItem, build_document_link
+from shared.web.documents import DocumentListScope, PrintableDocumentListItem, build_document_link, is_demo_installation
 from shared.web.documents_by_code import (
     ContractClosedWithoutSigning,
     DocumentFinder,
@@ -154,7 +154,7 @@ async def _find_contract_by_verification_code(
         raise ContractClosedWithoutSigning
     if not contract.in_force:
         raise DocumentNotYetSignedOrIssued
-    return await build_printable_contract(request, work, contract)
+    return await build_printable_contract(work, contract, is_demo_installation(request))
 
 
 async def _find_protocol_by_verification_code(
@@ -180,7 +180,7 @@ async def _find_result_by_verification_code(
     require_latest_document_version(version_number, [case.calendar.to_local_date(at) for at in result.prepared_at])
     if not result.channel:
         raise DocumentNotYetSignedOrIssued
-    return await build_printable_result_document(request, work, case, result, paper)
+    return await build_printable_result_document(work, case, result, paper, is_demo_installation(request))
 
 
 async def _find_decision_by_verification_code(
@@ -193,7 +193,7 @@ async def _find_decision_by_verification_code(
     )
     if not is_visible_to_applicant(case):
         raise DocumentNotYetSignedOrIssued
-    return await build_printable_decision(request, work, case)
+    return await build_printable_decision(work, case, is_demo_installation(request))
 
 
 DOCUMENT_FINDERS_BY_KIND: dict[str, DocumentFinder] = {

@@ -21,6 +21,7 @@ from shared.contracts import (
     people,
     questions,
     result,
+    result_mail,
     scoring,
     successors,
 )
@@ -135,6 +136,8 @@ OWNED: dict[str, tuple[type[PublicFact], ...]] = {
         notification.ConvocationNotDelivered,
         notification.NewWorkDelivered,
         notification.NewWorkNotDelivered,
+        result_mail.ResultByEmailChosen,
+        result_mail.ResultCopyOrdered,
     ),
     "scoring": (scoring.SheetSent, scoring.EvaluationApproved),
 }
@@ -150,11 +153,12 @@ BY_CUSTODIAN: dict[type[PublicFact], tuple[str, ...]] = {
     hearing.RefusalIntended: ("intake", "commission"),
     hearing.AnnouncementDelivered: ("intake", "commission"),
     disclosures.NamesDisclosed: ("intake", "commission"),
+    result_mail.ResultFileCopied: ("intake", "commission", "notification"),
 }
 """Maps each event type that several services can publish to the names of those services.
 
 Such an event is published by the service that is responsible for the case at that time. `NamesDisclosed` is published by
-the service that gave the data.
+the service that gave the data, and `ResultFileCopied` by the one that issued the document.
 """
 READERS: dict[str, tuple[str, ...]] = {
     "intake": ("expertise", "commission", "notification"),

@@ -19,11 +19,13 @@ from shared.documents.pdf_merge import append_pdf_pages
 from shared.documents.published import build_legal_act_event_key, load_document_settings
 from shared.documents.rendering import PdfDocument, render_pdf, render_pdfs
 from shared.documents.requisites import find_party_official_details
+from shared.documents.seal import add_system_signature_to_pdf
 from shared.documents.templates import CURRENT_TEMPLATE_VERSION
 from shared.documents.values import add_certificates_to_signature_lines
 from shared.eds.command_signer import CommandSignatureRecorder
 from shared.eds.proofs import load_signature_proofs
 from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.documents import load_document
 from shared.procedure.kinds import APPLICANT_PARTY_CODE, SIGNER_ROLE_BY_CONTRACT_PARTY
 from shared.refusal import DatabaseUnavailable, Refused
 from shared.texts.texts import get_display_name_for_code
@@ -228,3 +230,24 @@ def append_signature_page_to_pdf(file: bytes, document: PdfDocument) -> bytes:
         "signed": document.values["signed"],
     }
     return append_pdf_pages(file, render_pdf(replace(document, kind="signatures", values=values)))
+
+
+async def build_sealed_pdf(
+    work: UnitOfWork, secret: bytes, document: PdfDocument, issued: IssuedDocument | None
+) -> bytes:
+    """Return the file that people get: the stored or rendered PDF, its page of signatures and the installation's seal.
+
+    Raise NotFound if the stored file belongs to a person whose data was erased.
+    """
+    document = pin_to_signed_form(await add_published_settings(work, document), issued)
+    if issued and issued.file and issued.owner:
+        await work.load_person_keys([issued.owner])
+        _, file = await load_document(work.store.pool, work.key_ring, issued.owner, issued.file)
+    else:
+        file = await asyncio.to_thread(render_pdf, copy_without_signatures(document))
+    signed = await add_stored_signatures_to_document(work, document, issued)
+    return add_system_signature_to_pdf(await asyncio.to_thread(append_signature_page_to_pdf, file, signed), secret)
+
+
+def build_pdf_file_name(kind: str, number: str) -> str:
+    return f"{kind}-{number}.pdf".replace("/", "-")

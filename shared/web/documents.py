@@ -2,7 +2,6 @@
 seal.
 """
 
-import asyncio
 from dataclasses import replace
 from functools import partial
 from typing import Annotated, Any, Literal
@@ -12,24 +11,16 @@ from pydantic import BaseModel, Field
 
 from shared.contracts.schema_names import published_as
 from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
-from shared.documents.issuing import (
-    add_published_settings,
-    add_stored_signatures_to_document,
-    append_signature_page_to_pdf,
-    copy_without_signatures,
-    pin_to_signed_form,
-)
-from shared.documents.rendering import PdfDocument, render_pdf
+from shared.documents.issuing import build_pdf_file_name, build_sealed_pdf
+from shared.documents.rendering import PdfDocument
 from shared.documents.seal import (
     PdfChangedAfterSigning,
     PdfSystemSignatureMissing,
-    add_system_signature_to_pdf,
     derive_pdf_signing_public_key,
     verify_pdf_system_signature,
 )
 from shared.kernel.commands.unit_of_work import SYSTEM_ACTOR, UnitOfWork
 from shared.kernel.runtime.demonstration_clock import DemonstrationClock
-from shared.kernel.store import documents
 from shared.texts.languages import Language
 from shared.texts.texts import get_display_name_for_code
 from shared.web.command_execution import get_service_node
@@ -109,21 +100,11 @@ async def serve_pdf(request: Request, document: PdfDocument, issued: IssuedDocum
     The stored file is used if there is one. Otherwise the PDF is rendered. The response must not be cached.
     Raises NotFound if the stored file belongs to a person whose data was erased.
     """
-    name = f"{document.kind}-{document.number or document.values['application']}".replace("/", "-")
-    headers = {"Cache-Control": "private, no-store", "Content-Disposition": f'inline; filename="{name}.pdf"'}
+    name = build_pdf_file_name(document.kind, document.number or document.values["application"])
+    headers = {"Cache-Control": "private, no-store", "Content-Disposition": f'inline; filename="{name}"'}
     work = await get_service_node(request).begin_unit_of_work()
-    document = pin_to_signed_form(await add_published_settings(work, document), issued)
-    if issued and issued.file and issued.owner:
-        await work.load_person_keys([issued.owner])
-        _, file = await documents.load_document(work.store.pool, work.key_ring, issued.owner, issued.file)
-    else:
-        file = await asyncio.to_thread(render_pdf, copy_without_signatures(document))
-    content = await asyncio.to_thread(
-        append_signature_page_to_pdf, file, await add_stored_signatures_to_document(work, document, issued)
-    )
-    return Response(
-        add_system_signature_to_pdf(content, request.app.state.secret), media_type="application/pdf", headers=headers
-    )
+    content = await build_sealed_pdf(work, request.app.state.secret, document, issued)
+    return Response(content, media_type="application/pdf", headers=headers)
 
 
 async def _record_document_issued(work: UnitOfWork, digest: str, location: str) -> str:

@@ -417,6 +417,7 @@ notification:
   GET /applications/{application}/channels: summary-readers
   GET /applications/{application}/notices/{notice}/paper: summary-readers
   POST /applications/{application}/notices: officials
+  POST /applications/{application}/result-by-email: applicant clerk clerk@settlement
   GET /letters: body*
   GET /queues/{role}: workers
   GET /work: workers

@@ -30,7 +30,8 @@ async def open_cabinet(installation: Installation, filing: ApplicationDriver) ->
 async def get_channels(installation: Installation, filing: ApplicationDriver) -> dict[str, bool]:
     await installation.wait_until_consistent(filing.id)
     await installation.wait_until_consistent(str((await installation.load_case("intake", filing.id)).person))
-    return dict(await installation.get("clerk", f"{NOTIFICATION}/applications/{filing.id}/channels"))
+    channels = await installation.get("clerk", f"{NOTIFICATION}/applications/{filing.id}/channels")
+    return {name: channels[name] for name in ("cabinet", "email")}
 
 
 async def list_offered_channels(installation: Installation, filing: ApplicationDriver) -> list[str]:

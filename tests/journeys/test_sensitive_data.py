@@ -111,7 +111,7 @@ async def test_topic_granted_to_an_agency_keeps_its_released_form(
     (tmp_path / "agencies.yaml").write_text("- {name: treasury, topics: [ApplicationDetermined]}")
     monkeypatch.setenv("REGLAMENT_AGENCIES", str(tmp_path / "agencies.yaml"))
     node = installation.system.nodes["commission"]
-    restarted = build_service_node("commission", node.store, node.vault, node.clock)
+    restarted = build_service_node("commission", node.store, node.vault, node.clock, installation.system.home.secret)
     monkeypatch.setattr(node, "unencrypted_events", restarted.unencrypted_events)
     since = await read_last_positions(installation)
     await play_stopped_benefit(installation)

@@ -18,6 +18,7 @@ from services.notification.main import MAIL_SOURCES
 from services.notification.settings import MailSettings
 from shared.contracts.conversation import MessagePosted
 from shared.contracts.intake import ContactGiven
+from shared.contracts.result_mail import ResultCopyOrdered, ResultFileCopied
 from shared.environment import ConfigurationError
 from shared.kernel.projections.projection import Projector
 from shared.kernel.projections.rebuild import rebuild_read_model
@@ -303,3 +304,41 @@ class TestSettings:
     def test_missing_password_file_is_not_an_error(self, tmp_path: Path) -> None:
         settings = MailSettings.from_environment({"SMTP_HOST": "mail", "SECRETS": str(tmp_path)})
         assert settings == MailSettings(host="mail")
+
+
+class TestResultByEmail:
+    @pytest.fixture
+    async def files(self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer) -> UUID:
+        """Order a copy and deliver the first of its two parts. Return the subject of the parts."""
+        await story.register()
+        await run_mail_round(harness, smtp)
+        order = ResultCopyOrdered(happened_at=utc(11, 26, 7), choice=uuid4(), issuer="intake", files=uuid4())
+        work = await harness.node.begin_unit_of_work()
+        await work.prepare_to_record_events(story.subject)
+        work.record_integration_event(story.subject, order)
+        await work.commit()
+        await self.deliver_part(story, order.files, 1, "JVBE")
+        return order.files
+
+    async def deliver_part(self, story: CaseStory, files: UUID, version: int, text: str) -> None:
+        part = ResultFileCopied(happened_at=utc(11, 26, 7), document="refusal", content=story.personal(text), parts=2)
+        await story.deliver(story._build_row("intake", str(files), version, part, await story.keys()))
+
+    async def test_email_waits_for_all_parts_and_is_retried_with_its_file(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer, files: UUID
+    ) -> None:
+        assert await run_mail_round(harness, smtp) == 0
+        await self.deliver_part(story, files, 2, "Ri0x")
+        smtp.recipient_replies = ["451 busy"]
+        assert [await run_mail_round(harness, smtp, timedelta(minutes=m)) for m in (0, 16, 60)] == [1, 1, 0]
+        [file] = smtp.accepted[-1].iter_attachments()
+        assert (file.get_filename(), file.get_content()) == ("refusal-KRG-2019-000001.pdf", b"%PDF-1")
+
+    async def test_nothing_is_sent_after_an_erasure(
+        self, harness: NotificationHarness, story: CaseStory, smtp: FakeSmtpServer, files: UUID
+    ) -> None:
+        await self.deliver_part(story, files, 2, "Ri0x")
+        await harness.vault.delete_key(story.personal("").person)
+        await run_mail_round(harness, smtp)
+        assert len(smtp.accepted) == 1
+        assert await delivery_events(harness, story) == ["NoticeDelivered", "NoticeNotDelivered"]

@@ -107,7 +107,8 @@ async def download_decision(application: UUID, request: Request, caller: Decisio
     elif not is_visible_to_applicant(case):
         raise NotFound
     location = build_document_location("determination", application, version=len(list_official_decisions(case)))
-    return await issue_and_serve_pdf(request, await build_printable_decision(request, work, case), location)
+    document = await build_printable_decision(work, case, is_demo_installation(request))
+    return await issue_and_serve_pdf(request, document, location)
 
 
 def is_visible_to_applicant(case: Case) -> bool:
@@ -115,7 +116,7 @@ def is_visible_to_applicant(case: Case) -> bool:
     return case.progress.ended is not None
 
 
-async def build_printable_decision(request: Request, work: UnitOfWork, case: Case) -> PdfDocument:
+async def build_printable_decision(work: UnitOfWork, case: Case, specimen: bool) -> PdfDocument:
     """Build the document of the latest decision or refusal, or raise NotFound.
 
     The caller must have checked read access.
@@ -131,9 +132,7 @@ async def build_printable_decision(request: Request, work: UnitOfWork, case: Cas
     reasons = latest.reasons.text if latest.reasons else None
     if latest.ground is None:
         goods = latest.in_kind.text if latest.in_kind else None
-        return build_grant_decision_document(
-            case, reasons, latest.gives, goods, official, at, is_demo_installation(request)
-        )
+        return build_grant_decision_document(case, reasons, latest.gives, goods, official, at, specimen)
     return build_refusal_document(
-        case, handlers.OFFICIAL_DECISION_STEP_KIND, latest.ground, reasons, official, at, is_demo_installation(request)
+        case, handlers.OFFICIAL_DECISION_STEP_KIND, latest.ground, reasons, official, at, specimen
     )

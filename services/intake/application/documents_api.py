@@ -145,9 +145,9 @@ async def download_receipt(
 )
 async def download_refusal_document(request: Request, application: UUID, caller: CallerAllowedToReadCases) -> Response:
     case = await load_case_with_access_check(request, application, caller)
-    return await issue_and_serve_pdf(
-        request, await _load_refusal_document(request, case), build_document_location("refusal", application)
-    )
+    work = await get_service_node(request).begin_unit_of_work()
+    document = await _load_refusal_document(work, case, is_demo_installation(request))
+    return await issue_and_serve_pdf(request, document, build_document_location("refusal", application))
 
 
 @router.get("/{application}/correspondence/paper", summary="The messages and objections to print", **PDF_ROUTE_OPTIONS)
@@ -176,19 +176,20 @@ async def _load_receipt(request: Request, case: Case, code: OneTimeCodeOnReceipt
     return documents.build_receipt(case, clerk, code, is_demo_installation(request))
 
 
-async def _load_refusal_document(request: Request, case: Case) -> PdfDocument:
+async def load_mailed_documents(work: UnitOfWork, case: Case, _: bytes, specimen: bool) -> dict[str, PdfDocument]:
+    """Return the refusal after the check, by its location, for a copy by e-mail."""
+    return {build_document_location("refusal", case.application): await _load_refusal_document(work, case, specimen)}
+
+
+async def _load_refusal_document(work: UnitOfWork, case: Case, specimen: bool) -> PdfDocument:
     """Return the refusal document. Raise NotFound if the application was not refused."""
     case.require_not_erased()
     if (refused := case.get_latest_event(ApplicationRefused)) is None:
         raise NotFound
-    work = await get_service_node(request).begin_unit_of_work()
-    official = await accounts.find_account_holder_name(
-        work, await find_account_that_caused_last_event(request, case.application, ApplicationRefused)
-    )
+    author = next(event.author for event in case.events.values() if event.body is refused)
+    official = await accounts.find_account_holder_name(work, author)
     reasons = refused.reasons.text
-    document = build_refusal_document(
-        case, "check", refused.ground, reasons, official, refused.happened_at, is_demo_installation(request)
-    )
+    document = build_refusal_document(case, "check", refused.ground, reasons, official, refused.happened_at, specimen)
     if refused.step:
         return document
     # No official signs a refusal for an unpaid fee. It is not stored either, so an older one must keep its text.
@@ -216,7 +217,8 @@ async def _load_receipt_for_verification_code(
 async def _load_refusal_for_verification_code(
     request: Request, work: UnitOfWork, _: int | None, application: str
 ) -> PdfDocument:
-    return await _load_refusal_document(request, await load_case_anonymously(request, work, application))
+    case = await load_case_anonymously(request, work, application)
+    return await _load_refusal_document(work, case, is_demo_installation(request))
 
 
 VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {

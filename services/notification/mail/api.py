@@ -8,6 +8,7 @@ from services.notification.cabinet.access import ApplicantCaller, SummaryReaderC
 from services.notification.cabinet.api import load_case_for_official, load_own_case
 from services.notification.mail.contact import load_applicant_contact
 from services.notification.mail.schemas import NoticeChannelsResponse
+from services.notification.result_mail.rules import get_result_mail_state
 from shared.case.case import Case
 from shared.case.notice_channels import can_reach_through_cabinet
 from shared.web.command_execution import get_service_node
@@ -36,4 +37,5 @@ async def _find_notice_channels(request: Request, case: Case) -> NoticeChannelsR
     return NoticeChannelsResponse(
         cabinet=await can_reach_through_cabinet(work, case),
         email="mail" in node.loops and bool((await load_applicant_contact(work, case)).email),
+        result_by_email=get_result_mail_state(case),
     )

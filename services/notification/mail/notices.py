@@ -1,4 +1,4 @@
-"""Sends the applicant e-mail copies of the messages in their cabinet (personal account page)."""
+"""Sends the applicant e-mail copies of the messages in their cabinet (personal account page), and the result."""
 
 from collections.abc import AsyncIterator
 from datetime import datetime, timedelta
@@ -17,6 +17,7 @@ from services.notification.mail.rules import load_mail_retry_settings
 from services.notification.mail.smtp import compose_email
 from services.notification.settings import MailSettings
 from shared.address import get_public_base_url
+from shared.case.annulment import is_disowned
 from shared.case.case import Case
 from shared.case.events import get_event_time_sort_key
 from shared.case.hearing import find_hearing
@@ -27,13 +28,16 @@ from shared.contracts.intake import ApplicationRefused, PasswordCodeGiven
 from shared.contracts.offices import OfficeDetailsSet
 from shared.contracts.payment_details import PaymentDetailsChanged
 from shared.contracts.result import ResultIssued
+from shared.contracts.result_mail import ResultCopyOrdered
 from shared.documents.complaint_notes import load_higher_body
+from shared.documents.issuing import build_pdf_file_name
+from shared.documents.result_copies import MAX_MAILED_RESULT_MEGABYTES, load_copied_files
 from shared.kernel.commands.unit_of_work import UnitOfWork
 from shared.kernel.node import ServiceNode
 from shared.procedure.display_names import get_display_names
 from shared.texts.languages import Language
 from shared.texts.phones import format_phone
-from shared.texts.texts import get_display_name_for_code
+from shared.texts.texts import get_display_name_for_code, load_display_names
 
 NEW_EMAIL_ADDRESS_DISTRUST_PERIOD = timedelta(days=30)
 """How long a clerk's change to an applicant's e-mail address is ignored when sending a warning.
@@ -65,6 +69,8 @@ async def compose_email_to_applicant(
     """
     case = await load_case(work, application)
     event = case.events.get(message)
+    if event and isinstance(event.body, ResultCopyOrdered):
+        return await _compose_result_email(work, settings, case, message, event.body)
     is_warning = event is not None and isinstance(event.body, PasswordCodeGiven | PaymentDetailsChanged)
     address, language = await load_applicant_contact(
         work, case, event.at - NEW_EMAIL_ADDRESS_DISTRUST_PERIOD if event and is_warning else None
@@ -81,6 +87,27 @@ async def compose_email_to_applicant(
         build_email_footer(case, await load_office_details(work, case.registered.provider), language),
     ]
     return compose_email(settings, message, address, rendered["title"], "\n\n".join(paragraphs) + "\n", language)
+
+
+async def _compose_result_email(
+    work: UnitOfWork, settings: MailSettings, case: Case, message: UUID, order: ResultCopyOrdered
+) -> EmailMessage | None:
+    """Compose the e-mail with the result's files. Raise EventDependencyMissing until their issuer has sent them."""
+    address, language = await load_applicant_contact(work, case)
+    if not address or case.is_erased or is_disowned(case) or (files := await load_copied_files(work, order)) is None:
+        return None
+    texts, number = load_display_names("result-mail"), case.registered.number
+    params = {"number": number, "megabytes": MAX_MAILED_RESULT_MEGABYTES}
+    paragraphs = [
+        texts["attached" if files else "too-large"].render(language, params),
+        *_build_document_links_paragraph(case, language),
+        build_email_footer(case, await load_office_details(work, case.registered.provider), language),
+    ]
+    title = texts["title"].render(language, params)
+    mail = compose_email(settings, message, address, title, "\n\n".join(paragraphs) + "\n", language)
+    for kind, content in files.items():
+        mail.add_attachment(content, maintype="application", subtype="pdf", filename=build_pdf_file_name(kind, number))
+    return mail
 
 
 def build_email_footer(case: Case, office: OfficeDetailsSet | None, language: Language) -> str:

@@ -1,4 +1,4 @@
-"""The read model of pending e-mails to applicants: one row per message that still has to be e-mailed.
+"""The read model of pending e-mails to applicants: one row per message or result that still has to be e-mailed.
 
 A message is no longer listed once it is delivered or its delivery is given up.
 """
@@ -10,6 +10,7 @@ from services.notification.cabinet.messages import build_messages_with_trigger_e
 from services.notification.cabinet.projections import SERVICE_NAME
 from shared.case.projections import ProjectionContext, is_case_event, load_projection_context
 from shared.contracts.notification import NoticeDelivered, NoticeNotDelivered
+from shared.contracts.result_mail import ResultCopyOrdered
 from shared.kernel.projections.projection import Projection, ReadModelRows
 from shared.kernel.store.event_store import EventRow, EventStore
 
@@ -31,11 +32,9 @@ def build_pending_mail_rows(subject: str, rows: list[EventRow], context: Project
     bodies = [f.body for f in case.events.values()]
     finished_ids = {str(b.message) for b in bodies if isinstance(b, NoticeDelivered | NoticeNotDelivered)}
     recorded = {r.id: r.at for r in rows}
-    unsent = {
-        message["id"]: trigger
-        for trigger, message in build_messages_with_trigger_events(case)
-        if message["id"] not in finished_ids
-    }
+    triggers = {message["id"]: trigger for trigger, message in build_messages_with_trigger_events(case)}
+    triggers |= {str(f.id): f for f in case.events.values() if isinstance(f.body, ResultCopyOrdered)}
+    unsent = {message: trigger for message, trigger in triggers.items() if message not in finished_ids}
     return [
         {"subject": subject, "message": message, "recorded_at": recorded[trigger.id]}
         for message, trigger in unsent.items()

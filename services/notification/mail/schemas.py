@@ -2,9 +2,12 @@
 
 from pydantic import BaseModel, Field
 
+from services.notification.result_mail.rules import ResultMailState
+
 
 class NoticeChannelsResponse(BaseModel):
     """The channels through which messages about an application reach its applicant. Paper is always possible."""
 
     cabinet: bool = Field(description="The applicant or a representative can log in and read the application")
     email: bool = Field(description="An address is known, and the installation has a mail server")
+    result_by_email: ResultMailState = Field(description="How far the request for the result by e-mail has come")

@@ -166,3 +166,5 @@ send-back: {kk: "Іс комиссияға қайтарылды", ru: "Дело 
 record-paper-approval: {kk: "Бекіту енгізілді, скан сақталды", ru: "Утверждение внесено, скан сохранён", en: "The approval is recorded, and the scan is stored"}
 appoint-by-name: {kk: "Тағайындау жазылды", ru: "Назначение записано", en: "The appointment is recorded"}
 record-paper-signatures: {kk: "Қолдар енгізілді, скан сақталды", ru: "Подписи внесены, скан сохранён", en: "The signatures are recorded, and the scan is stored"}
+mail-result: {kk: "Нәтиже эл. поштаға жіберіледі", ru: "Результат придёт на эл. почту", en: "The result will be sent by e-mail"}
+stop-mailing-result: {kk: "Нәтиже эл. поштаға жіберілмейді", ru: "Результат не будет отправлен на эл. почту", en: "The result will not be sent by e-mail"}

@@ -12,6 +12,9 @@ ApplicationAdmitted: {kk: Өтінім қарауға жіберілді, ru: З
 ApplicationRefused: {kk: Өтінім қабылданбады, ru: В приёме отказано, en: The application was refused}
 MaterialsSent: {kk: Материалдар сараптамаға жіберілді, ru: Материалы направлены на экспертизу, en: The materials were sent for expert review}
 ChecklistAnswered: {kk: Тексеру сұрақтарына жауап берілді, ru: Даны ответы на вопросы проверки, en: The questions of the check were answered}
+ResultByEmailChosen: {kk: Нәтижені эл. поштамен алу туралы таңдау жасалды, ru: Сделан выбор о получении результата по эл. почте, en: The applicant chose whether to get the result by e-mail}
+ResultCopyOrdered: {kk: Нәтиже эл. поштамен жіберуге берілді, ru: Результат передан для отправки по эл. почте, en: The result was queued for e-mail}
+ResultFileCopied: {kk: Нәтиженің файлы хатқа көшірілді, ru: Файл результата скопирован для письма, en: A file of the result was copied for the e-mail}
 MessagePosted: {kk: Хабарлама жазылды, ru: Написано сообщение, en: A message was written}
 DocumentReplaced: {kk: Құжат ауыстырылды, ru: Документ заменён, en: A document was replaced}
 DocumentRemoved: {kk: Қате тіркелген файл алынып тасталды, ru: Убран ошибочно приложенный файл, en: A wrongly attached file was removed}

@@ -1,0 +1,88 @@
+"""Passes the files of a case's result from the service that issued them to the one that e-mails them.
+
+The files travel as events, encrypted with the applicant's key, so an erasure makes every copy unreadable.
+"""
+
+from base64 import b64decode, b64encode
+from collections.abc import Awaitable, Callable
+from dataclasses import dataclass, replace
+
+from shared.case.case import Case
+from shared.case.loading import load_case
+from shared.contracts.personal import Personal
+from shared.contracts.result_mail import ResultCopyOrdered, ResultFileCopied
+from shared.documents.codes import IssuedDocument, derive_document_lookup_code, hash_document_lookup_code
+from shared.documents.issuing import build_sealed_pdf
+from shared.documents.rendering import PdfDocument
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store.event_store import EventRow
+from shared.kernel.subscriptions.subscription import EventDependencyMissing
+
+MAX_MAILED_RESULT_MEGABYTES = 2
+"""The limit for all files of one result together. A usual document has less than a tenth of that."""
+PART_BYTES = 120_000
+"""A part grows to 16/9 of this, because it is in base64 before and after encryption. That still fits an event."""
+
+ResultDocumentsLoader = Callable[[UnitOfWork, Case, bytes, bool], Awaitable[dict[str, PdfDocument]]]
+"""Returns a service's documents of an ended case's result, by location. It also gets the secret and `specimen`."""
+
+
+@dataclass(frozen=True, slots=True)
+class ResultCopier:
+    """A service's reaction to `ResultCopyOrdered`. It publishes the same bytes that a download gives."""
+
+    load_documents: ResultDocumentsLoader
+    secret: bytes
+    specimens: bool
+
+    async def when_copy_is_ordered_then_publish_files(self, work: UnitOfWork, row: EventRow) -> None:
+        order = work.parse_event(ResultCopyOrdered, row)
+        if order.issuer != work.service.name:
+            return
+        case = await load_case(work, row.subject or "")
+        if case.progress.ended is None:  # the event that ended the case has not arrived here yet
+            raise EventDependencyMissing(case.subject)
+        if case.is_erased:
+            return
+        documents = await self.load_documents(work, case, self.secret, self.specimens)
+        files = {d.kind: await self._build_file(work, d, location) for location, d in documents.items()}
+        for part in _split_into_parts(work, case, files):
+            work.record_integration_event(str(order.files), part)
+
+    async def _build_file(self, work: UnitOfWork, document: PdfDocument, location: str) -> bytes:
+        """Return the document's file. If nobody has printed it yet, also make its verification code work."""
+        code = derive_document_lookup_code(self.secret, location)
+        digest = hash_document_lookup_code(self.secret, code)
+        issued = await work.find_aggregate(IssuedDocument, IssuedDocument.create_id(digest))
+        content = await build_sealed_pdf(work, self.secret, replace(document, code=code), issued)
+        if issued is None:
+            work.save_aggregate(IssuedDocument(digest, location))
+        return content
+
+
+def _split_into_parts(work: UnitOfWork, case: Case, files: dict[str, bytes]) -> list[ResultFileCopied]:
+    if sum(map(len, files.values())) > MAX_MAILED_RESULT_MEGABYTES * 1_000_000:
+        return [ResultFileCopied(happened_at=work.now, document=kind, content=None, parts=len(files)) for kind in files]
+    parts = [
+        (kind, Personal(person=case.person, text=b64encode(file[start : start + PART_BYTES]).decode()))
+        for kind, file in files.items()
+        for start in range(0, len(file), PART_BYTES)
+    ]
+    return [ResultFileCopied(happened_at=work.now, document=k, content=part, parts=len(parts)) for k, part in parts]
+
+
+async def load_copied_files(work: UnitOfWork, order: ResultCopyOrdered) -> dict[str, bytes] | None:
+    """Return the files by kind of document, which is empty if they were too large, or None after an erasure.
+
+    Raise EventDependencyMissing until all parts have arrived.
+    """
+    rows = sorted(await work.load_events(str(order.files)), key=lambda row: row.version)
+    parts = [ResultFileCopied.model_validate_json(row.data, context=work.key_ring) for row in rows]
+    if not parts or len(parts) < parts[0].parts:
+        raise EventDependencyMissing(str(order.files))
+    files: dict[str, bytes] = {}
+    for kind, content in ((part.document, part.content) for part in parts if part.content):
+        if content.text is None:
+            return None
+        files[kind] = files.get(kind, b"") + b64decode(content.text)
+    return files
