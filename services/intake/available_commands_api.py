@@ -13,6 +13,7 @@ from services.intake.application.sum_ceiling import show_ceiling_in_forms
 from services.intake.draft.available_commands import list_start_application_commands
 from services.intake.edition.editions import load_edition_in_force, load_regulation_editions
 from services.intake.edition.refusals import LegalActNotInForce
+from services.intake.incomplete.available_commands import list_turn_away_commands
 from shared.case.figures import load_entered_reference_amounts
 from shared.case.loading import load_regulation_edition_contents
 from shared.identity.roles import Role
@@ -56,6 +57,7 @@ async def list_procedure_commands(
         available += [
             *await show_ceiling_in_forms(work, edition, work.now, register, language),
             *list_start_application_commands(edition),
+            *list_turn_away_commands(edition, language),
         ]
     except LegalActNotInForce:
         if not is_operator:

@@ -25,6 +25,7 @@ from services.portal.forms import (
     drop_unneeded_confirmations,
     restore_submitted_values,
 )
+from services.portal.incomplete.prefill import prefill_turn_away_form
 from services.portal.money.pages import CONFIRMATIONS_PATH, ENTITLEMENTS_PATH, PAYMENTS_PATH
 from services.portal.questions.sections import COMMANDS_BESIDE_ANSWERS, fetch_questions
 from services.portal.table_errors import group_spreadsheet_errors
@@ -55,6 +56,7 @@ REDIRECT_PATH_BY_COMMAND = {
         ("write-to-office", "write-to-applicant", "request-document", "replace-documents"), "/cases/{id}#conversation"
     ),
     **dict.fromkeys(("add-points", "correct-points"), "/sittings/{id}/ranking"),
+    **dict.fromkeys(("turn-away", "list-missing-documents"), "/incomplete/{id}"),
     "add-note": "/cases/{id}#notes",
     "annul-registration": "/cases/{id}/register-again",
     "cancel-refusal": "/cases/{id}",
@@ -109,8 +111,8 @@ def _find_form_field_url(offer: Mapping[str, Any], key: str) -> str | None:
     return next((field[key] for field in offer["form"]["properties"].values() if key in field), None)
 
 
-async def _find_available_command(visit: PortalRequestContext) -> dict[str, Any] | None:
-    """Return the command that the request's URL names, or None if it is not available to the user."""
+async def _find_available_command(visit: PortalRequestContext, name: str | None = None) -> dict[str, Any] | None:
+    """Return the command that the URL names, or its neighbour `name`. Return None if it is not available to the user."""
     params, item = visit.request.path_params, visit.request.query_params.get("item")
     if "application" in params:
         commands = await fetch_case_commands(visit, params["application"])
@@ -118,7 +120,7 @@ async def _find_available_command(visit: PortalRequestContext) -> dict[str, Any]
         _, section, *path_parts = visit.request.url.path.rpartition(f"/{params['command']}")[0].split("/")
         path = "/".join([API_PATH_BY_PORTAL_SECTION[section], *path_parts, "commands"])
         commands = await visit.api.get(path, item=item if "sitting" in params else None)
-    return next((c for c in commands if c["name"] == params["command"] and item in (None, c["item"])), None)
+    return next((c for c in commands if c["name"] == (name or params["command"]) and item in (None, c["item"])), None)
 
 
 async def prepare_command_form(visit: PortalRequestContext, offer: dict[str, Any]) -> dict[str, Any]:
@@ -216,6 +218,8 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
     dry_run = next(
         (value for name, value in DRY_RUN_MODE_BY_QUERY_PARAMETER.items() if name in visit.request.query_params), None
     )
+    if "turn-away" in submitted and offer["name"] == "register":
+        return await _render_turn_away_form(visit, offer, submitted, back)
     try:
         await upload_chosen_files(visit, fields, submitted)
         if "upload-only" in submitted:
@@ -238,6 +242,15 @@ async def _submit_command(visit: PortalRequestContext, back: str, submitted: dic
     if dry_run:
         return JSONResponse({})
     return _report_success(visit, offer, result, back)
+
+
+async def _render_turn_away_form(
+    visit: PortalRequestContext, register: dict[str, Any], submitted: dict[str, list[Any]], back: str
+) -> Response:
+    """Show the form for an incomplete package in place of the registration form. No scan is stored."""
+    if (offer := await _find_available_command(visit, "turn-away")) is None:
+        return visit.redirect(back)
+    return await render_command_form(visit, offer, prefill_turn_away_form(register, submitted), back)
 
 
 def _report_success(visit: PortalRequestContext, offer: dict[str, Any], result: dict[str, Any], back: str) -> Response:

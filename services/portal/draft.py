@@ -6,6 +6,7 @@ from starlette.responses import Response
 
 from services.portal.account import MY_ACCOUNT_PATH
 from services.portal.api_client import INTAKE_API_PATH, ApiError
+from services.portal.incomplete.pages import PACKAGES_PATH
 from services.portal.visit import PageRoute, PortalRequestContext
 
 
@@ -13,14 +14,17 @@ async def draft_page(visit: PortalRequestContext) -> Response:
     """Show a draft. If it was already filed, redirect to the application, which has the same id."""
     path = _draft_api_path(visit)
     try:
-        draft_data, commands, me = await asyncio.gather(
-            *map(visit.api.get, (path, f"{path}/commands", MY_ACCOUNT_PATH))
+        draft_data, commands, me, packages = await asyncio.gather(
+            *map(visit.api.get, (path, f"{path}/commands", MY_ACCOUNT_PATH, f"{PACKAGES_PATH}/mine"))
         )
     except ApiError as problem:
         if problem.status != 404:
             raise
         return visit.redirect(f"/cases/{visit.request.path_params['draft']}", **visit.request.query_params)
-    return visit.render_page("draft.html", found=draft_data, me=me, commands={c["name"]: c for c in commands})
+    incomplete = [package for package in packages["items"] if package["draft"] == draft_data["id"]]
+    return visit.render_page(
+        "draft.html", found=draft_data, me=me, incomplete=incomplete, commands={c["name"]: c for c in commands}
+    )
 
 
 async def download_draft_attachment(visit: PortalRequestContext) -> Response:

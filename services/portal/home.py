@@ -15,6 +15,7 @@ from services.portal.deadlines.sittings import add_refusal_schedules
 from services.portal.demonstration.pages import demonstration_page
 from services.portal.evaluation.evaluations import evaluations_page
 from services.portal.formatting import PageFormatter
+from services.portal.incomplete.pages import PACKAGES_PATH
 from services.portal.money.pages import PAYMENTS_PATH
 from services.portal.operator.audit import audit_page
 from services.portal.operator.outages import none_if_service_down
@@ -51,16 +52,18 @@ async def home_page(visit: PortalRequestContext) -> Response:
         return await START_PAGES[visit.start_page](visit)
     if visit.has_work_queue:
         return await _render_work_queue(visit)
-    applications, received, drafts, security = await asyncio.gather(
+    applications, received, drafts, incomplete, security = await asyncio.gather(
         _fetch_own_applications(visit),
         visit.api.get("/api/cabinet/v1/received"),
         visit.api.get(f"{INTAKE_API_PATH}/drafts"),
+        visit.api.get(f"{PACKAGES_PATH}/mine"),
         fetch_account_security(visit),
     )
     return visit.render_page(
         "mine.html",
         received=received,
         drafts=drafts,
+        incomplete=incomplete["items"],
         rows=applications["items"],
         next=applications["next"],
         limited_to=security["limited_to"],

@@ -36,6 +36,7 @@ from services.portal.evaluation import pages as evaluation
 from services.portal.form_limits import FormLimit, get_form_limit, refuse_oversized_form
 from services.portal.form_signing import ForgedForm, FormSigner
 from services.portal.home import home_page, work_queue_page
+from services.portal.incomplete import pages as incomplete
 from services.portal.letters import pages as letters
 from services.portal.login import log_in, log_out
 from services.portal.logs.disclosures import disclosures_page
@@ -85,6 +86,7 @@ ROUTES: tuple[PageRoute, ...] = (
     *overview.ROUTES,
     *region.ROUTES,
     *second_factor.ROUTES,
+    *incomplete.ROUTES,
     *live.ROUTES,
     *letters.ROUTES,
     *demonstration.ROUTES,

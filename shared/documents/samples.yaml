@@ -42,6 +42,19 @@ receipt:
   cabinet: 7K3QD-M0XRT-9AB
   cabinet_for: null
   clerk: {name: Асель Төлеген, role: {kk: кеңсе, ru: канцелярия}}
+missing-documents:
+  number: null
+  application: 5f0c7c1e-2d4a-4b57-9a60-0000000000f1
+  service: *service
+  name: Алия Серікқызы
+  id_number: "900101400013"
+  brought: *hour
+  missing:
+    - title: {kk: Бизнес-жоспар, ru: Бизнес-план}
+      hint: {kk: Шығындар сметасымен бірге, ru: Вместе со сметой расходов}
+  note: Анықтаманың мерзімі өтіп кеткен.
+  closes: *hour
+  signers: [{name: Асель Төлеген, role: {kk: кеңсе, ru: канцелярия}}]
 complaint-receipt:
   number: KRG/2019/000003-C1
   application: KRG/2019/000003

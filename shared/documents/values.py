@@ -41,10 +41,10 @@ def format_local_date(local: date) -> BilingualText:
 
 
 def format_case_datetime(case: Case, at: datetime) -> BilingualText:
-    return _format_local_datetime(at.astimezone(case.calendar.zone))
+    return format_local_datetime(at.astimezone(case.calendar.zone))
 
 
-def _format_local_datetime(local: datetime) -> BilingualText:
+def format_local_datetime(local: datetime) -> BilingualText:
     return {language: f"{text}, {local:%H:%M}" for language, text in format_local_date(local.date()).items()}
 
 
@@ -103,7 +103,7 @@ def add_certificates_to_signature_lines(
         if line is None:
             role, at = (
                 to_bilingual_text(get_participant_title(edition, proof.role)),
-                _format_local_datetime(proof.at.astimezone(edition.provider_calendar.zone)),
+                format_local_datetime(proof.at.astimezone(edition.provider_calendar.zone)),
             )
             line = {
                 "name": proof_values["holder"].title() if proof_values else UNKNOWN_NAME_PLACEHOLDER,

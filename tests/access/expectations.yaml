@@ -73,6 +73,13 @@ agencies:
   GET /events: outside-agency*
 
 intake:
+  POST /incomplete-packages: officials*
+  GET /incomplete-packages: officials* auditor
+  POST /incomplete-packages/searches: officials* auditor
+  GET /incomplete-packages/mine: applicant*
+  GET /incomplete-packages/{package}: applicant provider-officials secretary auditor
+  GET /incomplete-packages/{package}/paper: applicant provider-officials secretary auditor
+  POST /drafts/{draft}/incomplete-package: applicant
   GET /agencies: overseers
   POST /agencies: operator
   GET /agencies/{name}: overseers no-example

@@ -32,11 +32,12 @@ from tests.support.agencies import add_agency
 
 INTAKE, COMMISSION, NOTIFICATION = (f"/api/{name}/v1" for name in ("intake", "commission", "notification"))
 HARDSHIP, LIST = "sozak-2015/hardship", "sozak-2015/memorial-days"
+INFRASTRUCTURE = "karaganda-2019/infrastructure"
 CASE_EXAMPLES = {
     HARDSHIP: "granted",
     LIST: "granted",
     "shymkent-2019/innovation-projects": "portal-granted",
-    "karaganda-2019/infrastructure": "granted",
+    INFRASTRUCTURE: "granted",
 }
 """Together these cases have a household, a list, an examination, a contract, an extract and payments."""
 OTHER_PROVIDER = "atyrau-entrepreneurship"
@@ -174,6 +175,10 @@ async def play_case(installation: Installation, procedure: str, observe: Request
     scene.parameters = await _collect_parameters(driver, clients["auditor"])
     if procedure == HARDSHIP:
         scene.parameters |= await _pay_by_pay_list(installation, scene)
+    if procedure == INFRASTRUCTURE:
+        package = {"procedure": procedure, "number": driver.applicant.number, "name": driver.applicant.name}
+        recorded = await clients["clerk"].command(f"{INTAKE}/incomplete-packages", {**package, "missing": ["identity"]})
+        scene.parameters["package"] = recorded["id"]
     return scene
 
 

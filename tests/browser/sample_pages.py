@@ -68,6 +68,9 @@ SAMPLE_PAGES = (
     SamplePage("case-of-clerk", "clerk", "/cases/{voted}"),
     SamplePage("registration-correction", "clerk", "/cases/{late}/correct-registration"),
     SamplePage("registration", "clerk", f"/services/{PROCEDURE}/register"),
+    SamplePage("incomplete-form", "clerk", f"/services/{PROCEDURE}/turn-away"),
+    SamplePage("incomplete-packages", "clerk", "/incomplete"),
+    SamplePage("incomplete-package", "clerk", "/incomplete/{package}"),
     SamplePage("receipt", "clerk", "/cases/{late}/receipt"),
     SamplePage("people", "clerk", "/cases/{listed}/people"),
     SamplePage("people-struck", "clerk", "/cases/{listed}/people?struck=1"),
@@ -186,6 +189,7 @@ async def prepare_sample_pages(
         "pay_list": await _draw_sample_pay_list(installation, list_case),
         **await _create_payment_samples(installation, list_case),
         "agency": (await add_agency(installation.operator, "cases", "people", title=user_text)).name,
+        "package": await _turn_away_sample_package(voted, user_text),
         "late": late.application,
         "voted": voted.application,
         "sitting": voted.sitting,
@@ -202,6 +206,14 @@ async def prepare_sample_pages(
         ),
     }
     return {page.name: replace(page, address=page.address.format_map(placeholders)) for page in SAMPLE_PAGES}
+
+
+async def _turn_away_sample_package(case: ExampleCaseDriver, user_text: str) -> str:
+    applicant = {"number": case.applicant.number, "name": user_text}
+    package = {"procedure": PROCEDURE, **applicant, "missing": ["identity", "business-plan"], "note": user_text}
+    return str(
+        (await (await case.stage.get_client("clerk")).command("/api/intake/v1/incomplete-packages", package))["id"]
+    )
 
 
 async def _create_sample_conversation(case: ExampleCaseDriver, user_text: str) -> None:

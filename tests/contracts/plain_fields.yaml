@@ -124,6 +124,9 @@ A code from the procedure that says what was done and when, or names a document 
   StoredApplicationRegistration.moments StoredApplicationRegistration.procedure StoredFiledDocument.code
   StoredRepresentative.power_of_attorney Conversation.MessageAdded.document MessagePosted.document
 
+The offices that turned an incomplete package away, and the edition in force: >
+  IncompletePackageRecord.edition IncompletePackageRecord.office IncompletePackageRecord.provider
+
 The code of an office that has identified an account's holder: >
   Account.CounterRequestMade.office Account.OfficesAddedToPassword.offices Account.PasswordCodeIssued.offices
   AccountChanged.office CounterScope.offices

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from services.intake.application.commands import RegisterApplication
 from services.intake.application.refusals import ApplicantTownOrVillageMissing
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
@@ -56,9 +55,9 @@ def list_role_scopes_for_office(edition: RegulationEdition, office: str, unit: s
 
 
 def find_clerk_registering_office(
-    caller: Caller, edition: RegulationEdition, role: Role, command: RegisterApplication
+    caller: Caller, edition: RegulationEdition, role: Role, counter: str | None = None, unit: str | None = None
 ) -> str:
     """Return the provider or office at which the caller may register the application, or an empty string."""
-    counters = [code for code in list_registering_office_codes(edition) if command.counter in (None, code)]
-    scopes = (scope for code in counters for scope in list_role_scopes_for_office(edition, code, command.unit))
+    counters = [code for code in list_registering_office_codes(edition) if counter in (None, code)]
+    scopes = (scope for code in counters for scope in list_role_scopes_for_office(edition, code, unit))
     return next((scope for scope in scopes if caller.has_role(role, provider=scope)), "")

@@ -151,7 +151,11 @@ async def prepare_registration(
     procedure, number = published.edition.procedure, command.applicant.number
     step = next(step for _, step in procedure.steps.values() if step.kind == "register")
     provider, channel = procedure.provider.code, submission.PAPER_CHANNEL if caller else submission.PORTAL_CHANNEL
-    office = find_clerk_registering_office(caller, published.edition, step.role, command) if caller else provider
+    office = (
+        find_clerk_registering_office(caller, published.edition, step.role, command.counter, command.unit)
+        if caller
+        else provider
+    )
     system_actor = replace(SYSTEM_ACTOR, provider=provider, via=work.actor.via)
     work.actor = build_event_actor(caller, step.role, provider=office) if caller else system_actor
     submission.validate_submission(command, published.edition, channel)

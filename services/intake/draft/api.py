@@ -1,5 +1,7 @@
 """REST routes to create a draft application, fill it in section by section, upload scans, preview it and file it."""
 
+from contextlib import suppress
+from functools import partial
 from typing import Annotated
 from uuid import UUID
 
@@ -10,18 +12,20 @@ from services.intake.account.login import get_installation_secret
 from services.intake.application.queries_api import build_scan_response
 from services.intake.application.scan_files import list_digests
 from services.intake.draft import commands, filing, handlers
+from services.intake.draft.refusals import DraftIncomplete
 from services.intake.draft.schemas import (
     DraftApplicationListItem,
     DraftApplicationResponse,
     build_draft_response,
     build_draft_summary,
 )
+from services.intake.incomplete.handlers import turn_away_draft
 from shared.documents.scans import SCAN_FILE_DESCRIPTION, require_readable_scan
 from shared.eds.refusals import CertificateRevocationStatusUnknown
 from shared.identity.roles import Role
 from shared.identity.tokens import Caller
 from shared.kernel.store import documents
-from shared.refusal import NotFound
+from shared.refusal import NotFound, Refused
 from shared.web.access import allow_roles
 from shared.web.body_limit import limit_upload
 from shared.web.command_execution import CommandAcceptedResponse, get_service_node
@@ -155,13 +159,22 @@ async def sign_and_file_application(
     """Sign and file the application. It normally gets its application number immediately.
 
     If the certification authority does not respond, the application counts as submitted and is registered later. The
-    response's `after` field is then empty.
+    response's `after` field is then empty. A draft that lacks documents is refused and, if the applicant has consented,
+    leaves a record in `/incomplete-packages/mine`.
     """
     at = await get_service_node(request).clock.now()
     try:
         return await by.execute(filing.sign_and_submit_application, draft, command, at, by.document_issuer)
     except CertificateRevocationStatusUnknown:
         return await by.execute(filing.store_pending_submission, draft, command, at, by.document_issuer)
+    except DraftIncomplete:
+        if by.optional_key and command.consent:  # without the idempotency key, so that a retry is refused again
+            record = partial(
+                turn_away_draft, acting=by.actor_context, secret=get_installation_secret(request), draft=draft
+            )
+            with suppress(Refused):
+                await get_service_node(request).execute_command(record, by.event_actor)
+        raise
 
 
 @router.post("/{draft}/end", name="discard", summary="Discard a draft")

@@ -10,6 +10,7 @@ from services.intake.application.sum_ceiling import show_ceiling_in_forms
 from services.intake.draft.api import ApplicantCaller
 from services.intake.draft.available_commands import list_available_commands
 from services.intake.draft.handlers import load_visible_draft
+from services.intake.incomplete.available_commands import list_missing_documents_commands
 from shared.web.available_commands import filter_available_commands
 from shared.web.available_commands.schemas import AvailableCommandResponse
 from shared.web.command_execution import get_service_node
@@ -26,6 +27,7 @@ async def list_draft_commands(
     current_draft = await load_visible_draft(work, caller, draft)
     edition = current_draft.edition
     offers = await show_fee_in_forms(work, edition, list_available_commands(current_draft, caller, language))
+    offers = [*offers, *list_missing_documents_commands(current_draft)]
     return await filter_available_commands(
         request,
         await show_ceiling_in_forms(work, edition, work.now, offers, language),

@@ -77,12 +77,16 @@ class DraftContent(BaseModel):
         documents = {code: digest for code, digest in self.documents.items() if code in accepted_codes}
         return self.model_copy(update={"documents": documents})
 
-    def find_incomplete_sections(self, procedure: Procedure) -> dict[str, list[str]]:
-        """Return the incomplete sections. The entry for `documents` lists the codes of the missing documents."""
+    def list_missing_documents(self, procedure: Procedure) -> list[str]:
+        """Return the codes of the required documents that are not attached."""
         required = [document.code for document in documents_to_upload(procedure) if document.required]
         if self.representative:
             required.append(self.representative["power_of_attorney"])
-        absent = [code for code in required if code not in self.documents]
+        return [code for code in required if code not in self.documents]
+
+    def find_incomplete_sections(self, procedure: Procedure) -> dict[str, list[str]]:
+        """Return the incomplete sections. The entry for `documents` lists the codes of the missing documents."""
+        absent = self.list_missing_documents(procedure)
         if not (absent or self.documents) and len(documents_to_upload(procedure)) == len(procedure.documents):
             absent = [document.code for document in procedure.documents]  # any one will do: a package cannot be empty
         empty: dict[str, list[str]] = {name: [] for name in ("applicant", "project") if getattr(self, name) is None}

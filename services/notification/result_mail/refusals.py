@@ -10,8 +10,6 @@ class NoMailServer(Refused):
 class ApplicantHasNoEmail(Refused):
     """No address of the applicant is known."""
 
-    status = 422
-
 
 class NoResultToMail(Refused):
     """The case has ended without a result, or its decision was cancelled."""

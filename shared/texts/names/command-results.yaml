@@ -168,3 +168,5 @@ appoint-by-name: {kk: "Тағайындау жазылды", ru: "Назначе
 record-paper-signatures: {kk: "Қолдар енгізілді, скан сақталды", ru: "Подписи внесены, скан сохранён", en: "The signatures are recorded, and the scan is stored"}
 mail-result: {kk: "Нәтиже эл. поштаға жіберіледі", ru: "Результат придёт на эл. почту", en: "The result will be sent by e-mail"}
 stop-mailing-result: {kk: "Нәтиже эл. поштаға жіберілмейді", ru: "Результат не будет отправлен на эл. почту", en: "The result will not be sent by e-mail"}
+turn-away: {kk: "Топтаманың қайтарылғаны жазылды", ru: "Возврат пакета записан", en: "The incomplete package is recorded"}
+list-missing-documents: {kk: "Тізім дайын", ru: "Перечень готов", en: "The list is ready"}

@@ -5,6 +5,7 @@ work: {kk: тапсырмалар тізіміндегі аты-жөні, ru: и
 register: {kk: өтініштер журналындағы жол, ru: строка в журнале заявлений, en: the line in the register}
 export: {kk: файлға шығарылған журналдағы жол, ru: "строка в журнале, выгруженном в файл", en: the line in an exported register}
 applications: {kk: өтінім, ru: заявка, en: the application}
+incomplete-packages: {kk: қабылданбаған құжаттар туралы жазба, ru: запись о непринятых документах, en: the record of an incomplete package}
 documents: {kk: құжаттың сканы, ru: скан документа, en: a scan}
 agencies/people: {kk: аты-жөні мен ЖСН (БСН), ru: имя и ИИН (БИН), en: the name and the IIN (BIN)}
 agencies/lookups: {kk: көмек алатыны туралы мәлімет, ru: "сведения о том, назначена ли помощь", en: whether any help was granted}

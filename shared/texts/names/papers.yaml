@@ -1,5 +1,6 @@
 application: {kk: өтінім, ru: заявка, en: application}
 receipt: {kk: қолхат, ru: расписка, en: receipt}
+missing-documents: {kk: жетіспейтін құжаттар тізімі, ru: перечень недостающих документов, en: list of missing documents}
 refusal: {kk: бас тарту туралы дәлелді жауап, ru: мотивированный отказ, en: refusal with its reasons}
 preliminary-decision: {kk: алдын ала шешім, ru: предварительное решение, en: preliminary decision}
 complaint-receipt: {kk: шағымның қолхаты, ru: расписка о приёме жалобы, en: receipt for the complaint}

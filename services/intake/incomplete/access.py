@@ -1,0 +1,16 @@
+"""Who may read the record of an incomplete package: its applicant, the offices concerned, and auditors."""
+
+from services.intake.incomplete.domain import IncompletePackageRecord
+from shared.case.read_access import CasePart, CaseScope, can_read
+from shared.identity.tokens import Caller
+
+
+def is_own_record(caller: Caller, record: IncompletePackageRecord) -> bool:
+    """Return whether it is the caller's own record. A password from a counter opens only what that office may read."""
+    scope = caller.counter_scope
+    in_scope = scope is None or scope.covers_application(record.draft or record.id, (record.provider, record.office))
+    return caller.account == record.person and in_scope
+
+
+def can_read_as_official(caller: Caller, record: IncompletePackageRecord) -> bool:
+    return can_read(caller, CasePart.SUMMARY, CaseScope(record.provider, offices=[record.office]))

@@ -1,0 +1,144 @@
+"""REST routes that turn an incomplete package away, find such records and print their lists."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Request, Response
+
+from services.intake.access import INTAKE_API_PREFIX, OfficialCommandRequest
+from services.intake.account import accounts
+from services.intake.account.login import get_installation_secret
+from services.intake.incomplete import handlers
+from services.intake.incomplete.access import can_read_as_official, is_own_record
+from services.intake.incomplete.commands import ListMissingDocuments, SearchIncompletePackages, TurnAwayPackage
+from services.intake.incomplete.documents import DOCUMENT_KIND, load_missing_documents_list
+from services.intake.incomplete.queries import LoadedRecord, list_records, load_record
+from services.intake.incomplete.schemas import IncompletePackageResponse, build_incomplete_package_response
+from shared.case.read_access import CasePart, list_readable_offices, list_register_roles
+from shared.documents.issuing import build_document_location
+from shared.documents.rendering import PdfDocument
+from shared.identity.roles import Role
+from shared.identity.tokens import Caller
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.kernel.store import access_log
+from shared.pagination import Cursor, Page
+from shared.refusal import NotFound
+from shared.texts.languages import Language
+from shared.web.access import allow_roles
+from shared.web.command_execution import CommandAcceptedResponse
+from shared.web.command_request import (
+    CommandRequest,
+    begin_unit_of_work_for_reading,
+    command_request_for_roles,
+    log_data_access,
+)
+from shared.web.documents import PDF_ROUTE_OPTIONS, is_demo_installation, issue_and_serve_pdf
+from shared.web.documents_by_code import ANONYMOUS_ACCOUNT, ONLY_READS, DocumentFinder
+from shared.web.language import RequestLanguage
+
+OFFICE_READER_ROLES = list_register_roles(CasePart.SUMMARY)
+OfficeReader = Annotated[Caller, Depends(allow_roles(*OFFICE_READER_ROLES))]
+RecordReader = Annotated[Caller, Depends(allow_roles(Role.APPLICANT, *OFFICE_READER_ROLES))]
+
+router = APIRouter(prefix=INTAKE_API_PREFIX, tags=["incomplete packages"])
+
+
+@router.post("/incomplete-packages", status_code=201, summary="Turn an incomplete package away at the counter")
+async def turn_away_package(
+    request: Request, by: OfficialCommandRequest, command: TurnAwayPackage
+) -> CommandAcceptedResponse:
+    """No application is registered, and no time limit starts."""
+    return await by.execute(handlers.turn_away_at_counter, get_installation_secret(request), command)
+
+
+@router.post(
+    "/drafts/{draft}/incomplete-package", status_code=201, summary="Get the written list of what a draft lacks"
+)
+async def list_missing_documents(
+    request: Request,
+    draft: UUID,
+    by: Annotated[CommandRequest, command_request_for_roles(Role.APPLICANT)],
+    _: ListMissingDocuments,
+) -> CommandAcceptedResponse:
+    """The provider sees the record, but not the draft. The draft stays open."""
+    return await by.execute(handlers.turn_away_draft, get_installation_secret(request), draft)
+
+
+@router.get("/incomplete-packages", summary="List the packages that the caller's offices turned away, newest first")
+async def list_incomplete_packages(
+    request: Request, caller: OfficeReader, language: RequestLanguage, cursor: Cursor = None
+) -> Page[IncompletePackageResponse]:
+    """Each name on the page is written to the access log."""
+    return await _list_for_office(request, caller, language, None, cursor)
+
+
+@router.post("/incomplete-packages/searches", summary="Find one person's incomplete packages", dependencies=ONLY_READS)
+async def search_incomplete_packages(
+    request: Request, caller: OfficeReader, language: RequestLanguage, search: SearchIncompletePackages
+) -> Page[IncompletePackageResponse]:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    person = await accounts.resolve_person_id(work, get_installation_secret(request), search.number)
+    return await _list_for_office(request, caller, language, person, search.cursor)
+
+
+@router.get("/incomplete-packages/mine", summary="List the caller's own incomplete packages, newest first")
+async def list_my_incomplete_packages(
+    request: Request,
+    caller: Annotated[Caller, Depends(allow_roles(Role.APPLICANT))],
+    language: RequestLanguage,
+    cursor: Cursor = None,
+) -> Page[IncompletePackageResponse]:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    found, next_cursor = await list_records(work, caller.account, None, cursor)
+    items = [build_incomplete_package_response(one, language) for one in found if is_own_record(caller, one.record)]
+    return Page(items=items, next=next_cursor)
+
+
+@router.get("/incomplete-packages/{package}", summary="One incomplete package, with what was missing")
+async def get_incomplete_package(
+    request: Request, package: UUID, caller: RecordReader, language: RequestLanguage
+) -> IncompletePackageResponse:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    return build_incomplete_package_response(await _load_for_reader(request, work, package, caller), language)
+
+
+@router.get(
+    "/incomplete-packages/{package}/paper", summary="The list of missing documents to print", **PDF_ROUTE_OPTIONS
+)
+async def download_missing_documents_list(request: Request, package: UUID, caller: RecordReader) -> Response:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    loaded = await _load_for_reader(request, work, package, caller)
+    document = await load_missing_documents_list(work, loaded, is_demo_installation(request))
+    return await issue_and_serve_pdf(request, document, build_document_location(DOCUMENT_KIND, package))
+
+
+async def _list_for_office(
+    request: Request, caller: Caller, language: Language, person: UUID | None, cursor: str | None
+) -> Page[IncompletePackageResponse]:
+    work = await begin_unit_of_work_for_reading(request, caller)
+    found, next_cursor = await list_records(work, person, list_readable_offices(caller, CasePart.SUMMARY), cursor)
+    await log_data_access(request, caller, {one.record.person for one in found if not one.record.is_erased})
+    return Page(items=[build_incomplete_package_response(one, language) for one in found], next=next_cursor)
+
+
+async def _load_for_reader(request: Request, work: UnitOfWork, package: UUID, caller: Caller) -> LoadedRecord:
+    """Load the record, and log an official's access. Raise NotFound if the caller may not read it."""
+    loaded = await load_record(work, package)
+    if not is_own_record(caller, loaded.record):
+        if not can_read_as_official(caller, loaded.record):
+            raise NotFound
+        await log_data_access(request, caller, [loaded.record.person])
+    return loaded
+
+
+async def _find_list_by_verification_code(
+    request: Request, work: UnitOfWork, _: int | None, package: str
+) -> PdfDocument:
+    loaded = await load_record(work, UUID(package))
+    document = await load_missing_documents_list(work, loaded, is_demo_installation(request))
+    route = request.scope["route"].path
+    await access_log.record_personal_data_access(work.store.pool, ANONYMOUS_ACCOUNT, [loaded.record.person], route)
+    return document
+
+
+VERIFIABLE_DOCUMENT_LOADERS: dict[str, DocumentFinder] = {DOCUMENT_KIND: _find_list_by_verification_code}

@@ -1,0 +1,30 @@
+"""The commands that turn an incomplete package away: the clerk's, and the applicant's on a draft."""
+
+from collections.abc import Iterator
+
+from services.intake.application.available_commands import select_applicant_field_texts
+from services.intake.application.submission import PAPER_CHANNEL
+from services.intake.draft.handlers import LoadedDraftApplication
+from services.intake.incomplete import api
+from shared.procedure.act import RegulationEdition
+from shared.procedure.display_names import get_display_names
+from shared.texts.languages import Language
+from shared.web.available_commands.offer import CandidateCommand
+
+
+def list_turn_away_commands(edition: RegulationEdition, language: Language) -> Iterator[CandidateCommand]:
+    titles = {code: getattr(word.title, language) for code, word in get_display_names(edition).documents.items()}
+    if titles and PAPER_CHANNEL in edition.procedure.channels:
+        yield CandidateCommand(
+            "turn-away",
+            api.turn_away_package,
+            {},
+            {"procedure": edition.code},
+            choices={"missing": titles},
+            field_texts=select_applicant_field_texts(edition.procedure),
+        )
+
+
+def list_missing_documents_commands(draft: LoadedDraftApplication) -> Iterator[CandidateCommand]:
+    if draft.content.list_missing_documents(draft.edition.procedure):
+        yield CandidateCommand("list-missing-documents", api.list_missing_documents, {"draft": draft.id})

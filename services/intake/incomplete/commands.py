@@ -1,0 +1,32 @@
+"""Request bodies about packages that are turned away as incomplete."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from services.intake.account.commands import IinOrBin, NameText
+from services.intake.application.commands import ProcedureDefinedCode
+from shared.pagination import Cursor
+from shared.web.commands import Command, NonEmptyInputText
+from shared.web.printed_text import REQUIRE_PRINTABLE
+
+
+class TurnAwayPackage(Command):
+    """Record that a package was not accepted at the counter, because these documents were missing."""
+
+    procedure: str = Field(max_length=130, examples=["karaganda-2019/new-business-ideas"])
+    number: IinOrBin
+    name: NameText
+    missing: tuple[ProcedureDefinedCode, ...] = Field(min_length=1, max_length=100, examples=[["business-plan"]])
+    note: Annotated[NonEmptyInputText, Field(max_length=2000), REQUIRE_PRINTABLE] | None = None
+
+
+class ListMissingDocuments(Command):
+    """Hand in a draft that lacks documents, to get the written list of them."""
+
+
+class SearchIncompletePackages(Command):
+    """Find a person's records. The number is in the body, because proxies and browsers keep URLs."""
+
+    number: IinOrBin
+    cursor: Cursor = None

@@ -1,0 +1,40 @@
+"""Builds the written list of the documents that a package lacked."""
+
+from services.intake.account.accounts import find_account_holder_name
+from services.intake.incomplete.queries import LoadedRecord
+from services.intake.incomplete.schemas import find_call_closing_time
+from shared.case.officials import UNKNOWN_NAME_PLACEHOLDER
+from shared.documents.rendering import PdfDocument
+from shared.documents.values import format_local_datetime, to_bilingual_text
+from shared.kernel.commands.unit_of_work import UnitOfWork
+from shared.procedure.display_names import get_display_names, get_participant_title
+from shared.refusal import NotFound
+
+DOCUMENT_KIND = "missing-documents"
+
+
+async def load_missing_documents_list(work: UnitOfWork, loaded: LoadedRecord, specimen: bool) -> PdfDocument:
+    """Return the document. Raise NotFound after the person's erasure."""
+    record, edition = loaded
+    if record.is_erased:
+        raise NotFound
+    names, at = get_display_names(edition), record.at.astimezone(edition.provider_calendar.zone)
+    role = next(step.role for _, step in edition.procedure.steps.values() if step.kind == "register")
+    clerk = {
+        "name": await find_account_holder_name(work, record.clerk),
+        "role": to_bilingual_text(get_participant_title(edition, role)),
+    }
+    words, closes = [names.documents[code] for code in record.missing], find_call_closing_time(loaded)
+    values = {
+        "number": None,
+        "application": str(record.id),
+        "service": to_bilingual_text(names.service),
+        "name": record.name.text or UNKNOWN_NAME_PLACEHOLDER,
+        "id_number": record.number.text,
+        "brought": format_local_datetime(at),
+        "missing": [{"title": to_bilingual_text(w.title), "hint": w.hint and to_bilingual_text(w.hint)} for w in words],
+        "note": record.note.text if record.note else None,
+        "closes": closes and format_local_datetime(closes),
+        "signers": [clerk] if record.clerk else [],
+    }
+    return PdfDocument(DOCUMENT_KIND, edition, at.date(), values, specimen)

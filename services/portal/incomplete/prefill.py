@@ -1,0 +1,20 @@
+"""Carries what a clerk typed into the registration form over to the form that turns the package away."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from services.portal.forms import SubmittedForm, list_chosen_files
+
+
+def prefill_turn_away_form(register: Mapping[str, Any], submitted: SubmittedForm) -> dict[str, list[Any]]:
+    """Return the applicant's number and name, and as missing each required document without sheets or a file."""
+
+    def is_given(code: str) -> bool:
+        sheets, kept, scans = (submitted.get(f"documents.{code}.{part}", []) for part in ("sheets", "kept", "scan"))
+        return any(sheets) or bool(kept or list_chosen_files(scans))
+
+    options = register["form"]["properties"]["documents"]["items"]["oneOf"]
+    return {
+        **{name: submitted.get(f"applicant.{name}", []) for name in ("number", "name")},
+        "missing": [option["const"] for option in options if option["needed"] and not is_given(option["const"])],
+    }
