@@ -45,7 +45,7 @@ async def run_example_case(
     started_at = time.monotonic()
     async with opened(url, 30) as http:
         stage = await DemoEnvironment(http, Client(http, token), published).prepare_for_case(example_case)
-        driver = ExampleCaseDriver(stage, example_case, on_state, by_certificate)
+        driver = ExampleCaseDriver(stage, example_case, on_state, by_certificate=by_certificate)
         state = await driver.play_all_actions()
     return build_case_report(state, published, time.monotonic() - started_at)
 

@@ -1,10 +1,12 @@
 """The scripted actions of a complaint: filing it, and deciding it."""
 
+import asyncio
 from dataclasses import dataclass
 from typing import Any
 
-from reglament.demo.case_driver import CaseDriver
+from reglament.client.client import PATIENCE
 from reglament.demo.example_case import ScriptedCaseAction
+from reglament.demo.scripted_case import ScriptedCase
 
 COMPLAINT_TEXT = "Шешіммен келіспеймін: менің жағдайым толық ескерілмеген. Қайта қарауды сұраймын."
 REASONS_BY_OUTCOME = {
@@ -16,43 +18,59 @@ REASONS_BY_OUTCOME = {
 
 @dataclass
 class ComplaintActions:
-    """Performs the complaint's actions for a driver. `latest` is the API's view of the script's last complaint."""
+    """`latest` is the API's view of the script's last complaint."""
 
-    driver: CaseDriver
+    case: ScriptedCase
     latest: dict[str, Any] | None = None
     _path: str = ""
 
     async def complain(self, act: ScriptedCaseAction) -> str:
-        self._path = f"/api/intake/v1/applications/{self.driver.application}/complaints"
-        await self._fetch_latest(self.driver.after)  # Intake must know how the case has ended.
-        after = await self.driver.send_applicant_request(self._path, COMPLAINT_TEXT)
+        self._path = f"/api/intake/v1/applications/{self.case.application}/complaints"
+        await self._fetch_latest(self.case.after)  # Intake must know how the case has ended.
+        after = await self.case.send_applicant_request(self._path, COMPLAINT_TEXT)
         await self._fetch_latest(after)
         return after
 
     async def decide_complaint(self, act: ScriptedCaseAction) -> str:
         """Satisfy the complaint as the head, or pass it on and record the higher body's decision as the clerk.
 
-        If that cancels the case's decision, the driver goes on with the successor.
+        If that cancels the case's decision, the script goes on with the successor.
         """
         assert self.latest, "the script has no complaint"
-        driver, outcome = self.driver, act.outcome or "cancelled"
+        case, outcome = self.case, act.outcome or "cancelled"
         path, payload = f"{self._path}/{self.latest['id']}", {"reasons": REASONS_BY_OUTCOME[outcome]}
         if outcome == "cancelled":
-            after = await driver.send_command("head", f"{path}/satisfaction", payload)
+            after = await case.send_command("head", f"{path}/satisfaction", payload)
         else:
             if self.latest["passed_on_at"] is None:
-                await driver.send_command("clerk", f"{path}/passing-on", {})
-            scans = [await driver.upload_scan("clerk", outcome)]
-            after = await driver.send_command(
+                await case.send_command("clerk", f"{path}/passing-on", {})
+            scans = [await case.upload_scan("clerk", outcome)]
+            after = await case.send_command(
                 "clerk", f"{path}/decisions", {**payload, "outcome": outcome, "scans": scans}
             )
         await self._fetch_latest(after)
         if outcome == "cancelled" and self.latest["about"] == "decision":
-            await driver.continue_with_successor(after)
+            await self._continue_with_successor(after)
             return ""
         return after
 
+    async def _continue_with_successor(self, after: str) -> None:
+        """Leave the case whose decision was just cancelled, and go on with the one that replaces it.
+
+        If a contract was waiting, the successor comes a moment later.
+        """
+        case = self.case
+        ended = await case.fetch_case_state(after)
+        async with asyncio.timeout(PATIENCE):
+            while not (ended.get("succession") or {}).get("cancelled"):
+                await asyncio.sleep(0.05)
+                ended = await case.fetch_case_state(after)
+        case.predecessors.append(ended)
+        case.application = ended["succession"]["cancelled"]["successor"]["id"]
+        case.sitting, case.announced_ground = "", None
+        await case.wait_until_known_to("commission", after)
+
     async def _fetch_latest(self, after: str) -> None:
-        clerk = await self.driver.stage.get_client("clerk")
+        clerk = await self.case.stage.get_client("clerk")
         listed = await clerk.get(self._path, **({"after": after} if after else {}))
         self.latest = listed["items"][-1] if listed["items"] else None

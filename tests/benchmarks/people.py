@@ -77,10 +77,10 @@ async def _run_list_case(http: httpx.AsyncClient, operator: Client, count: int) 
     await (await stage.get_client("head")).command(budget, {"amount": "1000000000.00"}, method="PUT")
     case = ExampleCaseDriver(stage, example_case)
     object.__setattr__(case.applicant, "people", tuple(_generate_people(count)))
-    parts = [await _time_awaitable(case.register(example_case.acts[0]))]
-    await case.check(example_case.acts[1])
+    parts = [await _time_awaitable(case.intake.register(example_case.acts[0]))]
+    await case.intake.check(example_case.acts[1])
     started_at = time.perf_counter()
-    await case.determine(example_case.acts[2])
+    await case.results.determine(example_case.acts[2])
     executor, at_list = await stage.get_client("executor"), f"/api/commission/v1/lists/{case.application}"
     commands_path = f"/api/commission/v1/applications/{case.application}/commands"
     while not any(
@@ -114,7 +114,7 @@ async def _register_continuously(http: httpx.AsyncClient, operator: Client, dura
     stage = DemoEnvironment(http, operator, published)
     await stage.prepare_demo_data(parse_local_time(listed.acts[0].at, published.edition.act.zone))
     while True:
-        durations.append(await _time_awaitable(ExampleCaseDriver(stage, example_case).register(listed.acts[0])))
+        durations.append(await _time_awaitable(ExampleCaseDriver(stage, example_case).intake.register(listed.acts[0])))
         await asyncio.sleep(0.1)
 
 

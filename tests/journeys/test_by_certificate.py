@@ -206,7 +206,7 @@ async def _sign_protocol_with_dissent(installation: Installation, case: ExampleC
     for _ in range(2):
         await installation.send_ok(deputy, path, signed_by_deputy)
     for member in {signer["member"] for signer in protocol["signers"]} - {case.stage.accounts["deputy"]}:
-        await case.sign_or_record_absence(member, protocol["digest"])
+        await case.sittings.sign_or_record_absence(member, protocol["digest"])
 
 
 async def _check_head_cannot_use_personal_key(installation: Installation, case: ExampleCaseDriver) -> None:

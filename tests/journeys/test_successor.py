@@ -111,7 +111,7 @@ async def test_successor_of_a_signed_contract_covers_only_the_difference(install
     await chain.set_budget(asked)
     sit = next(place for place, act in enumerate(acts) if act["do"] == "sit") + 1
     await chain.play(*acts[:sit])
-    await chain.send("secretary", f"{chain.driver._agenda_item_path}/proposal", sum=str(asked - 100_000))
+    await chain.send("secretary", f"{chain.driver.sittings.item_path}/proposal", sum=str(asked - 100_000))
     await chain.play(*acts[sit:])
 
     await chain.cancel_on_complaint("2026-05-13 11:00")
@@ -119,7 +119,7 @@ async def test_successor_of_a_signed_contract_covers_only_the_difference(install
     await chain.play(*acts[:sit])
     lower = str(asked - 100_001)
     assert (
-        await chain.send_refused("secretary", f"{chain.driver._agenda_item_path}/proposal", sum=lower)
+        await chain.send_refused("secretary", f"{chain.driver.sittings.item_path}/proposal", sum=lower)
         == "less-than-before"
     )
     state = await chain.play(*acts[sit:])

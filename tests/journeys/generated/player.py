@@ -116,7 +116,7 @@ class CasePlayer(ExampleCaseDriver):
             assert seen.progress.custodian == case.progress.custodian, f"{service} differs after {self.step.code}"
         if signing := case.get_steps_of_kind("sign-contract"):
             code, headers = signing[0].code, build_headers(await self.get_applicant_client())
-            answer = await self.stage.http.get(self._contract_path, headers=headers)
+            answer = await self.stage.http.get(self.results.contract_path, headers=headers)
             is_reached = case.progress.get_open_step(code) or case.progress.get_step_completion(code)
             assert answer.is_success == bool(is_reached), f"the contract after {self.step.code}: {answer.status_code}"
 

@@ -1,0 +1,78 @@
+"""The scripted actions that the expertise service handles: opinions, reports, inquiries and incomes."""
+
+from dataclasses import dataclass
+
+from reglament.demo.example_case import (
+    ScriptedCaseAction,
+)
+from reglament.demo.people import (
+    DEMO_USERNAME_BY_ROLE,
+    EXPERT_USERNAMES,
+)
+from reglament.demo.scripted_case import ScriptedCase
+from shared.procedure.benefits import MONTHLY_CALCULATION_INDEX_CODE
+
+
+@dataclass
+class ExpertiseActions:
+    case: ScriptedCase
+
+    async def examine(self, act: ScriptedCaseAction) -> str:
+        """Run the expert review of the application: appoint the experts, submit their opinions, and file the lead
+        expert's conclusion.
+        """
+        path = f"/api/expertise/v1/expertises/{self.case.application}"
+        experts = [self.case.stage.accounts[e] for e in EXPERT_USERNAMES]
+        await self.case.send_command("institute-head", f"{path}/experts", {"experts": experts, "lead": experts[0]})
+        expertise_rules = self.case.procedure.expertise
+        points = {c.code: c.most for c in (expertise_rules.criteria if expertise_rules else ())}
+        payload = {"points": points, "recommended": True, "words": "Жоба жаңа, орындалуға жарамды."}
+        for expert in EXPERT_USERNAMES:
+            await self.case.send_command(expert, f"{path}/opinions", payload)
+        return await self.case.send_signed_command(EXPERT_USERNAMES[0], f"{path}/conclusion", payload)
+
+    async def report(self, act: ScriptedCaseAction) -> str:
+        """Submit a signed report on the application, with the outcome that the example case's script states."""
+        step = self.case.find_step_for_action(act)
+        payload = {"step": step.code, "outcome": act.outcome, "findings": "Үй-жай орнында қаралды."}
+        return await self.case.send_signed_command(
+            DEMO_USERNAME_BY_ROLE[step.role], f"/api/expertise/v1/applications/{self.case.application}/reports", payload
+        )
+
+    async def pass_on(self, act: ScriptedCaseAction) -> str:
+        """Forward the case's documents to whoever handles them next, as the demo user responsible for this step."""
+        step = self.case.find_step_for_action(act)
+        path = f"/api/expertise/v1/applications/{self.case.application}/passed-papers"
+        return await self.case.send_command(DEMO_USERNAME_BY_ROLE[step.role], path, {"step": step.code})
+
+    async def inquire(self, act: ScriptedCaseAction) -> str:
+        """Record that a missing document was requested, or that no request was needed."""
+        payload = {"asked": "Мұрағаттан тұрғын үй туралы анықтама сұратылды."} if act.outcome == "asked" else {}
+        return await self.case.send_command(
+            self.case.find_username_for_step_kind("inquire"),
+            f"/api/expertise/v1/applications/{self.case.application}/inquiries",
+            payload,
+        )
+
+    async def compute_income(self, act: ScriptedCaseAction) -> str:
+        """Report the income of a two-person household with one earner.
+
+        The income is clearly below or far above the legal threshold for the benefit.
+        """
+        means = self.case.procedure.means
+        assert means
+        low_income = (
+            0
+            if means.at_most.of == MONTHLY_CALCULATION_INDEX_CODE
+            else means.at_most.percent * means.months * 1000 // 3
+        )
+        earned = {
+            "0": str(low_income if act.outcome == "positive" else means.at_most.percent * means.months * 5000),
+            "1": "0",
+        }
+        payload = {"incomes": earned, "findings": "Үш айдағы табыс туралы анықтамалар бойынша."}
+        return await self.case.send_signed_command(
+            self.case.find_username_for_step_kind("compute-income"),
+            f"/api/expertise/v1/applications/{self.case.application}/income",
+            payload,
+        )

@@ -1,0 +1,143 @@
+"""The scripted actions that the intake service handles: filing, checking, correcting and withdrawing an application."""
+
+from dataclasses import dataclass, replace
+from typing import Any
+
+from reglament.demo.example_case import (
+    ScriptedCaseAction,
+)
+from reglament.demo.hearing_actions import HearingActions
+from reglament.demo.online_filing import DRAFTS_PATH, fill_draft_application
+from reglament.demo.people import (
+    DEMO_USERNAME_BY_ROLE,
+)
+from reglament.demo.scripted_case import ScriptedCase
+from shared.documents.sample_scan import make_scan_pdf
+from shared.procedure.checklist import list_checklist_questions
+
+
+@dataclass
+class IntakeActions:
+    case: ScriptedCase
+    hearing: HearingActions
+
+    async def register(self, act: ScriptedCaseAction) -> str:
+        """File the application, online or at the counter."""
+        if act.amount is not None:
+            self.case.applicant = replace(
+                self.case.applicant, project=self.case.applicant.project | {"amount": f"{act.amount:.2f}"}
+            )
+        return await (
+            self._file_application_online() if self.case.is_filed_online else self._file_application_at_counter(act)
+        )
+
+    async def _file_application_online(self) -> str:
+        cabinet = await self.case.get_applicant_client()
+        draft = await fill_draft_application(cabinet, self.case.applicant, self.case.stage.published.edition)
+        read = {"digest": (await cabinet.get(f"{DRAFTS_PATH}/{draft}"))["digest"], "consent": True}
+        after, self.case.application = await self.case.sign_as_applicant(f"{DRAFTS_PATH}/{draft}/filing", read), draft
+        return after
+
+    async def _file_application_at_counter(self, act: ScriptedCaseAction) -> str:
+        clerk = await self.case.stage.get_client(self.case.find_username_for_step_kind("register"))
+        documents = []
+        for code, content in self.case.applicant.documents:
+            file = {"file": ("scan.pdf", content, "application/pdf")}
+            owner = {"number": self.case.applicant.number}
+            upload = await clerk.command("/api/intake/v1/documents", data=owner, files=file)
+            documents.append({"code": code, "digest": upload["id"], "compared": True})
+        edition, extra_fields = self.case.stage.published.edition, dict[str, Any]()
+        if edition.act.units:
+            extra_fields = {"unit": next(iter(edition.act.units)), "counter": act.counter}
+        if edition.procedure.people:
+            extra_fields["what"] = self.case.build_benefit_fields(act)["what"]
+        if edition.procedure.means:
+            extra_fields["household"] = [{"number": self.case.applicant.relative, "name": "Марат Серікқызы"}]
+        package = {
+            **extra_fields,
+            **self.case.applicant.build_payment_fields(edition.procedure),
+            "procedure": self.case.stage.published.edition.code,
+            "receipt": self.case.parse_local_time(act.receipt or act.at).isoformat(),
+            "applicant": self.case.applicant.to_payload(),
+            "project": self.case.applicant.project,
+            "consent": True,
+            "documents": documents,
+        }
+        result = await clerk.command("/api/intake/v1/applications", package)
+        self.case.application = result["id"]
+        if edition.procedure.people:
+            file = {"table": ("list.csv", self.case.applicant.build_beneficiary_csv(), "text/csv")}
+            result = await clerk.command(f"/api/intake/v1/applications/{self.case.application}/people", files=file)
+        return str(result["after"])
+
+    async def check(self, act: ScriptedCaseAction) -> str:
+        """Record the result of the document check: admit the application, or refuse it for the reason in the script."""
+        path = f"/api/intake/v1/applications/{self.case.application}"
+        if act.outcome == "admitted":
+            answers = {question.code: True for question in list_checklist_questions(self.case.stage.published.edition)}
+            body = {**({"checklist": answers} if answers else {}), **self.case.build_backdated_time_field(act)}
+            return await self.case.send_command(
+                self.case.find_username_for_step_kind("check"), f"{path}/admission", body
+            )
+        reasons = "Топтамада бизнес-жоспардың сметасы жоқ."
+        return await self.case.send_signed_command(
+            self.case.find_username_for_step_kind("check"),
+            f"{path}/refusal",
+            {**self.hearing.build_refusal_fields(act), "reasons": reasons, **self.case.build_backdated_time_field(act)},
+        )
+
+    async def assign(self, act: ScriptedCaseAction) -> str:
+        """Assign the application to the demo executor."""
+        path = f"/api/intake/v1/applications/{self.case.application}/executor"
+        return await self.case.send_command(
+            self.case.find_username_for_step_kind("assign"), path, {"executor": self.case.stage.accounts["executor"]}
+        )
+
+    async def send(self, act: ScriptedCaseAction) -> str:
+        """Send the application's documents on for review, as the demo user responsible for the `send` step."""
+        return await self.case.send_command(
+            self.case.find_username_for_step_kind("send"),
+            f"/api/intake/v1/applications/{self.case.application}/materials",
+            {},
+        )
+
+    async def ask_for_corrections(self, act: ScriptedCaseAction) -> str:
+        """Ask the applicant to correct the first document of the application."""
+        procedure = self.case.procedure
+        assert procedure.corrections, "the procedure does not allow corrections"
+        path = f"/api/intake/v1/applications/{self.case.application}/correction-requests"
+        payload = {"documents": [self.case.applicant.documents[0][0]], "reasons": "Құжатта қол жоқ."}
+        return await self.case.send_command(DEMO_USERNAME_BY_ROLE[procedure.corrections.role], path, payload)
+
+    async def correct_package(self, act: ScriptedCaseAction) -> str:
+        """Act as the applicant and upload a new scan of the document that must be corrected."""
+        return await self._submit_documents("corrected-documents", self.case.applicant.documents[0][0])
+
+    async def bring(self, act: ScriptedCaseAction) -> str:
+        """Submit the requested documents as the applicant, or record that the applicant did not bring them."""
+        if act.outcome == "missed":
+            return await self.case.send_command(
+                "executor", f"/api/intake/v1/applications/{self.case.application}/missed-documents", {}
+            )
+        steps = self.case.procedure.steps.values()
+        return await self._submit_documents(
+            "brought-documents", *next(s.documents for _, s in steps if s.kind == "bring")
+        )
+
+    async def _submit_documents(self, route: str, *codes: str) -> str:
+        cabinet, documents = await self.case.get_applicant_client(), []
+        for code in codes:
+            file = {"file": ("scan.pdf", make_scan_pdf(f"{code} {route}"), "application/pdf")}
+            upload = await cabinet.command(
+                "/api/intake/v1/documents", data={"number": self.case.applicant.number}, files=file
+            )
+            documents.append({"code": code, "digest": upload["id"]})
+        path = f"/api/intake/v1/applications/{self.case.application}/{route}"
+        return str((await cabinet.command(path, {"documents": documents}))["after"])
+
+    async def withdraw(self, act: ScriptedCaseAction) -> str:
+        """Ask to withdraw the application, as the applicant."""
+        result = await (await self.case.get_applicant_client()).command(
+            f"/api/intake/v1/applications/{self.case.application}/withdrawal", {}
+        )
+        return str(result["after"])

@@ -1,0 +1,126 @@
+"""The scripted actions that end a case: an official's decision, the contract, the payment, the result and its notice."""
+
+from dataclasses import dataclass
+
+from reglament.demo.example_case import (
+    ScriptedCaseAction,
+)
+from reglament.demo.hearing_actions import HearingActions
+from reglament.demo.people import (
+    DEMO_USERNAME_BY_ROLE,
+)
+from reglament.demo.scripted_case import ScriptedCase
+from shared.documents.sample_scan import make_scan_pdf
+from shared.procedure.kinds import SIGNER_ROLE_BY_CONTRACT_PARTY
+
+
+@dataclass
+class ResultActions:
+    case: ScriptedCase
+    hearing: HearingActions
+
+    @property
+    def contract_path(self) -> str:
+        return f"/api/commission/v1/contracts/{self.case.application}"
+
+    @property
+    def _result_path(self) -> str:
+        return f"/api/commission/v1/results/{self.case.application}"
+
+    @property
+    def _delivery_channel(self) -> str:
+        return "cabinet" if self.case.is_filed_online else "paper"
+
+    async def determine(self, act: ScriptedCaseAction) -> str:
+        """Record the official's decision to grant or refuse the application."""
+        path, procedure = (
+            f"/api/commission/v1/determinations/{self.case.application}",
+            self.case.procedure,
+        )
+        if act.outcome == "refused":
+            refusal = {**self.hearing.build_refusal_fields(act), "reasons": "Талаптар орындалмаған."}
+            return await self.case.send_signed_command(
+                self.case.find_username_for_step_kind("determine"), f"{path}/refusal", refusal
+            )
+        payload = (
+            self.case.build_benefit_fields(act) if procedure.gives and not (procedure.body or procedure.people) else {}
+        )
+        return await self.case.send_signed_command(
+            self.case.find_username_for_step_kind("determine"), f"{path}/grant", payload
+        )
+
+    async def sign_contract(self, act: ScriptedCaseAction) -> str:
+        """Sign the contract as the scripted party. An applicant who filed at the counter signs on paper."""
+        contract = await (await self.case.stage.get_client("head")).get(f"{self.contract_path}")
+        payload = {"party": act.party, "digest": contract["digest"]}
+        if act.party != "applicant":
+            handle = DEMO_USERNAME_BY_ROLE[SIGNER_ROLE_BY_CONTRACT_PARTY[act.party or ""]]
+            return await self.case.send_signed_command(handle, f"{self.contract_path}/signatures", payload)
+        if self.case.is_filed_online:
+            return await self.case.sign_as_applicant(f"{self.contract_path}/signatures", payload)
+        file = {"scan": ("contract.pdf", make_scan_pdf(contract["digest"]), "application/pdf")}
+        signed = {"digest": contract["digest"]}
+        return await self.case.send_command("clerk", f"{self.contract_path}/paper-signature", data=signed, files=file)
+
+    async def decline(self, act: ScriptedCaseAction) -> str:
+        """Decline the contract, as the applicant."""
+        result = await (await self.case.get_applicant_client()).command(f"{self.contract_path}/decline", {})
+        return str(result["after"])
+
+    async def close(self, act: ScriptedCaseAction) -> str:
+        """Close the case because the contract was not signed in time."""
+        return await self.case.send_command(
+            "head", f"{self.contract_path}/closure", {"reason": "Мерзімі өтті, шартқа қол қойылмады."}
+        )
+
+    async def pay(self, act: ScriptedCaseAction) -> str:
+        """Record that the benefit was paid to the people on the application's list, or else to the applicant."""
+        if not self.case.procedure.people:
+            await self.case.wait_until_known_to("commission", self.case.after)
+            return await self.case.send_command(
+                "executor", f"/api/commission/v1/entitlements/{self.case.application}/payments", {}
+            )
+        return await self.case.send_command(
+            self.case.find_username_for_step_kind("pay"),
+            f"/api/commission/v1/lists/{self.case.application}/payment",
+            {},
+        )
+
+    async def prepare_result(self, act: ScriptedCaseAction) -> str:
+        """Prepare the result documents, and sign them if the procedure has no separate signing step."""
+        steps = self.case.procedure.steps.values()
+        give = (
+            self.case.send_command
+            if any(step.kind == "sign-result" for _, step in steps)
+            else self.case.send_signed_command
+        )
+        return await give(self.case.find_username_for_step_kind("prepare-result"), self._result_path, {})
+
+    async def sign_result(self, act: ScriptedCaseAction) -> str:
+        """Sign the prepared result documents."""
+        documents = (await (await self.case.stage.get_client("clerk")).get(self._result_path))["papers"]
+        payload = {"papers": {paper["paper"]: paper["digest"] for paper in documents}}
+        return await self.case.send_signed_command(
+            self.case.find_username_for_step_kind("sign-result"), f"{self._result_path}/signature", payload
+        )
+
+    async def register_result(self, act: ScriptedCaseAction) -> str:
+        """Record that the office has registered the documents that the applicant will receive as the case's result."""
+        return await self.case.send_command(
+            self.case.find_username_for_step_kind("register-result"), f"{self._result_path}/registration", {}
+        )
+
+    async def issue(self, act: ScriptedCaseAction) -> str:
+        """Issue the result to the applicant, in the cabinet or on paper."""
+        return await self.case.send_command(
+            self.case.find_username_for_step_kind("issue"),
+            f"{self._result_path}/issue",
+            {"channel": self._delivery_channel},
+        )
+
+    async def notify(self, act: ScriptedCaseAction) -> str:
+        """Send the applicant a signed notice of the decision, in the cabinet or on paper."""
+        path = f"/api/notification/v1/applications/{self.case.application}/notices"
+        return await self.case.send_signed_command(
+            self.case.find_username_for_step_kind("notify"), path, {"channel": self._delivery_channel}
+        )

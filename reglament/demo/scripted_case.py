@@ -1,0 +1,186 @@
+"""The case that an example's script is played on: what is known of it, and how requests about it are sent."""
+
+import asyncio
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+from uuid import uuid4
+
+from reglament.client.client import PATIENCE, Client
+from reglament.demo import signing
+from reglament.demo.environment import DemoEnvironment, FictionalApplicant
+from reglament.demo.example_case import (
+    ExampleCase,
+    Rival,
+    ScriptedCaseAction,
+    parse_local_time,
+)
+from reglament.demo.people import (
+    COMMISSION_MEMBER_USERNAMES,
+    DEMO_PASSWORD,
+    DEMO_USERNAME_BY_ROLE,
+    DEMO_USERS,
+)
+from shared.documents.sample_scan import make_scan_pdf
+from shared.procedure.format import Procedure, ProcedureStep
+
+
+@dataclass
+class ScriptedCase:
+    """The state that the scripted actions share, and the requests that all of them use.
+
+    - `by_certificate`: if true, officials sign with digital certificates. If the application is filed online, everyone
+      signs with certificates regardless of this flag.
+    - `state`: the case after the last action, as the applicant sees it. `after` is that action's consistency token.
+    - `announced_ground`: the ground of the refusal that was announced last.
+    - `predecessors`: the last states of the cases whose decisions were cancelled, oldest first.
+    - `rivals`: the application ids of the rivals that have applied.
+    """
+
+    stage: DemoEnvironment
+    example_case: ExampleCase
+    by_certificate: bool = field(default=False, kw_only=True)
+    is_rival: bool = field(default=False, kw_only=True)
+    applicant: FictionalApplicant = field(init=False)
+    application: str = field(default="", kw_only=True)
+    sitting: str = field(default="", kw_only=True)
+    present: tuple[str, ...] = field(default=COMMISSION_MEMBER_USERNAMES, kw_only=True)
+    state: dict[str, Any] = field(default_factory=dict, init=False)
+    after: str = field(default="", init=False)
+    announced_ground: str | None = field(default=None, init=False)
+    predecessors: list[dict[str, Any]] = field(default_factory=list, init=False)
+    rivals: dict[Rival, str] = field(default_factory=dict, init=False)
+    _cabinet: Client | None = field(default=None, init=False)
+    _last_action_time: str = field(default="", init=False)
+
+    def __post_init__(self) -> None:
+        self.applicant = FictionalApplicant.generate_applicant(uuid4().hex, self.stage.published)
+
+    @property
+    def running_rivals(self) -> dict[Rival, str]:
+        """The rivals that still share the case's steps. They take no part in the case of a successor."""
+        return {} if self.predecessors else self.rivals
+
+    @property
+    def is_filed_online(self) -> bool:
+        return self.example_case.channel == "portal"
+
+    @property
+    def procedure(self) -> Procedure:
+        return self.stage.published.edition.procedure
+
+    @property
+    def has_body_last_word(self) -> bool:
+        return all(step.kind != "determine" for _, step in self.procedure.steps.values())
+
+    async def move_clock(self, at: str) -> None:
+        # The clock keeps running, so setting the same minute again would move it back.
+        if at != self._last_action_time:
+            await self.stage.move_demo_clock(self.parse_local_time(at))
+        self._last_action_time = at
+
+    async def wait_until_known_to(self, service: str, after: str) -> None:
+        """Wait until a service has received the events of the command that returned `after`."""
+        if after:
+            clerk = await self.stage.get_client("clerk")
+            await clerk.get(f"/api/{service}/v1/applications/{self.application}/commands", after=after)
+
+    async def wait_for_automatic_steps(self, after: str) -> dict[str, Any]:
+        """Wait until the system has finished the case's automatic steps, then return the case's state.
+
+        Only then is it safe to move the demo clock.
+        """
+        deadline = asyncio.get_running_loop().time() + PATIENCE
+        while True:
+            state = await self.fetch_case_state(after)
+            is_busy = state["withdrawal"] or any(step["role"] == "system" for step in state["open"])
+            if not is_busy or asyncio.get_running_loop().time() > deadline:
+                return state
+            await asyncio.sleep(0.02)
+
+    async def fetch_case_state(self, after: str) -> dict[str, Any]:
+        """Return the case's state from the applicant's cabinet. A rival has none, so the clerk reads its state."""
+        api = "notification" if self.is_rival else "cabinet"
+        reader = await (self.stage.get_client("clerk") if self.is_rival else self.get_applicant_client())
+        path, params = f"/api/{api}/v1/applications/{self.application}", {"after": after} if after else {}
+        return dict(await reader.get(path, **params))
+
+    async def get_applicant_client(self) -> Client:
+        """Return an API client that is logged in as the applicant.
+
+        It logs in with the one-time code printed on the application's receipt, or with a certificate if the application
+        was filed online.
+        """
+        if self._cabinet is None and self.is_filed_online:
+            self._cabinet = await signing.log_in_with_certificate(self.stage.http, self.applicant.number)
+        if self._cabinet is None:
+            clerk = await self.stage.get_client(self.find_username_for_step_kind("register"))
+            receipt = await clerk.get(f"/api/intake/v1/applications/{self.application}/receipt")
+            opening = {"number": self.applicant.number, "application": receipt["number"], "code": receipt["code"]}
+            claims = "/api/intake/v1/accounts/claims"
+            await Client(self.stage.http).command(claims, {**opening, "password": DEMO_PASSWORD})
+            self._cabinet = await self.stage.operator.log_in(self.applicant.number, DEMO_PASSWORD)
+        return self._cabinet
+
+    def parse_local_time(self, text: str) -> datetime:
+        return parse_local_time(text, self.stage.time_zone)
+
+    def build_backdated_time_field(self, act: ScriptedCaseAction) -> dict[str, str]:
+        """Return `{"at": time}` if the scripted action is recorded later than it really happened, or else an empty
+        dict.
+        """
+        return {"at": self.parse_local_time(act.stated).isoformat()} if act.stated else {}
+
+    async def send_command(self, handle: str, path: str, body: Any = None, **options: Any) -> str:
+        """Send a command as this demo user.
+
+        Return the consistency token (`after`), which lets a later read wait for the command's result.
+        """
+        done = await (await self.stage.get_client(handle)).command(path, body, **options)
+        return str(done["after"])
+
+    async def send_signed_command(self, handle: str, path: str, body: dict[str, Any]) -> str:
+        """Sign and send a command as this demo user, and return the command's consistency token (`after`)."""
+        if self.by_certificate or self.is_filed_online:
+            body = await signing.add_signature(
+                await self.stage.get_client(handle), DEMO_USERS[handle].number, path, body
+            )
+        return await self.send_command(handle, path, body)
+
+    async def sign_as_applicant(self, path: str, body: dict[str, Any]) -> str:
+        cabinet = await self.get_applicant_client()
+        done = await cabinet.command(path, await signing.add_signature(cabinet, self.applicant.number, path, body))
+        return str(done["after"])
+
+    async def send_applicant_request(self, path: str, text: str | None) -> str:
+        """Send a request from the cabinet if the case was filed online, or else as the clerk, with a scan of it."""
+        payload: dict[str, Any] = {"text": text} if text else {}
+        if self.is_filed_online:
+            return str((await (await self.get_applicant_client()).command(path, payload))["after"])
+        return await self.send_command("clerk", path, payload | {"scans": [await self.upload_scan("clerk", path)]})
+
+    async def upload_scan(self, handle: str, subject: str) -> str:
+        """Upload an invented scan for the application, and return its digest."""
+        file = {"file": ("scan.pdf", make_scan_pdf(f"{subject} {uuid4().hex}"), "application/pdf")}
+        path = f"/api/intake/v1/applications/{self.application}/documents"
+        return str((await (await self.stage.get_client(handle)).command(path, files=file))["id"])
+
+    def find_step_for_action(self, act: ScriptedCaseAction) -> ProcedureStep:
+        """Return the procedure step that a scripted action performs."""
+        steps = self.procedure.steps.values()
+        return next(s for _, s in steps if s.kind == act.do and act.step in (None, s.code))
+
+    def build_benefit_fields(self, act: ScriptedCaseAction) -> dict[str, Any]:
+        """Return the request fields for the benefit that a scripted action proposes or grants.
+
+        If the script names no benefit, use the full amount of the procedure's first benefit.
+        """
+        gives = self.procedure.gives
+        benefit = gives and gives.find_benefit(act.what or gives.what[0].code)
+        max_count = str(benefit.max_amount) if benefit and benefit.up_to else None
+        return {"what": benefit.code if benefit else act.what, "count": act.count or max_count}
+
+    def find_username_for_step_kind(self, kind: str) -> str:
+        """Return the username of the demo user whose role performs procedure steps of this kind."""
+        steps = self.procedure.steps.values()
+        return next(DEMO_USERNAME_BY_ROLE[step.role] for _, step in steps if step.kind == kind and not step.automatic)
