@@ -71,6 +71,7 @@ def build_case_report(state: dict[str, Any], published: PublishedEdition, second
         "ranking": script.get("ranking"),
         "payments": _list_payments(chain),
         "pay_by": state["given"] and state["given"]["pay_by"] and state["given"]["pay_by"]["due"],
+        "reserved": script.get("reserved"),
         "refusals": script.get("refusals", []),
         "cabinet": {"status": state["status"]["code"], "timeline": state["timeline"]},
         "seconds": round(seconds, 2),
@@ -144,6 +145,8 @@ def _compare_details(result: dict[str, Any], expect: ExpectedCaseResult, zone: s
         pairs.append(("pay_by", (result["pay_by"] or "")[:16] or None, _format_minute(expect.pay_by, zone)))
     if expect.payments is not None:
         pairs.append(("payments", result["payments"], [f"{amount:.2f}" for amount in expect.payments]))
+    if expect.reserved is not None:
+        pairs.append(("reserved", result["reserved"], f"{expect.reserved:.2f}"))
     if expect.ranking is not None:
         rows = result["ranking"]["rows"] if result["ranking"] else ()
         places = [(row["name"], f"{Decimal(row['points']):.2f}", row["outcome"]) for row in rows]

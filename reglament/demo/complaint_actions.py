@@ -1,10 +1,8 @@
 """The scripted actions of a complaint: filing it, and deciding it."""
 
-import asyncio
 from dataclasses import dataclass
 from typing import Any
 
-from reglament.client.client import PATIENCE
 from reglament.demo.example_case import ScriptedCaseAction
 from reglament.demo.scripted_case import ScriptedCase
 
@@ -60,11 +58,7 @@ class ComplaintActions:
         If a contract was waiting, the successor comes a moment later.
         """
         case = self.case
-        ended = await case.fetch_case_state(after)
-        async with asyncio.timeout(PATIENCE):
-            while not (ended.get("succession") or {}).get("cancelled"):
-                await asyncio.sleep(0.05)
-                ended = await case.fetch_case_state(after)
+        ended = await case.wait_for_state(after, lambda state: bool((state.get("succession") or {}).get("cancelled")))
         case.predecessors.append(ended)
         case.application = ended["succession"]["cancelled"]["successor"]["id"]
         case.sitting, case.announced_ground = "", None

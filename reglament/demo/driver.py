@@ -4,14 +4,14 @@ For each action in the script: move the simulated clock, send the requests as th
 result.
 """
 
-import asyncio
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from decimal import Decimal
 from itertools import cycle
 from typing import Any
 
-from reglament.client.client import PATIENCE, Answered
+from reglament.client.client import Answered
 from reglament.demo.competition_actions import CompetitionActions
 from reglament.demo.complaint_actions import ComplaintActions
 from reglament.demo.example_case import ScriptedCaseAction
@@ -30,6 +30,7 @@ STEP_KINDS_SHARED_WITH_RIVALS = (
 )  # fmt: skip
 """Whenever the script does one of these steps, the rivals do it too. The sitting is common to all anyway."""
 
+ActionMethod = Callable[[ScriptedCaseAction], Awaitable[str]]
 CaseStateCallback = Callable[[dict[str, Any]], None]
 
 
@@ -64,11 +65,25 @@ class ExampleCaseDriver(ScriptedCase):
         case, as the applicant sees it.
         """
         state: dict[str, Any] = {}
+        reserved_before = await self._fetch_reserved_budget()
         async with apply_policies(self.stage.operator, self.stage.provider_code, self.example_case.policies):
             for act in self.example_case.acts:
                 state = await self.perform_action(act)
                 self.seen(state)
+        if reserved_before is not None and (reserved := await self._fetch_reserved_budget()) is not None:
+            return state | {"script": state.get("script", {}) | {"reserved": f"{reserved - reserved_before:.2f}"}}
         return state
+
+    async def _fetch_reserved_budget(self) -> Decimal | None:
+        """Return what the budget of the script's first year has reserved, if the script expects something of it.
+
+        Other cases share that budget, so only a difference can be compared.
+        """
+        gives = self.procedure.gives
+        if self.example_case.expect.reserved is None or not (gives and gives.budget):
+            return None
+        year, head = self.parse_local_time(self.example_case.acts[0].at).year, await self.stage.get_client("head")
+        return Decimal((await head.get(f"/api/commission/v1/budgets/{self.stage.provider_code}/{year}"))["reserved"])
 
     async def perform_action(self, act: ScriptedCaseAction) -> dict[str, Any]:
         """Move the simulated clock to the time of one scripted action, perform it, and return the case's state as the
@@ -103,14 +118,11 @@ class ExampleCaseDriver(ScriptedCase):
 
     async def overdue(self, act: ScriptedCaseAction) -> str:
         """Wait until the periodic deadline check has escalated every overdue open step of the case."""
-        deadline, now = asyncio.get_running_loop().time() + PATIENCE, self.parse_local_time(act.at)
-        while not are_overdue_steps_escalated(await self.fetch_case_state(""), now):
-            if asyncio.get_running_loop().time() > deadline:
-                break
-            await asyncio.sleep(0.05)
+        now = self.parse_local_time(act.at)
+        await self.wait_for_state("", lambda state: are_overdue_steps_escalated(state, now))
         return ""
 
-    def get_action_method(self, kind: str) -> Callable[[ScriptedCaseAction], Awaitable[str]]:
+    def get_action_method(self, kind: str) -> ActionMethod:
         """Return the method that performs scripted actions of this kind. It has the same name as the kind."""
         groups = (
             self.intake,
@@ -122,9 +134,7 @@ class ExampleCaseDriver(ScriptedCase):
             self.competition,
         )
         name = kind.replace("-", "_")
-        method: Callable[[ScriptedCaseAction], Awaitable[str]] = getattr(
-            next((g for g in groups if hasattr(g, name)), self), name
-        )
+        method: ActionMethod = getattr(next((g for g in groups if hasattr(g, name)), self), name)
         return method
 
     async def _file_rivals_before(self, act: ScriptedCaseAction) -> None:

@@ -160,7 +160,8 @@ class ExpectedCaseResult(RegulationModel):
 
     `escalations` lists the expected escalations of overdue actions, in order. It is omitted if the script does not wait
     for any. `payments` are the sums that the script's `pay` actions sent. `ranking` starts with the first place, and
-    `left` is the call's money after it. What is omitted is not compared.
+    `left` is the call's money after it. `reserved` is how much of the first year's budget the script has used. What is
+    omitted is not compared.
     """
 
     outcome: str
@@ -172,6 +173,7 @@ class ExpectedCaseResult(RegulationModel):
     left: Tenge | None = None
     pay_by: LocalTime | None = None
     payments: tuple[Tenge, ...] | None = None
+    reserved: Tenge | None = None
 
 
 class ExampleCase(RegulationModel):

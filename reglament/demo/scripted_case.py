@@ -1,6 +1,7 @@
 """The case that an example's script is played on: what is known of it, and how requests about it are sent."""
 
 import asyncio
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
@@ -90,11 +91,16 @@ class ScriptedCase:
 
         Only then is it safe to move the demo clock.
         """
+        return await self.wait_for_state(
+            after, lambda state: not state["withdrawal"] and all(step["role"] != "system" for step in state["open"])
+        )
+
+    async def wait_for_state(self, after: str, is_reached: Callable[[dict[str, Any]], bool]) -> dict[str, Any]:
+        """Return the case's state as soon as it meets the condition, or as it is after `PATIENCE` seconds."""
         deadline = asyncio.get_running_loop().time() + PATIENCE
         while True:
             state = await self.fetch_case_state(after)
-            is_busy = state["withdrawal"] or any(step["role"] == "system" for step in state["open"])
-            if not is_busy or asyncio.get_running_loop().time() > deadline:
+            if is_reached(state) or asyncio.get_running_loop().time() > deadline:
                 return state
             await asyncio.sleep(0.02)
 

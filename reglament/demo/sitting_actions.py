@@ -78,7 +78,7 @@ class SittingActions:
     async def sign_protocol(self, act: ScriptedCaseAction) -> str:
         """Sign the sitting's protocol as each signer, or record that the signer was absent."""
         await self.hearing.answer_objections_to_vote()
-        protocol, after = await self._fetch_protocol(), ""
+        protocol, after = await self.fetch_protocol(), ""
         for signer in protocol["signers"]:
             after = await self.sign_or_record_absence(signer["member"], protocol["digest"])
         return after
@@ -97,12 +97,12 @@ class SittingActions:
     async def approve_protocol(self, act: ScriptedCaseAction) -> str:
         """Approve the sitting's protocol, as the chair."""
         await self.hearing.answer_objections_to_vote()
-        payload = {"digest": (await self._fetch_protocol())["digest"]}
+        payload = {"digest": (await self.fetch_protocol())["digest"]}
         return await self.case.send_signed_command(
             "chair",
             f"{self.path}/protocol/approval",
             {**payload, **self.case.build_backdated_time_field(act)},
         )
 
-    async def _fetch_protocol(self) -> dict[str, Any]:
+    async def fetch_protocol(self) -> dict[str, Any]:
         return dict(await (await self.case.stage.get_client("secretary")).get(f"{self.path}/protocol"))

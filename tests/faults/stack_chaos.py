@@ -55,7 +55,7 @@ class StackChaosRun:
         """
         with (
             patch("reglament.client.client.PATIENCE", TEST_TIMEOUT_SECONDS),
-            patch("reglament.demo.driver.PATIENCE", TEST_TIMEOUT_SECONDS),
+            patch("reglament.demo.scripted_case.PATIENCE", TEST_TIMEOUT_SECONDS),
         ):
             await self._run(kills, operations)
         await self.stack.wait_until_ready()

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 import httpx
 
 from reglament.client.client import Answered, Client
-from reglament.demo.driver import ExampleCaseDriver
+from reglament.demo.driver import ActionMethod, ExampleCaseDriver
 from reglament.demo.environment import DemoEnvironment
 from reglament.demo.example_case import ScriptedCaseAction
 from tests.faults.journal import ClockChangeUnanswered
@@ -57,7 +57,7 @@ class RealTimeDriver(ExampleCaseDriver):
         for act in self.example_case.acts:
             now = self._format_local_time(await self.stage.now())
             state = await self.wait_for_automatic_steps(
-                await self._perform_in_real_time(act.model_copy(update={"at": now, "receipt": None}))
+                await self.get_action_method(act.do)(act.model_copy(update={"at": now, "receipt": None}))
             )
         return state
 
@@ -70,15 +70,18 @@ class RealTimeDriver(ExampleCaseDriver):
                     raise
             await asyncio.sleep(0.1)  # its registration has not arrived yet
 
-    async def _perform_in_real_time(self, act: ScriptedCaseAction) -> str:
-        if act.do == "convene":
-            async with self.stage.clock_lock:
-                self.starts_at = await self.stage.now() + SITTING_LEAD_TIME
-                sitting = self._format_local_time(self.starts_at)
-                return await self.sittings.convene(act.model_copy(update={"sitting": sitting}))
-        if act.do == "sit":
-            await self.stage.move_demo_clock(self.starts_at)
-        return await self.get_action_method(act.do)(act)
+    def get_action_method(self, kind: str) -> ActionMethod:
+        return {"convene": self.convene, "sit": self.sit}.get(kind) or super().get_action_method(kind)
+
+    async def convene(self, act: ScriptedCaseAction) -> str:
+        async with self.stage.clock_lock:
+            self.starts_at = await self.stage.now() + SITTING_LEAD_TIME
+            sitting = self._format_local_time(self.starts_at)
+            return await self.sittings.convene(act.model_copy(update={"sitting": sitting}))
+
+    async def sit(self, act: ScriptedCaseAction) -> str:
+        await self.stage.move_demo_clock(self.starts_at)
+        return await self.sittings.sit(act)
 
     def _format_local_time(self, at: datetime) -> str:
         return at.astimezone(ZoneInfo(self.stage.time_zone)).replace(tzinfo=None).isoformat()

@@ -28,7 +28,7 @@ async def test_random_kills_lose_no_command_and_every_case_ends_as_expected(
     mode: str, seconds: float, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("reglament.client.client.PATIENCE", TEST_TIMEOUT_SECONDS)
-    monkeypatch.setattr("reglament.demo.driver.PATIENCE", TEST_TIMEOUT_SECONDS)
+    monkeypatch.setattr("reglament.demo.scripted_case.PATIENCE", TEST_TIMEOUT_SECONDS)
     seed, started_at = int(os.environ.get("FAULTS_SEED") or time.time()), time.monotonic()
     print(f"FAULTS_SEED={seed}")
     with SystemProcess(tmp_path / "home", mode) as system, Journal(tmp_path / "journal") as journal:

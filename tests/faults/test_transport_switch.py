@@ -65,9 +65,9 @@ async def play_acts(story: RealTimeDriver, *acts: str) -> None:
 
 async def sign(story: RealTimeDriver, signers: slice) -> None:
     """Make this slice of the protocol's four signers respond."""
-    protocol = await story._fetch_commission_sitting_minutes()
+    protocol = await story.sittings.fetch_protocol()
     for signer in protocol["signers"][signers]:
-        await story.sign_or_record_absence(signer["member"], protocol["digest"])
+        await story.sittings.sign_or_record_absence(signer["member"], protocol["digest"])
 
 
 async def admit(http: httpx.AsyncClient, story: RealTimeDriver, key: str) -> dict[str, Any]:
@@ -102,7 +102,7 @@ class TestSwitchMidCase:
                 await sign(signed, slice(1))
                 await play_acts(unlucky, "register")
                 failing_subjects.add(unlucky.application)
-                await unlucky.check(next(a for a in example_case.acts if a.do == "check"))
+                await unlucky.intake.check(next(a for a in example_case.acts if a.do == "check"))
                 await eventually(lambda: is_parked(operator, unlucky))
                 await play_acts(fresh, "register")
                 admitted = await admit(http, fresh, key)

@@ -55,7 +55,7 @@ async def test_successor_of_too_small_a_grant_pays_the_difference(installation: 
     await chain.cancel_on_complaint("2026-05-13 11:00")
     acts = build_hardship_acts("2026-05-14", "living-alone", "100")
     await chain.play(*acts[:-3])
-    proposal = f"{chain.driver._agenda_item_path}/proposal"
+    proposal = f"{chain.driver.sittings.item_path}/proposal"
     assert await chain.send_refused("secretary", proposal, what="living-alone", count="50") == "less-than-before"
     await chain.play(*acts[-3:])
     refusal = {"ground": "unreliable-data", "reasons": "-"}

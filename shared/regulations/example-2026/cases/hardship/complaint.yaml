@@ -40,6 +40,8 @@ expect:
   complaint: {complain_by: 2026-06-12, late: false, pass_on_by: "2026-05-08 18:30", answer_by: "2026-05-13 18:30"}
   # 1 MCI of 4,325 tenge for each of March, April and May
   payments: [12975]
+  # 10 × 4,325, from March to December
+  reserved: 43250
   actions:
     # 8 from Monday 2 March: 3-6 (4); Monday 9 is a day off; 10-13 (8)
     - {code: decision, started_at: "2026-03-02 10:00", due_at: "2026-03-13 18:30", completed_at: "2026-03-11 09:00"}

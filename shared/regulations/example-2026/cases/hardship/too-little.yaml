@@ -34,3 +34,5 @@ expect:
   outcome: assistance
   # 60 × 4,325, and then 100 × 4,325 less what was paid
   payments: [259500, 173000]
+  # The budget holds 100 × 4,325 and not both grants, so 567,500 would be left of 1,000,000
+  reserved: 432500
