@@ -17,7 +17,7 @@ def list_diagram_kinds(edition: RegulationEdition) -> tuple[DiagramKind, ...]:
 
 def build_diagram(edition: RegulationEdition, kind: DiagramKind, language: Language) -> Diagram:
     """Build one of the diagrams that `list_diagram_kinds` returns."""
-    procedure, act = edition.procedure, edition.act
+    procedure, act, names = edition.procedure, edition.act, get_display_names(edition)
     if kind == "directory":
         builder = DirectoryBuilder(edition, language)
         (lanes, nodes, edges), total = builder.build_graph(), builder.describe_total()
@@ -28,7 +28,8 @@ def build_diagram(edition: RegulationEdition, kind: DiagramKind, language: Langu
         kind=kind,
         language=language,
         title=translate(f"title-{kind}", language),
-        service=get_display_names(edition).short.text_by_language[language],
+        service=names.short.text_by_language[language],
+        official_name=names.service.text_by_language[language],
         act=translate("act", language, title=act.title, number=act.number, day=act.adopted),
         total=total,
         lanes=tuple(lanes),

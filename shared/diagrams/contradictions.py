@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from shared.diagrams.model import Contradiction, DiagramKind, Node, translate
-from shared.procedure.format import LegalTextContradiction, Procedure
+from shared.procedure.contradictions import LegalTextContradiction, LegalTextInterpretation
+from shared.procedure.format import Procedure
 from shared.texts.languages import Language
 from shared.texts.paragraphs import format_paragraph_reference
 
@@ -60,7 +61,13 @@ def _list_names(procedure: Procedure, node: Node) -> set[str | None]:
 
 
 def _describe(contradiction: LegalTextContradiction, language: Language) -> str:
-    reading = next(r for r in contradiction.readings if r.value == contradiction.in_use)
-    source = format_paragraph_reference(reading.paragraph, language) if reading.paragraph else None
-    about, says = (name.text_by_language[language].rstrip(".") for name in (contradiction.about, reading.says))
-    return translate("contradiction", language, about=about, says=says, source=source or translate("assumed", language))
+    in_use = [_quote(r, language) for r in contradiction.readings if r.value == contradiction.in_use]
+    others = [_quote(r, language) for r in contradiction.readings if r.value != contradiction.in_use]
+    about = contradiction.about.text_by_language[language].rstrip(".")
+    return translate("contradiction", language, about=about, in_use="; ".join(in_use), others="; ".join(others))
+
+
+def _quote(reading: LegalTextInterpretation, language: Language) -> str:
+    paragraph = reading.paragraph
+    source = format_paragraph_reference(paragraph, language) if paragraph else translate("assumed", language)
+    return translate("reading", language, says=reading.says.text_by_language[language].rstrip("."), source=source)

@@ -46,8 +46,7 @@ class DirectoryBuilder:
     def describe_total(self) -> str:
         if (total := self.edition.procedure.total) is None:
             return ""
-        term = format_time_limit_in_language(total.term, self.language)
-        limit = self._add_start_point(term, total.runs_from)
+        limit = self._add_start_point(format_time_limit_in_language(total.term, self.language), total.runs_from)
         return self._say("total", limit=limit, source=self._cite(total.paragraph))
 
     def _say(self, key: str, **params: object) -> str:
@@ -79,7 +78,7 @@ class DirectoryBuilder:
         if is_first:
             title = f"{number}. {format_value_in_language(action.title, self.language)}"
             continues = any(not part.automatic for part in parts[1:])
-            details = [self._say("begins-with", step=self._name_step(step))] if continues else []
+            details = [self._say("begins-with", step=self._name_step(step).lower())] if continues else []
         else:
             title, details = self._name_step(step), [self._say("part-of-action", number=number)]
         if any(later.automatic for later in group[1:]):

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from shared.diagrams.model import BOX_KINDS, END_KINDS, START_KINDS, Diagram, Node
+from shared.diagrams.model import BOX_KINDS, END_KINDS, Diagram, Node
 from shared.diagrams.order import find_main_line
 
 NARROW_TEXT_COLUMN = 2
@@ -34,25 +34,37 @@ def place_in_one_column(diagram: Diagram) -> dict[str, Cell]:
 
 
 def place_in_lanes(diagram: Diagram) -> dict[str, Cell]:
-    """Put each node into its lane's column, as high as it can go: beside the node before it if the way is free."""
+    """Put each node into its lane's column, as high as it can go with a free way from the node before it."""
     columns = {lane.code: column for column, lane in enumerate(diagram.lanes)}
     free_rows = [0] * len(columns)
     cells: dict[str, Cell] = {}
-    kinds = {node.code: node.kind for node in diagram.nodes}
     for node in diagram.nodes:
-        sources = [edge.source for edge in diagram.edges if edge.target == node.code and edge.source in cells]
-        before = max((cells[code] for code in sources), key=lambda cell: cell.row, default=Cell(-1, 0, 0, ()))
-        column = columns[node.lane] if node.lane else _choose_end_column(diagram, node, before, free_rows)
-        way = range(before.column + 1, column + 1) if column > before.column else range(column, before.column)
-        is_level = bool(way) and all(free_rows[passed] <= before.row for passed in way)
-        if is_level and sources and kinds[sources[0]] not in START_KINDS:
-            row, taken = before.row, way
-        else:
-            row, taken = max(before.row + 1, free_rows[column]), range(column, column + 1)
-        for passed in taken:
-            free_rows[passed] = row + 1
+        sources = [cells[edge.source] for edge in diagram.edges if edge.target == node.code and edge.source in cells]
+        before = max(sources, key=lambda cell: cell.row, default=None)
+        column = columns[node.lane] if node.lane else _choose_end_column(diagram, node, sources[0], free_rows)
+        row = free_rows[column]
+        if before:
+            way = range(before.column + 1, column + 1) if column > before.column else range(column, before.column)
+            row = max(row, before.row, *(free_rows[passed] for passed in way))
+            if row == before.row and _must_be_entered_from_above(diagram, node, column - before.column):
+                row += 1
+            for passed in (*way, before.column):
+                free_rows[passed] = max(free_rows[passed], row, before.row + 1)
+        free_rows[column] = row + 1
         cells[node.code] = Cell(row, column, column, (column,))
     return cells
+
+
+def _must_be_entered_from_above(diagram: Diagram, node: Node, direction: int) -> bool:
+    """Return whether the node branches and needs the side from which the flow comes for a branch that leads back."""
+    lanes = [lane.code for lane in diagram.lanes]
+    targets = {edge.target for edge in diagram.edges if edge.source == node.code}
+    turns = {
+        lanes.index(n.lane) - lanes.index(node.lane)
+        for n in diagram.nodes
+        if n.code in targets and n.lane and node.lane
+    }
+    return len(turns) > 1 and any(turn * direction < 0 for turn in turns)
 
 
 def _choose_end_column(diagram: Diagram, end: Node, before: Cell, free_rows: list[int]) -> int:

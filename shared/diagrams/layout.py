@@ -3,9 +3,10 @@
 The wide layout has a column per lane. The narrow one fits a phone: it has one box per row, and each names its lane.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
-from math import ceil
+from itertools import pairwise
+from math import ceil, sqrt
 
 from shared.diagrams.content import (
     Paragraph,
@@ -20,18 +21,23 @@ from shared.diagrams.grid import Cell, place_in_lanes, place_in_one_column
 from shared.diagrams.marks import Mark, Marks, select_mark
 from shared.diagrams.model import BOX_KINDS, QUESTION_KINDS, START_KINDS, Diagram, Edge, Lane, Node, translate
 from shared.diagrams.routing import GridPoint, Router, route_edges
+from shared.diagrams.stacking import Block, stack_blocks
 from shared.diagrams.text import STRONG, measure_text
 
 Point = tuple[float, float]
+Corners = dict[Edge, list[GridPoint]]
 NARROW_WIDTH_PX = 300
 NARROW_LINE_COLUMN_PX = 44
-WIDE_TARGET_WIDTH_PX = 800
-MIN_COLUMN_PX, MAX_COLUMN_PX = 124, 220
+WIDE_WIDTH_PX = 880
+MIN_COLUMN_PX, MAX_COLUMN_PX = 108, 240
+SQUARE_BOX_LINE_PX = 22
+"""The height that a line takes with its share of padding and ragged ends. It estimates how wide a square box is."""
 PADDING_PX = 7
 QUESTION_TIP_PX = 10
 """How far the pointed sides of a question stand out."""
 SYMBOL_PX = 28
-COLUMN_GAP_PX, ROW_GAP_PX, TRACK_GAP_PX, ANSWER_GAP_PX = 20, 22, 10, 40
+LANE_MARGIN_PX = 9
+COLUMN_GAP_PX, ROW_GAP_PX, TRACK_GAP_PX, ANSWER_GAP_PX = 24, 22, 10, 42
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,57 +92,55 @@ class Layout:
 
 
 @dataclass(frozen=True)
-class Axis:
-    """Turns the columns or the rows of the grid into pixels. Gap `i` lies before column or row `i`."""
+class Columns:
+    """The widths of the grid's columns, and of the gaps. Gap `i` lies before column `i`."""
 
     gaps: Sequence[float]
-    sizes: Sequence[float]
-    middles: Sequence[float]
+    widths: Sequence[float]
     used_lines: Collection[int]
     tracks: int
-    origin: float = 0
 
     @property
-    def length(self) -> float:
-        return self.origin + sum(self.gaps) + sum(self.sizes)
+    def total_width(self) -> float:
+        return sum(self.gaps) + sum(self.widths)
 
-    def get_start(self, index: int) -> float:
-        return self.origin + sum(self.gaps[: index + 1]) + sum(self.sizes[:index])
+    def get_left(self, column: int) -> float:
+        return sum(self.gaps[: column + 1]) + sum(self.widths[:column])
 
     def locate_line(self, line: int) -> float:
-        """Return a grid line's position. The tracks in use share their gap evenly."""
-        index, track = divmod(line, self.tracks + 1)
+        """Return the x of a vertical grid line. The tracks in use lie around the middle of their gap."""
+        column, track = divmod(line, self.tracks + 1)
         if track == self.tracks:
-            return self.get_start(index) + self.middles[index]
+            return self.get_left(column) + self.widths[column] / 2
         used = [other for other in range(line - track, line - track + self.tracks) if other in self.used_lines]
-        return self.get_start(index) - self.gaps[index] / 2 + (used.index(line) - (len(used) - 1) / 2) * TRACK_GAP_PX
+        return self.get_left(column) - self.gaps[column] / 2 + (used.index(line) - (len(used) - 1) / 2) * TRACK_GAP_PX
 
 
-def lay_out_diagram(diagram: Diagram, marks: Marks | None = None, *, narrow: bool = False) -> Layout:
+def lay_out_diagram(diagram: Diagram, marks: Marks | None = None, width: int = WIDE_WIDTH_PX) -> Layout:
+    """Lay a diagram out in lanes, or in one column if `width` is NARROW_WIDTH_PX. Many lanes may exceed the width."""
+    narrow = width <= NARROW_WIDTH_PX
     cells = place_in_one_column(diagram) if narrow else place_in_lanes(diagram)
     router = route_edges(cells, diagram.edges)
     corners = {edge: _list_corners(route) for edge, route in router.routes.items()}
     mark = {node.code: select_mark(node, marks) for node in diagram.nodes}
     texts = {n.code: list(list_paragraphs(diagram, n, mark[n.code], names_lane=narrow)) for n in diagram.nodes}
-    columns = _size_narrow_columns(router, corners) if narrow else _size_lanes(diagram, texts, router, corners)
-    lanes = [] if narrow else _title_lanes(diagram, columns)
+    columns = _size_narrow_columns(router, corners) if narrow else _size_lanes(diagram, texts, router, corners, width)
+    lanes = [] if narrow else _title_lanes(diagram, columns, corners)
     header = max((measure_height(lane.lines) + 2 * PADDING_PX for lane in lanes), default=0)
     level = [_shape_node(n, mark[n.code], texts[n.code], cells[n.code], columns) for n in diagram.nodes]
-    rows = _size_rows(level, router, corners, header)
-    nodes = {n.node.code: _move_down(n, rows.locate_line(router.get_line(cells[n.node.code].row))) for n in level}
+    ys, height = stack_blocks(_list_blocks(level, router, corners), header)
+    nodes = {placed.node.code: _move_down(placed, ys[router.locate_node(placed.node.code)]) for placed in level}
     edges = [
-        _place_edge(diagram, edge, [(columns.locate_line(x), rows.locate_line(y)) for x, y in corners[edge]], nodes)
+        _place_edge(diagram, edge, [(columns.locate_line(x), ys[x, y]) for x, y in corners[edge]], nodes)
         for edge in diagram.edges
     ]
     lanes = [
         PlacedLane(
-            lane.lane,
-            replace(lane.bounds, height=rows.length),
-            move_lines(lane.lines, 0, (header - measure_height(lane.lines)) / 2),
+            p.lane, replace(p.bounds, height=height), move_lines(p.lines, 0, (header - measure_height(p.lines)) / 2)
         )
-        for lane in lanes
+        for p in lanes
     ]
-    return Layout(columns.length, rows.length, header, tuple(lanes), tuple(nodes.values()), tuple(edges))
+    return Layout(columns.total_width, height, header, tuple(lanes), tuple(nodes.values()), tuple(edges))
 
 
 def _list_corners(route: Sequence[GridPoint]) -> list[GridPoint]:
@@ -144,59 +148,71 @@ def _list_corners(route: Sequence[GridPoint]) -> list[GridPoint]:
     return [route[0], *bends, route[-1]]
 
 
-def _size_gaps(
-    router: Router, corners: dict[Edge, list[GridPoint]], axis: int, gaps: list[float]
-) -> tuple[list[float], set[int]]:
-    """Widen the gaps of one axis (0 for x, 1 for y) for the tracks in use and for answers. Also return the used lines."""
-    used = {point[axis] for points in corners.values() for point in points}
+def _widen_gaps(router: Router, corners: Corners, gaps: list[float]) -> tuple[list[float], set[int]]:
+    """Make room between the columns for the tracks in use and for answers. Also return the vertical lines in use."""
+    used = {x for points in corners.values() for x, _ in points}
     step = router.tracks + 1
     tracks = [sum(line in used for line in range(i * step, i * step + router.tracks)) for i in range(len(gaps))]
-    gaps = [max(gap, 3 * TRACK_GAP_PX - 2) if count else gap for gap, count in zip(gaps, tracks, strict=True)]
-    for edge, (start, bend, *_) in corners.items():
-        if edge.answer and start[axis] != bend[axis]:
-            index = start[axis] // step + (bend[axis] > start[axis])
-            room = ANSWER_GAP_PX - (TRACK_GAP_PX if axis else 0)
-            gaps[index] = max(gaps[index], 2 * room - TRACK_GAP_PX if tracks[index] else room)
+    gaps = [max(gap, 3 * TRACK_GAP_PX + 2) if count else gap for gap, count in zip(gaps, tracks, strict=True)]
+    for edge, ((start, _), (bend, _), *_) in corners.items():
+        if edge.answer and start != bend:
+            index = start // step + (bend > start)
+            gaps[index] = max(gaps[index], 2 * ANSWER_GAP_PX - TRACK_GAP_PX if tracks[index] else ANSWER_GAP_PX)
     return [gap + max(count - 1, 0) * TRACK_GAP_PX for gap, count in zip(gaps, tracks, strict=True)], used
 
 
-def _size_narrow_columns(router: Router, corners: dict[Edge, list[GridPoint]]) -> Axis:
-    gaps, used = _size_gaps(router, corners, 0, [2, 0, 0, 2])
+def _size_narrow_columns(router: Router, corners: Corners) -> Columns:
+    gaps, used = _widen_gaps(router, corners, [2, 0, 0, 2])
     rest = max(NARROW_WIDTH_PX - sum(gaps) - 2 * NARROW_LINE_COLUMN_PX, MIN_COLUMN_PX - NARROW_LINE_COLUMN_PX)
-    sizes = [NARROW_LINE_COLUMN_PX, NARROW_LINE_COLUMN_PX, rest]
-    return Axis(gaps, sizes, [size / 2 for size in sizes], used, router.tracks)
+    return Columns(gaps, [NARROW_LINE_COLUMN_PX, NARROW_LINE_COLUMN_PX, rest], used, router.tracks)
 
 
 def _size_lanes(
-    diagram: Diagram, texts: dict[str, list[Paragraph]], router: Router, corners: dict[Edge, list[GridPoint]]
-) -> Axis:
-    """Share the page's width among the lanes, and widen a lane whose longest word needs it."""
+    diagram: Diagram, texts: dict[str, list[Paragraph]], router: Router, corners: Corners, width: int
+) -> Columns:
+    """Make each lane wide enough for its longest word and fullest box, and share the rest among those with most text."""
     count = len(diagram.lanes)
-    gaps, used = _size_gaps(router, corners, 0, [COLUMN_GAP_PX / 2, *[COLUMN_GAP_PX] * (count - 1), COLUMN_GAP_PX / 2])
-    share = max((WIDE_TARGET_WIDTH_PX - sum(gaps)) / count, MIN_COLUMN_PX)
-    needs = [max(share, measure_least_width([Paragraph(lane.title, STRONG)])) for lane in diagram.lanes]
+    gaps, used = _widen_gaps(router, corners, [LANE_MARGIN_PX, *[COLUMN_GAP_PX] * (count - 1), LANE_MARGIN_PX])
+    needs = [max(MIN_COLUMN_PX, measure_least_width([Paragraph(lane.title, STRONG)])) for lane in diagram.lanes]
+    lengths = [1.0] * count
     for node in diagram.nodes:
         column = router.cells[node.code].column
         needs[column] = max(needs[column], measure_least_width(texts[node.code]) + 2 * _get_padding(node))
-    sizes = [min(2 * ceil(need / 2), MAX_COLUMN_PX) for need in needs]
-    return Axis(gaps, sizes, [size / 2 for size in sizes], used, router.tracks)
+        lengths[column] = max(lengths[column], sum(measure_text(p.text, p.style) for p in texts[node.code]))
+    squares = [sqrt(length * SQUARE_BOX_LINE_PX) for length in lengths]
+    sizes = [min(2 * ceil(max(pair) / 2), MAX_COLUMN_PX) for pair in zip(needs, squares, strict=True)]
+    while sum(sizes) + sum(gaps) < width and min(sizes) < MAX_COLUMN_PX:
+        growing = [column for column in range(count) if sizes[column] < MAX_COLUMN_PX]
+        sizes[max(growing, key=lambda column: lengths[column] / sizes[column] ** 3)] += 2
+    return Columns(gaps, sizes, used, router.tracks)
 
 
-def _size_rows(nodes: Sequence[PlacedNode], router: Router, corners: dict[Edge, list[GridPoint]], top: float) -> Axis:
-    count = max(cell.row for cell in router.cells.values()) + 1
-    above, below = [0.0] * count, [0.0] * count
+def _list_blocks(nodes: Sequence[PlacedNode], router: Router, corners: Corners) -> Iterator[Block]:
+    """Yield the room that the nodes and the horizontal pieces of the edges take."""
+    answers_below = {edge.source for edge, (start, bend, *_) in corners.items() if edge.answer and start[0] == bend[0]}
     for placed in nodes:
-        row = router.cells[placed.node.code].row
-        above[row] = max(above[row], -placed.bounds.y, *(-line.y for line in placed.lines))
-        below[row] = max(below[row], placed.bounds.bottom, *(line.bottom for line in placed.lines))
-    gaps, used = _size_gaps(router, corners, 1, [TRACK_GAP_PX, *[ROW_GAP_PX] * (count - 1), TRACK_GAP_PX])
-    sizes = [a + b for a, b in zip(above, below, strict=True)]
-    return Axis(gaps, sizes, above, used, router.tracks, top)
+        code = placed.node.code
+        (left, y), right = router.locate_node(code), router.get_line(router.cells[code].last_column)
+        above = -min([placed.bounds.y, *(line.y for line in placed.lines)])
+        below = max([placed.bounds.bottom, *(line.bottom for line in placed.lines)])
+        room_for_answer = TRACK_GAP_PX if code in answers_below else 0
+        yield Block(y, left, right, above + ROW_GAP_PX / 2, below + ROW_GAP_PX / 2 + room_for_answer)
+    for edge, points in corners.items():
+        for number, ((x1, y1), (x2, y2)) in enumerate(pairwise(points)):
+            if y1 == y2:
+                above = ROW_GAP_PX if edge.answer and not number else PADDING_PX
+                yield Block(y1, min(x1, x2), max(x1, x2), above, PADDING_PX)
 
 
-def _title_lanes(diagram: Diagram, columns: Axis) -> list[PlacedLane]:
-    """Return the lanes without their height. A border lies near the next lane's boxes, off the tracks of its gap."""
-    borders = [0, *(columns.get_start(i) - COLUMN_GAP_PX / 2 + 2 for i in range(1, len(diagram.lanes))), columns.length]
+def _title_lanes(diagram: Diagram, columns: Columns, corners: Corners) -> list[PlacedLane]:
+    """Return the lanes without their height. A border lies at one side of its gap, off the tracks and the answers."""
+    answers_left = {a[0] // (columns.tracks + 1) for edge, (a, b, *_) in corners.items() if edge.answer and b[0] < a[0]}
+    borders = [0.0]
+    for i in range(1, len(diagram.lanes)):
+        borders.append(
+            columns.get_left(i) - (columns.gaps[i] - LANE_MARGIN_PX if i in answers_left else LANE_MARGIN_PX)
+        )
+    borders.append(columns.total_width)
     lanes = []
     for lane, left, right in zip(diagram.lanes, borders, borders[1:], strict=False):
         lines = set_paragraphs([Paragraph(lane.title, STRONG)], right - left - 2 * PADDING_PX, is_centred=True)
@@ -208,17 +224,17 @@ def _get_padding(node: Node) -> int:
     return (PADDING_PX + QUESTION_TIP_PX // 2 * (node.kind in QUESTION_KINDS)) if node.kind in BOX_KINDS else 0
 
 
-def _shape_node(node: Node, mark: Mark, text: Sequence[Paragraph], cell: Cell, columns: Axis) -> PlacedNode:
+def _shape_node(node: Node, mark: Mark, text: Sequence[Paragraph], cell: Cell, columns: Columns) -> PlacedNode:
     """Size a node and set its text, with the middle of its row at y = 0."""
-    left = columns.get_start(cell.column)
-    width = columns.get_start(cell.last_column) + columns.sizes[cell.last_column] - left
+    left = columns.get_left(cell.column)
+    width = columns.get_left(cell.last_column) + columns.widths[cell.last_column] - left
     if node.kind in BOX_KINDS:
         padding = _get_padding(node)
         lines = set_paragraphs(text, width - 2 * padding, is_centred=node.kind in QUESTION_KINDS)
         height = 2 * ceil(measure_height(lines) / 2) + 2 * PADDING_PX
         bounds = Rectangle(left, -height / 2, width, height)
         return PlacedNode(node, mark, cell.column, bounds, move_lines(lines, left + padding, bounds.y + PADDING_PX))
-    bounds = Rectangle(left + columns.middles[cell.column] - SYMBOL_PX / 2, -SYMBOL_PX / 2, SYMBOL_PX, SYMBOL_PX)
+    bounds = Rectangle(left + columns.widths[cell.column] / 2 - SYMBOL_PX / 2, -SYMBOL_PX / 2, SYMBOL_PX, SYMBOL_PX)
     if cell.last_column > cell.column:
         x = bounds.right + PADDING_PX
         lines = set_paragraphs(text, left + width - x)

@@ -91,12 +91,17 @@ class Contradiction:
 
 @dataclass(frozen=True, slots=True)
 class Diagram:
-    """One diagram of a procedure. `nodes` are in reading order, and `total` states the overall time limit, if any."""
+    """One diagram of a procedure. Its `nodes` are in reading order.
+
+    `service` is the procedure's short name, and `official_name` the service's name in the act. `total` states the overall
+    time limit, if there is one.
+    """
 
     kind: DiagramKind
     language: Language
     title: str
     service: str
+    official_name: str
     act: str
     total: str
     lanes: tuple[Lane, ...]

@@ -16,6 +16,7 @@ GridPoint = tuple[int, int]
 DOWN, RIGHT, LEFT, UP = DIRECTIONS = ((0, 1), (1, 0), (-1, 0), (0, -1))
 BEND_COST = 3.0
 CROSSING_COST = 6.0
+SIDE_COST = 0.5
 TRACK_COST = 0.4
 """Added for each step along a gap, because a used track widens the gap."""
 CONFLICT_COST = 1000.0
@@ -28,6 +29,7 @@ class Router:
     """Routes edges one after another. A route starts and ends at a grid point inside its nodes."""
 
     cells: Mapping[str, Cell]
+    edges: Sequence[Edge]
     tracks: int
     routes: dict[Edge, list[GridPoint]] = field(default_factory=dict)
     has_conflict: bool = False
@@ -46,6 +48,9 @@ class Router:
     def get_line(self, index: int) -> int:
         return index * (self.tracks + 1) + self.tracks
 
+    def locate_node(self, code: str) -> GridPoint:
+        return self.get_line(self.cells[code].column), self.get_line(self.cells[code].row)
+
     def add_route(self, edge: Edge) -> None:
         cost, route = self._search(edge)
         self.has_conflict |= cost >= CONFLICT_COST
@@ -61,13 +66,19 @@ class Router:
         y = self.get_line(cell.row)
         for number, column in enumerate(cell.ports):
             yield (self.get_line(column), y), vertical, number * 0.1
-        yield (self.get_line(cell.column), y), LEFT, 0.5
+        yield (self.get_line(cell.column), y), LEFT, SIDE_COST
         if cell.column == cell.last_column:
-            yield (self.get_line(cell.last_column), y), RIGHT, 0.5
+            yield (self.get_line(cell.last_column), y), RIGHT, SIDE_COST
+
+    def _has_exit(self, code: str, side: int) -> bool:
+        """Return whether an edge leaves the node towards this side (-1 for left), so that others should not enter there."""
+        column = self.cells[code].column
+        return any(edge.source == code and (self.cells[edge.target].column - column) * side > 0 for edge in self.edges)
 
     def _search(self, edge: Edge) -> tuple[float, list[GridPoint]]:
         """Find the cheapest route with A*."""
-        goals = {(point, (-x, -y)): cost for point, (x, y), cost in self._list_ports(edge.target, UP)}
+        ports = self._list_ports(edge.target, UP)
+        goals = {(point, (-x, -y)): cost + BEND_COST * self._has_exit(edge.target, x) for point, (x, y), cost in ports}
         goal_y = self.get_line(self.cells[edge.target].row)
         queue: list[tuple[float, float, list[GridPoint], GridPoint]] = []
         seen: set[tuple[GridPoint, GridPoint]] = set()
@@ -120,7 +131,7 @@ def route_edges(cells: Mapping[str, Cell], edges: Sequence[Edge]) -> Router:
         return abs(target.row - source.row), abs(target.column - source.column)
 
     for tracks in range(1, MAX_TRACKS + 1):
-        router = Router(cells, tracks)
+        router = Router(cells, edges, tracks)
         for edge in sorted(edges, key=measure_distance):
             router.add_route(edge)
         if not router.has_conflict:

@@ -18,6 +18,7 @@ INK, QUIET_INK, PAPER = "#16252b", "#46575f", "#ffffff"
 BLUE, GREEN, RED, AMBER, VIOLET = "#0a5563", "#17693a", "#a12a13", "#714800", "#5b3a94"
 LANE_BORDER, LANE_HEADER, LANE_STRIPE = "#aab7ba", "#e4eeee", "#f7f9f8"
 ARROW_PX = 8
+Attributes = dict[str, str | float | None]
 
 
 class Look(NamedTuple):
@@ -77,8 +78,12 @@ def _format_points(points: Sequence[Point]) -> str:
     return " ".join(f"{format_number(x)},{format_number(y)}" for x, y in points)
 
 
-def _format_translation(x: float, y: float) -> str:
+def format_translation(x: float, y: float) -> str:
     return f"translate({format_number(x)} {format_number(y)})"
+
+
+def add_group(parent: Element, x: float, y: float) -> Element:
+    return add_element(parent, "g", transform=format_translation(x, y))
 
 
 def draw_rectangle(parent: Element, bounds: Rectangle, **attributes: str | float | None) -> None:
@@ -88,15 +93,19 @@ def draw_rectangle(parent: Element, bounds: Rectangle, **attributes: str | float
 def draw_shape(parent: Element, kind: NodeKind, bounds: Rectangle, state: MarkState | None = None) -> None:
     colour = RED if kind in ("refusal", "error") else BLUE
     look = LOOK_BY_STATE[state] if state else Look(colour, "#fffaeb" if kind in QUESTION_KINDS else PAPER)
-    paint = {"fill": look.fill, "stroke": look.stroke, "stroke_width": look.width, "stroke_dasharray": look.dashes}
+    paint: Attributes = {
+        "fill": look.fill,
+        "stroke": look.stroke,
+        "stroke_width": look.width,
+        "stroke_dasharray": look.dashes,
+    }
     left, top, right, bottom = bounds.x, bounds.y, bounds.right, bounds.bottom
     x, y, tip = (left + right) / 2, (top + bottom) / 2, QUESTION_TIP_PX
     outline: list[Point] = []
     if kind in ("action", "process"):
         draw_rectangle(parent, bounds, rx=6, **paint)
     elif kind == "document":
-        outline = [(left, top), (right - tip, top), (right, top + tip), (right, bottom), (left, bottom), (left, top)]
-        outline += [(right - tip, top), (right - tip, top + tip), (right, top + tip), (right - tip, top)]
+        outline = [(left, top), (right - tip, top), (right, top + tip), (right, bottom), (left, bottom)]
     elif kind in QUESTION_KINDS:
         outline = [(left, y), (left + tip, top), (right - tip, top), (right, y), (right - tip, bottom)]
         outline.append((left + tip, bottom))
@@ -107,25 +116,30 @@ def draw_shape(parent: Element, kind: NodeKind, bounds: Rectangle, state: MarkSt
         add_element(parent, "circle", cx=x, cy=y, r=(bounds.width - width) / 2, **paint | {"stroke_width": width})
     if outline:
         add_element(parent, "polygon", points=_format_points(outline), stroke_linejoin="round", **paint)
+    if kind == "document":
+        fold = _format_points([(right - tip, top), (right - tip, top + tip), (right, top + tip)])
+        add_element(parent, "polyline", points=fold, fill="none", stroke=look.stroke)
+    _draw_inner_sign(parent, kind, (x, y), look.stroke)
+
+
+def _draw_inner_sign(parent: Element, kind: NodeKind, middle: Point, colour: str) -> None:
     if path := INNER_PATH_BY_KIND.get(kind):
-        is_solid = kind in ("message-end", "error")
-        fill, stroke = (
-            (look.stroke, PAPER if kind == "message-end" else look.stroke) if is_solid else ("none", look.stroke)
-        )
-        width = 2.2 if kind in ("refusal", "parallel") else 1.1
-        add_element(
-            parent, "path", d=path, transform=_format_translation(x, y), fill=fill, stroke=stroke, stroke_width=width
-        )
+        fill = colour if kind in ("message-end", "error") else "none"
+        pen: Attributes = {
+            "stroke": PAPER if kind == "message-end" else colour,
+            "stroke_width": 2.2 if kind in ("refusal", "parallel") else 1.1,
+        }
+        add_element(parent, "path", d=path, transform=format_translation(*middle), fill=fill, **pen)
 
 
 def draw_icon(parent: Element, name: str, x: float, y: float) -> None:
     stroke, fill, path = ICONS[name]
-    pen = {
+    pen: Attributes = {
         "stroke_width": 2 if name in ("done", "added") else 1.2,
         "stroke_linecap": "round",
         "stroke_linejoin": "round",
     }
-    add_element(parent, "path", d=path, transform=_format_translation(x, y), fill=fill, stroke=stroke, **pen)
+    add_element(parent, "path", d=path, transform=format_translation(x, y), fill=fill, stroke=stroke, **pen)
 
 
 def draw_arrow(parent: Element, points: Sequence[Point], *, is_message: bool) -> None:

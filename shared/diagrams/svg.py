@@ -3,7 +3,7 @@
 from xml.etree.ElementTree import Element, tostring
 
 from shared.diagrams import shapes
-from shared.diagrams.layout import Layout, Rectangle, lay_out_diagram
+from shared.diagrams.layout import NARROW_WIDTH_PX, WIDE_WIDTH_PX, Layout, Rectangle, lay_out_diagram
 from shared.diagrams.marks import Marks
 from shared.diagrams.model import Diagram, translate
 from shared.diagrams.shapes import add_element, format_number
@@ -14,9 +14,10 @@ FONT_FAMILIES = f"'{FONT_FAMILY}', 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 
 
 def render_svg(diagram: Diagram, marks: Marks | None = None, *, narrow: bool = False) -> str:
     """Return the picture alone, ready to be inlined in a page. The page adds the legend and the list."""
-    layout = lay_out_diagram(diagram, marks, narrow=narrow)
+    layout = lay_out_diagram(diagram, marks, NARROW_WIDTH_PX if narrow else WIDE_WIDTH_PX)
     svg = create_titled_svg(diagram, layout.width, layout.height)
-    draw_layout(svg, layout)
+    draw_lanes(svg, layout, layout.height)
+    draw_flow(svg, layout)
     return serialise_svg(svg)
 
 
@@ -43,11 +44,6 @@ def describe_diagram(diagram: Diagram) -> str:
 
 def serialise_svg(svg: Element) -> str:
     return tostring(svg, encoding="unicode")
-
-
-def draw_layout(parent: Element, layout: Layout) -> None:
-    draw_lanes(parent, layout, layout.height)
-    draw_flow(parent, layout)
 
 
 def draw_lanes(parent: Element, layout: Layout, height: float) -> None:

@@ -1,11 +1,11 @@
 """Measures and wraps text with the widths of the bundled Noto Sans."""
 
+import re
 import unicodedata
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cache, lru_cache
 from io import BytesIO
-from re import split
 
 import fontpkg
 from fontTools.ttLib import TTFont
@@ -13,6 +13,8 @@ from fontTools.varLib.varStore import VarStoreInstancer
 
 FONT_FAMILY = "Noto Sans"
 BOLD_WEIGHT = 700
+LINE_BREAK_PATTERN = re.compile(r"(?<= )(?<!\d )(?<! [^\W\d] )(?![§—]|\d+(?:,|$))|(?<=[^\W\d]{3}-)(?=\w{3})")
+"""Lines break after a space or a hyphen, but numbers, paragraph signs and one-letter words stay with their neighbours."""
 HIDDEN_UNICODE_CATEGORIES = ("Cc", "Cf", "Cs", "Cn")
 """Characters that have no glyph, some of which XML forbids."""
 
@@ -41,6 +43,7 @@ def clean_text(text: str) -> str:
     return "".join(sign for sign in spaced if unicodedata.category(sign) not in HIDDEN_UNICODE_CATEGORIES)
 
 
+@lru_cache(maxsize=8192)
 def measure_text(text: str, style: TextStyle) -> float:
     """Return the width in pixels."""
     return style.size * sum(_measure_character(sign, style.is_bold) for sign in text)
@@ -62,15 +65,14 @@ def wrap_text(text: str, style: TextStyle, width: float) -> list[str]:
 
 
 def _split_words(text: str) -> list[str]:
-    """Split after each space, and after a hyphen between two words. A number stays with the word that follows it."""
-    return split(r"(?<= )(?<!\d )(?<!\d\. )|(?<=[^\W\d]{3}-)(?=\w{3})", clean_text(text))
+    return LINE_BREAK_PATTERN.split(clean_text(text))
 
 
 def _cut_word(word: str, style: TextStyle, width: float) -> Iterator[str]:
     if measure_text(word.rstrip(), style) <= width:
         yield word
     elif " " in word.rstrip():
-        for part in split(r"(?<= )", word):
+        for part in re.split(r"(?<= )", word):
             yield from _cut_word(part, style, width)
     else:
         yield from word

@@ -9,7 +9,6 @@ title-interaction:
   en: Diagram of the functional interaction of information systems
 act: {kk: "{title} ({day}, № {number})", ru: "{title} (от {day} № {number})", en: "{title} (No. {number} of {day})"}
 annex: {kk: Қосымша, ru: Приложение, en: Annex}
-page: {kk: "{number}-бет", ru: "Страница {number}", en: "Page {number}"}
 description:
   kk: "Қатысушылар: {lanes}. Қадамдар: {steps}."
   ru: "Участники: {lanes}. Шаги: {steps}."
@@ -21,9 +20,10 @@ total:
 heading-legend: {kk: Шартты белгілер, ru: Условные обозначения, en: Legend}
 heading-contradictions: {kk: Мәтіндегі қайшылықтар, ru: Противоречия в тексте, en: Contradictions in the text}
 contradiction:
-  kk: "{about}. Қолданылатыны: {says} ({source})."
-  ru: "{about}. Применяется: {says} ({source})."
-  en: "{about}. In use: {says} ({source})."
+  kk: "{about}. Қолданылатыны: {in_use}. Басқа түсіндірмесі: {others}."
+  ru: "{about}. Применяется: {in_use}. Другое прочтение: {others}."
+  en: "{about}. In use: {in_use}. Another reading: {others}."
+reading: {kk: "«{says}» ({source})", ru: "«{says}» ({source})", en: "“{says}” ({source})"}
 
 lane-system: {kk: Ақпараттық жүйе, ru: Информационная система, en: Information system}
 lane-applicant: {kk: Көрсетілетін қызметті алушы, ru: Услугополучатель, en: Applicant}

@@ -1,0 +1,42 @@
+"""Moves the contents of the grid's rows as far up as they can go, so that one tall box does not stretch its whole row."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from shared.diagrams.routing import GridPoint
+
+
+@dataclass(frozen=True, slots=True)
+class Block:
+    """A node or a horizontal piece of an edge, on the grid line `y` from `left` to `right`.
+
+    `above` and `below` are the pixels that it needs on each side of that line, including its distance from others.
+    """
+
+    y: int
+    left: int
+    right: int
+    above: float
+    below: float
+
+
+def stack_blocks(blocks: Iterable[Block], top: float) -> tuple[dict[GridPoint, float], float]:
+    """Return the height of each grid point that a block covers, and the lowest edge of all.
+
+    Blocks that touch move together, and none passes another, so the edges keep their corners and crossings.
+    """
+    runs: list[list[Block]] = []
+    for block in sorted(blocks, key=lambda block: (block.y, block.left)):
+        if runs and runs[-1][0].y == block.y and block.left <= max(other.right for other in runs[-1]):
+            runs[-1].append(block)
+        else:
+            runs.append([block])
+    floors: dict[int, float] = {}
+    heights: dict[GridPoint, float] = {}
+    for run in runs:
+        covered = [(x, block) for block in run for x in range(block.left, block.right + 1)]
+        y = max(floors.get(x, top) + block.above for x, block in covered)
+        for x, block in covered:
+            heights[x, block.y] = y
+            floors[x] = max(floors.get(x, top), y + block.below)
+    return heights, max(floors.values())
